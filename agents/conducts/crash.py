@@ -33,7 +33,7 @@ from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field, model_validator
+from pydantic import Field, NonNegativeFloat, model_validator
 
 from ...core.errors import InputError
 from ...core.fields import Proportion
@@ -51,9 +51,8 @@ _DIGITS = 9  # times are rounded to this number of decimals, so that 0.1 + 0.2 e
 class Crash(Outage, Conduct):
     """Crash at a given time."""
 
-    at: float = Field(
+    at: NonNegativeFloat = Field(
         1.0,
-        ge=0,
         title="Time of the crash",
         description="rounds until the crash; 0: the party crashes at the start",
     )
@@ -62,9 +61,8 @@ class Crash(Outage, Conduct):
         title="Share of last messages sent",
         description="share of the next messages that is still sent; 0: the party stops at once",
     )
-    stagger: float = Field(
+    stagger: NonNegativeFloat = Field(
         0.0,
-        ge=0,
         title="Time between traitors' crashes (rounds)",
         description="rounds between the crashes of two successive traitors",
     )

@@ -15,7 +15,7 @@ References
 
 from typing import Any, ClassVar
 
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ..messages.base import Faults
 from ..messages.faulty_machine import Puppet, Role
@@ -28,8 +28,8 @@ __all__ = ["Delaying"]
 class Delaying(Conduct):
     """Delay messages."""
 
-    by: float = Field(
-        1.0, ge=0, title="Delay added by traitors (rounds)", description="delay of each message, in rounds"
+    by: NonNegativeFloat = Field(
+        1.0, title="Delay added by traitors (rounds)", description="delay of each message, in rounds"
     )
 
     @property

@@ -37,7 +37,7 @@ from typing import ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.twins import Twins
@@ -51,9 +51,8 @@ class Equivocating(Conduct):
 
     quote_pattern: ClassVar[QuotePattern] = QuotePattern.FIXED
 
-    reach: float = Field(
+    reach: NonNegativeFloat = Field(
         0.0,
-        ge=0,
         title="Reach beyond the honest range (range widths)",
         description="greatest distance of a quote from the range of honest values, as a multiple of the range's width",
     )

@@ -21,7 +21,7 @@ from typing import ClassVar, Literal
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from . import Conduct, View
 
@@ -33,9 +33,8 @@ class Extreme(Conduct):
 
     is_constant: ClassVar[bool] = True
 
-    reach: float = Field(
+    reach: NonNegativeFloat = Field(
         1.0,
-        ge=0,
         title="Reach beyond the honest range (range widths)",
         description="distance between the quote and the range of honest values, as a multiple of the range's width",
     )

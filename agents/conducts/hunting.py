@@ -21,7 +21,7 @@ References
 from collections.abc import Sequence
 from typing import Any
 
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.machine import Effect, Elected, Lead, Step
@@ -34,9 +34,8 @@ __all__ = ["Hunting"]
 class Hunting(Outage, Conduct):
     """Crash leaders."""
 
-    at: float = Field(
+    at: NonNegativeFloat = Field(
         0.0,
-        ge=0,
         title="Time until a leader crashes (rounds)",
         description="rounds from the start of a leader's term or view to the leader's crash",
     )

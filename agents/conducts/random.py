@@ -26,7 +26,7 @@ from typing import Any, ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.machine import Effect, Flip, Message, Send, Step
@@ -42,9 +42,8 @@ class Random(Conduct):
 
     needs_luck: ClassVar[bool] = True
 
-    reach: float = Field(
+    reach: NonNegativeFloat = Field(
         0.0,
-        ge=0,
         title="Reach beyond the honest range (range widths)",
         description="greatest distance of a quote from the range of honest values, as a multiple of the range's width",
     )

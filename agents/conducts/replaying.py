@@ -15,7 +15,7 @@ References
 
 from typing import Any
 
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.machine import Message, Send, Step
@@ -27,9 +27,8 @@ __all__ = ["Replaying"]
 class Replaying(Conduct):
     """Repeat the messages of honest parties."""
 
-    after: float = Field(
+    after: NonNegativeFloat = Field(
         0.0,
-        ge=0,
         title="Delay before a replay (rounds)",
         description="rounds between the arrival of a message and its repetition",
     )

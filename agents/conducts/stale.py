@@ -21,7 +21,7 @@ References
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ..messages.faulty_machine import FaultyState, Puppet, Role, is_outside_protocol, rewound
 from ..messages.machine import Effect, Message, State, Step, Timer
@@ -34,9 +34,8 @@ __all__ = ["Stale"]
 class Stale(Conduct):
     """Answer messages as if the party were still in an old state."""
 
-    at: float = Field(
+    at: NonNegativeFloat = Field(
         5.0,
-        ge=0,
         title="Time until the state freezes (rounds)",
         description="rounds until the state of the party stops changing",
     )

@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, ClassVar, Literal, Self, TypeVar
 
-from pydantic import Field, field_validator
+from pydantic import Field, NonNegativeFloat, field_validator
 
 from ...core.by_party import PerParty
 from ...core.parameters import Parameters
@@ -64,8 +64,8 @@ class Speaker(Parameters):
     model: str = Field(
         min_length=1, title="Language model", description="name of the language model on the server"
     )
-    temperature: float = Field(
-        1.0, ge=0, title="Sampling temperature", description="randomness of the answers"
+    temperature: NonNegativeFloat = Field(
+        1.0, title="Sampling temperature", description="randomness of the answers"
     )
     role: str = Field(
         "", title="Further instructions", description="further instructions for the language model"

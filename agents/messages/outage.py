@@ -7,7 +7,7 @@ from collections.abc import Hashable, Sequence
 from enum import Enum
 from typing import Any, ClassVar, Literal, NamedTuple
 
-from pydantic import Field, model_validator
+from pydantic import Field, NonNegativeFloat, model_validator
 
 from ...core.errors import InputError
 from ...core.parameters import Parameters
@@ -21,7 +21,7 @@ __all__ = ["Falling", "Life", "Outage", "Phase", "is_down_without_disk"]
 class Outage(Parameters):
     """A party's crash, its restart and its loss of data. Conducts that crash parties derive from this class."""
 
-    at: float = Field(1.0, ge=0, description="rounds until the crash")
+    at: NonNegativeFloat = Field(1.0, description="rounds until the crash")
     recover: float | None = Field(
         None,
         gt=0,

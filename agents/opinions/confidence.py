@@ -5,7 +5,7 @@ from typing import Any, ClassVar
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
-from pydantic import Field, field_serializer, field_validator
+from pydantic import Field, PositiveFloat, field_serializer, field_validator
 
 from ...core.by_party import PerParty, numbers_in, serialised
 from ...core.errors import InputError
@@ -26,9 +26,8 @@ class BoundedConfidence(Rule):
     coordinates: ClassVar[Coordinates] = Coordinates.NEVER
 
     # the type is that of a common bound, so that ranges and sliders treat the field as a number
-    epsilon: float = Field(
+    epsilon: PositiveFloat = Field(
         0.2,
-        gt=0,
         title="Confidence bound ε",
         description="greatest difference between two opinions that influence each other (confidence bound); also for "
         "each party, as attribute(name=...), by name or as a list",

@@ -17,7 +17,7 @@ from shutil import rmtree
 from tempfile import mkdtemp
 from typing import TYPE_CHECKING, Annotated, Any, Literal, TypeGuard
 
-from pydantic import BaseModel, ConfigDict, Field, ValidationError, model_validator
+from pydantic import BaseModel, ConfigDict, Field, NonNegativeFloat, ValidationError, model_validator
 
 from ...agents.language.answer_files import is_answer
 from ...agents.language.records import kept_in
@@ -341,7 +341,7 @@ class _Listed(BaseModel):
 
     model_config = ConfigDict(extra="forbid", strict=True, allow_inf_nan=False)
 
-    time: float = Field(0.0, ge=0)
+    time: NonNegativeFloat = Field(0.0)
     party: int = Field(ge=0)
     event: Literal["start", "timer", "message", "coin"]
     sender: int | None = Field(None, alias="from", ge=0)

@@ -16,7 +16,7 @@ from typing import Annotated, Any, ClassVar, Literal
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field, model_validator
+from pydantic import Field, PositiveFloat, model_validator
 from scipy.sparse import csr_array
 
 from ...agents.regulation.controllers import Controller, State, controllers
@@ -78,8 +78,8 @@ class BiasedAveragingScenario(PartyScenario):
     allow_unstable: bool = Field(
         False, description="whether to allow gains with which the disagreement does not vanish"
     )
-    tolerance: float = Field(
-        1e-6, gt=0, description="largest range of opinions that counts as agreement, in units of opinion"
+    tolerance: PositiveFloat = Field(
+        1e-6, description="largest range of opinions that counts as agreement, in units of opinion"
     )
     max_steps: int = Field(5000, ge=1, le=10_000_000, description="maximal number of steps in a run")
     parties: Parties = declare_parties_field()

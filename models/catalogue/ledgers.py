@@ -37,7 +37,7 @@ from typing import Annotated, Any, ClassVar, Literal
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field, model_validator
+from pydantic import Field, NonNegativeFloat, model_validator
 
 from ...core.errors import InputError
 from ..agreement import AgreementModel
@@ -89,8 +89,8 @@ class LedgersScenario(Scenario):
         json_schema_extra={"unit": "rounds"},
     )
     shard_size: int = Field(50, ge=4, description="smallest number of nodes in a shard")
-    liars: float = Field(
-        0.1, ge=0, description="share of the nodes that lie, less than one half; their number is rounded down"
+    liars: NonNegativeFloat = Field(
+        0.1, description="share of the nodes that lie, less than one half; their number is rounded down"
     )
     max_steps: int = Field(20, ge=1, le=10_000_000, description="number of blocks")
 

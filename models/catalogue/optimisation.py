@@ -16,7 +16,7 @@ from typing import Annotated, Any, ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field, model_validator
+from pydantic import Field, PositiveFloat, model_validator
 from scipy.sparse import csr_array
 
 from ...agents.conducts import Conduct, conducts
@@ -94,15 +94,13 @@ class OptimisationScenario(PartyScenario):
     placement: Annotated[Placement, *placements.choice] = placements.option(
         "random", "placement of the traitors in the network"
     )
-    tolerance: float = Field(
+    tolerance: PositiveFloat = Field(
         1e-6,
-        gt=0,
         description="largest distance between estimates that counts as zero, in units of opinion; a tighter tolerance "
         "needs a smaller rest, or else the run ends too early to meet it",
     )
-    rest: float = Field(
+    rest: PositiveFloat = Field(
         1e-10,
-        gt=0,
         description="the run ends when every honest estimate changes by at most this number in a step, in units of "
         "opinion",
     )

@@ -17,7 +17,7 @@ from typing import Annotated, Any, ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field, model_validator
+from pydantic import Field, NonNegativeFloat, PositiveFloat, model_validator
 
 from ...agents.conducts import Conduct, View, conducts
 from ...agents.negotiator import Negotiator
@@ -61,17 +61,15 @@ class SwarmScenario(Scenario):
         description="in each step, each robot turns by a random angle of at most half of this number",
         json_schema_extra={"unit": "rad"},
     )
-    clearance: float = Field(
-        0.0,
-        ge=0,
-        description="smallest distance that robots keep, traitors too; 0: they do not avoid collisions",
+    clearance: NonNegativeFloat = Field(
+        0.0, description="smallest distance that robots keep, traitors too; 0: they do not avoid collisions"
     )
     traitors: int = Field(0, ge=0, description="number of traitors: robots that move differently")
     conduct: Annotated[Conduct, *conducts.choice] = conducts.option(
         "stubborn", "behaviour of the traitors: it chooses both parts of their velocity"
     )
-    tolerance: float = Field(
-        1e-3, gt=0, description="largest difference between robots that counts as agreement on their goal"
+    tolerance: PositiveFloat = Field(
+        1e-3, description="largest difference between robots that counts as agreement on their goal"
     )
     max_steps: int = Field(500, ge=1, le=10_000_000, description="maximal number of steps in a run")
 

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Annotated, Any, ClassVar
 
 import numpy as np
-from pydantic import Field, model_validator
+from pydantic import Field, NonNegativeFloat, PositiveFloat, model_validator
 
 from ...agents.conducts import Conduct
 from ...agents.conducts.crash import Crash
@@ -38,13 +38,12 @@ class ExchangeScenario(DealingScenario):
     endowment: Annotated[Endowment, *endowments.choice] = endowments.option(
         "uniform", "initial holdings of the parties"
     )
-    tolerance: float = Field(
+    tolerance: PositiveFloat = Field(
         1e-6,
-        gt=0,
         description="greatest difference between the logarithms of two parties' marginal rates of substitution that "
         "counts as agreement",
     )
-    debt: float = Field(0.0, ge=0, description="greatest debt of a party; only for exchanges of money")
+    debt: NonNegativeFloat = Field(0.0, description="greatest debt of a party; only for exchanges of money")
     tax: Proportion = Field(
         0.0,
         description="share of its wealth that each party pays after each step; the revenue is distributed equally; "

@@ -7,7 +7,7 @@ from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
 
 import numpy as np
-from pydantic import BeforeValidator, Field, PrivateAttr, model_validator
+from pydantic import BeforeValidator, Field, NonNegativeFloat, PositiveFloat, PrivateAttr, model_validator
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.conducts.crash import Crash
@@ -104,15 +104,13 @@ class MarketScenario(DealingScenario, FittedScenario):
         description="maximum number of bids and asks in a period of a continuous double auction, including the turns "
         "of banned traders; a low limit reduces efficiency",
     )
-    tick: float = Field(
+    tick: PositiveFloat = Field(
         0.01,
-        gt=0,
         title="Tick size (monetary units)",
         description="smallest difference between two prices; all prices are multiples of the tick",
     )
-    tolerance: float = Field(
+    tolerance: NonNegativeFloat = Field(
         0.05,
-        ge=0,
         title="Relative price tolerance",
         description="greatest price difference that counts as agreement, as a share of the mean price",
     )
@@ -144,9 +142,8 @@ class MarketScenario(DealingScenario, FittedScenario):
         title="Price floor (monetary units)",
         description="lowest price that a buyer may pay; none: no floor",
     )
-    tax: float = Field(
+    tax: NonNegativeFloat = Field(
         0.0,
-        ge=0,
         title="Tax per unit (monetary units)",
         description="tax for each unit traded; the seller pays it out of the price",
     )

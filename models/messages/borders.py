@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from itertools import count
 
 import numpy as np
-from pydantic import Field, model_validator
+from pydantic import Field, NonNegativeFloat, model_validator
 
 from ...agents.messages.machine import Message
 from ...core.errors import InputError
@@ -18,17 +18,13 @@ __all__ = ["Border"]
 class Border(Channel, ABC):
     """A border between parties. It stops messages that are sent between time `at` and time `until`."""
 
-    at: float = Field(
+    at: NonNegativeFloat = Field(
         0.0,
-        ge=0,
         title="Start of the network fault (rounds)",
         description="time at which the fault begins, in rounds",
     )
-    until: float = Field(
-        10.0,
-        ge=0,
-        title="End of the network fault (rounds)",
-        description="time at which the fault ends, in rounds",
+    until: NonNegativeFloat = Field(
+        10.0, title="End of the network fault (rounds)", description="time at which the fault ends, in rounds"
     )
     every: float | None = Field(
         None,

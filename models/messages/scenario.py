@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar
 
-from pydantic import Field, model_validator
+from pydantic import Field, PositiveFloat, model_validator
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.messages.protocols import Problem, Protocol, protocols
@@ -112,9 +112,8 @@ class MessageScenario(PartyScenario):
     scheduler: Annotated[Scheduler, *schedulers.choice] = schedulers.option(
         "earliest", "order in which pending events happen", "Scheduler"
     )
-    pace: float = Field(
+    pace: PositiveFloat = Field(
         1.0,
-        gt=0,
         title="Length of a protocol round (network rounds)",
         description="length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds",
         json_schema_extra={"unit": "rounds"},

@@ -2,7 +2,7 @@
 
 from typing import Annotated, ClassVar, Literal
 
-from pydantic import Field, model_validator
+from pydantic import Field, NonNegativeFloat, model_validator
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.messages.protocols import Problem
@@ -71,16 +71,14 @@ class StoreScenario(MessageScenario):
         description="number of storage keys; each command writes or reads one of them",
     )
     reads: Proportion = Field(0.5, title="Share of reads", description="probability that a command is a read")
-    pause: float = Field(
+    pause: NonNegativeFloat = Field(
         0.0,
-        ge=0,
         title="Client think time (rounds)",
         description="time that a client waits between an answer and its next command, in rounds",
         json_schema_extra={"unit": "rounds"},
     )
-    warmup: float = Field(
+    warmup: NonNegativeFloat = Field(
         0.0,
-        ge=0,
         title="Warm-up time (rounds)",
         description="time before the clients' first commands, in rounds, for example for the first election; latency "
         "and throughput do not include it",
@@ -94,9 +92,8 @@ class StoreScenario(MessageScenario):
         "for answers (open loop); None: each client sends its next command after an answer (closed loop)",
         json_schema_extra={"unit": "commands / round"},
     )
-    service: float = Field(
+    service: NonNegativeFloat = Field(
         0.0,
-        ge=0,
         title="Service time per message (rounds)",
         description="time that a server needs for each message from others, in rounds; it handles one at a time",
         json_schema_extra={"unit": "rounds"},

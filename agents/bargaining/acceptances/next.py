@@ -14,7 +14,7 @@ References
 
 from typing import Any
 
-from pydantic import Field
+from pydantic import Field, PositiveFloat
 
 from ..profile import Profile
 from . import Acceptance
@@ -26,11 +26,8 @@ __all__ = ["Next"]
 class Next(Acceptance):
     """Accept an offer that is worth at least as much as your own next offer."""
 
-    scale: float = Field(
-        1.0,
-        gt=0,
-        title="Utility factor α",
-        description="factor by which the offer's utility is multiplied (alpha)",
+    scale: PositiveFloat = Field(
+        1.0, title="Utility factor α", description="factor by which the offer's utility is multiplied (alpha)"
     )
     plus: float = Field(
         0.0, title="Utility margin β", description="number added to the offer's utility (beta)"

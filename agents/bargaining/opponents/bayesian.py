@@ -25,7 +25,7 @@ from collections.abc import Sequence
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field
+from pydantic import Field, PositiveFloat
 
 from ....core.fields import Proportion
 from ..outcomes import Issue, Space
@@ -47,9 +47,8 @@ class Bayesian(OpponentModel):
         title="Assumed concession per offer (utility)",
         description="utility that the rival is assumed to concede with each new offer",
     )
-    sigma: float = Field(
+    sigma: PositiveFloat = Field(
         0.25,
-        gt=0,
         title="Assumed noise σ of offers (utility)",
         description="standard deviation of the rival's utility from its assumed value",
     )

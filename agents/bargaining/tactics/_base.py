@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Annotated, Any, ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ....core.errors import InputError
 from ....core.parameters import Parameters, get_public_name
@@ -168,9 +168,8 @@ def _no_bid(self: Tactic, view: View) -> int:
 class Aspiring(Tactic):
     """A tactic with an aspiration, the utility that the negotiator wants now."""
 
-    trade_off: float = Field(
+    trade_off: NonNegativeFloat = Field(
         0.0,
-        ge=0,
         title="Trade-off margin (utility)",
         description="range of utility above the aspiration; the party offers the outcome in this range that the rival "
         "seems to like best; 0: the outcome with the lowest utility that reaches the aspiration",

@@ -17,7 +17,7 @@ References
 
 from math import exp
 
-from pydantic import Field
+from pydantic import Field, PositiveFloat
 
 from ..view import View
 from . import Tactic
@@ -28,11 +28,8 @@ __all__ = ["Annealing"]
 class Annealing(Tactic):
     """Accept some losses at first, but no losses at the end."""
 
-    heat: float = Field(
-        0.1,
-        gt=0,
-        title="Initial temperature (utility)",
-        description="initial temperature, in units of utility",
+    heat: PositiveFloat = Field(
+        0.1, title="Initial temperature (utility)", description="initial temperature, in units of utility"
     )
 
     def bid(self, view: View) -> int:

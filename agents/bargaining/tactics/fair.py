@@ -22,7 +22,7 @@ from typing import ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ..view import Act, Answer, View
 from . import Tactic
@@ -35,27 +35,21 @@ class Fair(Tactic):
 
     needs_utilities: ClassVar[bool] = True
 
-    envy: float = Field(
+    envy: NonNegativeFloat = Field(
         1.0,
-        ge=0,
         title="Envy coefficient",
         description="loss for each unit of utility that the other party gets more",
     )
-    guilt: float = Field(
-        0.5,
-        ge=0,
-        title="Guilt coefficient",
-        description="loss for each unit of utility that the party gets more",
+    guilt: NonNegativeFloat = Field(
+        0.5, title="Guilt coefficient", description="loss for each unit of utility that the party gets more"
     )
-    noise: float = Field(
+    noise: NonNegativeFloat = Field(
         0.04,
-        ge=0,
         title="Choice noise (share of utility range)",
         description="temperature of the choice, as a share of the party's utility range",
     )
-    tolerance: float = Field(
+    tolerance: NonNegativeFloat = Field(
         1.0,
-        ge=0,
         title="Tolerated loss (share of utility range)",
         description="felt loss accepted at the deadline, as a share of the same range",
     )

@@ -33,7 +33,7 @@ array([40.])
 from math import exp
 
 import numpy as np
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ....core.fields import Proportion
 from . import Mind, Seats
@@ -64,9 +64,8 @@ class QLearning(Reinforced):
         title="Initial exploration probability",
         description="probability of a random choice in the first period",
     )
-    decay: float = Field(
+    decay: NonNegativeFloat = Field(
         0.0002,
-        ge=0,
         title="Decay rate of exploration (per period)",
         description="rate for each period at which this probability falls; 0: it is constant",
     )

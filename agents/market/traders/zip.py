@@ -40,7 +40,7 @@ from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field, model_validator
+from pydantic import Field, NonNegativeFloat, model_validator
 
 from ....core.compiled import callable_in_loops, choose
 from ....core.errors import InputError
@@ -83,9 +83,8 @@ class Zip(Trader):
         title="Relative target perturbation (share of price)",
         description="greatest difference between the target price and the price heard, as a share of the price heard",
     )
-    nudge: float = Field(
+    nudge: NonNegativeFloat = Field(
         0.05,
-        ge=0,
         title="Absolute target perturbation (ticks)",
         description="greatest additional difference between the target price and the price heard, in ticks",
     )

@@ -35,7 +35,7 @@ from dataclasses import dataclass
 from typing import ClassVar
 
 import numpy as np
-from pydantic import Field
+from pydantic import Field, PositiveFloat
 
 from ..lockstep import Lockstep, Memory, Said, Values
 from ..machine import Machine, Message, Seat, Value
@@ -54,9 +54,8 @@ class Approximate(Protocol):
     all_to_all: ClassVar[bool] = True
     timing: ClassVar[Timing] = Timing.SYNCHRONOUS
 
-    epsilon: float = Field(
+    epsilon: PositiveFloat = Field(
         0.01,
-        gt=0,
         title="Agreement tolerance ε",
         description="greatest distance between decisions that counts as agreement",
     )

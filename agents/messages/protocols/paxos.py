@@ -36,7 +36,7 @@ Examples
 from dataclasses import dataclass
 from typing import Any, ClassVar, NamedTuple
 
-from pydantic import Field
+from pydantic import Field, PositiveFloat
 
 from ..machine import Decide, Effect, Machine, Message, Persist, Seat, Send, Step, Timer, Value, is_value
 from . import Faults, Problem, Protocol, Timing
@@ -89,9 +89,8 @@ class Paxos(Protocol):
         title="Quorum size in phase 2",
         description="number of *accepted* messages for one ballot that a party needs to decide; by default n // 2 + 1",
     )
-    patience: float = Field(
+    patience: PositiveFloat = Field(
         4.0,
-        gt=0,
         title="Timeout (rounds)",
         description="rounds between successive ballots in the first cycle of n ballots",
     )

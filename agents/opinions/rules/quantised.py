@@ -25,7 +25,7 @@ from typing import Any, ClassVar
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
-from pydantic import Field
+from pydantic import Field, PositiveFloat
 
 from . import Contact, Rule, meetings_per_step
 
@@ -42,9 +42,8 @@ class Quantised(Rule):
     contact: ClassVar[Contact] = Contact.PAIR
     conserves_average: ClassVar[bool | None] = True
 
-    quantum: float = Field(
+    quantum: PositiveFloat = Field(
         0.01,
-        gt=0,
         title="Quantisation step",
         description="smallest change of an opinion",
         json_schema_extra={"unit": "opinion"},

@@ -20,7 +20,7 @@ array([0.125, 2.5  ])
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field
+from pydantic import Field, PositiveFloat
 from scipy.special import huber
 
 from . import Loss
@@ -33,7 +33,7 @@ Values = NDArray[np.float64]
 class Huber(Loss):
     """Squared error up to a distance, and absolute error beyond it."""
 
-    delta: float = Field(1.0, gt=0, description="largest difference that counts with its square")
+    delta: PositiveFloat = Field(1.0, description="largest difference that counts with its square")
 
     def value(self, predicted: Values, targets: Values) -> Values:
         """Return r² / 2 or delta (abs(r) - delta / 2), for the difference r."""

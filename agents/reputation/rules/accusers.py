@@ -27,7 +27,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from math import inf
 from typing import Literal
 
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ..record import PublicRecord, proves_ban
 from ..tally import Accusation, Dealt, Tally
@@ -65,11 +65,8 @@ class Accusers(Own):
         title="Lifetime of an accusation (periods)",
         description="number of periods for which an accusation stands; none: for ever",
     )
-    deposit: float = Field(
-        0.0,
-        ge=0,
-        title="Deposit (monetary units)",
-        description="money that each name pledges, rounded to the tick",
+    deposit: NonNegativeFloat = Field(
+        0.0, title="Deposit (monetary units)", description="money that each name pledges, rounded to the tick"
     )
     forfeit: Literal["ban", "accusation", "accuser"] = Field(
         "ban",

@@ -61,7 +61,7 @@ Examples
 from collections.abc import Mapping
 from typing import ClassVar
 
-from pydantic import Field
+from pydantic import Field, PositiveFloat
 
 from ...messages.base import Faults, Problem, Protocol, Timing, at_least, exactly
 from ...messages.machine import Machine, Message, Seat, Value
@@ -107,9 +107,8 @@ class HotStuff(Protocol):
     batch: int = Field(
         100, ge=1, title="Maximum batch size (commands)", description="greatest number of requests in a block"
     )
-    patience: float = Field(
+    patience: PositiveFloat = Field(
         10.0,
-        gt=0,
         title="Timeout (rounds)",
         description="rounds without progress before a server moves to the next leader; doubled after each such move",
     )

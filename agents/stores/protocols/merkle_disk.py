@@ -48,7 +48,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any, ClassVar, Literal, NamedTuple
 
-from pydantic import Field, model_validator
+from pydantic import Field, PositiveFloat, model_validator
 
 from ...merkle.disk import Disk
 from ...merkle.hashing import Digest, Hashing
@@ -75,10 +75,8 @@ class MerkleDisk(Protocol):
     persists: ClassVar[bool] = True
     client_faults: ClassVar[Faults] = Faults.BYZANTINE
 
-    patience: float = Field(
-        4.0,
-        gt=0,
-        description="rounds after which an owner repeats a request, and a server asks for missing writes",
+    patience: PositiveFloat = Field(
+        4.0, description="rounds after which an owner repeats a request, and a server asks for missing writes"
     )
     digest: Digest = Field("sha256", description="name of the hash function in hashlib")
     bits: int | None = Field(

@@ -14,7 +14,7 @@ from enum import IntEnum
 from functools import cache
 from typing import ClassVar
 
-from pydantic import Field, model_validator
+from pydantic import Field, PositiveFloat, model_validator
 
 from ....core.errors import InputError
 from ....core.nodes import Node, WithNodes
@@ -121,8 +121,8 @@ class QuorumProtocol(RegisterProtocol, WithNodes):
         "safe number",
     )
     repair: bool = Field(True, description="whether a read stores its result at a quorum before it returns")
-    patience: float = Field(
-        10.0, gt=0, description="rounds that a client waits for answers before it repeats a request"
+    patience: PositiveFloat = Field(
+        10.0, description="rounds that a client waits for answers before it repeats a request"
     )
 
     @model_validator(mode="after")

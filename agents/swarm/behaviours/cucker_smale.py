@@ -17,7 +17,7 @@ References
 from typing import ClassVar
 
 import numpy as np
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from . import Behaviour, Scene
 from ._base import Values
@@ -34,7 +34,9 @@ class CuckerSmale(Behaviour):
     strength: float = Field(
         1.0, gt=0, le=1, description="strength of the adjustment; with 1, close robots adjust fully"
     )
-    beta: float = Field(0.4, ge=0, description="how fast the influence of a robot falls with its distance")
+    beta: NonNegativeFloat = Field(
+        0.4, description="how fast the influence of a robot falls with its distance"
+    )
 
     def velocities(self, scene: Scene) -> Values:
         """Return the adjusted velocities."""

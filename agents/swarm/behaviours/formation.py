@@ -16,7 +16,7 @@ References
 from typing import ClassVar, Literal
 
 import numpy as np
-from pydantic import Field
+from pydantic import Field, PositiveFloat
 
 from . import Behaviour, Scene
 from ._base import Values
@@ -30,7 +30,7 @@ class Formation(Behaviour):
     quantity: ClassVar[str] = "offsets from the assigned places"
 
     shape: Literal["circle", "line", "grid"] = Field("circle", description="shape of the formation")
-    spacing: float = Field(0.2, gt=0, description="distance between neighbouring places")
+    spacing: PositiveFloat = Field(0.2, description="distance between neighbouring places")
 
     def places(self, robots: int) -> Values:
         """Return the places of the robots, (n, 2).

@@ -23,7 +23,7 @@ Examples
 from typing import Annotated
 
 import numpy as np
-from pydantic import Field
+from pydantic import Field, PositiveFloat
 
 from ....agents.bargaining.outcomes import MOST_OUTCOMES, Continuous, Space
 from ....agents.bargaining.preferences.cobb_douglas import CobbDouglas
@@ -37,7 +37,7 @@ __all__ = ["Pie"]
 class Pie(Domain):
     """A pie that two parties divide."""
 
-    size: float = Field(1.0, gt=0, title="Size of the pie", description="size of the pie")
+    size: PositiveFloat = Field(1.0, title="Size of the pie", description="size of the pie")
     steps: int = Field(
         100,
         ge=1,

@@ -7,7 +7,7 @@ from math import fsum
 from typing import Annotated, Any, ClassVar, Literal
 
 import numpy as np
-from pydantic import Field, model_validator
+from pydantic import Field, NonNegativeFloat, model_validator
 
 from ....core.errors import InputError, quote_value
 from ....core.fields import Proportion
@@ -70,16 +70,13 @@ class LegislatureScenario(PartyScenario):
     break_off: float = Field(
         0.0, ge=0, lt=1, description="probability that the negotiation breaks off after a failed proposal"
     )
-    generosity: float = Field(
+    generosity: NonNegativeFloat = Field(
         1.0,
-        ge=0,
         description="share that the proposer pays for a vote, as a multiple of the voting member's continuation "
         "value (the share that this member expects if the proposal fails)",
     )
-    demand: float = Field(
-        1.0,
-        ge=0,
-        description="share that a member demands for its vote, as a multiple of its continuation value",
+    demand: NonNegativeFloat = Field(
+        1.0, description="share that a member demands for its vote, as a multiple of its continuation value"
     )
     tremble: Proportion = Field(
         0.0,

@@ -5,7 +5,7 @@
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field
+from pydantic import Field, PositiveFloat
 
 from . import Endowment
 
@@ -15,7 +15,7 @@ __all__ = ["Equal"]
 class Equal(Endowment):
     """Equal amounts."""
 
-    amount: float = Field(10.0, gt=0, description="amount of each good that each party has")
+    amount: PositiveFloat = Field(10.0, description="amount of each good that each party has")
 
     def build(self, n: int, goods: int, rng: np.random.Generator) -> NDArray[np.float64]:
         """Return the same amount for all parties and goods."""

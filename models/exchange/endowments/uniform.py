@@ -5,7 +5,7 @@
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field, model_validator
+from pydantic import Field, NonNegativeFloat, model_validator
 
 from ....core.errors import InputError
 from . import Endowment
@@ -16,7 +16,7 @@ __all__ = ["Uniform"]
 class Uniform(Endowment):
     """Independent uniform amounts."""
 
-    low: float = Field(1.0, ge=0, description="lower end of the interval")
+    low: NonNegativeFloat = Field(1.0, description="lower end of the interval")
     high: float = Field(10.0, description="upper end of the interval")
 
     @model_validator(mode="after")

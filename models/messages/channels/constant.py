@@ -12,7 +12,7 @@ References
 from typing import ClassVar
 
 import numpy as np
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ....agents.messages.machine import Message
 from . import Arrivals, Channel
@@ -25,8 +25,8 @@ class Constant(Channel):
 
     delays: ClassVar[bool] = True
 
-    delay: float = Field(
-        1.0, ge=0, title="Message delay (rounds)", description="delay of each message, in rounds"
+    delay: NonNegativeFloat = Field(
+        1.0, title="Message delay (rounds)", description="delay of each message, in rounds"
     )
 
     def route(

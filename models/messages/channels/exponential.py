@@ -14,7 +14,7 @@ from math import inf
 from typing import ClassVar
 
 import numpy as np
-from pydantic import Field
+from pydantic import Field, PositiveFloat
 
 from ....agents.messages.machine import Message
 from . import Arrivals, Channel
@@ -27,7 +27,7 @@ class Exponential(Channel):
 
     delays: ClassVar[bool] = True
 
-    mean: float = Field(1.0, gt=0, title="Mean delay (rounds)", description="mean delay, in rounds")
+    mean: PositiveFloat = Field(1.0, title="Mean delay (rounds)", description="mean delay, in rounds")
 
     def route(
         self,

@@ -16,7 +16,7 @@ from math import inf
 from typing import ClassVar
 
 import numpy as np
-from pydantic import Field
+from pydantic import Field, PositiveFloat
 
 from ....agents.messages.machine import Message
 from . import Arrivals, Channel
@@ -36,9 +36,8 @@ class HeavyTailed(Channel):
         title="Tail exponent α of delays",
         description="exponent of the tail; a smaller exponent gives a heavier tail",
     )
-    scale: float = Field(
+    scale: PositiveFloat = Field(
         1.0,
-        gt=0,
         title="Scale of delays (rounds)",
         description="delay that is exceeded with probability 2^-alpha, in rounds",
     )

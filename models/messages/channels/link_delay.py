@@ -21,7 +21,7 @@ from math import inf
 from typing import Any, ClassVar, Self
 
 import numpy as np
-from pydantic import Field, model_validator
+from pydantic import Field, PositiveFloat, model_validator
 
 from ....agents.messages.machine import Message
 from ....core.errors import InputError
@@ -36,9 +36,8 @@ class LinkDelay(Channel):
 
     delays: ClassVar[bool] = True
 
-    per_round: float = Field(
+    per_round: PositiveFloat = Field(
         1.0,
-        gt=0,
         title="Round length (units of link weight)",
         description="length of a round in the unit of the weights, such as milliseconds",
     )

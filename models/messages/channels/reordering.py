@@ -12,7 +12,7 @@ References
 """
 
 import numpy as np
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ....agents.messages.machine import Message
 from ....core.fields import Proportion
@@ -29,8 +29,8 @@ class Reordering(Channel):
         title="Probability of an extra delay",
         description="probability that a message has an extra delay",
     )
-    extra: float = Field(
-        2.0, ge=0, title="Maximum extra delay (rounds)", description="largest extra delay, in rounds"
+    extra: NonNegativeFloat = Field(
+        2.0, title="Maximum extra delay (rounds)", description="largest extra delay, in rounds"
     )
 
     def route(

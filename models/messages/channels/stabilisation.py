@@ -15,7 +15,7 @@ References
 """
 
 import numpy as np
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ....agents.messages.machine import Message
 from . import Arrivals, Channel
@@ -26,15 +26,11 @@ __all__ = ["Stabilisation"]
 class Stabilisation(Channel):
     """Bound the delays from some time on."""
 
-    at: float = Field(
-        30.0,
-        ge=0,
-        title="Global stabilisation time (rounds)",
-        description="global stabilisation time, in rounds",
+    at: NonNegativeFloat = Field(
+        30.0, title="Global stabilisation time (rounds)", description="global stabilisation time, in rounds"
     )
-    bound: float = Field(
+    bound: NonNegativeFloat = Field(
         1.0,
-        ge=0,
         title="Maximum delay after stabilisation (rounds)",
         description="greatest delay after the stabilisation time, in rounds",
     )

@@ -13,7 +13,7 @@ References
 from typing import Any, ClassVar
 
 import numpy as np
-from pydantic import Field, model_validator
+from pydantic import Field, NonNegativeFloat, model_validator
 
 from ....agents.messages.machine import Message
 from ....core.errors import InputError
@@ -27,8 +27,12 @@ class Uniform(Channel):
 
     delays: ClassVar[bool] = True
 
-    low: float = Field(0.0, ge=0, title="Minimum delay (rounds)", description="smallest delay, in rounds")
-    high: float = Field(1.0, ge=0, title="Maximum delay (rounds)", description="greatest delay, in rounds")
+    low: NonNegativeFloat = Field(
+        0.0, title="Minimum delay (rounds)", description="smallest delay, in rounds"
+    )
+    high: NonNegativeFloat = Field(
+        1.0, title="Maximum delay (rounds)", description="greatest delay, in rounds"
+    )
 
     @model_validator(mode="after")
     def _ordered(self) -> "Uniform":

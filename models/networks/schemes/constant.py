@@ -27,7 +27,7 @@ from typing import ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field
+from pydantic import Field, PositiveFloat
 
 from ....core.errors import InputError
 from ..laplacian import laplacian
@@ -45,8 +45,7 @@ class Constant(Scheme):
 
     is_local: ClassVar[bool] = True
 
-    alpha: float = Field(
-        gt=0,
+    alpha: PositiveFloat = Field(
         title="Step size α",
         description="step size; averaging converges only with a step size below 2 / (largest eigenvalue of the "
         "Laplacian)",

@@ -25,7 +25,7 @@ Examples
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ....agents.opinions.rules import within
 from ....core.errors import InputError
@@ -45,9 +45,8 @@ class Adaptive(ChangingTopology):
         title="Probability that a discordant link breaks",
         description="probability that a tie between different opinions breaks",
     )
-    epsilon: float = Field(
+    epsilon: NonNegativeFloat = Field(
         0.2,
-        ge=0,
         title="Tolerated opinion difference ε",
         description="greatest difference between two opinions at which a tie never breaks",
         json_schema_extra={"unit": "opinion"},

@@ -20,7 +20,7 @@ from math import log, pi, sqrt
 from typing import Any
 
 import numpy as np
-from pydantic import Field
+from pydantic import Field, NonNegativeFloat
 
 from ..network import Network
 from ..sampling import codes
@@ -33,9 +33,8 @@ class RandomGeometric(RandomTopology):
     """A random geometric network."""
 
     n: int = Field(100, ge=2, title="Number of nodes", description="number of nodes")
-    radius: float = Field(
+    radius: NonNegativeFloat = Field(
         0.2,
-        ge=0,
         title="Connection radius (side lengths)",
         description="greatest distance between linked nodes; the square has sides of length 1",
     )
