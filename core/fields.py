@@ -7,7 +7,17 @@ from typing import Annotated, Any, Literal, Union, get_args, get_origin
 from pydantic import AfterValidator, Field, WithJsonSchema
 from pydantic.fields import FieldInfo
 
-__all__ = ["BOUNDS", "Number", "Proportion", "bounds", "explained", "form", "index_names", "list_entry_names"]
+__all__ = [
+    "BOUNDS",
+    "Number",
+    "Proportion",
+    "bounds",
+    "declare_optional_count",
+    "explained",
+    "form",
+    "index_names",
+    "list_entry_names",
+]
 
 BOUNDS = {"ge": "at least", "gt": "greater than", "le": "at most", "lt": "less than"}
 """Pydantic's bounds in words."""
@@ -24,6 +34,11 @@ Number = Annotated[float, AfterValidator(_check_magnitude)]
 
 Proportion = Annotated[float, Field(ge=0, le=1)]
 """Type of a field for a share or a probability."""
+
+
+def declare_optional_count(description: str, *, title: str | None = None) -> Any:
+    """Return a field for a positive integer, such as a quorum. The description explains its default, which is None."""
+    return Field(None, ge=1, title=title, description=description)
 
 
 def index_names(given: Any) -> tuple[str, ...] | None:

@@ -9,6 +9,7 @@ from typing import Any, ClassVar, Literal, Self, TypeVar
 from pydantic import Field, NonNegativeFloat, field_validator
 
 from ...core.by_party import PerParty
+from ...core.fields import declare_optional_count
 from ...core.parameters import Parameters
 from .asking import Request, Worded, ask
 from .prompts import SETS, Prompts, prompts_of
@@ -81,11 +82,8 @@ class Speaker(Parameters):
         title="Language model server",
         description="name of a server, whose address is in ACCORD_LLM_URL_NAME",
     )
-    max_tokens: int | None = Field(
-        None,
-        ge=1,
-        title="Maximum answer length (tokens)",
-        description="largest number of tokens in an answer",
+    max_tokens: int | None = declare_optional_count(
+        "largest number of tokens in an answer", title="Maximum answer length (tokens)"
     )
     strict: bool = Field(
         False, title="Strict JSON schema", description="whether the request marks its JSON schema as strict"

@@ -23,6 +23,7 @@ from statistics import mean
 
 from pydantic import Field
 
+from ...core.fields import declare_optional_count
 from ..messages.mail import Mail
 from . import Entry
 from .signed_quorum import SignedQuorum
@@ -33,11 +34,9 @@ __all__ = ["SignedMedian"]
 class SignedMedian(SignedQuorum):
     """Record the median, or another trimmed mean, of the prices that a quorum of witnesses has signed."""
 
-    size: int | None = Field(
-        None,
-        ge=1,
+    size: int | None = declare_optional_count(
+        "number of witnesses whose votes a server needs; by default more than two thirds of them",
         title="Quorum size",
-        description="number of witnesses whose votes a server needs; by default more than two thirds of them",
     )
     trim: float = Field(
         0.5,

@@ -10,6 +10,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.party.parts import Agents
 from ...core.errors import InputError
+from ...core.fields import declare_optional_count
 from ...core.notes import Note
 from ..agreement import AnyScenario
 from ..limits import CONNECTIONS, MESSAGES, RELAYED, Sizes
@@ -123,11 +124,9 @@ class MessageScenario(PartyScenario):
         title="Runs outside the bounds allowed",
         description="whether to allow a run with too few parties or too many traitors for the protocol's guarantees",
     )
-    max_events: int | None = Field(
-        None,
-        ge=1,
+    max_events: int | None = declare_optional_count(
+        "maximal number of events in a run; none: 1,000,000, times the same factor as for max_steps",
         title="Fixed limit on events",
-        description="maximal number of events in a run; none: 1,000,000, times the same factor as for max_steps",
     )
     parties: Parties = declare_parties_field()
 

@@ -50,6 +50,7 @@ from typing import Any, ClassVar, Literal, NamedTuple
 
 from pydantic import Field
 
+from ....core.fields import declare_optional_count
 from ..machine import Decide, Effect, Flip, Machine, Message, Seat, Send, Step, Value
 from . import Faults, Problem, Protocol, Timing, exactly
 
@@ -77,24 +78,17 @@ class BenOr(Protocol):
     timing: ClassVar[Timing] = Timing.ASYNCHRONOUS
     faults: ClassVar[Faults] = Faults.OMISSION
 
-    propose: int | None = Field(
-        None,
-        ge=1,
+    propose: int | None = declare_optional_count(
+        "number of reports of the same value that a party needs to propose this value; by default n // 2 + 1",
         title="Threshold for proposing (messages)",
-        description="number of reports of the same value that a party needs to propose this value; "
-        "by default n // 2 + 1",
     )
-    adopt: int | None = Field(
-        None,
-        ge=1,
+    adopt: int | None = declare_optional_count(
+        "number of proposals of the same value that a party needs to adopt this value; by default 1",
         title="Threshold for adopting (messages)",
-        description="number of proposals of the same value that a party needs to adopt this value; by default 1",
     )
-    decide: int | None = Field(
-        None,
-        ge=1,
+    decide: int | None = declare_optional_count(
+        "number of proposals of the same value that a party needs to decide this value; by default f + 1",
         title="Threshold for deciding (messages)",
-        description="number of proposals of the same value that a party needs to decide this value; by default f + 1",
     )
     coin: Literal["fair", "zero", "own"] = Field(
         "fair",

@@ -30,8 +30,7 @@ Examples
 
 from typing import ClassVar
 
-from pydantic import Field
-
+from ....core.fields import declare_optional_count
 from . import Faults
 from .ben_or import BenOr
 
@@ -46,25 +45,19 @@ class BenOrByzantine(BenOr):
 
     faults: ClassVar[Faults] = Faults.BYZANTINE
 
-    propose: int | None = Field(
-        None,
-        ge=1,
+    propose: int | None = declare_optional_count(
+        "number of reports of the same value that a party needs to propose this value; "
+        "by default (n + f) // 2 + 1",
         title="Threshold for proposing (messages)",
-        description="number of reports of the same value that a party needs to propose this value; "
-        "by default (n + f) // 2 + 1",
     )
-    adopt: int | None = Field(
-        None,
-        ge=1,
+    adopt: int | None = declare_optional_count(
+        "number of proposals of the same value that a party needs to adopt this value; by default f + 1",
         title="Threshold for adopting (messages)",
-        description="number of proposals of the same value that a party needs to adopt this value; by default f + 1",
     )
-    decide: int | None = Field(
-        None,
-        ge=1,
-        title="Threshold for deciding (messages)",
-        description="number of proposals of the same value that a party needs to decide this value; "
+    decide: int | None = declare_optional_count(
+        "number of proposals of the same value that a party needs to decide this value; "
         "by default (n + f) // 2 + 1",
+        title="Threshold for deciding (messages)",
     )
 
     def least(self, f: int) -> int:

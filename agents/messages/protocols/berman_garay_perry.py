@@ -33,8 +33,8 @@ from dataclasses import dataclass
 from typing import ClassVar
 
 import numpy as np
-from pydantic import Field
 
+from ....core.fields import declare_optional_count
 from ..lockstep import Lockstep, Memory, Said, Values
 from ..machine import Machine, Message, Seat, Value
 from . import Problem, Protocol, Timing, at_least, exactly
@@ -53,29 +53,20 @@ class BermanGarayPerry(Protocol):
     timing: ClassVar[Timing] = Timing.SYNCHRONOUS
     first_node_leads: ClassVar[bool] = True
 
-    support: int | None = Field(
-        None,
-        ge=1,
+    support: int | None = declare_optional_count(
+        "number of votes for the same value that a party needs to propose this value; by default n - f",
         title="Threshold for proposing (messages)",
-        description="number of votes for the same value that a party needs to propose this value; by default n - f",
     )
-    adopt: int | None = Field(
-        None,
-        ge=1,
+    adopt: int | None = declare_optional_count(
+        "number of proposals of the same value that a party needs to take this value; by default f + 1",
         title="Threshold for adopting (messages)",
-        description="number of proposals of the same value that a party needs to take this value; by default f + 1",
     )
-    keep: int | None = Field(
-        None,
-        ge=1,
+    keep: int | None = declare_optional_count(
+        "number of proposals of its own value that a party needs to ignore the king; by default n - f",
         title="Threshold for ignoring the king (messages)",
-        description="number of proposals of its own value that a party needs to ignore the king; by default n - f",
     )
-    phases: int | None = Field(
-        None,
-        ge=1,
-        title="Number of phases",
-        description="number of phases, each with its own king; by default f + 1",
+    phases: int | None = declare_optional_count(
+        "number of phases, each with its own king; by default f + 1", title="Number of phases"
     )
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:

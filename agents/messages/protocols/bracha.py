@@ -31,8 +31,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import ClassVar, NamedTuple
 
-from pydantic import Field
-
+from ....core.fields import declare_optional_count
 from ..machine import Decide, Effect, Machine, Message, Seat, Send, Step, Value, is_value
 from . import Problem, Protocol, Timing, exactly
 
@@ -62,24 +61,18 @@ class Bracha(Protocol):
     all_to_all: ClassVar[bool] = True
     timing: ClassVar[Timing] = Timing.ASYNCHRONOUS
 
-    echo: int | None = Field(
-        None,
-        ge=1,
+    echo: int | None = declare_optional_count(
+        "number of echoes of the same value that a party needs to send ready; by default (n + f) // 2 + 1",
         title="Echo threshold (messages)",
-        description="number of echoes of the same value that a party needs to send ready; by default (n + f) // 2 + 1",
     )
-    amplify: int | None = Field(
-        None,
-        ge=1,
+    amplify: int | None = declare_optional_count(
+        "number of ready messages for the same value that are also enough to send ready; by default f + 1",
         title="Amplification threshold (messages)",
-        description="number of ready messages for the same value that are also enough to send ready; by default f + 1",
     )
-    deliver: int | None = Field(
-        None,
-        ge=1,
-        title="Delivery threshold (messages)",
-        description="number of ready messages for the same value that a party needs to deliver this value; "
+    deliver: int | None = declare_optional_count(
+        "number of ready messages for the same value that a party needs to deliver this value; "
         "by default 2f + 1",
+        title="Delivery threshold (messages)",
     )
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:

@@ -36,8 +36,7 @@ Examples
 from collections.abc import Mapping
 from typing import ClassVar
 
-from pydantic import Field
-
+from ....core.fields import declare_optional_count
 from ..machine import Machine, Message, Seat, Value
 from ..signature_chain import Gatherer, Signed, made_up
 from . import Problem, Protocol, Timing, at_least
@@ -53,8 +52,8 @@ class DolevStrong(Protocol):
     signed: ClassVar[bool] = True
     fallback: ClassVar[Value | None] = 0
 
-    rounds: int | None = Field(
-        None, ge=1, title="Number of rounds", description="number of rounds; by default f + 1"
+    rounds: int | None = declare_optional_count(
+        "number of rounds; by default f + 1", title="Number of rounds"
     )
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:

@@ -29,8 +29,8 @@ from dataclasses import dataclass
 from typing import ClassVar
 
 import numpy as np
-from pydantic import Field
 
+from ....core.fields import declare_optional_count
 from ..lockstep import Lockstep, Memory, Said, Values
 from ..machine import Machine, Message, Seat, Value
 from . import Faults, Problem, Protocol, Timing, at_least
@@ -46,8 +46,8 @@ class FloodSet(Protocol):
     timing: ClassVar[Timing] = Timing.SYNCHRONOUS
     faults: ClassVar[Faults] = Faults.CRASH
 
-    rounds: int | None = Field(
-        None, ge=1, title="Number of rounds", description="number of rounds; by default f + 1"
+    rounds: int | None = declare_optional_count(
+        "number of rounds; by default f + 1", title="Number of rounds"
     )
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:

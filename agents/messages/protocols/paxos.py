@@ -38,6 +38,7 @@ from typing import Any, ClassVar, NamedTuple
 
 from pydantic import Field, PositiveFloat
 
+from ....core.fields import declare_optional_count
 from ..machine import Decide, Effect, Machine, Message, Persist, Seat, Send, Step, Timer, Value, is_value
 from . import Faults, Problem, Protocol, Timing
 
@@ -77,17 +78,13 @@ class Paxos(Protocol):
     faults: ClassVar[Faults] = Faults.RECOVERY
     persists: ClassVar[bool] = True
 
-    phase1: int | None = Field(
-        None,
-        ge=1,
+    phase1: int | None = declare_optional_count(
+        "number of promises that a proposer needs before it asks for a value; by default n // 2 + 1",
         title="Quorum size in phase 1",
-        description="number of promises that a proposer needs before it asks for a value; by default n // 2 + 1",
     )
-    phase2: int | None = Field(
-        None,
-        ge=1,
+    phase2: int | None = declare_optional_count(
+        "number of *accepted* messages for one ballot that a party needs to decide; by default n // 2 + 1",
         title="Quorum size in phase 2",
-        description="number of *accepted* messages for one ballot that a party needs to decide; by default n // 2 + 1",
     )
     patience: PositiveFloat = Field(
         4.0,

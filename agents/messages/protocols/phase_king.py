@@ -33,8 +33,8 @@ from typing import ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
-from pydantic import Field
 
+from ....core.fields import declare_optional_count
 from ..lockstep import Lockstep, Memory, Said, Values
 from ..machine import Machine, Message, Seat, Value
 from . import Problem, Protocol, Timing, at_least, exactly
@@ -51,18 +51,12 @@ class PhaseKing(Protocol):
     timing: ClassVar[Timing] = Timing.SYNCHRONOUS
     first_node_leads: ClassVar[bool] = True
 
-    keep: int | None = Field(
-        None,
-        ge=1,
+    keep: int | None = declare_optional_count(
+        "number of votes for its own value that a party needs to ignore the king; by default n // 2 + f + 1",
         title="Threshold for ignoring the king (messages)",
-        description="number of votes for its own value that a party needs to ignore the king; "
-        "by default n // 2 + f + 1",
     )
-    phases: int | None = Field(
-        None,
-        ge=1,
-        title="Number of phases",
-        description="number of phases, each with its own king; by default f + 1",
+    phases: int | None = declare_optional_count(
+        "number of phases, each with its own king; by default f + 1", title="Number of phases"
     )
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:

@@ -29,6 +29,7 @@ from typing import Literal
 
 from pydantic import Field, NonNegativeFloat
 
+from ....core.fields import declare_optional_count
 from ..record import PublicRecord, proves_ban
 from ..tally import Accusation, Dealt, Tally
 from .own import Own
@@ -59,11 +60,9 @@ class Accusers(Own):
         title="Public record of accusations",
         description="whether everybody reads the same signed accusations; false: traders hear only their neighbours",
     )
-    forget: int | None = Field(
-        None,
-        ge=1,
+    forget: int | None = declare_optional_count(
+        "number of periods for which an accusation stands; none: for ever",
         title="Lifetime of an accusation (periods)",
-        description="number of periods for which an accusation stands; none: for ever",
     )
     deposit: NonNegativeFloat = Field(
         0.0, title="Deposit (monetary units)", description="money that each name pledges, rounded to the tick"

@@ -63,6 +63,7 @@ from typing import ClassVar
 
 from pydantic import Field, PositiveFloat
 
+from ....core.fields import declare_optional_count
 from ...messages.base import Faults, Problem, Protocol, Timing, at_least, exactly
 from ...messages.machine import Machine, Message, Seat, Value
 from ..client import Client, Reply, Request
@@ -85,8 +86,8 @@ class HotStuff(Protocol):
     concurrent: ClassVar[bool] = True
     persists: ClassVar[bool] = True
 
-    quorum: int | None = Field(
-        None, ge=1, title="Quorum size", description="number of votes in a certificate; None: n - f"
+    quorum: int | None = declare_optional_count(
+        "number of votes in a certificate; None: n - f", title="Quorum size"
     )
     chain: int = Field(
         3,

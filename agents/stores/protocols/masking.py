@@ -36,6 +36,7 @@ from typing import ClassVar
 
 from pydantic import Field
 
+from ....core.fields import declare_optional_count
 from ...messages.base import Faults, exactly
 from ..registers.base import Consistency, QuorumProtocol
 from ..registers.quorums import Purpose
@@ -50,10 +51,8 @@ class Masking(QuorumProtocol):
     purpose: ClassVar[Purpose] = Purpose.MASKING
 
     repair: bool = Field(False, description="whether a read stores its result at a quorum before it returns")
-    vouchers: int | None = Field(
-        None,
-        ge=1,
-        description="number of servers that must confirm a value or a stamp before a client accepts it; None: f + 1",
+    vouchers: int | None = declare_optional_count(
+        "number of servers that must confirm a value or a stamp before a client accepts it; None: f + 1"
     )
 
     @property

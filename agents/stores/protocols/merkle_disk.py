@@ -50,6 +50,7 @@ from typing import Any, ClassVar, Literal, NamedTuple
 
 from pydantic import Field, PositiveFloat, model_validator
 
+from ....core.fields import declare_optional_count
 from ...merkle.disk import Disk
 from ...merkle.hashing import Digest, Hashing
 from ...messages.base import Faults, Problem, Protocol, Timing
@@ -79,11 +80,9 @@ class MerkleDisk(Protocol):
         4.0, description="rounds after which an owner repeats a request, and a server asks for missing writes"
     )
     digest: Digest = Field("sha256", description="name of the hash function in hashlib")
-    bits: int | None = Field(
-        None,
-        ge=1,
-        description="number of bits to which hashes are truncated, with a different salt in each run; "
-        "None: complete hashes",
+    bits: int | None = declare_optional_count(
+        "number of bits to which hashes are truncated, with a different salt in each run; "
+        "None: complete hashes"
     )
     cut: Literal["every-level", "root"] = Field(
         "every-level",

@@ -77,6 +77,7 @@ from typing import ClassVar
 
 from pydantic import Field
 
+from ....core.fields import declare_optional_count
 from ...messages.base import Faults, Problem, Protocol, Timing, at_least, exactly
 from ...messages.machine import Machine, Message, Seat, State, Value
 from ..client import Client, Reply, Request
@@ -131,25 +132,18 @@ class PBFT(Protocol):
         title="Checkpoint interval (batches)",
         description="number of batches between two checkpoints",
     )
-    prepare: int | None = Field(
-        None,
-        ge=1,
+    prepare: int | None = declare_optional_count(
+        "number of servers that must accept a batch before servers send commit messages; "
+        "None: (n + f) // 2 + 1",
         title="Prepare quorum size",
-        description="number of servers that must accept a batch before servers send commit messages; "
-        "None: (n + f) // 2 + 1",
     )
-    commit: int | None = Field(
-        None,
-        ge=1,
+    commit: int | None = declare_optional_count(
+        "number of servers that must send commit messages before a batch is executed; None: (n + f) // 2 + 1",
         title="Commit quorum size",
-        description="number of servers that must send commit messages before a batch is executed; "
-        "None: (n + f) // 2 + 1",
     )
-    change: int | None = Field(
-        None,
-        ge=1,
+    change: int | None = declare_optional_count(
+        "number of servers that must ask for a view before it starts; None: (n + f) // 2 + 1",
         title="View-change quorum size",
-        description="number of servers that must ask for a view before it starts; None: (n + f) // 2 + 1",
     )
     keep: bool = Field(
         True,

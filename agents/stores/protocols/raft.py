@@ -53,6 +53,7 @@ from typing import Any, ClassVar, NamedTuple
 from pydantic import Field, model_validator
 
 from ....core.errors import InputError
+from ....core.fields import declare_optional_count
 from ...messages.base import Faults, Problem, Protocol, Timing, at_least
 from ...messages.machine import (
     Commit,
@@ -192,11 +193,9 @@ class Raft(Protocol):
         title="Heartbeat interval (rounds)",
         description="rounds between two messages of a leader that has no new entries",
     )
-    quorum: int | None = Field(
-        None,
-        ge=1,
+    quorum: int | None = declare_optional_count(
+        "number of servers needed to elect a leader or to commit an entry; None: a majority",
         title="Quorum size",
-        description="number of servers needed to elect a leader or to commit an entry; None: a majority",
     )
 
     pre_vote: bool = Field(

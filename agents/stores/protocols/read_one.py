@@ -31,6 +31,7 @@ from typing import ClassVar
 from pydantic import Field
 
 from ....core.errors import InputError
+from ....core.fields import declare_optional_count
 from ...messages.base import Faults, Timing, at_least
 from ...messages.machine import Machine, Seat, Step
 from ..registers.base import Consistency, RegisterProtocol
@@ -48,11 +49,8 @@ class ReadOne(RegisterProtocol):
     timing: ClassVar[Timing] = Timing.SYNCHRONOUS
     faults: ClassVar[Faults] = Faults.CRASH
 
-    quorum: int | None = Field(
-        None,
-        ge=1,
-        description="number of servers whose answers are enough to end a write; "
-        "None: all servers that have not crashed",
+    quorum: int | None = declare_optional_count(
+        "number of servers whose answers are enough to end a write; None: all servers that have not crashed"
     )
     repair: bool = Field(
         False, description="whether a read stores its result at all servers before it returns"

@@ -17,6 +17,7 @@ from typing import ClassVar
 from pydantic import Field, PositiveFloat, model_validator
 
 from ....core.errors import InputError
+from ....core.fields import declare_optional_count
 from ....core.nodes import Node, WithNodes
 from ...messages.base import Problem, Protocol, Timing, at_least
 from ...messages.keys import Keys
@@ -99,26 +100,20 @@ class QuorumProtocol(RegisterProtocol, WithNodes):
     purpose: ClassVar[Purpose]
     node_field: ClassVar[str] = "quorums"
 
-    quorum: int | None = Field(
-        None,
-        ge=1,
-        description="number of servers in a quorum; None: the smallest safe number, but at most n - f",
+    quorum: int | None = declare_optional_count(
+        "number of servers in a quorum; None: the smallest safe number, but at most n - f"
     )
     quorums: tuple[tuple[Node, ...], ...] | None = Field(
         None,
         description="the quorums, each a list of ids or names of servers; None: all sets of `quorum` servers",
     )
-    read_quorum: int | None = Field(
-        None,
-        ge=1,
-        description="number of servers that a client asks for versions, if it differs from `write_quorum`; None: the "
-        "smallest safe number",
+    read_quorum: int | None = declare_optional_count(
+        "number of servers that a client asks for versions, if it differs from `write_quorum`; None: the "
+        "smallest safe number"
     )
-    write_quorum: int | None = Field(
-        None,
-        ge=1,
-        description="number of servers that must store a version, if it differs from `read_quorum`; None: the smallest "
-        "safe number",
+    write_quorum: int | None = declare_optional_count(
+        "number of servers that must store a version, if it differs from `read_quorum`; None: the smallest "
+        "safe number"
     )
     repair: bool = Field(True, description="whether a read stores its result at a quorum before it returns")
     patience: PositiveFloat = Field(

@@ -24,6 +24,7 @@ import numpy as np
 from pydantic import Field, model_validator
 
 from ....core.errors import InputError
+from ....core.fields import declare_optional_count
 from ..bargain import Bargain
 from ..files import checked_path, digest, read
 from . import Domain
@@ -48,12 +49,10 @@ class File(Domain):
         title="Number of levels per issue",
         description="number of evenly spaced values of each continuous issue for which the file gives no `levels`",
     )
-    rounds: int | None = Field(
-        None,
-        ge=1,
-        title="Number of rounds",
-        description="number of rounds in the negotiation; required if a Genius profile has a discount factor below 1, "
+    rounds: int | None = declare_optional_count(
+        "number of rounds in the negotiation; required if a Genius profile has a discount factor below 1, "
         "which applies to all rounds together",
+        title="Number of rounds",
     )
     reservation: OtherReservation = None
     reservation_of: ReservationOf = None
