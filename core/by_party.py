@@ -14,6 +14,7 @@ from numpy.typing import NDArray
 from pydantic import (
     BeforeValidator,
     ConfigDict,
+    Field,
     PlainSerializer,
     PrivateAttr,
     WithJsonSchema,
@@ -31,6 +32,7 @@ __all__ = [
     "FromAttribute",
     "GivenNumbers",
     "PerParty",
+    "declare_attribute_field",
     "name_in",
     "numbers_in",
     "serialised",
@@ -123,6 +125,12 @@ class ByParty(Parameters):
             key = name if name.isdecimal() else written(name)  # a node id needs no quotes
             entries.append(f"{key}: {format_part(part)}")
         return "{" + ", ".join(entries) + "}"
+
+
+def declare_attribute_field(default: str, entries: str) -> Any:
+    """Return the field `attribute` of a `FromAttribute` that reads some `entries`, such as "tactics"."""
+    description = f"name of the node attribute with the {entries}"
+    return Field(default, title=f"Node attribute with the {entries}", description=description)
 
 
 class FromAttribute(Parameters):

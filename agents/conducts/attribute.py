@@ -3,9 +3,7 @@
 Parties with an empty entry or the entry ``honest`` are honest. All others are traitors.
 """
 
-from pydantic import Field
-
-from ...core.by_party import FromAttribute
+from ...core.by_party import FromAttribute, declare_attribute_field
 from ._several import Several
 
 __all__ = ["Attribute"]
@@ -14,8 +12,4 @@ __all__ = ["Attribute"]
 class Attribute(FromAttribute, Several):
     """The conducts that an attribute of the nodes names."""
 
-    attribute: str = Field(
-        "conduct",
-        title="Node attribute with the conducts",
-        description="name of the node attribute with the conducts",
-    )
+    attribute: str = declare_attribute_field("conduct", "conducts")

@@ -2,9 +2,7 @@
 
 from typing import Any
 
-from pydantic import Field
-
-from ....core.by_party import FromAttribute, PerParty
+from ....core.by_party import FromAttribute, PerParty, declare_attribute_field
 from ....core.errors import InputError
 from ..view import View
 from . import Tactic, tactics
@@ -15,11 +13,7 @@ __all__ = ["Attribute"]
 class Attribute(FromAttribute, PerParty, Tactic):
     """The tactics that an attribute of the nodes names."""
 
-    attribute: str = Field(
-        "tactic",
-        title="Node attribute with the tactics",
-        description="name of the node attribute with the tactics",
-    )
+    attribute: str = declare_attribute_field("tactic", "tactics")
 
     def value(self, entry: Any) -> Tactic:
         """Return the tactic of a party."""

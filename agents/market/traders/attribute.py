@@ -3,9 +3,8 @@
 from typing import Any
 
 import numpy as np
-from pydantic import Field
 
-from ....core.by_party import FromAttribute, PerParty
+from ....core.by_party import FromAttribute, PerParty, declare_attribute_field
 from ....core.errors import InputError
 from . import Mind, Seats, Trader, traders
 
@@ -15,11 +14,7 @@ __all__ = ["Attribute"]
 class Attribute(FromAttribute, PerParty, Trader):
     """The strategies that an attribute of the nodes names."""
 
-    attribute: str = Field(
-        "trader",
-        title="Node attribute with the strategies",
-        description="name of the node attribute with the strategies",
-    )
+    attribute: str = declare_attribute_field("trader", "strategies")
 
     def value(self, entry: Any) -> Trader:
         """Return the strategy of a trader."""
