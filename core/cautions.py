@@ -113,6 +113,14 @@ class Caution(str):
         return cls(text, CautionKind.IDLE_SETTING, subject=subject, plain=plain)
 
     @classmethod
+    def decisive(
+        cls, subject: str, text: str, *, results: Iterable[str] = (), caption: str = "", plain: str = ""
+    ) -> "Caution":
+        """Return a caution that says that the parameter `subject` decides results, although users may not notice it."""
+        kind = CautionKind.DECISIVE_SETTING
+        return cls(text, kind, subject=subject, results=results, caption=caption, plain=plain)
+
+    @classmethod
     def from_json(cls, stored: Mapping[str, Any]) -> Self:
         """Return the caution that `to_json` has described."""
         return cls(

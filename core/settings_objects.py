@@ -15,7 +15,7 @@ from typing import Any
 
 from pydantic import BaseModel, ValidationError
 
-from .cautions import Caution, CautionKind, issue_caution
+from .cautions import Caution, issue_caution
 from .errors import InputError, SettingWarning, UnknownNameError, quote_value
 from .named_objects import search_with_cache
 from .parameters import Parameters
@@ -181,7 +181,7 @@ def _check_other_entries_survive(name: str, settings: Any, replaced: Collection[
                 f"{start}, which would change {name}.{key} from {quote_value(old)} to {quote_value(new)}; {fix}"
             )
         text = f"{start}, which changes {name}.{key} a second time; if your results depend on it, {fix}"
-        issue_caution(Caution(text, CautionKind.DECISIVE_SETTING, subject=f"{name}.{key}"))
+        issue_caution(Caution.decisive(f"{name}.{key}", text))
 
 
 def _list_changes_of_rebuild(roots: list[Any]) -> list[tuple[str, Any, Any, bool]]:

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from difflib import get_close_matches
 from typing import Any
 
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from ...core.dotted_parameters import get_default_or_none, holds_user_settings
 from ...core.errors import quote_value
 from ...core.parameters import Parameters, is_of_accord
@@ -33,7 +33,7 @@ def describe_doubtful_keys(
             if not holds_user_settings(scenario_class, name, settings):
                 continue
             if sentence := _describe_doubtful_key(name, settings, path):
-                cautions.append(Caution(sentence, CautionKind.DECISIVE_SETTING, subject=factor))
+                cautions.append(Caution.decisive(factor, sentence))
                 break
     return cautions
 
@@ -50,7 +50,7 @@ def describe_shadowed_parameters(levels: Mapping[str, Sequence[Any]]) -> list[Ca
                         f"{factor} sets the parameter of the model, and not that of {type(part).__name__}; write "
                         f"{dotted} for your class, or set both to confirm that you mean the model"
                     )
-                    cautions[dotted] = Caution(text, CautionKind.DECISIVE_SETTING, subject=factor)
+                    cautions[dotted] = Caution.decisive(factor, text)
     return list(cautions.values())
 
 

@@ -8,7 +8,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from ...core.dotted_parameters import get_default_or_none
 from ...core.settings_objects import find_annotation
 from ...core.signatures import read_signature
@@ -34,7 +34,7 @@ def describe_doubtful_range(
         f"{factor} is declared as a float, but its range has integer bounds, so only whole numbers are drawn; write "
         f'"{span.low:.1f}..{span.high:.1f}{scale}" to draw fractions, or list the whole numbers'
     )
-    return [Caution(text, CautionKind.DECISIVE_SETTING, subject=factor)]
+    return [Caution.decisive(factor, text)]
 
 
 def describe_range_of_two_values(
@@ -60,7 +60,7 @@ def describe_range_of_two_values(
         f"the range of {factor} has integer bounds, so the search tries only {low} and {high}; write "
         f'"{finer}" to try fractions, or list the two values'
     )
-    return [Caution(text, CautionKind.DECISIVE_SETTING, subject=factor)]
+    return [Caution.decisive(factor, text)]
 
 
 def _has_float_annotation(model: type[AgreementModel], listed: Design, factor: str) -> bool:

@@ -189,7 +189,7 @@ class SettingCautions:
         """Return a caution if a topology has its default size, and another topology has a different size."""
         sentence = self._describe_unequal_sizes()
         plain = "the networks differ in size, so the results mix the effects of size and topology"
-        caution = Caution(sentence, CautionKind.DECISIVE_SETTING, subject="network", plain=plain)
+        caution = Caution.decisive("network", sentence, plain=plain)
         return [caution] if sentence else []
 
     def _describe_unequal_sizes(self) -> str:

@@ -8,7 +8,7 @@ from ...agents.bargaining.tactics.equilibrium import Equilibrium
 from ...agents.conducts.bluff import Bluff
 from ...agents.conducts.ring import Ring
 from ...agents.conducts.shill import Shill
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from .checks import collect_tactics
 from .domains.trade import Trade
 from .session import Table
@@ -18,18 +18,16 @@ if TYPE_CHECKING:
 
 __all__ = ["generate_claim_cautions"]
 
-_WEAK_BLUFF = Caution(
+_WEAK_BLUFF = Caution.decisive(
+    "conduct",
     "a bluff changes only the reservation utility if it has your own class, or if a language model or a person takes "
     "part, so under discounting it does not act like a false price; use conduct=misreport",
-    CautionKind.DECISIVE_SETTING,
-    subject="conduct",
     plain="a bluff changes only the reservation utility, so under discounting it does not act like a false price",
 )
-_MISSED_PARTNER = Caution(
+_MISSED_PARTNER = Caution.decisive(
+    "conduct",
     "the member of a ring bargained only with its first partners and missed a better one, so the order of the parties "
     "decides the gains; set conduct.active to the number of a member's partners",
-    CautionKind.DECISIVE_SETTING,
-    subject="conduct",
     plain="a member of the bidding ring missed a better partner, so the order of the parties decides the gains",
 )
 

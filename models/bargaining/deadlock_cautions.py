@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from ..deals.deal import Ending
 from ..deals.default_conduct import HARMED_RESULTS
 from ..scenario import Scenario
@@ -126,11 +126,10 @@ def _describe_early_deadline(outcome_count: int, step_limit: int) -> Caution:
     fix = f"deadline={rounds}"
     if rounds > step_limit:
         fix += f" and max_steps={rounds}"
-    return Caution(
+    return Caution.decisive(
+        "deadline",
         "the default deadline stopped parties that concede step by step, although a deal was possible; to give each "
         f"party time to offer every outcome, use {fix}",
-        CautionKind.DECISIVE_SETTING,
-        subject="deadline",
         results=_RESULTS,
         caption="the default deadline prevented deals",
         plain="the deadline stopped parties that concede step by step, although a deal was possible",
@@ -139,11 +138,10 @@ def _describe_early_deadline(outcome_count: int, step_limit: int) -> Caution:
 
 def _describe_stuck_tactics() -> Caution:
     fix = 'tactic="zeuthen", rivals="zeuthen" and information="complete"'
-    return Caution(
+    return Caution.decisive(
+        "tactic",
         "possible deals failed, because the default tactic concedes late, and monotonic concession ends after one "
         f"round without a concession; use {fix}",
-        CautionKind.DECISIVE_SETTING,
-        subject="tactic",
         results=_RESULTS,
         caption="the default tactic gets stuck",
         plain="monotonic concession missed possible deals, because the parties' tactic concedes too late for it",
@@ -154,11 +152,10 @@ def _describe_sealed_hagglers(*, has_other_procedures: bool) -> Caution:
     fix = 'tactic="chatterjee-samuelson" and rivals="chatterjee-samuelson"'
     if has_other_procedures:  # with these tactics, they would no longer haggle
         fix += " only for this procedure, in a separate sweep or with nested"
-    return Caution(
+    return Caution.decisive(
+        "tactic",
         "sealed offers led to no deal, because a tactic that haggles, like the default, opens with its highest demand "
         f"and gets no second round; use {fix}",
-        CautionKind.DECISIVE_SETTING,
-        subject="tactic",
         results=_RESULTS,
         caption="tactics that haggle make no deal with sealed offers",
         plain="sealed offers led to no deal, because a tactic made for haggling submits its highest demand",

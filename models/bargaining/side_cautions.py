@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING
 
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from ..networks.sides import is_bipartite
 from ..networks.topologies import find_innermost_topology
 from ..networks.topologies.file import File
@@ -34,11 +34,10 @@ def list_side_cautions(scenario: "NegotiationScenario") -> list[Caution]:
         return []
 
     finding = f"the two sides of the network do not decide who plays {names[0]} and who plays {names[1]}"
-    caution = Caution(
+    caution = Caution.decisive(
+        "roles",
         f"{finding}; list the nodes in a table with the columns name and role, and use "
         'parties="roles.csv" and roles="attribute(name=role)", or keep these results with roles=None',
-        CautionKind.DECISIVE_SETTING,
-        subject="roles",
         results=SPLIT_RESULTS,
         caption=finding,
     )

@@ -28,7 +28,7 @@ from scipy.sparse import csr_array
 from ...agents.conducts import Claims
 from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.opinions.rules import Rule
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from ..deals.assumptions import DealingAssumptions, declare_wider_rings
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
@@ -58,11 +58,10 @@ _MAX_DEFAULT_LIMIT = 500_000  # greatest default step limit that an estimate can
 # if it still goes on so many rounds after the last event.
 _ROUNDS_BEFORE_SHORTCUT = 50
 
-_UNBALANCED_VCG = Caution(
+_UNBALANCED_VCG = Caution.decisive(
+    "payment",
     "with payment=vcg, the schedule missed the demand, so even idle units are paid for a shortage or charged for a "
     "surplus; use payment=uniform",
-    CautionKind.DECISIVE_SETTING,
-    subject="payment",
     results=("paid", "honest_gain", "traitor_gain"),
 )
 

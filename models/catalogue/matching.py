@@ -26,7 +26,7 @@ from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.conducts.extreme import Extreme
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.negotiator import Negotiator
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ..deals.assumptions import DealingAssumptions, declare_wider_rings
 from ..deals.base import DealingModel, DealingScenario
@@ -53,11 +53,10 @@ Values = NDArray[np.float64]
 # Statements count as equal if they differ by at most this share of the greatest value of a deal.
 _ROUNDING = 1e-9
 
-_TIES = Caution(
+_TIES = Caution.decisive(
+    "network",
     "ties between matchings kept the parties from a stable outcome, so their gains can hide their bargaining power; "
     "let the weights of the links differ by a few per cent, or record the parties and read their column due",
-    CautionKind.DECISIVE_SETTING,
-    subject="network",
 )
 
 

@@ -11,7 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.language.server import HaltError
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from ...core.side_effects import SideEffectError
 from ..placements import Placement
 from ..placements._search import draw_candidates, measure_trials
@@ -60,10 +60,9 @@ def choose_nodes_by_loss(model: "DealingModel[Any]", placement: Placement) -> Ch
 
     other_harms = [harm for _, harm in measures]
     text = _HAS_FAILED if baseline is None else _HAS_OTHER_PARTIES
-    caution = Caution(
+    caution = Caution.decisive(
+        "placement",
         text,
-        CautionKind.DECISIVE_SETTING,
-        subject="placement",
         plain="the worst placement minimises the honest parties' gain, so it may merely turn the best earners into "
         "traitors",
     )

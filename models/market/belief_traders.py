@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ...agents.market.traders.gjerstad_dickhaut import GjerstadDickhaut
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
 
 if TYPE_CHECKING:
@@ -24,11 +24,10 @@ def generate_belief_cautions(scenario: MarketScenario) -> Iterator[Caution]:
     if isinstance(scenario.institution, ContinuousDoubleAuction):
         return
     if any(isinstance(strategy, GjerstadDickhaut) for strategy in scenario.assigned_strategies):
-        yield Caution(
+        yield Caution.decisive(
+            "trader",
             "gjerstad-dickhaut traders learn from the open quotes of a continuous double auction, and can miss most "
             "trades in other institutions; use institution=continuous-double-auction, or the strategy shaded",
-            CautionKind.DECISIVE_SETTING,
-            subject="trader",
             plain="Gjerstad-Dickhaut traders are designed for the continuous double auction, and can miss most "
             "trades in other institutions",
         )

@@ -33,7 +33,7 @@ import numpy as np
 from ...agents.market.traders import ROUNDING
 from ...agents.market.traders.truthful import Truthful
 from ...agents.market.traders.zip import Zip
-from ...core.cautions import Caution, CautionKind, Finding
+from ...core.cautions import Caution, Finding
 from ..deals.ranges import range_text
 from ..networks.built import Same, build
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
@@ -140,22 +140,20 @@ def range_cautions(scenario: MarketScenario) -> Iterator[str]:
             plain="the tick size is large for the spread of values and costs, so rounding can decide the results",
         )
     elif coarse.span / tick < _FEW_TICKS + ROUNDING and _has_slow_zip_traders(scenario):
-        yield Caution(
+        yield Caution.decisive(
+            "trader",
             f"zip traders with the default nudge can miss many trades, because {coarse.text} span only "
             f"{coarse.span / tick:.2g} ticks; use zip(nudge=5), or a smaller tick",
-            CautionKind.DECISIVE_SETTING,
-            subject="trader",
             plain="ZIP traders can miss many trades, because the values and costs span only a few ticks",
         )
     for stage in stages:
         low, high = _find_permitted_range(scenario, stage)
         if stage.span < LEAST_SHARE * (high - low) * (1 - ROUNDING) and not _is_truthful(scenario):
-            yield Caution(
+            yield Caution.decisive(
+                "valuation",
                 f"{stage.text} fill only {100 * stage.span / (high - low):.2g} % of the price range "
                 f"from {low:.12g} to {high:.12g}; traders start from its ends, so the range can decide the "
                 f"results; {_narrower(scenario.valuation, tick)}",
-                CautionKind.DECISIVE_SETTING,
-                subject="valuation",
                 plain="the price range is much wider than the spread of values and costs, which can decide the results",
             )
             return

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from ...agents.market.traders.zip import Zip
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from .institutions.call_auction import CallAuction
 
 if TYPE_CHECKING:
@@ -30,11 +30,10 @@ def generate_sealed_zip_cautions(scenario: MarketScenario) -> Iterator[Caution]:
 
     lowest_cost = scenario.valuation.build_example().supply[0]
     if lowest_cost + scenario.tax > 0:  # a seller without costs never raises its ask
-        yield Caution(
+        yield Caution.decisive(
+            "trader",
             "zip traders do not learn from the rejected orders of a call auction, so their margins can grow until "
             "trade stops for good; use institution=continuous-double-auction, or the strategy shaded",
-            CautionKind.DECISIVE_SETTING,
-            subject="trader",
             plain="ZIP traders do not learn from rejected orders in a call auction, so their margins can grow until "
             "trade stops",
         )

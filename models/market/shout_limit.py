@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 from numpy.typing import NDArray
 
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from ..records import Column
 from .results import OUTCOMES
 from .scenario import MarketScenario
@@ -98,10 +98,9 @@ def list_shout_cautions(runs: "pd.DataFrame", scenario_class: type[MarketScenari
         finding = f"in {is_cut.sum():,} settings, {finding}"
     elif numbers.max() > 0:
         finding = f"in one setting, {finding}"
-    caution = Caution(
+    caution = Caution.decisive(
+        "shouts",
         f"{finding}; {fix}",
-        CautionKind.DECISIVE_SETTING,
-        subject="shouts",
         results=["honest_gain", "clearing", *(name for name in OUTCOMES if name not in _OF_THEORY)],
         caption=f"the default of {default} shouts cut trading short",
         plain="the limit on bids and asks ended some trading periods while traders were still making deals",

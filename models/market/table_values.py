@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 
 __all__ = ["USE_VALUATION", "generate_value_cautions"]
 
@@ -15,9 +15,8 @@ def generate_value_cautions(unread_columns: Sequence[str]) -> Iterator[Caution]:
     """Yield a caution if a market with the default valuation ignores a column that seems to have values or costs."""
     ignored = [name for name in unread_columns if name.lower().removesuffix("s") in _COLUMNS_WITH_VALUES]
     if ignored:
-        yield Caution(
+        yield Caution.decisive(
+            "valuation",
             f"the market uses the default valuation, and ignores the column {ignored[0]} of parties; {USE_VALUATION}",
-            CautionKind.DECISIVE_SETTING,
-            subject="valuation",
             plain="the traders have default values and costs, and not those in the data",
         )

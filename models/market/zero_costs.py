@@ -14,7 +14,7 @@ import numpy as np
 
 from ...agents.market.traders.zip import Zip
 from ...core.by_party import PerParty
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from .institutions.call_auction import CallAuction
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
 from .institutions.posted_prices import PostedPrices
@@ -41,11 +41,10 @@ def generate_zero_cost_cautions(scenario: MarketScenario) -> Iterator[Caution]:
     fix = f'use sellers="{better}"'
     if scenario.mix.shares or scenario.traders.by_name or isinstance(scenario.trader, PerParty):
         fix = f"give these sellers the strategy {better}"
-    yield Caution(
+    yield Caution.decisive(
+        "sellers",
         "zip sellers with a cost of 0 or less never learn to ask for more, because their margin is a share of the "
         f"cost, so prices can stay far below the equilibrium; {fix}",
-        CautionKind.DECISIVE_SETTING,
-        subject="sellers",
         results=("price", "price_at_end", "alpha", "revenue", "buyer_surplus", "seller_surplus"),
         caption="zip sellers with a cost of 0 never learn",
         plain="ZIP sellers without a positive cost never raise their asks, so prices can stay far below equilibrium",

@@ -28,7 +28,7 @@ from ...agents.messages.outage import Outage
 from ...agents.messages.protocols import Problem
 from ...agents.messages.protocols.ben_or import BenOr
 from ...agents.messages.protocols.minimum import Minimum
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord
 from ..networks.routes import is_complete
@@ -92,11 +92,10 @@ def describe_broken_collusion(scenario: MessageScenario) -> Iterator[str]:
     conduct = scenario.conduct
     colludes = any(isinstance(single, Colluding) for single in conduct.singles)
     if colludes and conduct.adaptive and scenario.traitors > 1:
-        yield Caution(
+        yield Caution.decisive(
+            "conduct",
             f"conduct={conduct} can be weaker than colluding, because a traitor does not cooperate with those that "
             "are corrupted later; also try conduct=colluding with placement=first",
-            CautionKind.DECISIVE_SETTING,
-            subject="conduct",
             plain="traitors do not cooperate with those that are corrupted later, which can weaken their collusion",
         )
 
@@ -108,11 +107,10 @@ def describe_crash_order(scenario: MessageScenario) -> Iterator[str]:
     pairs = (pair for kind in kinds for pair in combinations(kind.singles, 2))
     for inner, outer in pairs if scenario.traitors else ():
         if isinstance(inner, Crash) and isinstance(outer, Outage) and outer.loses != "nothing":
-            yield Caution(
+            yield Caution.decisive(
+                "conduct",
                 f"conduct={inner} begins again at each restart of {outer}, so its crash can come late, twice or "
                 "never; let only the first of the joined conducts lose data, or use a single crash with every=...",
-                CautionKind.DECISIVE_SETTING,
-                subject="conduct",
                 plain="one kind of crash restarts another, which can therefore come late, twice or never",
             )
 

@@ -7,7 +7,7 @@ this group has only clients. Then no command is answered, although one group has
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from ..messages.channels.partition import Partition
 from ..networks.built import count_nodes_and_edges
 from ..seeds import Seed
@@ -34,11 +34,10 @@ def describe_cut_clients(scenario: "StoreScenario", partition: Partition) -> Ite
     has_grouped_client = not grouped.isdisjoint(range(server_count, server_count + client_count))
     linked = _find_linked_servers(scenario, server_count, client_count)
     if linked and linked <= grouped and not has_grouped_client:
-        yield Caution(
+        yield Caution.decisive(
+            "channel",
             f"channel={partition} also cuts off all clients, because they are in none of its groups; add their ids, "
             f"which begin at {server_count}, or leave out the group that they should reach",
-            CautionKind.DECISIVE_SETTING,
-            subject="channel",
             plain="the partition also cuts off all clients from the servers",
         )
 
