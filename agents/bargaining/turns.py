@@ -5,11 +5,12 @@ tab of the browser. Without a player, only recorded answers count. A run therefo
 """
 
 import json
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Sequence
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from typing import NamedTuple
 
+from ...core.context_variables import set_in_block
 from ...core.errors import InputError, quote_value
 from ..language.asking import MissingAnswerError, Request, ask
 from .outcomes import Value
@@ -139,11 +140,6 @@ player: ContextVar[Player] = ContextVar("player", default=recorded)
 """The player of this thread."""
 
 
-@contextmanager
-def played_by(answer: Player) -> Iterator[None]:
+def played_by(answer: Player) -> AbstractContextManager[None]:
     """Let a function answer the turns of all persons inside the ``with`` block, in this thread."""
-    token = player.set(answer)
-    try:
-        yield
-    finally:
-        player.reset(token)
+    return set_in_block(player, answer)

@@ -2,11 +2,12 @@
 
 import json
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from contextvars import ContextVar
 from datetime import UTC, datetime
 from typing import Any
 
+from ...core.context_variables import set_in_block
 from ...core.errors import InputError
 from .answer_files import EDITION, INVALID, PROMPT_SET
 from .meter import Meter, label, meter_of
@@ -70,14 +71,9 @@ def ask(request: Request, source: Callable[[Request], str] | None = None) -> str
     return text
 
 
-@contextmanager
-def answered_by(source: Callable[[Request], str]) -> Iterator[None]:
+def answered_by(source: Callable[[Request], str]) -> AbstractContextManager[None]:
     """Let a function give all answers that have no record inside the ``with`` block, in this thread."""
-    token = _instead.set(source)
-    try:
-        yield
-    finally:
-        _instead.reset(token)
+    return set_in_block(_instead, source)
 
 
 @contextmanager

@@ -3,7 +3,7 @@
 import json
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from contextvars import ContextVar
 from math import inf
 from pathlib import Path
@@ -11,6 +11,7 @@ from threading import Lock
 from typing import Any
 from weakref import WeakKeyDictionary
 
+from ...core.context_variables import set_in_block
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...core.files_in_use import retry_while_in_use, write_text_file
 from .answer_files import Answer, AnswerFiles
@@ -197,14 +198,9 @@ _meter_of_thread: ContextVar[Meter | None] = ContextVar("meter", default=None)
 _meter_by_records: WeakKeyDictionary[Records, Meter] = WeakKeyDictionary()
 
 
-@contextmanager
-def count_requests_with(meter: Meter | None) -> Iterator[None]:
+def count_requests_with(meter: Meter | None) -> AbstractContextManager[None]:
     """Count the requests of this thread with a meter inside the ``with`` block."""
-    token = _meter_of_thread.set(meter)
-    try:
-        yield
-    finally:
-        _meter_of_thread.reset(token)
+    return set_in_block(_meter_of_thread, meter)
 
 
 def meter_of(records: Records) -> Meter:

@@ -10,11 +10,12 @@ records with which it was created, also after the ``with`` block.
 import hashlib
 import json
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from contextvars import ContextVar
 from pathlib import Path
 from typing import Any, Protocol, Self
 
+from ...core.context_variables import set_in_block
 from .answer_files import EDITION, PROMPT_SET, Answer, AnswerFiles
 from .reading import replace_lone_surrogates, split_answer
 
@@ -182,24 +183,14 @@ def current() -> Records:
     return _chosen_records.get() or default
 
 
-@contextmanager
-def asking_for(party: int) -> Iterator[None]:
+def asking_for(party: int) -> AbstractContextManager[None]:
     """Count the answers inside the ``with`` block as those of the party with this node id."""
-    token = _asking_party.set(int(party))
-    try:
-        yield
-    finally:
-        _asking_party.reset(token)
+    return set_in_block(_asking_party, int(party))
 
 
-@contextmanager
-def using(records: Records) -> Iterator[None]:
+def using(records: Records) -> AbstractContextManager[None]:
     """Read and write answers only in these records inside the ``with`` block."""
-    token = _chosen_records.set(records)
-    try:
-        yield
-    finally:
-        _chosen_records.reset(token)
+    return set_in_block(_chosen_records, records)
 
 
 @contextmanager

@@ -10,6 +10,8 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from threading import Event, Lock
 
+from ...core.context_variables import set_in_block
+
 __all__ = ["Stopped", "Team", "pause", "waiting_for"]
 
 
@@ -31,13 +33,9 @@ class Team:
     @contextmanager
     def member(self) -> Iterator[None]:
         """Compute inside the ``with`` block, as soon as no other thread does."""
-        token = _team.set(self)
-        try:
-            with self._computing:
-                self._check()
-                yield
-        finally:
-            _team.reset(token)
+        with set_in_block(_team, self), self._computing:
+            self._check()
+            yield
 
     @contextmanager
     def _waiting(self, key: str) -> Iterator[bool]:

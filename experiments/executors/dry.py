@@ -4,6 +4,8 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 
+from ...core.context_variables import set_in_block
+
 __all__ = ["dry_run", "end_if_dry_run", "is_dry"]
 
 _is_dry: ContextVar[bool] = ContextVar("is_dry", default=False)
@@ -22,13 +24,11 @@ def dry_run(show: Callable[[str], object] = print) -> Iterator[None]:
     ...     accord.sweep("averaging", replicates=3)
     Missing runs: 3. A rehearsal without a server found no request to a language model.
     """
-    token = _is_dry.set(True)
     try:
-        yield
+        with set_in_block(_is_dry, True):
+            yield
     except _Ended as end:
         show(str(end))
-    finally:
-        _is_dry.reset(token)
 
 
 def is_dry() -> bool:

@@ -3,8 +3,7 @@
 import codecs
 import re
 import unicodedata
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, suppress
 from contextvars import ContextVar
 from functools import lru_cache
 from logging import getLogger
@@ -13,6 +12,7 @@ from typing import Annotated, Final, NoReturn
 
 from pydantic import AfterValidator, Field
 
+from ...core.context_variables import set_in_block
 from ...core.errors import InputError, quote_value
 from ...core.text_form import written
 from .unpacking import unpack_file
@@ -52,14 +52,9 @@ Encoding = Annotated[
 """Type of the parameter `encoding`."""
 
 
-@contextmanager
-def use_encoding(encoding: str | None) -> Iterator[None]:
+def use_encoding(encoding: str | None) -> AbstractContextManager[None]:
     """Read all texts in a ``with`` block in this encoding. With None, messages offer the parameter `encoding`."""
-    token = _CHOSEN.set(encoding or "")
-    try:
-        yield
-    finally:
-        _CHOSEN.reset(token)
+    return set_in_block(_CHOSEN, encoding or "")
 
 
 def _advise_encoding(file: Path) -> str:

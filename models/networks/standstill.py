@@ -5,12 +5,12 @@ A model that runs by itself is noticed when it reads the first links of such a n
 """
 
 import sys
-from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from typing import Literal
 
 from ...core.cautions import CautionKind, Finding, issue_caution
+from ...core.context_variables import set_in_block
 from ...core.user_line import walk_user_frames
 
 __all__ = ["Standing", "note_advanced", "note_built", "note_read", "sentence", "watching"]
@@ -30,14 +30,9 @@ def sentence(name: str) -> str:
     )
 
 
-@contextmanager
-def watching(standing: Standing) -> Iterator[None]:
+def watching(standing: Standing) -> AbstractContextManager[None]:
     """Record the networks that never advance in `standing`, instead of warning of them."""
-    token = _watched.set(standing)
-    try:
-        yield
-    finally:
-        _watched.reset(token)
+    return set_in_block(_watched, standing)
 
 
 def note_built(name: str) -> None:
