@@ -207,7 +207,7 @@ def replaced_the_seller(scenario: "MarketScenario") -> bool:
     """Return whether the mix gave the only seller another strategy than `sellers`."""
     if scenario.sellers is None or scenario.mix_side != "both" or scenario.mix.counts(1)[-1]:
         return False
-    return bool(build(scenario.valuation, np.random.default_rng(0)).sellers == 1)
+    return scenario.valuation.build_example().sellers == 1
 
 
 def ignored_links(scenario: "AveragingScenario") -> bool:

@@ -21,7 +21,7 @@ from ...models.bargaining.procedures.sealed_offers import SealedOffers
 from ...models.bargaining.seating import Seating
 from ...models.market.institutions.call_auction import CallAuction
 from ...models.networks.attributes import numbers
-from ...models.networks.built import build, build_undirected_network
+from ...models.networks.built import build_undirected_network
 from ...models.networks.routes import is_complete
 from .affected_runs import list_tactics_named
 
@@ -146,5 +146,5 @@ def has_zip_in_call_auction(scenario: "MarketScenario") -> bool:
         return False
     if not any(isinstance(strategy, Zip) for strategy in scenario.assigned_strategies):
         return False
-    schedules = build(scenario.valuation, np.random.default_rng(0))
+    schedules = scenario.valuation.build_example()
     return any(len(units) == 1 for units in (*schedules.values, *schedules.costs))
