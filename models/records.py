@@ -95,6 +95,11 @@ class Column:
         return cls("str", "1", meaning, title=title)
 
     @classmethod
+    def of_flag(cls, meaning: str, *, title: str = "") -> Self:
+        """Return a column of truth values."""
+        return cls("bool", "1", meaning, title=title)
+
+    @classmethod
     def of_integer(cls, meaning: str, *, title: str = "") -> Self:
         """Return a column of integers without a unit, such as ids."""
         return cls("int64", "1", meaning, title=title)
@@ -113,6 +118,11 @@ class Column:
     def of_messages(cls, meaning: str, *, title: str = "") -> Self:
         """Return a column of numbers of messages."""
         return cls("int64", "messages", meaning, title=title)
+
+    @classmethod
+    def of_deals(cls, meaning: str, *, title: str = "") -> Self:
+        """Return a column of numbers of deals."""
+        return cls("int64", "deals", meaning, title=title)
 
     @classmethod
     def of_rounds(cls, meaning: str, *, title: str = "") -> Self:

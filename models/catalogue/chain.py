@@ -229,7 +229,7 @@ class Chain(AgreementModel[ChainScenario]):
         "longest_branch": Column(
             "int64", "blocks", "length of the longest published branch that became stale"
         ),
-        "double_spent": Column("bool", "1", "whether the attacker spent money twice"),
+        "double_spent": Column.of_flag("whether the attacker spent money twice"),
         "revenue": Column.of_number(
             "share of the blocks in the longest chain that miner 0 found; missing if there are none"
         ),

@@ -119,7 +119,7 @@ class Deadlock(AgreementModel[DeadlockScenario]):
         "label": Column.of_text("name of the process"),
         "age": Column.of_integer("order in which the processes started; 0 for the oldest"),
         "restarts": Column.of_integer("number of times that the process backed off"),
-        "finished": Column("bool", "1", "whether the process finished"),
+        "finished": Column.of_flag("whether the process finished"),
     }
 
     def setup(self) -> None:

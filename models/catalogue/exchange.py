@@ -96,7 +96,7 @@ class Exchange(DealingModel[ExchangeScenario]):
     outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_outcomes,
         "encounters": Column("int64", "encounters", "number of encounters"),
-        "exchanges": Column("int64", "deals", "signed deals that both parties honoured"),
+        "exchanges": Column.of_deals("signed deals that both parties honoured"),
         "mean_wealth": Column.of_value(
             "mean wealth; wealth is the amount of money, or the utility of the holdings"
         ),
@@ -120,7 +120,7 @@ class Exchange(DealingModel[ExchangeScenario]):
             "logarithm of the ratio between the highest and the lowest marginal rate of substitution; only "
             "connected honest parties are compared; missing if parties exchange money"
         ),
-        "exchanges": Column("int64", "deals", "signed deals that both parties honoured in the step"),
+        "exchanges": Column.of_deals("signed deals that both parties honoured in the step"),
         "gini": Column.of_number("Gini coefficient of wealth; with debt, it can exceed 1"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {

@@ -207,19 +207,17 @@ class Ledgers(AgreementModel[LedgersScenario]):
             "time until a transaction is final if half of the nodes first prefer a conflicting one; `latency` if the "
             "ledger orders blocks before the nodes vote on them; missing if there is no decision"
         ),
-        "safe": Column("bool", "1", "whether liars did not replace final transactions in this run"),
+        "safe": Column.of_flag("whether liars did not replace final transactions in this run"),
         "attack_success": Column.of_number(
             "probability that liars replace a final transaction; for proof of work, it is computed without the delays, "
             "and is 1 if the liars divide the network; for other ledgers, it is 0 or 1, as in `safe`"
         ),
-        "live": Column(
-            "bool",
-            "1",
+        "live": Column.of_flag(
             "whether liars in the worst placement found cannot stop the ledger, even if half of the nodes first prefer "
-            "another block",
+            "another block"
         ),
-        "untied_live": Column(
-            "bool", "1", "whether liars cannot stop the ledger if all honest nodes prefer the same block"
+        "untied_live": Column.of_flag(
+            "whether liars cannot stop the ledger if all honest nodes prefer the same block"
         ),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {

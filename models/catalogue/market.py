@@ -121,7 +121,7 @@ class Market(DealingModel[MarketScenario]):
     step_outcomes = STEP_OUTCOMES
     party_outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_party_outcomes,
-        "buys": Column("bool", "1", "true for a buyer, false for a seller"),
+        "buys": Column.of_flag("true for a buyer, false for a seller"),
         "units": Column(
             "int64", "units", "units bought or sold so far", title="Cumulative number of units traded"
         ),
@@ -129,7 +129,7 @@ class Market(DealingModel[MarketScenario]):
             "money received minus money paid", title="Net money received (monetary units)"
         ),
         "type": Column.of_text("strategy of the trader"),
-        "banned": Column("bool", "1", "whether the trader is banned now, under its current name"),
+        "banned": Column.of_flag("whether the trader is banned now, under its current name"),
     }
     frame_outcomes: ClassVar[dict[str, dict[str, Column]]] = {
         "deals": DEAL_OUTCOMES,

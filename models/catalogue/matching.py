@@ -166,9 +166,7 @@ class Matching(DealingModel[MatchingScenario]):
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_outcomes,
-        "deals": Column(
-            "int64", "deals", "signed deals that both parties honoured", title="Number of deals kept"
-        ),
+        "deals": Column.of_deals("signed deals that both parties honoured", title="Number of deals kept"),
         "odd_cycle": Column(
             "string",
             "1",
@@ -182,7 +180,7 @@ class Matching(DealingModel[MatchingScenario]):
             "if parties are replaced after a deal, the greatest change of a node's mean gain in the round; otherwise, "
             "the greatest change of a message about a party's alternatives; missing at step 0"
         ),
-        "deals": Column("int64", "deals", "signed deals that both parties honoured so far"),
+        "deals": Column.of_deals("signed deals that both parties honoured so far"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_party_outcomes,

@@ -180,7 +180,7 @@ class Sampling(AgreementModel[SamplingScenario]):
         "role": Column.of_text("negotiator or traitor"),
         "opinion": Column.of_number("opinion of the voter: 0 or 1"),
         "successes": Column.of_integer("successes in a row for the same opinion, up to the decision"),
-        "decided": Column("bool", "1", "whether the voter has decided"),
+        "decided": Column.of_flag("whether the voter has decided"),
     }
 
     def setup(self) -> None:

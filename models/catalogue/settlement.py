@@ -156,7 +156,7 @@ class Settlement(DealingModel[SettlementScenario]):
         ),
         "missed_blocks": Column("int64", "blocks", "blocks that the servers did not commit in time"),
         "faulty": Column("int64", "servers", "number of servers that lie or fail"),
-        "covered": Column("bool", "1", "whether a proof guarantees that the servers' ledger is correct"),
+        "covered": Column.of_flag("whether a proof guarantees that the servers' ledger is correct"),
         "quotes": Column.of_messages("bids, prices and hashes that traders sent to each other"),
         "messages": Column.of_messages(
             "messages of servers, and questions of traders to servers with their answers"
@@ -174,7 +174,7 @@ class Settlement(DealingModel[SettlementScenario]):
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_party_outcomes,
-        "buys": Column("bool", "1", "true for a buyer, false for a seller"),
+        "buys": Column.of_flag("true for a buyer, false for a seller"),
         "price": Column.of_money("price that the trader holds"),
         "goods": Column("int64", "units", "goods on the trader's account at the end of the period"),
         "money": Column.of_money("money on the trader's account at the end of the period"),

@@ -168,7 +168,7 @@ class Treaty(MessageModel[TreatyScenario]):
         "honest_approvals": Column.of_parties(
             "honest parties for which the proposer's draft is worth at least as much as no deal"
         ),
-        "covered": Column("bool", "1", "whether the run is within the proven bounds for safety"),
+        "covered": Column.of_flag("whether the run is within the proven bounds for safety"),
         "uncovered": Column.of_text("reason why the run is outside the proven bounds; empty if it is within"),
         "ended": Column.of_text(
             "ending of the run: ratified (by all honest parties), partly (by some honest parties), rejected, "
@@ -181,7 +181,7 @@ class Treaty(MessageModel[TreatyScenario]):
             "number of the ratified deal among the outcomes of the domain; missing if no deal or more than one deal "
             "was ratified, or if traitors invented the deal",
         ),
-        "deals": Column("int64", "deals", "different deals that honest parties ratified"),
+        "deals": Column.of_deals("different deals that honest parties ratified"),
         "ratified": Column.of_parties("honest parties that ratified a deal"),
         "votes": Column.of_parties("honest parties that voted for a deal"),
         "proposer_gain": Column.of_value("gain of the proposer, by its true preferences"),
@@ -208,8 +208,8 @@ class Treaty(MessageModel[TreatyScenario]):
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_party_outcomes,
-        "approves": Column(
-            "bool", "1", "whether the proposer's draft is worth at least as much to the party as no deal"
+        "approves": Column.of_flag(
+            "whether the proposer's draft is worth at least as much to the party as no deal"
         ),
         "deal": Column.of_number(
             "number of the outcome that the party ratified; missing if it ratified no draft"

@@ -270,8 +270,8 @@ class DealingModel(AgreementModel[_Scenario_co]):
             "missing without traitors or without a prediction",
             title="Predicted gain per traitor",
         ),
-        "breached": Column(
-            "int64", "deals", "number of signed deals that a party broke", title="Number of broken deals"
+        "breached": Column.of_deals(
+            "number of signed deals that a party broke", title="Number of broken deals"
         ),
         "caught": Column.of_parties("number of traitors that were caught", title="Number of traitors caught"),
         "caught_by": Column.of_text(
@@ -283,7 +283,7 @@ class DealingModel(AgreementModel[_Scenario_co]):
     shared_party_outcomes: ClassVar[dict[str, Column]] = {
         "party": PARTY_POSITION,
         "label": Column.of_text("name of the node"),
-        "traitor": Column("bool", "1", "whether the party is a traitor"),
+        "traitor": Column.of_flag("whether the party is a traitor"),
         "gain": Column.of_value("gain of the party, computed from its true values", title="Gain"),
         "due": Column.of_value(
             "benchmark of `gain`: the value that theory predicts if no party lies; missing without a prediction",

@@ -34,7 +34,7 @@ DEAL_OUTCOMES: dict[str, Column] = {
 
 OFFER_OUTCOMES: dict[str, Column] = {
     "period": DEAL_OUTCOMES["period"],
-    "deals_before": Column("int64", "deals", "number of the run's deals before this offer"),
+    "deals_before": Column.of_deals("number of the run's deals before this offer"),
     "party": PARTY_POSITION,
     "label": Column.of_text("name of the trader"),
     "move": Column.of_text("bid or ask"),

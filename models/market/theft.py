@@ -42,17 +42,12 @@ THEFT_OUTCOMES: dict[str, Column] = {
         "delivered to traitors without a payment; 0 with escrow",
         title="Value stolen by traitors (monetary units)",
     ),
-    "cheated": Column(
-        "int64",
-        "deals",
+    "cheated": Column.of_deals(
         "number of deals with honest traders that traitors broke",
         title="Number of breaches against honest traders",
     ),
-    "mishaps": Column(
-        "int64",
-        "deals",
-        "number of times that an honest trader failed by accident",
-        title="Number of accidental breaches",
+    "mishaps": Column.of_deals(
+        "number of times that an honest trader failed by accident", title="Number of accidental breaches"
     ),
     "traitor_names": Column.of_integer(
         "number of names that the traitors have used", title="Number of identities used by traitors"
@@ -75,11 +70,11 @@ ACCUSATION_OUTCOMES: dict[str, Column] = {
     "accuser": Column.of_text("name of the accuser, as in the column `label` of `parties`"),
     "accused": Column.of_text("name of the accused"),
     "listener": Column.of_text("name of the neighbour who was told; empty if everybody reads the record"),
-    "true": Column("bool", "1", "whether the accused really failed the accuser, on purpose or by accident"),
-    "counted": Column(
-        "bool", "1", "false if the rule refused the accusation, for example because it was beyond the quota"
+    "true": Column.of_flag("whether the accused really failed the accuser, on purpose or by accident"),
+    "counted": Column.of_flag(
+        "false if the rule refused the accusation, for example because it was beyond the quota"
     ),
-    "bans": Column("bool", "1", "whether this was the last accusation of a new ban"),
+    "bans": Column.of_flag("whether this was the last accusation of a new ban"),
 }
 
 

@@ -79,11 +79,8 @@ CONNECTIVITY = Column(
     "leaves one node; missing without a relay",
     title="Vertex connectivity",
 )
-COVERED = Column(
-    "bool",
-    "1",
-    "whether the run is within the proven bounds for safety",
-    title="Within the proven bounds (share of runs)",
+COVERED = Column.of_flag(
+    "whether the run is within the proven bounds for safety", title="Within the proven bounds (share of runs)"
 )
 UNCOVERED = Column.of_text("reason why the run is outside the proven bounds; empty if it is within")
 EVENTS = Column(

@@ -34,9 +34,7 @@ RUN_COLUMNS = {
         "number of witnesses that are traitors", title="Number of traitors among the witnesses"
     ),
     "traitor_nodes": TRAITOR_NODES,
-    "deals": Column(
-        "int64", "deals", "number of negotiations that ended with a deal", title="Number of deals"
-    ),
+    "deals": Column.of_deals("number of negotiations that ended with a deal", title="Number of deals"),
     "price": Column.of_value(
         "mean price of the deals; missing without a deal", title="Mean transaction price (monetary units)"
     ),
@@ -63,15 +61,12 @@ PARTY_COLUMNS = {
     "party": PARTY_POSITION,
     "label": Column.of_text("name of the agent"),
     "role": Column.of_text("server, traitor, buyer or seller"),
-    "witness": Column("bool", "1", "whether the agent is a witness"),
-    "true_entries": Column(
-        "int64",
-        "deals",
-        "true prices in the ledger of an honest server; 0 for other agents",
-        title="Number of true prices",
+    "witness": Column.of_flag("whether the agent is a witness"),
+    "true_entries": Column.of_deals(
+        "true prices in the ledger of an honest server; 0 for other agents", title="Number of true prices"
     ),
-    "false_entries": Column(
-        "int64", "deals", "false prices in the ledger of an honest server", title="Number of false prices"
+    "false_entries": Column.of_deals(
+        "false prices in the ledger of an honest server", title="Number of false prices"
     ),
     "entry": Column.of_value(
         "price of deal 0 in the server's ledger; missing if it has none; trajectories also have `entry_1` and so on",

@@ -67,9 +67,7 @@ OUTCOMES = {
         "names of the faulty servers and clients, or their node ids if the servers have no names; empty if there "
         "are none"
     ),
-    "quorum_lost": Column(
-        "bool",
-        "1",
+    "quorum_lost": Column.of_flag(
         "whether a waiting client cannot reach a quorum without the servers that are silent or have crashed for good; "
         "False does not prove that it can, because other faults and the channel do not count",
         title="Quorum lost (share of runs)",

@@ -63,7 +63,7 @@ PARTIES = {
     "share": Column(
         "float64", "dollars", "share of the member in the latest proposal; 0 before the first proposal"
     ),
-    "vote": Column("bool", "1", "whether the member voted for the latest proposal"),
+    "vote": Column.of_flag("whether the member voted for the latest proposal"),
     "weight": Column("int64", "votes", "number of votes that the member has"),
     "expected_share": Column(
         "float64",
