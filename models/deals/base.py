@@ -129,9 +129,8 @@ class DealingScenario(PartyScenario):
             return sentences
 
         sentences += self._describe_idle_conducts()
-        if not has_own_code(
-            self.conduct
-        ):  # the user's conduct may read the quotes of one that is joined before it
+        # the user's conduct may read the quotes of one that is joined before it
+        if not has_own_code(self.conduct):
             sentences += self._describe_idle_parameters()
         elif not self.conduct.lies:
             sentences.append(
