@@ -149,8 +149,11 @@ class Averaging(AgreementModel[AveragingScenario]):
         is_plain = self.stage is None and self.network.changes is None and not self.has_own_code
         # a leap keeps only the quotes of its last step, which can lie beyond the end of the run
         if is_plain and self.running and self.can_skip_steps and self._simulation.opinions.has_fixed_quotes:
-            self._simulation.run_alone()
-            self._end_run_at_step(self._simulation.steps(0))
+            try:
+                self._simulation.run_alone()
+            finally:  # the user can interrupt the run, and then read or continue it
+                self._end_run_at_step(self._simulation.steps(0))
+                self.running = self._simulation.running
         return super().run()
 
     def refresh_network_and_matrix(self) -> None:

@@ -10,6 +10,7 @@ from accord.agents import Rule
 from accord.agents.conducts import View, conducts
 from accord.core.errors import InputError
 from accord.models import Averaging
+from accord.models.opinions.batch import Batch
 from accord.models.seeds import Seed
 from accord.models.verdict import Status
 
@@ -300,6 +301,24 @@ def test_a_single_run_ends_as_if_it_made_each_step(rule: str, conduct: str) -> N
     np.testing.assert_array_equal(
         [whole.opinions, whole.mean_quotes], [stepped.opinions, stepped.mean_quotes]
     )
+
+
+def test_an_interrupted_run_can_be_continued_by_steps(monkeypatch: pytest.MonkeyPatch) -> None:
+    interrupted, stepped = (Averaging(traitors=1, max_steps=100, rng=1) for _ in range(2))
+    advance = Batch.advance
+
+    def advance_until_interrupt(batch: Batch, steps: int) -> None:
+        if batch.clock > 20:
+            raise KeyboardInterrupt
+        advance(batch, steps)
+
+    with monkeypatch.context() as patch:
+        patch.setattr(Batch, "advance", advance_until_interrupt)
+        with pytest.raises(KeyboardInterrupt):
+            interrupted.run()
+
+    assert interrupted.steps == interrupted.clock == interrupted.step_columns()["step"][-1] > 20
+    assert run_by_steps(interrupted).recorded() == run_by_steps(stepped).recorded()
 
 
 class Exploding(Rule):
