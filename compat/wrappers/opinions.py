@@ -8,11 +8,11 @@ import numpy as np
 
 from ...agents.conducts import View
 from ...core.errors import InputError
+from ...models.array_types import Values
 from ...models.networks.convergence import spectral_rate
 from ...models.opinions.batch import Batch
 from ...models.opinions.engine import Opinions
 from ...models.opinions.judge import Account, judge
-from ...models.opinions.reductions import Values
 from ...models.verdict import Judgement, Status
 
 _SLOWEST = 1e-5  # smallest spectral gap with which averaging ends in reasonable time

@@ -25,6 +25,7 @@ from ...agents.messages.mail import Mail
 from ...agents.party.parts import Agents
 from ...core.errors import InputError
 from ...core.parameters import get_public_name, has_own_code, is_of_accord, list_changed_parameters
+from ..array_types import Values
 from ..deals.interleaving import interleave_classes
 from .audit import Audit
 from .evidence import EVIDENCE, Evidence
@@ -47,7 +48,6 @@ __all__ = [
 
 USUAL_LIE = Misreport(factor=1.5)
 
-Values = NDArray[np.float64]
 Nodes = NDArray[np.integer]
 Question = tuple[int, int, Sequence[float]]
 """The node of a traitor, the node of its listener, and the honest price of each deal."""

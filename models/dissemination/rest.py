@@ -31,6 +31,7 @@ from ...agents.mechanisms.signed_median import SignedMedian
 from ...agents.mechanisms.trimmed_averaging import TrimmedAveraging
 from ...agents.party.parts import Agents
 from ...core.parameters import has_own_code, is_of_accord
+from ..array_types import Values
 from ..messages.borders import Border
 from ..messages.channels import Row
 from .arrays.post import ArrayPost
@@ -38,7 +39,7 @@ from .convergence import ROUNDING, estimate_duration_of_movements, has_converged
 from .history import Ending, History
 from .lies import Quotes, list_price_changing_conducts
 from .post import Post
-from .task import NEVER, Task, Values, round_up_to_rounds
+from .task import NEVER, Task, round_up_to_rounds
 
 __all__ = ["Rest", "has_no_plan_for_later_rounds", "trims_endless_lies"]
 

@@ -14,13 +14,13 @@ from ...agents.conducts.crash import Crash
 from ...agents.mechanisms import Entry, Mechanism
 from ...agents.messages.keys import Keys
 from ...core.parameters import has_own_code
+from ..array_types import Flags, Indices, Values
 from ..messages.channels import Channel, Row
 from ..networks.network import Network
 from .audit import Audit
 
 __all__ = ["NEVER", "Coalition", "Task", "is_perfect", "round_up_to_rounds", "tells_lies"]
 
-Values = NDArray[np.float64]
 
 NEVER = 2**40
 """A round that no run reaches."""
@@ -103,14 +103,14 @@ class Task:
         return 2 if self.head_start else 1
 
     @cached_property
-    def is_witness(self) -> NDArray[np.bool_]:
+    def is_witness(self) -> Flags:
         """Whether each server is a witness, (n,)."""
         is_witness = np.zeros(self.network.n, dtype=np.bool_)
         is_witness[list(self.witnesses)] = True
         return is_witness
 
     @cached_property
-    def is_learner(self) -> NDArray[np.bool_]:
+    def is_learner(self) -> Flags:
         """Whether each server must learn the prices, (n,). Traitors count only with `audits_followers`."""
         is_learner = ~self.is_witness
         is_learner[self.liars if self.audits_followers else list(self.conducts)] = False
@@ -156,7 +156,7 @@ class Task:
         """What all servers have received over a trusted channel, such as a Merkle root."""
         return self.mechanism.commit(self.prices)
 
-    def find_outgoing_links(self, nodes: list[int]) -> NDArray[np.intp]:
+    def find_outgoing_links(self, nodes: list[int]) -> Indices:
         """Return the links over which some nodes speak, sorted by speaker and then by listener."""
         network = self.network
         is_chosen = np.zeros(network.n, dtype=np.bool_)

@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 from functools import cached_property, partial
 
 import numpy as np
-from numpy.typing import NDArray
 
 from ...agents.opinions.rules import Coordinates, Rule
+from ..array_types import Indices, Values
 from .equal_weights import EqualWeights, Weights
 from .isolation import mark_isolated_parties, update_isolated_parties
 from .layout import Layout
@@ -16,8 +16,6 @@ from .replacements import Replacements
 
 __all__ = ["AllNeighbours"]
 
-Values = NDArray[np.float64]
-Indices = NDArray[np.intp]
 
 _NOTHING: Mapping[str, Values] = {}
 _MAX_DEGREE_IN_LOOP = (

@@ -4,16 +4,14 @@ from collections.abc import Sequence
 from functools import cache
 
 import numpy as np
-from numpy.typing import NDArray
 from scipy.sparse import csr_array
 
+from ..array_types import Values
 from .equal_weights import EqualWeights, Weights
 from .layout import Layout
 from .replacements import Replacements
 
 __all__ = ["Averages"]
-
-Values = NDArray[np.float64]
 
 
 class Averages:

@@ -27,6 +27,7 @@ from numpy.typing import NDArray
 from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Contact, Rule
 from ...core.errors import InputError
+from ..array_types import Flags, Indices, Values
 from ..networks.convergence import spectral_rate, steps_to
 from ..records import Detail
 from .columns import HIGH, LOW, outcome, party_columns, sd, step_columns
@@ -41,8 +42,6 @@ from .stretch import Stretch
 
 __all__ = ["Batch"]
 
-Values = NDArray[np.float64]
-Indices = NDArray[np.intp]
 
 # Opinions on a grid can differ by exactly the tolerance. Rounding must not decide whether they agree.
 _TOLERANCE_SLACK = 1e-9
@@ -247,9 +246,7 @@ class Batch:
             "from a silent neighbour"
         )
 
-    def _update_totals(
-        self, stretch: Stretch, lies: Lies, last_steps: Indices, is_counted: NDArray[np.bool_]
-    ) -> None:
+    def _update_totals(self, stretch: Stretch, lies: Lies, last_steps: Indices, is_counted: Flags) -> None:
         """Bring the steps, statistics, messages and lies of each run up to its last step that counts."""
         runs, columns = stretch.runs, stretch.columns
         places = np.arange(len(runs))

@@ -9,7 +9,6 @@ never tried.
 from math import inf
 
 import numpy as np
-from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct
 from ...agents.conducts.drift import Drift
@@ -17,14 +16,13 @@ from ...agents.conducts.random import Random
 from ...agents.opinions.confidence import BoundedConfidence
 from ...agents.opinions.rules import Rule
 from ...core.parameters import has_own_code
+from ..array_types import Flags, Indices, Values
 from .columns import HIGH, LOW
 from .engine import Opinions
 from .stretch import Stretch
 
 __all__ = ["ChangingLies", "find_changing_lies"]
 
-Values = NDArray[np.float64]
-Indices = NDArray[np.intp]
 
 _SMALL_LIE = 1e-6  # within every usual bound of confidence
 
@@ -41,7 +39,7 @@ class ChangingLies:
         self._initial_high = engine.high.copy()
         self.last_threatened_steps = np.zeros(len(engine.low), dtype=np.int64)  # by run; 0 if there was none
 
-    def mark_threatened_runs(self, stretch: Stretch, steps: Indices, places: Indices) -> NDArray[np.bool_]:
+    def mark_threatened_runs(self, stretch: Stretch, steps: Indices, places: Indices) -> Flags:
         """Return for each pair of a step and a place whether a later quote may still move the honest parties."""
         honest_low = stretch.after[LOW, steps, places]
         honest_high = stretch.after[HIGH, steps, places]

@@ -5,6 +5,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from ..array_types import Indices, Values
 from ..records import PARTY_POSITION, TRAITOR_NODES, Column, format_party_names
 from .setup import Setting
 
@@ -19,7 +20,6 @@ __all__ = [
     "step_columns",
 ]
 
-Values = NDArray[np.float64]
 
 LOW, HIGH, MEAN, DISAGREEMENT = range(4)  # the places of the four statistics in `Opinions.measures`
 
@@ -172,7 +172,7 @@ PARTY_OUTCOMES: dict[str, Column] = {
 }
 
 
-def party_columns(setting: Setting, steps: NDArray[np.intp], opinions: Values) -> dict[str, NDArray[Any]]:
+def party_columns(setting: Setting, steps: Indices, opinions: Values) -> dict[str, NDArray[Any]]:
     """Return the step numbers and the values of `PARTY_OUTCOMES`. The opinions have one row for each step, (s, n)."""
     n = setting.network.n
     roles = np.full(n, "negotiator", dtype=object)

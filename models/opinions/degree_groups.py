@@ -3,12 +3,10 @@
 from collections.abc import Callable, Mapping
 
 import numpy as np
-from numpy.typing import NDArray
+
+from ..array_types import Indices, Values
 
 __all__ = ["DegreeGroups"]
-
-Values = NDArray[np.float64]
-Indices = NDArray[np.intp]
 
 
 class DegreeGroups:

@@ -9,12 +9,12 @@ If links change, a run with traitors or without agreement settles only if `Final
 from typing import NamedTuple
 
 import numpy as np
-from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Rule
 from ...agents.opinions.rules.broadcast_gossip import BroadcastGossip
 from ...agents.opinions.rules.deffuant import Deffuant
+from ..array_types import Flags, Indices
 from .changing_lies import ChangingLies, find_changing_lies
 from .columns import HIGH, LOW
 from .engine import Opinions
@@ -23,8 +23,6 @@ from .stretch import Stretch
 
 __all__ = ["Ending", "Endings", "Thresholds"]
 
-Indices = NDArray[np.intp]
-Flags = NDArray[np.bool_]
 
 # Rounding changes even an opinion at rest. A change below this share of the tolerance counts as rest.
 _AT_REST = 1e-6

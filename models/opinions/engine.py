@@ -37,6 +37,7 @@ from ...agents.opinions.rules import Contact, Rule
 from ...core.compiled import is_worthwhile
 from ...core.loop_cache import Loops
 from ...core.parameters import has_own_code
+from ..array_types import Flags, Indices, Values
 from ..networks.routes import is_complete
 from .all_neighbours import AllNeighbours
 from .averages import Averages
@@ -53,8 +54,6 @@ from .transit import Transit
 
 __all__ = ["Lies", "Opinions", "Setting"]
 
-Values = NDArray[np.float64]
-Indices = NDArray[np.intp]
 
 _STEP_OVERHEAD = 300  # microseconds for numpy's calls in a step, in addition to about one for each party
 
@@ -368,7 +367,7 @@ class Opinions:
         has_changed = (self.quotes != previous) & ~stays_silent
         self.restless[0] = np.bincount(self.runs, weights=has_changed, minlength=self._layout.runs) > 0
 
-    def _ask_for_quotes(self, view: View) -> tuple[Values, NDArray[np.bool_]]:
+    def _ask_for_quotes(self, view: View) -> tuple[Values, Flags]:
         return ask_for_quotes(self._conduct, self.speakers, view)
 
     def _change_links(self) -> None:
@@ -452,13 +451,13 @@ class Opinions:
         said[true] = self.now[self.speakers[true], self.runs[true]]
         return self._layout.by_run(self._compute_next_state(self._state, said, self._before) - self._state)
 
-    def mark_runs_moved_by(self, lie: float) -> NDArray[np.bool_]:
+    def mark_runs_moved_by(self, lie: float) -> Flags:
         """Return for each run whether honest parties that agree on 0 would move if all traitors told this lie, (R,)."""
         agreed = np.zeros_like(self._state)
         said = np.zeros_like(self._list_said_opinions())
         said[: len(self.quotes)] = lie
         after = self._layout.by_run(self._compute_next_state(agreed, said, agreed))
-        is_moved: NDArray[np.bool_] = ((after != 0) & self.honest).any(axis=0)
+        is_moved: Flags = ((after != 0) & self.honest).any(axis=0)
         return is_moved
 
     def get_opinions_after(self, step: int, run: int) -> Values:
@@ -512,7 +511,7 @@ class Opinions:
         mass = None if self._contacts is None else self._contacts.mass
         return None if mass is None else self._layout.by_run(mass.reshape(self._state.shape))
 
-    def are_absorbed(self, runs: Indices, limit: float) -> NDArray[np.bool_]:
+    def are_absorbed(self, runs: Indices, limit: float) -> Flags:
         """Return for each of the given runs whether no random contact can change an opinion by more than `limit`."""
         if self._contacts is None:
             return np.ones(len(runs), dtype=np.bool_)

@@ -4,17 +4,15 @@ from dataclasses import dataclass
 from typing import Self
 
 import numpy as np
-from numpy.typing import NDArray
 from scipy.sparse import csr_array
 
 from ...core.parameters import is_of_accord
+from ..array_types import Values
 from ..networks.everybody import is_unlisted
 from ..networks.network import Network
 from ..networks.schemes import Scheme
 
 __all__ = ["EqualWeights", "Weights", "weights_of"]
-
-Values = NDArray[np.float64]
 
 
 @dataclass(frozen=True)

@@ -4,13 +4,11 @@ from collections.abc import Collection, Sequence
 from typing import Any
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ..array_types import Values
 from .layout import Layout
 
 __all__ = ["collect_extras", "draw_luck"]
-
-Values = NDArray[np.float64]
 
 
 def collect_extras(

@@ -26,6 +26,7 @@ from numpy.typing import NDArray
 from ...agents.opinions.rules import Contact, Rule
 from ...agents.party.parts import Agents
 from ...core.parameters import is_of_accord
+from ..array_types import Indices, Values
 from ..networks.changing import Outlook, foresee_links
 from ..networks.laplacian import strengths
 from ..networks.network import Network
@@ -33,8 +34,6 @@ from .engine import Opinions
 
 __all__ = ["Finality", "can_become_final", "has_own_steps"]
 
-Values = NDArray[np.float64]
-Indices = NDArray[np.intp]
 
 _SAME_CLUSTER = 1e-3  # opinions that differ by at most this share of the tolerance belong to one cluster
 

@@ -10,23 +10,22 @@ from collections.abc import Callable
 from contextlib import suppress
 
 import numpy as np
-from numpy.typing import NDArray
 
 from ...agents.opinions.rules import Rule
 from ...core.parameters import has_own_code
+from ..array_types import Flags, Values
 from ..networks.network import Network
 
 __all__ = ["mark_isolated_parties", "update_isolated_parties", "update_without_neighbours"]
 
-Values = NDArray[np.float64]
 Update = Callable[[Values, Values, Values], Values]
 
 _ROUNDING = 1e-12  # relative difference up to which two results count as the same
 
 
-def mark_isolated_parties(rule: Rule, network: Network) -> NDArray[np.bool_]:
+def mark_isolated_parties(rule: Rule, network: Network) -> Flags:
     """Mark the parties that hear nobody on the present links, but still apply their rule, (n,)."""
-    is_isolated: NDArray[np.bool_] = network.in_degrees == 0
+    is_isolated: Flags = network.in_degrees == 0
     if rule.promises_to_handle_isolation():
         return is_isolated
 

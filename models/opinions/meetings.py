@@ -13,16 +13,14 @@ from dataclasses import dataclass
 from functools import partial
 
 import numpy as np
-from numpy.typing import NDArray
 
 from ...agents.opinions.rules import Contact, Rule
+from ..array_types import Flags, Indices, Values
 from .layout import Layout, Links
 from .odds import Odds
 
 __all__ = ["Meetings", "group_independent_meetings"]
 
-Values = NDArray[np.float64]
-Indices = NDArray[np.intp]
 
 # Groups are searched among this number of meetings for each party, because most parties then meet only once. With few
 # parties, the search takes longer than the repeated meetings.
@@ -152,7 +150,7 @@ class Meetings:
 
 def _pick_speakers(
     contact: Contact, layout: Layout, odds: Odds | None, row: Indices, draws: Values
-) -> tuple[Indices, NDArray[np.bool_]]:
+) -> tuple[Indices, Flags]:
     """Return the rows that each row hears, (m, k), and whether one is missing, (m,). `draws` has the shape (k, m)."""
     pick = partial(_pick_neighbours, layout.links) if odds is None else odds.pick
     speakers = []
@@ -176,7 +174,7 @@ def _pick_neighbours(
     *,
     but: Indices | None = None,
     also_itself: bool = False,
-) -> tuple[Indices, NDArray[np.bool_]]:
+) -> tuple[Indices, Flags]:
     """Return a random neighbour of each row, and whether there is none.
 
     `but` has the place of a neighbour that is not picked, or -1. With `also_itself`, the row itself counts as one more

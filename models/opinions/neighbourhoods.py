@@ -7,12 +7,11 @@ from functools import cached_property
 import numpy as np
 from numpy.typing import NDArray
 
+from ..array_types import Flags, Indices, Values
 from .degree_groups import DegreeGroups
 
 __all__ = ["Bucket", "Crowd", "LinksByDegree", "Neighbourhoods"]
 
-Values = NDArray[np.float64]
-Indices = NDArray[np.intp]
 
 _AT_ONCE = 500_000  # number of opinions that a bucket of a crowd hears
 
@@ -24,7 +23,7 @@ class Bucket:
     nodes: Indices
     hearers: Indices  # (m,), the same as `nodes`, but a single node is repeated
     neighbours: Indices  # (d, m)
-    silent: NDArray[np.bool_]  # (d, m), True where padded
+    silent: Flags  # (d, m), True where padded
     weights: Values  # (d, m, 1)
     lies: Indices  # (k,), indices of the quotes that these nodes hear
     # for each quote: the traitor's position among the listener's neighbours, the listener's position in `nodes`, and

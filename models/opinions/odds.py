@@ -10,8 +10,8 @@ from collections.abc import Sequence
 from typing import Any, Self
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ..array_types import Flags, Indices, Values
 from ..networks.laplacian import own_weights, strengths
 from ..networks.schemes.trust import Trust
 from .equal_weights import EqualWeights
@@ -19,8 +19,6 @@ from .layout import Layout
 
 __all__ = ["Odds"]
 
-Values = NDArray[np.float64]
-Indices = NDArray[np.intp]
 
 _ROUNDING = 1e-9
 
@@ -66,9 +64,7 @@ class Odds:
         rows = np.repeat(np.arange(len(self.keeps)), np.diff(self._first))
         return rows[self._weights > 0], self._neighbours[self._weights > 0]
 
-    def pick(
-        self, row: Indices, luck: Values, *, but: Indices | None = None
-    ) -> tuple[Indices, NDArray[np.bool_]]:
+    def pick(self, row: Indices, luck: Values, *, but: Indices | None = None) -> tuple[Indices, Flags]:
         """Return a random neighbour of each row, and whether there is none.
 
         `but` has the place of a neighbour that is not picked, or -1.

@@ -8,7 +8,6 @@ from collections.abc import Callable
 from functools import partial
 
 import numpy as np
-from numpy.typing import NDArray
 
 from ...agents.opinions.rules import Rule
 from ...core.cautions import Caution
@@ -16,12 +15,11 @@ from ...core.debugging import interrupt_on_quit
 from ...core.errors import shorten_text
 from ...core.parameters import has_own_code
 from ...core.user_line import warn_at_user_line
+from ..array_types import Flags, Values
 from .degree_groups import DegreeGroups
 from .isolation import update_without_neighbours
 
 __all__ = ["NeighbourTable", "Padding", "PaddingInBatchError"]
-
-Values = NDArray[np.float64]
 
 
 class PaddingInBatchError(Exception):
@@ -84,7 +82,7 @@ class NeighbourTable:
     `is_padded`, (d, n), marks the entries that belong to no neighbour.
     """
 
-    def __init__(self, rule: Rule, is_padded: NDArray[np.bool_], padding: Padding) -> None:
+    def __init__(self, rule: Rule, is_padded: Flags, padding: Padding) -> None:
         self._rule = rule
         self._padding = padding
         self._groups: DegreeGroups | None = None

@@ -10,15 +10,11 @@ the initial one. The fault begins with the first other quote, or with silence, a
 """
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ..array_types import Flags, Indices, Values
 from .replacements import Replacements
 
 __all__ = ["PendingFaults"]
-
-Values = NDArray[np.float64]
-Indices = NDArray[np.intp]
-Flags = NDArray[np.bool_]
 
 
 class PendingFaults:

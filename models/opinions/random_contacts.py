@@ -7,6 +7,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.opinions.rules import Contact, Rule
+from ..array_types import Flags, Indices, Values
 from .layout import Layout
 from .meetings import Meetings, group_independent_meetings
 from .odds import Odds
@@ -14,8 +15,6 @@ from .transit import Transit
 
 __all__ = ["RandomContacts"]
 
-Values = NDArray[np.float64]
-Indices = NDArray[np.intp]
 
 _AT_ONCE = 1_000_000  # `are_absorbed` compares at most this number of opinions at once, to limit the memory
 
@@ -46,7 +45,7 @@ class RandomContacts:
         self,
         rule: Rule,
         layout: Layout,
-        honest: NDArray[np.bool_],
+        honest: Flags,
         said_by: Indices,
         said_to: Indices,
         mass: Values | None,
@@ -84,7 +83,7 @@ class RandomContacts:
         extras: Mapping[str, Values],
         *,
         is_compiled: bool = False,
-        is_true: NDArray[np.bool_] | None = None,
+        is_true: Flags | None = None,
     ) -> Values:
         """Return the opinions of all parties after one step, (p,).
 
@@ -208,7 +207,7 @@ class RandomContacts:
         meetings: Meetings,
         lies: Indices | None,
         quotes: Values,
-        is_lie: NDArray[np.bool_],
+        is_lie: Flags,
     ) -> Values:
         """Return the opinions after all parties sent half of their mass to themselves and half to another party."""
         mass = np.ones_like(before) if self.mass is None else self.mass
@@ -246,7 +245,7 @@ class RandomContacts:
         heard = state[speakers]
         return heard if lies is None else np.where(lies >= 0, quotes[lies], heard)
 
-    def _find_replacements(self, meetings: Meetings, is_lie: NDArray[np.bool_]) -> Indices | None:
+    def _find_replacements(self, meetings: Meetings, is_lie: Flags) -> Indices | None:
         """Return for each opinion that is heard the index of a lie or of a delayed opinion, or -1; None without any."""
         places = self._find_quotes(meetings.speakers, meetings.told)
         if places is None:
@@ -293,7 +292,7 @@ class RandomContacts:
 
     def are_absorbed(
         self, state: Values, runs: Indices, limit: float, quotes: Values, extras: Mapping[str, Values]
-    ) -> NDArray[np.bool_]:
+    ) -> Flags:
         """Return for each of the given runs whether no contact can change an opinion by more than `limit`.
 
         This is certain if each party keeps its opinion whichever neighbour it hears. The contacts of a single step

@@ -1,11 +1,11 @@
 """Reductions over nodes: their results are the same for any number of runs and threads, to the last bit."""
 
 import numpy as np
-from numpy.typing import NDArray
+
+from ..array_types import Values
 
 __all__ = ["LANES", "disagreement", "from_each_node", "over_nodes"]
 
-Values = NDArray[np.float64]
 
 LANES = 512
 

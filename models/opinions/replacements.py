@@ -7,14 +7,11 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ..array_types import Flags, Indices, Values
 from .layout import Layout
 
 __all__ = ["Replacements"]
-
-Values = NDArray[np.float64]
-Indices = NDArray[np.intp]
 
 
 class _DelayedLinks(NamedTuple):
@@ -49,7 +46,7 @@ class Replacements:
         self,
         layout: Layout,
         traitors: Sequence[Indices],
-        honest: NDArray[np.bool_],
+        honest: Flags,
         *,
         has_chains: bool = False,
     ) -> None:
@@ -91,9 +88,7 @@ class Replacements:
         listener, speaker = layout.row_of(self.said_to), layout.row_of(self.said_by)
         return layout.links[0][listener] + layout.place(listener, speaker)
 
-    def opinions(
-        self, quotes: Values, past: Sequence[Values], is_true: NDArray[np.bool_] | None = None
-    ) -> Values:
+    def opinions(self, quotes: Values, past: Sequence[Values], is_true: Flags | None = None) -> Values:
         """Return the opinion that is heard on each link, (k,).
 
         `quotes` has the shape (q,), and `is_true` marks those that are no lies. `past` has the earlier opinions, each
@@ -114,7 +109,7 @@ class Replacements:
 
 
 def _list_traitor_links(
-    layout: Layout, traitors: Sequence[Indices], honest: NDArray[np.bool_], *, has_chains: bool
+    layout: Layout, traitors: Sequence[Indices], honest: Flags, *, has_chains: bool
 ) -> tuple[Indices, Indices, Indices, Values]:
     """Return run, speaker, listener and `turn` of each link from a traitor to an honest neighbour."""
     if not any(len(nodes) for nodes in traitors):  # listing the links is slow for large networks
@@ -145,7 +140,7 @@ def _list_hearers(layout: Layout, speakers: Indices) -> tuple[Indices, Indices]:
 
 
 def _add_chains(
-    layout: Layout, traitor: Indices, listener: Indices, is_relay: NDArray[np.bool_]
+    layout: Layout, traitor: Indices, listener: Indices, is_relay: Flags
 ) -> tuple[Indices, Indices]:
     """Return the pairs of a traitor and a listener, including all who hear the listeners that are relays."""
     is_heard_by_all = np.bincount(traitor)[traitor] >= layout.n - 1
@@ -175,7 +170,7 @@ def _look_up_delays(layout: Layout, speakers: Indices, listeners: Indices) -> In
     return delays
 
 
-def _list_delayed_links(layout: Layout, honest: NDArray[np.bool_]) -> _DelayedLinks:
+def _list_delayed_links(layout: Layout, honest: Flags) -> _DelayedLinks:
     """Return run, speaker, listener and delay of each link on which a true opinion arrives late."""
     if layout.delays is None:
         nobody = np.zeros(0, dtype=np.intp)

@@ -5,19 +5,17 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
+from ..array_types import Flags, Indices, Values
 from .layout import Layout
 from .reductions import from_each_node, over_nodes
 
 __all__ = ["Lies", "Statistics"]
 
-Values = NDArray[np.float64]
-Indices = NDArray[np.intp]
-
 
 class Lies(NamedTuple):
     """How the traitors' quotes differed from their own opinions in the last steps."""
 
-    lied: NDArray[np.bool_]
+    lied: Flags
     """Whether a traitor stayed silent or quoted another opinion than its own, (s, R)."""
     sizes: Values
     """The greatest difference between a quote and the traitor's own opinion, (s, R)."""
@@ -28,7 +26,7 @@ class Lies(NamedTuple):
 class Statistics:
     """Statistics of the honest opinions. `honest` has the shape (n, R)."""
 
-    def __init__(self, layout: Layout, honest: NDArray[np.bool_]) -> None:
+    def __init__(self, layout: Layout, honest: Flags) -> None:
         self._layout, self._honest = layout, honest
         self._all_honest = bool(honest.all())
         self._honest_counts = honest.sum(axis=0)
@@ -78,7 +76,7 @@ class Statistics:
             changes = np.where(self._honest[:, runs], changes, 0.0)
         return np.maximum(over_nodes(np.maximum, changes), -over_nodes(np.minimum, changes))
 
-    def lies(self, quotes: Values, own: Values, runs: Indices) -> tuple[NDArray[np.bool_], Values]:
+    def lies(self, quotes: Values, own: Values, runs: Indices) -> tuple[Flags, Values]:
         """Compare the traitors' quotes with their own opinions.
 
         Parameters

@@ -20,6 +20,7 @@ from ...agents.opinions.rules import Rule
 from ...agents.party.parts import Agents
 from ...agents.party.stage import Stage
 from ...core.errors import InputError
+from ..array_types import Flags, Indices, Values
 from ..records import Detail
 from .batch import Batch
 from .engine import Opinions
@@ -31,7 +32,6 @@ if TYPE_CHECKING:
 
 __all__ = ["SteppedRun", "initialise_agents_and_read_opinions"]
 
-Values = NDArray[np.float64]
 
 _MAX_OPINIONS_AHEAD = 100_000  # largest number of opinions that wait for their statistics
 
@@ -108,7 +108,7 @@ class _Engine(Opinions):
         for node, weights in self._weights.items():
             self._stage.names.check(self._stage.followers[node], weights=weights)
 
-    def _ask_for_quotes(self, view: View) -> tuple[Values, NDArray[np.bool_]]:
+    def _ask_for_quotes(self, view: View) -> tuple[Values, Flags]:
         stage = self._stage
         if not stage.liars:
             return super()._ask_for_quotes(view)
@@ -263,7 +263,7 @@ class SteppedRun(Batch):
         if not self.running:
             self._check_agents_after_run()
 
-    def _retire_runs(self, reasons: dict[int, str], last_steps: NDArray[np.intp]) -> None:
+    def _retire_runs(self, reasons: dict[int, str], last_steps: Indices) -> None:
         engine = self.opinions
         if reasons[0] == "limit" and not (engine.is_changing or engine.has_new_quotes):
             (move,) = engine.measure_moves(last_steps, self._columns)

@@ -2,8 +2,7 @@
 
 from typing import NamedTuple
 
-import numpy as np
-from numpy.typing import NDArray
+from ..array_types import Indices, Values
 
 __all__ = ["Stretch"]
 
@@ -17,13 +16,13 @@ class Stretch(NamedTuple):
 
     first_step: int
     """The number of the first of these steps. A run begins with step 1."""
-    runs: NDArray[np.intp]
+    runs: Indices
     """The index of each run in the batch, (places,)."""
-    columns: NDArray[np.intp]
+    columns: Indices
     """The column of each run in the engine, (places,)."""
-    before: NDArray[np.float64]
+    before: Values
     """The statistics of the honest opinions before each step, (statistics, steps, places)."""
-    after: NDArray[np.float64]
+    after: Values
     """The same statistics after each step."""
-    greatest_lies: NDArray[np.float64]
+    greatest_lies: Values
     """The greatest difference so far between a traitor's quote and its own opinion, (steps, places)."""

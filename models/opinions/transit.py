@@ -1,12 +1,10 @@
 """Transit: the mass of push-sum that has left its sender, but has not yet arrived on a link with a delay."""
 
 import numpy as np
-from numpy.typing import NDArray
+
+from ..array_types import Indices, Values
 
 __all__ = ["Transit"]
-
-Values = NDArray[np.float64]
-Indices = NDArray[np.intp]
 
 
 class Transit:

@@ -10,18 +10,16 @@ each claim carries hundreds of signatures.
 from math import isfinite
 
 import numpy as np
-from numpy.typing import NDArray
 
 from ....agents.mechanisms import Entry
 from ....agents.messages.mail import Mail
+from ...array_types import Flags, Indices, Values
 from ..audit import Audit
 from ..evidence import Evidence
 from ..lies import Insight, choose_prices_to_tell
 from ..task import Task, tells_lies
 
 __all__ = ["Claims", "are_witnesses_believed"]
-
-Values = NDArray[np.float64]
 
 
 class Claims:
@@ -69,7 +67,7 @@ class Claims:
         accepted = [self._present_claim(claim, deal).price for claim, deal in np.ndindex(self.prices.shape)]
         return np.array(accepted, dtype=float).reshape(self.prices.shape)
 
-    def verify_votes(self, deal: int) -> tuple[list[int], NDArray[np.bool_]]:
+    def verify_votes(self, deal: int) -> tuple[list[int], Flags]:
         """Return the witnesses whose valid signatures occur in lies, and the claims that have each, (claims, them)."""
         # equivocators make thousands of claims, but these usually have the same signers
         groups: dict[frozenset[int], list[int]] = {}
@@ -112,7 +110,7 @@ def _show_to_newcomer(task: Task, deal: int, messages: list[Mail]) -> Entry:
     return entry
 
 
-def _find_distinct_rows(table: Values) -> tuple[Values, NDArray[np.intp]]:
+def _find_distinct_rows(table: Values) -> tuple[Values, Indices]:
     """Return the distinct rows of a table, and the place of each row among them. NaN equals NaN."""
     bits = table.view(np.int64)
     if (bits == bits[:1]).all():  # the usual case needs no sorting
