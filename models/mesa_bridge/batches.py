@@ -1,7 +1,7 @@
 """Batches: run a scenario for many seeds, together if this changes no result, and otherwise one by one."""
 
-from collections.abc import Callable, Collection, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Collection, Sequence
+from contextlib import AbstractContextManager, suppress
 from contextvars import ContextVar
 from dataclasses import replace
 from functools import wraps
@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from ...agents.language.speaker import find_language_model_parts
 from ...core.calls import count_as_one_call
 from ...core.cautions import collect_cautions
+from ...core.context_variables import set_in_block
 from ...core.copies import is_immutable
 from ...core.parameters import is_of_accord
 from ..declarations import features
@@ -28,14 +29,9 @@ _MAX_GROUP_SIZE = 32
 _features: ContextVar[list[frozenset[str]] | None] = ContextVar("features", default=None)
 
 
-@contextmanager
-def collect_features(found: list[frozenset[str]]) -> Iterator[None]:
+def collect_features(found: list[frozenset[str]]) -> AbstractContextManager[None]:
     """Let the first finished run of `run_one_by_one` add its features to an empty list, which saves an extra run."""
-    token = _features.set(found)
-    try:
-        yield
-    finally:
-        _features.reset(token)
+    return set_in_block(_features, found)
 
 
 def guard_batch_simulation(run_many: Callable[..., list[Record]]) -> Callable[..., list[Record]]:

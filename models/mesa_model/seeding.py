@@ -19,6 +19,7 @@ from typing import Any
 import mesa
 import numpy as np
 
+from ...core.context_variables import set_in_block
 from ...core.generator_states import reaches_block
 from ..mesa_bridge.versions import MesaScenario
 from .unseeded import UnseededGenerators
@@ -58,13 +59,11 @@ class Seeding:
     def watch(self) -> Iterator[None]:
         """Seed the first model of the class that the block creates."""
         _wrap_mesa()
-        token = _ACTIVE.set(self)
         unseeded = UnseededGenerators()
         try:
-            with unseeded.watch():
+            with set_in_block(_ACTIVE, self), unseeded.watch():
                 yield
         finally:
-            _ACTIVE.reset(token)
             self._release_random()
         if self._model is not None:
             self._note_replacements(self._model)

@@ -7,8 +7,8 @@ A model can collect data in its constructor, or change a list later in the same 
 of the class `DataCollector`. The wrappers act only inside `snapshots`, and change no value that the model can read.
 """
 
-from collections.abc import Collection, Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Collection, Sequence
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from functools import cache, wraps
 from itertools import chain, islice
@@ -16,6 +16,7 @@ from typing import Any
 
 import mesa
 
+from ...core.context_variables import set_in_block
 from ..mesa_bridge.versions import agent_records
 from ..records import Detail
 from .values import SCALARS, make_storable
@@ -32,15 +33,10 @@ class _Records(list[Any]):
     snapshot: list[Any] | None = None
 
 
-@contextmanager
-def snapshots(record: Collection[str]) -> Iterator[None]:
+def snapshots(record: Collection[str]) -> AbstractContextManager[None]:
     """Take snapshots of the data that DataCollectors receive, if it belongs to the details in `record`."""
     _wrap()
-    token = _RECORDED.set(record)
-    try:
-        yield
-    finally:
-        _RECORDED.reset(token)
+    return set_in_block(_RECORDED, record)
 
 
 def agents_then(records: Sequence[Any]) -> Sequence[Any]:

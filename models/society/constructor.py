@@ -6,13 +6,14 @@ as soon as it reaches `Society`, and shows which settings have arrived there. It
 not show whether a class passes on `channel` or `traitor_share`.
 """
 
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager, suppress
+from collections.abc import Mapping
+from contextlib import AbstractContextManager, suppress
 from contextvars import ContextVar
 from functools import cache
 from inspect import Parameter
 from typing import TYPE_CHECKING
 
+from ...core.context_variables import set_in_block
 from ...core.side_effects import forbid_side_effects
 from ..deals.base import DealingModel
 from ..mesa_model.constructor import inspect_constructor, passes_to_parent
@@ -45,16 +46,11 @@ class _EndOfProbe(BaseException):
         self.arrived = arrived
 
 
-@contextmanager
 def bind_next_society_to_run(
     scenario: "SocietyScenario | None", run: DealingModel | None = None
-) -> Iterator[None]:
+) -> AbstractContextManager[None]:
     """Let the next society belong to a run. Without a run, the call of its constructor is a probe."""
-    token = _creator.set((scenario, run))
-    try:
-        yield
-    finally:
-        _creator.reset(token)
+    return set_in_block(_creator, (scenario, run))
 
 
 def check_settings_and_take_run(settings: Mapping[str, object]) -> DealingModel | None:
