@@ -126,12 +126,8 @@ class Acts:
 
 
 def _advise_switch(society: object, start: str, plain: str) -> None:
-    get_caution_counts(society).tell(
-        "lies_in_talk",
-        Finding(
-            f"{start}, set lies_in_talk = True in your Society, or False to keep these results", plain=plain
-        ),
-    )
+    sentence = f"{start}, set lies_in_talk = True in your Society, or False to keep these results"
+    get_caution_counts(society).tell("lies_in_talk", sentence, plain=plain)
 
 
 def _name_needed_calls(part: Conduct, lies_in_talk: bool) -> str:

@@ -51,11 +51,11 @@ class Cautions:
         self._probes: Counter[int] = Counter()  # by deadline
         self._reversals: Counter[int] = Counter()
 
-    def tell(self, kind: str, sentence: str) -> None:
-        """Warn, unless the model has had a warning of this kind."""
+    def tell(self, kind: str, sentence: str, *, plain: str = "") -> None:
+        """Warn, unless the model has had a warning of this kind. `Caution` explains `plain`."""
         if kind not in self._told:
             self._told.add(kind)
-            issue_caution(sentence)
+            issue_caution(Finding(sentence, plain=plain) if plain else sentence)
 
     def passes(self, price: float | None, last_round: int, deadline: int) -> bool:
         """Count a bargain if `bargained` would not examine its offers, and return whether it was counted."""
@@ -83,12 +83,10 @@ class Cautions:
                 if is_wide or 2 * self._reversals[deadline] >= _PROBES:
                     self.tell(
                         "parity",
-                        Finding(
-                            f"with {deadline=} in bargain, an odd or even deadline decides who gains more; compare "
-                            f"with deadline={deadline + 1}, or {'' if is_wide else 'omit prices, or '}use a much "
-                            "longer one",
-                            plain="who gains more from a bargain depends on whether the deadline is odd or even",
-                        ),
+                        f"with {deadline=} in bargain, an odd or even deadline decides who gains more; compare "
+                        f"with deadline={deadline + 1}, or {'' if is_wide else 'omit prices, or '}use a much "
+                        "longer one",
+                        plain="who gains more from a bargain depends on whether the deadline is odd or even",
                     )
         elif table.ending is Ending.DEADLINE and "range" not in self._told and _was_prevented(table):
             deal = (*table.nodes, value, cost)
@@ -106,7 +104,7 @@ class Cautions:
                     else f"the price range, its number of steps and {deadline=} in bargain have cost {_LOSS}; "
                     "omit prices, or use more steps and a longer deadline"
                 )
-                self.tell("range", Finding(text, plain=f"the rules of bargaining cost {_LOSS}"))
+                self.tell("range", text, plain=f"the rules of bargaining cost {_LOSS}")
 
     def cleared(self, values: Sequence[float], costs: Sequence[float], tick: float) -> None:
         """Count the units of honest agents that trade in a competitive market, and those that the tick excludes."""
@@ -117,7 +115,7 @@ class Cautions:
         self._lost_units += (lost := int(np.count_nonzero(bids < asks)))
         if lost and self._lost_units >= _NOTICEABLE * self._units:
             text = f"{tick=:g} in clear has cost {_LOSS}; use a smaller tick, such as {tick / 100:g}"
-            self.tell("tick", Finding(text, plain=f"the tick size cost {_LOSS}"))
+            self.tell("tick", text, plain=f"the tick size cost {_LOSS}")
 
 
 def _was_prevented(table: Table) -> bool:

@@ -15,7 +15,6 @@ from ...agents.mechanisms import Mechanism, mechanisms
 from ...agents.party.own_traitors import ask_traitor_for_quote, exclude_conduct_played_by_agent
 from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
-from ...core.cautions import Finding
 from ...core.errors import InputError, quote_value
 from ...core.notebook_errors import shorten_tracebacks
 from ..dissemination.cautions import DROPPED_LIES, SKIPPED_CHANNEL, can_delay_or_lose, can_send_lies
@@ -107,7 +106,7 @@ def spread_price(
     society._acts_of_accord.note_talk(society)
     if lies_use_channel is None and can_delay_or_lose(task.channel) and can_send_lies(task.conducts.values()):
         get_caution_counts(society).tell(
-            "lies_use_channel", Finding(f"in spread, {SKIPPED_CHANNEL}", plain=SKIPPED_CHANNEL.plain)
+            "lies_use_channel", f"in spread, {SKIPPED_CHANNEL}", plain=SKIPPED_CHANNEL.plain
         )
 
     history = _play_task(society, task)
