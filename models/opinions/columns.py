@@ -1,5 +1,6 @@
 """The columns of the model `Averaging`: their declarations, and the functions that compute them."""
 
+from functools import partial
 from typing import Any
 
 import numpy as np
@@ -37,6 +38,22 @@ def sd(disagreement: Any, n: int) -> Any:
     return disagreement / max(n - 1, 1) ** 0.5
 
 
+def _declare_mean_and_range(time: str, *, can_be_bit: bool) -> dict[str, Column]:
+    """Return the columns with the mean, the lowest and the highest honest opinion. `time` is "initial" or "final"."""
+    declare = partial(Column, "float64", "opinion", can_be_bit=can_be_bit)
+    opinion = f"{time} honest opinion"
+    return {
+        f"{time}_mean": declare(f"mean of the {opinion}s", title=f"Mean {opinion}"),
+        f"{time}_low": declare(f"smallest {opinion}", title=f"Lowest {opinion}"),
+        f"{time}_high": declare(f"largest {opinion}", title=f"Highest {opinion}"),
+    }
+
+
+def _declare_disagreement(time: str) -> Column:
+    meaning = f"Euclidean norm of the {time} honest opinions' deviations from their mean"
+    return Column("float64", "opinion", meaning, title=f"{time.capitalize()} disagreement (Euclidean norm)")
+
+
 OUTCOMES: dict[str, Column] = {
     "nodes": Column("int64", "parties", "parties in the network", title="Number of parties"),
     "edges": Column("int64", "edges", "links in the network", title="Number of links"),
@@ -56,48 +73,10 @@ OUTCOMES: dict[str, Column] = {
         can_be_bit=True,
         title="Consensus value",
     ),
-    "initial_mean": Column(
-        "float64", "opinion", "mean of the initial honest opinions", title="Mean initial honest opinion"
-    ),
-    "initial_low": Column(
-        "float64", "opinion", "smallest initial honest opinion", title="Lowest initial honest opinion"
-    ),
-    "initial_high": Column(
-        "float64", "opinion", "largest initial honest opinion", title="Highest initial honest opinion"
-    ),
-    "final_mean": Column(
-        "float64",
-        "opinion",
-        "mean of the final honest opinions",
-        can_be_bit=True,
-        title="Mean final honest opinion",
-    ),
-    "final_low": Column(
-        "float64",
-        "opinion",
-        "smallest final honest opinion",
-        can_be_bit=True,
-        title="Lowest final honest opinion",
-    ),
-    "final_high": Column(
-        "float64",
-        "opinion",
-        "largest final honest opinion",
-        can_be_bit=True,
-        title="Highest final honest opinion",
-    ),
-    "initial_disagreement": Column(
-        "float64",
-        "opinion",
-        "Euclidean norm of the initial honest opinions' deviations from their mean",
-        title="Initial disagreement (Euclidean norm)",
-    ),
-    "final_disagreement": Column(
-        "float64",
-        "opinion",
-        "Euclidean norm of the final honest opinions' deviations from their mean",
-        title="Final disagreement (Euclidean norm)",
-    ),
+    **_declare_mean_and_range("initial", can_be_bit=False),
+    **_declare_mean_and_range("final", can_be_bit=True),
+    "initial_disagreement": _declare_disagreement("initial"),
+    "final_disagreement": _declare_disagreement("final"),
     "initial_sd": sd_column("initial honest opinions"),
     "final_sd": sd_column("final honest opinions"),
     "mean_error": Column(
