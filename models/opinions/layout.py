@@ -116,6 +116,15 @@ class Layout:
         first = np.concatenate([[0], np.cumsum(np.bincount(indices, minlength=self.rows))]).astype(np.intp)
         return first, np.repeat(np.arange(self.rows), np.diff(indptr))[order]
 
+    def list_hearers(self, speakers: Indices) -> tuple[Indices, Indices]:
+        """Return the index in `speakers` and the listener's row for each link on which one of these rows is heard."""
+        first, hearers = self.hearers
+        degrees = first[speakers + 1] - first[speakers]
+        # count from 0 among the hearers of each speaker
+        slots = np.arange(degrees.sum()) - np.repeat(np.cumsum(degrees) - degrees, degrees)
+        listeners = hearers[np.repeat(first[speakers], degrees) + slots]
+        return np.repeat(np.arange(len(speakers)), degrees), listeners
+
     @cached_property
     def delays(self) -> Indices | None:
         """The delay of each link in steps, in the order of `heard`; None if no network has delays."""

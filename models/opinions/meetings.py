@@ -133,15 +133,11 @@ class Meetings:
         cls, layout: Layout, row: Indices, run: Indices, party: Indices, luck: Values
     ) -> "Meetings":
         """Return one meeting for each party that hears one of the given speakers."""
-        first, hearers = layout.hearers
-        degrees = first[row + 1] - first[row]
-        # count from 0 among the hearers of each speaker
-        slots = np.arange(degrees.sum()) - np.repeat(np.cumsum(degrees) - degrees, degrees)
-        links = np.repeat(first[row], degrees) + slots
-
-        listeners = layout.party(hearers[links], np.repeat(run, degrees))[:, None]
-        speakers = np.repeat(party, degrees)[:, None, None]
-        return cls(listeners, speakers, listeners[:, :, None], np.repeat(luck, degrees, axis=0))
+        broadcast, hearers = layout.list_hearers(row)
+        listeners = layout.party(hearers, run[broadcast])[:, None]
+        return cls(
+            listeners, party[broadcast][:, None, None], listeners[:, :, None], luck.take(broadcast, axis=0)
+        )
 
     def _select_meetings(self, places: Indices) -> "Meetings":
         """Return some of the meetings."""

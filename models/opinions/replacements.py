@@ -118,7 +118,7 @@ def _list_traitor_links(
 
     run = np.repeat(np.arange(layout.runs), [len(nodes) for nodes in traitors])
     speaker = layout.row(np.concatenate(traitors).astype(np.intp), run)
-    traitor, listener = _list_hearers(layout, speaker)
+    traitor, listener = layout.list_hearers(speaker)
     if has_chains:
         traitor, listener = _add_chains(layout, traitor, listener, ~honest[listener % layout.n, run[traitor]])
 
@@ -128,15 +128,6 @@ def _list_traitor_links(
     start = np.cumsum(listeners) - listeners
     turn = (np.arange(len(traitor)) - start[traitor]) / np.maximum(listeners[traitor] - 1, 1)
     return run[traitor], speaker[traitor], listener, turn
-
-
-def _list_hearers(layout: Layout, speakers: Indices) -> tuple[Indices, Indices]:
-    """Return the index in `speakers` and the listener's row for each link on which one of these rows is heard."""
-    first, hearers = layout.hearers
-    degree = first[speakers + 1] - first[speakers]
-    order = np.arange(degree.sum()) - np.repeat(np.cumsum(degree) - degree, degree)
-    listener = hearers[np.repeat(first[speakers], degree) + order]
-    return np.repeat(np.arange(len(speakers)), degree), listener
 
 
 def _add_chains(
