@@ -29,7 +29,7 @@ from ..array_types import Values
 from ..deals.interleaving import interleave_classes
 from .audit import Audit
 from .evidence import EVIDENCE, Evidence
-from .task import Coalition, Task, tells_lies
+from .task import Coalition, Task
 
 __all__ = [
     "USUAL_LIE",
@@ -183,9 +183,7 @@ def freeze_first_round_lies(task: Task, ask_agent: AskAgent) -> Task:
     network = task.network
     insight = Insight(task, 1, task.audit_ledgers(np.full(task.guesses.shape, np.nan)))
     statements = {}
-    for coalition in task.coalitions:
-        if not tells_lies(coalition.conduct):
-            continue
+    for coalition in task.lying_coalitions:
         links = task.find_outgoing_links(coalition.nodes)
         speakers, listeners = network.indices[links], network.rows[links]
         evidence = Evidence(task, coalition)

@@ -133,11 +133,15 @@ class Task:
             for nodes in groups.values()
         ]
 
+    @property
+    def lying_coalitions(self) -> list[Coalition]:
+        """The coalitions that do not follow the mechanism."""
+        return [coalition for coalition in self.coalitions if tells_lies(coalition.conduct)]
+
     @cached_property
     def liars(self) -> list[int]:
         """The nodes of the traitors that do not follow the mechanism."""
-        groups = [coalition.nodes for coalition in self.coalitions if tells_lies(coalition.conduct)]
-        return [node for nodes in groups for node in nodes]
+        return [node for coalition in self.lying_coalitions for node in coalition.nodes]
 
     @cached_property
     def last_rounds(self) -> NDArray[np.int64]:

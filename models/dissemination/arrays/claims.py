@@ -17,7 +17,7 @@ from ...array_types import Flags, Indices, Values
 from ..audit import Audit
 from ..evidence import Evidence
 from ..lies import Insight, choose_prices_to_tell
-from ..task import Task, tells_lies
+from ..task import Task
 
 __all__ = ["Claims", "are_witnesses_believed"]
 
@@ -43,9 +43,7 @@ class Claims:
 
         insight = Insight(task, 1, audit)
         books: list[Values] = [np.empty((0, len(task.prices)))]
-        for coalition in task.coalitions:
-            if not tells_lies(coalition.conduct):
-                continue
+        for coalition in task.lying_coalitions:
             self.is_liar[coalition.nodes] = True
             links = task.find_outgoing_links(coalition.nodes)
             evidence = Evidence(task, coalition)

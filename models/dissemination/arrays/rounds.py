@@ -8,7 +8,7 @@ from ....agents.mechanisms import Entry
 from ..history import History
 from ..lies import AskAgent, Insight, Quotes, can_quote_together
 from ..rest import Rest
-from ..task import NEVER, Task, tells_lies
+from ..task import NEVER, Task
 from .layout import get_trim, list_links, order_by_first_hearing
 from .means import Means
 from .post import ArrayPost
@@ -146,7 +146,7 @@ def _read_price(opinion: float) -> float | None:
 
 def _group_liars(task: Task, ask_agent: AskAgent | None) -> list[Quotes]:
     """Return the quotes of all liars. They share a generator, so only successive liars can be asked at once."""
-    coalitions = [coalition for coalition in task.coalitions if tells_lies(coalition.conduct)]
+    coalitions = task.lying_coalitions
     keys = {
         node: (number, task.last_rounds[node])
         for number, coalition in enumerate(coalitions)
