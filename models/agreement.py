@@ -415,9 +415,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
             if self.has_own_code or self._usage:
                 with self._numbers, enter_call(self._call_id):
                     self.advance()
-                    if self.clock == 1 and not hasattr(
-                        self, "mesa_class"
-                    ):  # agents can be created as late as this
+                    # agents can be created as late as this
+                    if self.clock == 1 and not hasattr(self, "mesa_class"):
                         self._note_reseeded_states()
             else:
                 self.advance()

@@ -18,10 +18,7 @@ from ..core.errors import InputError
 from ..core.fields import list_entry_names
 from ..core.loop_cache import Loops
 from ..core.notes import log_note_once
-from ..core.parameters import (
-    Parameters,
-    is_of_accord,
-)
+from ..core.parameters import Parameters, is_of_accord
 from ..core.signatures import read_annotations
 from ..core.standard_attacks import (
     BYZANTINE,
@@ -156,13 +153,9 @@ class Scenario(Parameters):
         if factor == "conduct":
             return cls.standard_attacks
         # a user's Mesa model can have a parameter `placement` with another meaning
-        if (
-            factor == "placement"
-            and factor in cls.model_fields
-            and list_entry_names(cls.model_fields[factor])
-        ):
-            return cls.standard_placements
-        return ()
+        field = cls.model_fields.get(factor)
+        is_placement = factor == "placement" and field is not None and list_entry_names(field)
+        return cls.standard_placements if is_placement else ()
 
     if not TYPE_CHECKING:
 
@@ -174,10 +167,8 @@ class Scenario(Parameters):
                 with seed_global_numbers((*values, merged)):
                     super().__init__(*values, **merged)
             except InputError as error:
-                if (
-                    f"unknown conduct '{BYZANTINE}'" in str(error).lower()
-                    and "conduct" in type(self).model_fields
-                ):
+                has_conduct = "conduct" in type(self).model_fields
+                if has_conduct and f"unknown conduct '{BYZANTINE}'" in str(error).lower():
                     conducts = type(self).choices("conduct")
                     given = parameters.get("conduct")
                     advice = explain_misplaced_byzantine(self.standard_attacks, conducts, given)
@@ -306,11 +297,10 @@ class Scenario(Parameters):
         By default, these are the notes on the user's network. `others` are the other scenarios of the same sweep.
         """
         network: Any = self.__dict__.get("network")
-        return (
-            network.list_notes_on_inputs(self._describe_network_use)
-            if hasattr(type(network), "list_notes_on_inputs")
-            else []
-        )
+        if not hasattr(type(network), "list_notes_on_inputs"):
+            return []
+        notes: list[str] = network.list_notes_on_inputs(self._describe_network_use)
+        return notes
 
     def describe_network(self, network: "Network") -> str:
         """Return the summary of a network, followed by what the model does with it."""

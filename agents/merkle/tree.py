@@ -336,10 +336,8 @@ def verify_consistency(
     start, *siblings = path if index else (old_root, *path)
     # siblings on the left are in both trees; siblings on the right were added later
     older = [digest for step, digest in enumerate(siblings) if turns >> step & 1]
-    older_root, newer_root = (
-        _climb_to_root(start, -1, older, hashing),
-        _climb_to_root(start, turns, siblings, hashing),
-    )
+    older_root = _climb_to_root(start, -1, older, hashing)
+    newer_root = _climb_to_root(start, turns, siblings, hashing)
     return (older_root, newer_root) == (old_root, root)
 
 

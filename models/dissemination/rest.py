@@ -88,9 +88,8 @@ class Rest:
         self._last_crash = int(crashes.max(initial=0)) + 1 if may_forget else 0
 
         periods = [getattr(stage, "every", None) or 0 for stage in task.channel.joined]
-        self._patience = task.patience + round_up_to_rounds(
-            max(periods)
-        )  # a periodic partition opens in this time
+        # a periodic partition opens in this time
+        self._patience = task.patience + round_up_to_rounds(max(periods))
         self._channel_recovers_at = task.first_honest_round + round_up_to_rounds(
             _find_channel_recovery_time(task)
         )

@@ -18,9 +18,8 @@ __all__ = ["AllNeighbours"]
 
 
 _NOTHING: Mapping[str, Values] = {}
-_MAX_DEGREE_IN_LOOP = (
-    500  # number of neighbours from which numpy sorts their opinions faster than the compiled loop
-)
+# Number of neighbours from which numpy sorts their opinions faster than the compiled loop
+_MAX_DEGREE_IN_LOOP = 500
 # Number of opinions that take less time than another search for vectors, such as geometric medians
 _CHEAP_PADDING = 5_000
 

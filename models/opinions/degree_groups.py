@@ -31,9 +31,8 @@ class DegreeGroups:
         first_links = np.cumsum(degrees) - degrees
         hearers = [np.zeros(0, dtype=np.intp)]
         links = [np.zeros(0, dtype=np.intp)]
-        self._groups: list[
-            tuple[int, slice, slice]
-        ] = []  # the degree, and the parts of `_hearers` and `links`
+        # the degree, and the parts of `_hearers` and `links`
+        self._groups: list[tuple[int, slice, slice]] = []
 
         hearer_count = link_count = 0
         for degree in np.unique(degrees[degrees > 0]).tolist():

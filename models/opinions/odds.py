@@ -81,9 +81,8 @@ class Odds:
             )
 
         point = start + luck * (end - start - excluded_weight)
-        point += np.where(
-            point >= self._ends[place], excluded_weight, 0.0
-        )  # step over the neighbour that is not picked
+        # step over the neighbour that is not picked
+        point += np.where(point >= self._ends[place], excluded_weight, 0.0)
 
         is_alone = end - start - excluded_weight <= _ROUNDING * (end - start)
         picked = np.searchsorted(self._ends, np.minimum(point, np.nextafter(end, -np.inf)), side="right") - 1

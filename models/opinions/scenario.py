@@ -136,9 +136,7 @@ class AveragingScenario(PartyScenario):
 
         own_matrix = self.weights.given if isinstance(self.weights, Trust) else None
         fixed = self._build_fixed_links()
-        is_directed = (
-            getattr(remove_wrappers(self.network), "directed", False) if fixed is None else fixed.directed
-        )
+        is_directed = self._is_declared_directed() if fixed is None else fixed.directed
         if is_directed:
             self._set_default("weights", schemes.choose("uniform"))
 
@@ -163,6 +161,10 @@ class AveragingScenario(PartyScenario):
         elif self.network.size is not None:
             check_enough_honest_parties(self.traitors, str(self.network), int(self.network.size[0]))
         return self
+
+    def _is_declared_directed(self) -> bool:
+        """Return whether the parameters of a random network ask for arcs."""
+        return getattr(remove_wrappers(self.network), "directed", False)
 
     def _build_fixed_links(self) -> Network | None:
         """Return the network at the start of a run; None if its shape is random. Delays and numbers are examples."""
@@ -269,11 +271,7 @@ class AveragingScenario(PartyScenario):
         if not (self.traitors and isinstance(self.rule, Sznajd) and self.rule.divided):
             return sentences
         fixed = self._build_fixed_links()
-        is_one_way = (
-            getattr(remove_wrappers(self.network), "directed", False)
-            if fixed is None
-            else not fixed.is_mutual
-        )
+        is_one_way = self._is_declared_directed() if fixed is None else not fixed.is_mutual
         if is_one_way and self.weights.keeps_directions and not isinstance(self.network, ChangingTopology):
             sentences.append(
                 Finding(

@@ -158,11 +158,8 @@ class _Engine(Opinions):
             self._said[listener].append((speaker, quote))
 
         moved = self.step_followers(before[:, 0].tolist())
-        after = (
-            before.copy()
-            if isinstance(self._rule, Agents)
-            else super()._compute_next_state(before, said, earlier)
-        )
+        is_played_by_agents = isinstance(self._rule, Agents)
+        after = before.copy() if is_played_by_agents else super()._compute_next_state(before, said, earlier)
         after[list(self._stage.followers), 0] = moved
         return after
 

@@ -50,22 +50,18 @@ def generate_scenario_notes(
     parts: list[Mechanism | Conduct] = [scenario.mechanism, *scenario.conduct.singles]
     for part in parts:  # a sweep may begin without traitors
         if type(part) is Misreport and "factor" not in part.model_fields_set:
-            yield (
-                Note(
-                    "misreport: without a factor, it adds 10 % to the price, whereas the default conduct and forging "
-                    f"add 50 %; for lies of the same size, use {USUAL_LIE}",
-                    is_general=True,
-                )
+            yield Note(
+                "misreport: without a factor, it adds 10 % to the price, whereas the default conduct and forging "
+                f"add 50 %; for lies of the same size, use {USUAL_LIE}",
+                is_general=True,
             )
         classes = part.classes if isinstance(part, Agents) else [type(part)]
         for kind in classes:
             if is_waiting_slow and kind.settles is None and not has_no_plan_for_later_rounds(part):
-                yield (
-                    Note(
-                        f"{kind.__name__}: a stalled run waits for patience={scenario.patience} uneventful rounds, "
-                        "which is slow at this size; if the class never acts after a wait or by chance, give it "
-                        "the attribute settles = True, and otherwise settles = False",
-                        subject=kind.__name__,
-                        is_general=True,
-                    )
+                yield Note(
+                    f"{kind.__name__}: a stalled run waits for patience={scenario.patience} uneventful rounds, "
+                    "which is slow at this size; if the class never acts after a wait or by chance, give it "
+                    "the attribute settles = True, and otherwise settles = False",
+                    subject=kind.__name__,
+                    is_general=True,
                 )

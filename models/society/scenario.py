@@ -46,9 +46,8 @@ class SocietyScenario(DealingScenario):
     acting: ClassVar[tuple[str, ...]] = ("conduct",)
     _society: ClassVar[type[mesa.Model] | None] = None  # the class of the user
     _own_defaults: ClassVar[Sequence[str]] = ()  # the settings that have a default in its constructor
-    _takes_channel: ClassVar[bool] = (
-        False  # whether the parameter `channel` is accord's, and not the user's own
-    )
+    # whether the parameter `channel` is accord's, and not the user's own
+    _takes_channel: ClassVar[bool] = False
     _takes_share: ClassVar[bool] = False  # whether the constructor names accord's `traitor_share`
     _is_directed: bool = PrivateAttr(False)
     _is_weighted: bool = PrivateAttr(False)
@@ -60,9 +59,8 @@ class SocietyScenario(DealingScenario):
 
         for part in self.conduct.singles:
             if isinstance(part, Stubborn) and isinstance(part.value, str):
-                if says := find_says_declaration(
-                    self._society
-                ):  # otherwise, the constructor may still declare it
+                says = find_says_declaration(self._society)
+                if says:  # otherwise, the constructor may still declare it
                     check_conduct_values_fit_says(part, says)
             elif not isinstance(part, Agents):  # a society also calls `quote` and `step`
                 part.check_dealing()
