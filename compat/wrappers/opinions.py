@@ -7,8 +7,8 @@ from typing import Any
 import numpy as np
 
 from ...agents.conducts import View
+from ...core.array_types import Values
 from ...core.errors import InputError
-from ...models.array_types import Values
 from ...models.networks.convergence import spectral_rate
 from ...models.opinions.batch import Batch
 from ...models.opinions.engine import Opinions

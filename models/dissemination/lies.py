@@ -23,9 +23,9 @@ from ...agents.conducts.misreport import Misreport
 from ...agents.messages.machine import is_value
 from ...agents.messages.mail import Mail
 from ...agents.party.parts import Agents
+from ...core.array_types import Values
 from ...core.errors import InputError
 from ...core.parameters import get_public_name, has_own_code, is_of_accord, list_changed_parameters
-from ..array_types import Values
 from ..deals.interleaving import interleave_classes
 from .audit import Audit
 from .evidence import EVIDENCE, Evidence

@@ -30,8 +30,8 @@ from ...agents.mechanisms.merkle import Merkle
 from ...agents.mechanisms.signed_median import SignedMedian
 from ...agents.mechanisms.trimmed_averaging import TrimmedAveraging
 from ...agents.party.parts import Agents
+from ...core.array_types import Values
 from ...core.parameters import has_own_code, is_of_accord
-from ..array_types import Values
 from ..messages.borders import Border
 from ..messages.channels import Row
 from .arrays.post import ArrayPost

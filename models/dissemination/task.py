@@ -13,8 +13,8 @@ from ...agents.conducts import Conduct
 from ...agents.conducts.crash import Crash
 from ...agents.mechanisms import Entry, Mechanism
 from ...agents.messages.keys import Keys
+from ...core.array_types import Flags, Indices, Values
 from ...core.parameters import has_own_code
-from ..array_types import Flags, Indices, Values
 from ..messages.channels import Channel, Row
 from ..networks.network import Network
 from .audit import Audit

@@ -6,7 +6,7 @@ from functools import cached_property, partial
 import numpy as np
 
 from ...agents.opinions.rules import Coordinates, Rule
-from ..array_types import Indices, Values
+from ...core.array_types import Indices, Values
 from .equal_weights import EqualWeights, Weights
 from .isolation import mark_isolated_parties, update_isolated_parties
 from .layout import Layout

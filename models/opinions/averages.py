@@ -6,7 +6,7 @@ from functools import cache
 import numpy as np
 from scipy.sparse import csr_array
 
-from ..array_types import Values
+from ...core.array_types import Values
 from .equal_weights import EqualWeights, Weights
 from .layout import Layout
 from .replacements import Replacements

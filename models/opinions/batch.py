@@ -26,8 +26,8 @@ from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Contact, Rule
+from ...core.array_types import Flags, Indices, Values
 from ...core.errors import InputError
-from ..array_types import Flags, Indices, Values
 from ..networks.convergence import spectral_rate, steps_to
 from ..records import Detail
 from .columns import HIGH, LOW, outcome, party_columns, sd, step_columns

@@ -15,8 +15,8 @@ from ...agents.conducts.drift import Drift
 from ...agents.conducts.random import Random
 from ...agents.opinions.confidence import BoundedConfidence
 from ...agents.opinions.rules import Rule
+from ...core.array_types import Flags, Indices, Values
 from ...core.parameters import has_own_code
-from ..array_types import Flags, Indices, Values
 from .columns import HIGH, LOW
 from .engine import Opinions
 from .stretch import Stretch

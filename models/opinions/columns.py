@@ -6,7 +6,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ..array_types import Indices, Values
+from ...core.array_types import Indices, Values
 from ..records import PARTY_POSITION, TRAITOR_NODES, Column, format_party_names
 from .setup import Setting
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping
 
 import numpy as np
 
-from ..array_types import Indices, Values
+from ...core.array_types import Indices, Values
 
 __all__ = ["DegreeGroups"]
 

@@ -14,7 +14,7 @@ from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Rule
 from ...agents.opinions.rules.broadcast_gossip import BroadcastGossip
 from ...agents.opinions.rules.deffuant import Deffuant
-from ..array_types import Flags, Indices
+from ...core.array_types import Flags, Indices
 from .changing_lies import ChangingLies, find_changing_lies
 from .columns import HIGH, LOW
 from .engine import Opinions

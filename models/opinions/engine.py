@@ -34,10 +34,10 @@ from numpy.typing import NDArray
 from ...agents.conducts import Conduct, QuotePattern, View
 from ...agents.conducts._honest_quotes import ask_for_quotes
 from ...agents.opinions.rules import Contact, Rule
+from ...core.array_types import Flags, Indices, Values
 from ...core.compiled import is_worthwhile
 from ...core.loop_cache import Loops
 from ...core.parameters import has_own_code
-from ..array_types import Flags, Indices, Values
 from ..networks.routes import is_complete
 from .all_neighbours import AllNeighbours
 from .averages import Averages

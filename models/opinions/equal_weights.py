@@ -6,8 +6,8 @@ from typing import Self
 import numpy as np
 from scipy.sparse import csr_array
 
+from ...core.array_types import Values
 from ...core.parameters import is_of_accord
-from ..array_types import Values
 from ..networks.everybody import is_unlisted
 from ..networks.network import Network
 from ..networks.schemes import Scheme

@@ -5,7 +5,7 @@ from typing import Any
 
 import numpy as np
 
-from ..array_types import Values
+from ...core.array_types import Values
 from .layout import Layout
 
 __all__ = ["collect_extras", "draw_luck"]

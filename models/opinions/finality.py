@@ -25,8 +25,8 @@ from numpy.typing import NDArray
 
 from ...agents.opinions.rules import Contact, Rule
 from ...agents.party.parts import Agents
+from ...core.array_types import Indices, Values
 from ...core.parameters import is_of_accord
-from ..array_types import Indices, Values
 from ..networks.changing import Outlook, foresee_links
 from ..networks.laplacian import strengths
 from ..networks.network import Network

@@ -12,8 +12,8 @@ from contextlib import suppress
 import numpy as np
 
 from ...agents.opinions.rules import Rule
+from ...core.array_types import Flags, Values
 from ...core.parameters import has_own_code
-from ..array_types import Flags, Values
 from ..networks.network import Network
 
 __all__ = ["mark_isolated_parties", "update_isolated_parties", "update_without_neighbours"]

@@ -13,7 +13,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array
 
-from ..array_types import Indices, Values
+from ...core.array_types import Indices, Values
 from ..networks.everybody import is_unlisted
 from ..networks.network import Network
 from .equal_weights import EqualWeights, Weights

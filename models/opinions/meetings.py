@@ -15,7 +15,7 @@ from functools import partial
 import numpy as np
 
 from ...agents.opinions.rules import Contact, Rule
-from ..array_types import Flags, Indices, Values
+from ...core.array_types import Flags, Indices, Values
 from .layout import Layout, Links
 from .odds import Odds
 

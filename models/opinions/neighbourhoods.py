@@ -7,7 +7,7 @@ from functools import cached_property
 import numpy as np
 from numpy.typing import NDArray
 
-from ..array_types import Flags, Indices, Values
+from ...core.array_types import Flags, Indices, Values
 from .degree_groups import DegreeGroups
 
 __all__ = ["Bucket", "Crowd", "LinksByDegree", "Neighbourhoods"]

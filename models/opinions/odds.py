@@ -11,7 +11,7 @@ from typing import Any, Self
 
 import numpy as np
 
-from ..array_types import Flags, Indices, Values
+from ...core.array_types import Flags, Indices, Values
 from ..networks.laplacian import own_weights, strengths
 from ..networks.schemes.trust import Trust
 from .equal_weights import EqualWeights

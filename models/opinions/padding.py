@@ -10,12 +10,12 @@ from functools import partial
 import numpy as np
 
 from ...agents.opinions.rules import Rule
+from ...core.array_types import Flags, Values
 from ...core.cautions import Caution
 from ...core.debugging import interrupt_on_quit
 from ...core.errors import shorten_text
 from ...core.parameters import has_own_code
 from ...core.user_line import warn_at_user_line
-from ..array_types import Flags, Values
 from .degree_groups import DegreeGroups
 from .isolation import update_without_neighbours
 

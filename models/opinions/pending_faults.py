@@ -11,7 +11,7 @@ the initial one. The fault begins with the first other quote, or with silence, a
 
 import numpy as np
 
-from ..array_types import Flags, Indices, Values
+from ...core.array_types import Flags, Indices, Values
 from .replacements import Replacements
 
 __all__ = ["PendingFaults"]

@@ -7,7 +7,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.opinions.rules import Contact, Rule
-from ..array_types import Flags, Indices, Values
+from ...core.array_types import Flags, Indices, Values
 from .layout import Layout
 from .meetings import Meetings, group_independent_meetings
 from .odds import Odds

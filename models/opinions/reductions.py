@@ -2,7 +2,7 @@
 
 import numpy as np
 
-from ..array_types import Values
+from ...core.array_types import Values
 
 __all__ = ["LANES", "disagreement", "from_each_node", "over_nodes"]
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from ..array_types import Flags, Indices, Values
+from ...core.array_types import Flags, Indices, Values
 from .layout import Layout
 
 __all__ = ["Replacements"]

@@ -5,7 +5,7 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from ..array_types import Flags, Indices, Values
+from ...core.array_types import Flags, Indices, Values
 from .layout import Layout
 from .reductions import from_each_node, over_nodes
 

@@ -19,8 +19,8 @@ from ...agents.conducts import Conduct, View
 from ...agents.opinions.rules import Rule
 from ...agents.party.parts import Agents
 from ...agents.party.stage import Stage
+from ...core.array_types import Flags, Indices, Values
 from ...core.errors import InputError
-from ..array_types import Flags, Indices, Values
 from ..records import Detail
 from .batch import Batch
 from .engine import Opinions

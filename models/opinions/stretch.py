@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from ..array_types import Indices, Values
+from ...core.array_types import Indices, Values
 
 __all__ = ["Stretch"]
 

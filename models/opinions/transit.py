@@ -2,7 +2,7 @@
 
 import numpy as np
 
-from ..array_types import Indices, Values
+from ...core.array_types import Indices, Values
 
 __all__ = ["Transit"]
 

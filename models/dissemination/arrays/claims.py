@@ -13,7 +13,7 @@ import numpy as np
 
 from ....agents.mechanisms import Entry
 from ....agents.messages.mail import Mail
-from ...array_types import Flags, Indices, Values
+from ....core.array_types import Flags, Indices, Values
 from ..audit import Audit
 from ..evidence import Evidence
 from ..lies import Insight, choose_prices_to_tell
