@@ -6,7 +6,7 @@ every call of `id`. Both effects would last until the process ends.
 
 from collections.abc import Iterator
 from copy import deepcopy
-from functools import partial
+from functools import cache, partial
 from random import Random
 from typing import Any
 
@@ -48,8 +48,16 @@ def _draw_numbers() -> None:
         generator.choice((1, 2, 3))
 
 
-def _let_agent_think() -> None:
-    agent = Holder(mesa.Model(rng=1))
+@cache
+def _find_agent_after(steps: int) -> Holder:
+    talk = Talk(Holder, network="ring(n=400)", traitors=150, conduct="plausible", rng=1)
+    for _ in range(steps):
+        talk.step()
+    return talk.at[0]
+
+
+def _let_agent_think(steps: int) -> None:
+    agent = _find_agent_after(steps)
     for _ in range(CALLS):
         agent.think()
 
@@ -59,11 +67,9 @@ def measure() -> Iterator[str]:
     copying = Work(partial(deepcopy, [{"prices": [number, 1.5]} for number in range(CALLS)]))
     yield compare_times("copy.deepcopy after a sweep", copying, copying)
 
-    talk = Talk(Holder, network="ring(n=400)", traitors=150, conduct="plausible", rng=1)
-    for _ in range(800):
-        talk.step()
-    thinking = Work(_let_agent_think)
-    yield compare_times("a method of an agent after 800 steps of a Society with liars", thinking, thinking)
+    late = Work(partial(_let_agent_think, 800))
+    early = Work(partial(_let_agent_think, 0))
+    yield compare_times("a method of an agent after 800 steps of a Society with liars", late, early)
 
     accord.sweep(Coin, max_steps=1, replicates=600, seed=1, record=(), progress=False)
     drawing = Work(_draw_numbers)
