@@ -21,7 +21,6 @@ __all__ = [
     "choose_format",
     "describe_tally_of_cells",
     "format_estimate",
-    "format_mean",
     "is_fraction",
     "is_share",
     "name_result_of_run",
@@ -71,17 +70,6 @@ def choose_format(interval: tuple[float, float] | None, *, is_a_share: bool) -> 
             format_estimate, margin_of_error=(high - low) / 2, could_be_share=low >= 0 and high <= 1
         )
     return partial(number, short=True)
-
-
-def format_mean(value: float) -> str:
-    """Return the mean in a cell with two decimals. Large means have none, and tiny ones do not become 0.
-
-    >>> [format_mean(value) for value in (0.9722, 1, 0, -0.00312, 1234.5678)]
-    ['0.97', '1.00', '0.00', '-0.003', '1,235']
-    """
-    if abs(value) >= 100:
-        return number(value, short=True)
-    return f"{value:.1g}" if 0 < abs(value) < 0.005 else f"{value:.2f}"
 
 
 def format_estimate(value: float, margin_of_error: float, *, could_be_share: bool = False) -> str:

@@ -12,7 +12,6 @@ from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
-from matplotlib import colormaps
 
 from ...experiments.frames.outcomes import with_failed_negotiations
 from ...experiments.result import Result
@@ -25,25 +24,18 @@ from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_cautions
 from ..statistics.summary import summarise
 from ..statistics.tallies import negate_share
-from ..styles.style import VALUES, VERMILION, ink
+from ..styles.style import VERMILION
 from ..vocabulary.factors import name_factor
 from .cell_texts import AT_LEAST, NO_VALUE, cell_label, choose_format, describe_tally_of_cells, is_share
 from .scale import gradient
 from .selection import Selection, describe_level, level_texts, outcomes, places, worst
+from .sweep_charts import draw_heat_map, measure_heat_map
 from .views import Chart
 
 __all__ = ["Cell", "Cells"]
 
-_MAX_LABELLED_CELLS = 300  # largest number of cells in a map that shows the values as text
-_MAX_UPRIGHT_LABELS = 12  # if an axis has more levels, its labels are slanted
 _CELL = ["row", "column"]
 _SETTING = [*_CELL, "harm"]
-
-# sizes in pixels
-_ROW_HEIGHT = 34
-_MARGINS = 145
-_MAX_HEIGHT = 900
-_WIDTH = 480
 
 
 class Cell(NamedTuple):
@@ -124,7 +116,7 @@ class Cells:
     @property
     def height(self) -> int:
         """Height of the map in pixels. It does not depend on filters or on the outcome."""
-        return min(_MARGINS + _ROW_HEIGHT * max(4, len(self._rows)), _MAX_HEIGHT)
+        return measure_heat_map(len(self._rows))
 
     @property
     def note(self) -> str:
@@ -153,52 +145,25 @@ class Cells:
         values = [cell.value for cell in self.cells if cell.value is not None]
         least, most = (0.0, 1.0) if self.shares else (min(values, default=0.0), max(values, default=0.0))
         ends = self._format_end_of_scale(least), self._format_end_of_scale(most)
-
-        x_axis = _draw_axis(
-            self._titles.get(self._selection.columns, ""), self._columns, width=_WIDTH // len(self._columns)
-        )
-        x_axis["nameGap"] = 70 if len(self._columns) > _MAX_UPRIGHT_LABELS else 46
-        y_axis = _draw_axis(self._titles.get(self._selection.rows, ""), self._rows, width=180)
-        y_axis |= {"inverse": True, "nameLocation": "start", "nameTextStyle": {"align": "left"}}
-
-        return {
-            "animation": False,
-            "tooltip": {},
-            "grid": {"left": 16, "right": 100, "top": 28, "bottom": 40, "containLabel": True},
-            "xAxis": x_axis,
-            "yAxis": y_axis,
-            "visualMap": gradient(least, most, dimension=2, ends=ends),
-            "series": [self._draw_heat_map(least, most)],
-        }
+        axes = [
+            (self._titles.get(self._selection.columns, ""), self._columns),
+            (self._titles.get(self._selection.rows, ""), self._rows),
+        ]
+        # the chosen cell is drawn last, so that its border is above the others
+        items = [self._draw_cell(cell, least) for cell in sorted(self.cells, key=self._is_chosen)]
+        return draw_heat_map(axes, items, gradient(least, most, dimension=2, ends=ends))
 
     def _format_end_of_scale(self, value: float) -> str:
         """Return the smallest or the largest value of the map as its cell shows it."""
         interval = next((cell.interval for cell in self.cells if cell.value == value), None)
         return choose_format(interval, is_a_share=self.shares)(value)
 
-    def _draw_heat_map(self, least: float, most: float) -> dict[str, Any]:
-        return {
-            "type": "heatmap",
-            "label": {
-                "show": len(self._rows) * len(self._columns) <= _MAX_LABELLED_CELLS,
-                "fontSize": 11,
-                "lineHeight": 13,
-            },
-            "itemStyle": {"borderWidth": 1, "borderColor": "rgba(128, 128, 128, 0.35)"},
-            "emphasis": {"itemStyle": {"borderColor": VERMILION, "borderWidth": 2}},
-            "data": [
-                self._draw_cell(cell, least, most)
-                # the chosen cell is drawn last, so that its border is above the others
-                for cell in sorted(self.cells, key=self._is_chosen)
-            ],
-        }
-
-    def _draw_cell(self, cell: Cell, least: float, most: float) -> dict[str, Any]:
+    def _draw_cell(self, cell: Cell, least: float) -> dict[str, Any]:
         lines = self._explain_cell(cell)
         item: dict[str, Any] = {
             "name": escape("; ".join(lines), quote=False),  # for the table of the map
             "go": [cell.row, cell.column],
-            "tooltip": {"formatter": "<br>".join(map(escape, lines)), "confine": True},
+            "tooltip": {"formatter": "<br>".join(map(escape, lines))},
             "itemStyle": {},
         }
         if self._is_chosen(cell):
@@ -208,20 +173,16 @@ class Cells:
             item["value"] = [cell.column, cell.row, least]
             item["visualMap"] = False
             item["itemStyle"] |= {"color": NO_VALUE}
-            item["label"] = {"formatter": cell_label("", 0, cell.counts), "color": "#222"}
+            item["label"] = {"formatter": cell_label("", 0, cell.counts)}
             return item
 
-        colour = colormaps[VALUES]((cell.value - least) / ((most - least) or 1))
         item["value"] = [cell.column, cell.row, cell.value]
         text = self._format_value(cell)
         if cell.unanswered:
             text += "*"
         if cell.open:
             text += "†"
-        item["label"] = {
-            "formatter": cell_label(text, cell.valued, cell.counts),
-            "color": ink(colour),
-        }
+        item["label"] = {"formatter": cell_label(text, cell.valued, cell.counts)}
         return item
 
     def _is_chosen(self, cell: Cell) -> bool:
@@ -383,22 +344,3 @@ def _label_levels(result: Result, factor: str) -> list[str]:
         return [""]
     texts = level_texts(result, factor)
     return [texts[str(level)] for level in result.factors[factor]]
-
-
-def _draw_axis(title: str, names: list[str], width: int) -> dict[str, Any]:
-    is_upright = len(names) <= _MAX_UPRIGHT_LABELS
-    return {
-        "type": "category",
-        "data": names,
-        "name": title,
-        "nameLocation": "middle",
-        "splitLine": {"show": False},
-        "axisTick": {"show": False},
-        "axisLabel": {
-            "interval": 0 if len(names) <= 40 else "auto",
-            "rotate": 0 if is_upright else 30,
-            "lineHeight": 14,
-            "width": width if is_upright else 110,
-            "overflow": "break" if is_upright else "truncate",
-        },
-    }

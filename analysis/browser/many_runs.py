@@ -23,6 +23,7 @@ from .playback import Playback
 from .small_sweep import SmallSweep
 from .state import use_state_of
 from .suggested_levels import suggest_levels
+from .sweep_charts import measure_heat_map
 from .sweep_results import results_of
 from .traitor_settings import explain_idle_comparison
 
@@ -234,7 +235,7 @@ def _SweepChart(
     if is_heat_map:
         hint = "Click a cell to list its runs."
         _, row_levels = sweep.levels.values()
-        height = 128 + 34 * len(row_levels)  # the margins, and 34 pixels for each row
+        height = measure_heat_map(len(row_levels))
     Drawing(
         option=option,
         name=title,

@@ -1,4 +1,4 @@
-"""The charts of a small sweep: a curve for one varied setting, and a heat map for two.
+"""The charts of a sweep: a curve for one varied setting, and a heat map for two.
 
 Both get one item for each cell. Its `value` has the column, the row and the mean. A cell without a result has the key
 `visualMap`, which exempts it from the colour scale.
@@ -11,53 +11,71 @@ import numpy as np
 import pandas as pd
 from matplotlib import colormaps
 
-from ..labels import number
-from ..styles.style import BLUE, VALUES, ink
+from ..styles.style import BLUE, VALUES, VERMILION, ink
 from .cell_texts import NO_VALUE
 from .curves import named_axis
 from .curves import span as axis_around
 from .diagram import segments
-from .scale import gradient
 
-__all__ = ["draw_curve", "draw_heat_map"]
+__all__ = ["draw_curve", "draw_heat_map", "measure_heat_map"]
+
+_MAX_LABELLED_CELLS = 300  # largest number of cells in a map that shows the values as text
+_MAX_UPRIGHT_LABELS = 12  # if an axis has more levels, its labels are slanted
+# sizes in pixels
+_ROW_HEIGHT = 34
+_MARGINS = 145
+_MAX_HEIGHT = 900
+_WIDTH = 480
 
 
 def draw_heat_map(
-    axes: Sequence[tuple[str, list[str]]],
-    items: list[dict[str, Any]],
-    *,
-    are_shares: bool,
-    are_fractions: bool = False,
+    axes: Sequence[tuple[str, list[str]]], items: list[dict[str, Any]], scale: Mapping[str, Any]
 ) -> dict[str, Any]:
-    """Return a result against two settings. `axes` has the title and the levels of the columns, and of the rows.
-
-    The scale goes from 0 to 1 if the values `are_shares` of runs, or `are_fractions` of something within each run.
-    """
+    """Return a result against two settings. `axes` has the title and the levels of the columns, and of the rows."""
     (column_title, columns), (row_title, rows) = axes
-    values = [item["value"][2] for item in items if "visualMap" not in item]
-    least, most = min(values, default=0.0), max(values, default=0.0)
-    if are_shares or are_fractions:
-        least = min(least, 0)
-        most = max(most, 1)
-    ends = ("0%", "100%") if are_shares else (number(least, short=True), number(most, short=True))
-    scale = gradient(least, most, dimension=2, ends=ends)
-
-    axis = {"type": "category", "nameLocation": "middle", "axisLabel": {"interval": 0}}
-    name_above = {"nameLocation": "end", "nameTextStyle": {"align": "left"}}
+    x_axis = _draw_axis(column_title, columns, width=_WIDTH // len(columns))
+    x_axis["nameGap"] = 70 if len(columns) > _MAX_UPRIGHT_LABELS else 46
+    y_axis = _draw_axis(row_title, rows, width=180)
+    y_axis |= {"inverse": True, "nameLocation": "start", "nameTextStyle": {"align": "left"}}
+    heat_map = {
+        "type": "heatmap",
+        "label": {"show": len(rows) * len(columns) <= _MAX_LABELLED_CELLS, "fontSize": 12, "lineHeight": 14},
+        "itemStyle": {"borderWidth": 1, "borderColor": "rgba(128, 128, 128, 0.35)"},
+        "emphasis": {"itemStyle": {"borderColor": VERMILION, "borderWidth": 2}},
+        "data": [_colour_label(item, scale) for item in items],
+    }
     return {
         "animation": False,
-        "grid": {"left": 50, "right": 90, "top": 30, "bottom": 34, "containLabel": True},
-        "xAxis": {**axis, "data": columns, "name": column_title, "nameGap": 30},
-        "yAxis": {**axis, "data": rows, "name": row_title, **name_above},
         "tooltip": {"confine": True},
-        "visualMap": {**scale, "itemHeight": 90},
-        "series": [
-            {
-                "type": "heatmap",
-                "label": {"show": True, "lineHeight": 14, "fontSize": 14},
-                "data": [_colour_label(item, scale) for item in items],
-            }
-        ],
+        "grid": {"left": 16, "right": 100, "top": 28, "bottom": 40, "containLabel": True},
+        "xAxis": x_axis,
+        "yAxis": y_axis,
+        "visualMap": scale,
+        "series": [heat_map],
+    }
+
+
+def measure_heat_map(row_count: int) -> int:
+    """Return the height of a heat map in pixels. Even a map with few rows has room for its colour scale."""
+    return min(_MARGINS + _ROW_HEIGHT * max(4, row_count), _MAX_HEIGHT)
+
+
+def _draw_axis(title: str, names: list[str], width: int) -> dict[str, Any]:
+    is_upright = len(names) <= _MAX_UPRIGHT_LABELS
+    return {
+        "type": "category",
+        "data": names,
+        "name": title,
+        "nameLocation": "middle",
+        "splitLine": {"show": False},
+        "axisTick": {"show": False},
+        "axisLabel": {
+            "interval": 0 if len(names) <= 40 else "auto",
+            "rotate": 0 if is_upright else 30,
+            "lineHeight": 14,
+            "width": width if is_upright else 110,
+            "overflow": "break" if is_upright else "truncate",
+        },
     }
 
 

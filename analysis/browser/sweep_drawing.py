@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 import numpy as np
 import pandas as pd
 
-from ..labels import plural, span
+from ..labels import number, plural, span
 from ..questions.tally import has_gaps, marks_of, tally_of
 from ..statistics.endings import read_outcome
 from ..statistics.summary import summarise
@@ -18,10 +18,10 @@ from .cell_texts import (
     cell_label,
     choose_format,
     describe_tally_of_cells,
-    format_mean,
     is_fraction,
     is_share,
 )
+from .scale import gradient
 from .sweep_charts import draw_curve, draw_heat_map
 
 __all__ = ["Cell", "draw_sweep"]
@@ -53,8 +53,12 @@ def draw_sweep(
         _draw_cell(cell, where(cell), summary, is_a_share=are_shares) for cell, summary in summaries.items()
     ]
     if len(axes) > 1:
-        are_fractions = bool(len(runs)) and is_fraction(runs, judged)
-        return draw_heat_map(axes, items, are_shares=are_shares, are_fractions=are_fractions)
+        means = [summary.mean_range[0] for summary in summaries.values() if summary.run_count]
+        if are_shares or (len(runs) and is_fraction(runs, judged)):
+            means += [0, 1]
+        least, most = min(means, default=0.0), max(means, default=0.0)
+        ends = ("0%", "100%") if are_shares else (number(least, short=True), number(most, short=True))
+        return draw_heat_map(axes, items, gradient(least, most, dimension=2, ends=ends))
 
     ((title, levels),) = axes
     intervals_by_level = {
@@ -103,10 +107,6 @@ def _draw_cell(cell: Cell, name: str, summary: _Summary, *, is_a_share: bool) ->
     is_in_map = len(cell) > 1
     format_value = choose_format(interval, is_a_share=is_a_share)
     value_text = span(*(format_value(end).replace(" ", "") for end in mean_range))
-    label_text = value_text
-    if is_in_map and not is_a_share:  # a cell has room for only two decimals
-        short_text = span(*map(format_mean, mean_range))
-        label_text = min(value_text, short_text, key=len) if interval else short_text
 
     prefix = AT_LEAST if tally["unfinished"] else ""
     runs_text = plural(run_count, "run")
@@ -122,7 +122,7 @@ def _draw_cell(cell: Cell, name: str, summary: _Summary, *, is_a_share: bool) ->
         "name": ". ".join(lines) if has_gaps(tally) else lines[0],  # for the table of the map
         "value": [column, row, lowest_mean],
         "go": list(cell),  # what a click reports
-        "label": {"formatter": cell_label(label_text, run_count, tally)},
+        "label": {"formatter": cell_label(value_text, run_count, tally)},
         "tooltip": {"formatter": "<br>".join(map(escape, lines)).replace(". ", ".<br>")},
     }
     if interval and not is_in_map:

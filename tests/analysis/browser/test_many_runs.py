@@ -138,8 +138,8 @@ def test_a_map_has_the_networks_of_the_buttons_with_their_names() -> None:
     chart = sweep.option("true_share")
     assert chart["yAxis"]["data"] == ["Circulant", "Grid", "Torus", "Watts-Strogatz", "Barabási-Albert"]
     assert (chart["visualMap"]["min"], chart["visualMap"]["max"]) == (0, 1)
-    assert chart["visualMap"]["hoverLink"] is False  # or else the bar would say "1" for the cell with 0.65
-    assert chart["series"][0]["data"][1]["label"] == {"formatter": "0.65", "color": "#000000"}
+    assert chart["visualMap"]["hoverLink"] is False  # or else the bar would say "1" for the cell with 0.647
+    assert chart["series"][0]["data"][1]["label"] == {"formatter": "0.647", "color": "#000000"}
 
 
 def test_a_new_size_drops_the_compared_networks_but_keeps_other_levels() -> None:
