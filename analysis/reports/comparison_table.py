@@ -69,7 +69,7 @@ def tabulate_comparison(comparison: Comparison) -> TitledTable:
     }
     table = _arrange_cells(cells, layout, shown_rows, comparison)
     table.attrs["is_excerpt"] = True  # the report must not shorten it again
-    table.attrs["symbols"] = _list_symbols(comparison, shown_settings)
+    table.attrs["symbols"] = [symbol for symbol in "–≥" if symbol in "".join(cells.values())]
 
     title = _explain_cells(comparison, shows_interval=shows_interval)
     if any(map(_has_star, shown_settings)):
@@ -251,19 +251,6 @@ def _has_change_interval(setting: "pd.Series[Any]") -> bool:
 
 def _has_star(setting: "pd.Series[Any]") -> bool:
     return bool(_has_changed(setting) and pd.notna(setting["mean"]) and setting["is_significant"])
-
-
-def _list_symbols(comparison: Comparison, settings: "list[pd.Series[Any]]") -> list[str]:
-    """Return the symbols that a note must explain: "≥" for a lower bound, and "–" for a range."""
-    symbols = set()
-    for setting in settings:
-        if pd.isna(setting["mean"]):
-            continue
-        if setting["mean_unfinished"] > 0:
-            symbols.add("≥")
-        elif comparison.format_number(setting["mean"]) != comparison.format_number(setting["mean_upper"]):
-            symbols.add("–")
-    return sorted(symbols)
 
 
 def _explain_cells(comparison: Comparison, *, shows_interval: bool) -> str:

@@ -14,7 +14,7 @@ Columns besides `x`      Cell                 Meaning
 
 import math
 from collections.abc import Callable, Iterable, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -38,12 +38,6 @@ _NUMERICAL_ERROR = 1e-6  # what rounding or a tolerance can leave of a mean that
 _MIN_PLAIN_NUMBER = 1e-4  # smaller numbers get an exponent
 
 _Format = Callable[[Any], str]
-
-
-class _Cell(NamedTuple):
-    text: str
-    is_lower_bound: bool
-    is_range: bool
 
 
 def format_plain_table(table: pd.DataFrame) -> str:
@@ -111,32 +105,6 @@ def format_cells(
     >>> format_cells(pd.DataFrame({"x": [0, 1], "x_upper": [0.7, 1], "x_inconclusive": [14, 0]}))
     {'x': ['0–0.7 (14 inconclusive)', '1']}
     """
-    columns = _build_cells(table, equal_decimals, intervals)
-    return {name: [cell.text for cell in column] for name, column in columns.items()}
-
-
-def find_symbols(table: pd.DataFrame, *, equal_decimals: bool = False) -> set[str]:
-    """Return the symbols that the cells of a table need: "≥" for lower bounds, and "–" for ranges.
-
-    >>> find_symbols(pd.DataFrame({"x": [3], "x_upper": [3], "x_unfinished": [2]}))
-    {'≥'}
-    >>> find_symbols(pd.DataFrame({"x": [0], "x_upper": [0.7]}))
-    {'–'}
-    """
-    shown = select_excerpt(table)
-    symbols = set()
-    for name, column in _build_cells(table, equal_decimals).items():
-        if any(cell.is_lower_bound for cell in column):
-            symbols.add("≥")
-        if any(cell.is_range for cell in column):
-            symbols.add("–")
-        # a measure can supply a lower bound as a text, such as "≥ 3"
-        if any(isinstance(value, str) and value.startswith("≥") for value in shown[name]):
-            symbols.add("≥")
-    return symbols
-
-
-def _build_cells(table: pd.DataFrame, equal_decimals: bool, intervals: bool = True) -> dict[Any, list[_Cell]]:
     # columns such as `x_low` and `x_missing` get no cells of their own
     detail_columns = {f"{column}{suffix}" for column in table.columns for suffix in ENDS}
     value_columns = [column for column in table.columns if column not in detail_columns]
@@ -152,10 +120,26 @@ def _build_cells(table: pd.DataFrame, equal_decimals: bool, intervals: bool = Tr
             _format_cell(row, column, format_number, is_change, intervals)
             for row, format_number in zip(rows, formats, strict=True)
         ]
-        has_text = any(cell.text for cell in column_cells)
-        if has_text or not rows:  # a table without rows keeps all its headings
+        if any(column_cells) or not rows:  # a table without rows keeps all its headings
             cells_by_column[column] = column_cells
     return cells_by_column
+
+
+def find_symbols(table: pd.DataFrame, *, equal_decimals: bool = False) -> set[str]:
+    """Return the symbols that the cells of a table need: "≥" for lower bounds, and "–" for ranges.
+
+    >>> find_symbols(pd.DataFrame({"x": [3], "x_upper": [3], "x_unfinished": [2]}))
+    {'≥'}
+    >>> find_symbols(pd.DataFrame({"x": [0], "x_upper": [0.7]}))
+    {'–'}
+    """
+    symbols = set()
+    for name, texts in format_cells(table, equal_decimals=equal_decimals).items():
+        if any(text.startswith("≥") for text in texts):
+            symbols.add("≥")
+        if f"{name}_upper" in table.columns and any("–" in text for text in texts):
+            symbols.add("–")
+    return symbols
 
 
 def _choose_formats(table: pd.DataFrame, column: Any) -> Sequence[_Format]:
@@ -250,12 +234,11 @@ def round_to_margin(value: float, margin_of_error: float) -> float:
 
 def _format_cell(
     row: dict[Any, Any], column: Any, format_number: _Format, is_change: bool, intervals: bool
-) -> _Cell:
+) -> str:
     """Return a value with its interval, and with the numbers of runs that lack it. A lower bound has no interval."""
     value = format_number(row[column])
     upper, low, high = (format_number(row.get(f"{column}_{end}")) for end in ("upper", "low", "high"))
-    is_range = bool(value) and upper not in ("", value)
-    if is_range:
+    if value and upper:
         value = span(value, upper)
 
     counts = {gap: row.get(f"{column}_{gap}", 0) for gap in GAPS}
@@ -269,5 +252,4 @@ def _format_cell(
         value = f"≥ {value}"
     elif intervals and value and low and high:
         notes.insert(0, f"{low} to {high}")
-    text = f"{value} ({'; '.join(notes)})".strip() if notes else value
-    return _Cell(text, is_lower_bound, is_range)
+    return f"{value} ({'; '.join(notes)})".strip() if notes else value
