@@ -6,18 +6,15 @@ the user set, so the values come from rebuilt scenarios, which hold all paramete
 """
 
 from contextlib import suppress
-from typing import Any, Literal
+from typing import Any
 
 import pandas as pd
 
 from ...agents.opinions.resilient import ResilientRule
 from ...core.errors import InputError
-from ...core.typed_text import format_as_typed
-from ...experiments.folders.manifest_keys import Manifest
 from ...experiments.user_code.file_paths import without_folders
 from ...models.agreement import AgreementModel
 from ...models.declarations import Assumptions
-from ...models.networks.topologies import Topology
 from ...models.networks.topologies.given import Given
 from ...models.parties.numbering import has_numbered_hubs
 from ...models.placements.highest_degree import HighestDegree
@@ -26,21 +23,19 @@ from ...models.placements.random import Random
 from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ..labels import plural
-from ..runs.fault_thresholds import describe_fault_threshold
 from ..runs.object_texts import merge_object_texts
 from ..runs.points import Points, rebuild_points
 from ..runs.setting_columns import find_model_class
 from ..runs.stored_fields import read_field_values
 from .dependent_defaults import describe_dependent_defaults, fingerprint_fault_thresholds
 from .escaping import format_code
-from .part_texts import are_of_one_kind, find_typed_networks, format_shared_parameters
 
-__all__ = ["describe_assumptions", "does_f_follow_traitors", "state_assumptions_for_paper"]
+__all__ = ["describe_assumptions", "does_f_follow_traitors"]
 
-_Form = Literal["full", "brief", "paper"]
 
 _MAX_VALUE_LENGTH = 50
-_MAX_TYPED_LENGTH = 200  # of a part whose parameters a paper states in full
+_ALL_UNKNOWN = "Assumptions: unknown, because a setting cannot be rebuilt from the results."
+_SOME_UNKNOWN = "The assumptions are unknown where a setting cannot be rebuilt from the results."
 
 
 def describe_assumptions(runs: pd.DataFrame, *, brief: bool = False) -> list[str]:
@@ -53,28 +48,14 @@ def describe_assumptions(runs: pd.DataFrame, *, brief: bool = False) -> list[str
         return []
 
     points = rebuild_points(model, runs)
-    choices = _list_assumed_choices(model, points, "brief" if brief else "full")
-    sentences = _write_assumptions(model, points, choices)
-    sentences += describe_dependent_defaults(
+    choices = _list_assumed_choices(model, points, brief)
+    sentences = [f"Assumptions: {', '.join(choices)}."] if choices else []
+    are_all_rebuilt = points.scenarios.keys() == points.unknown.keys()
+    if not are_all_rebuilt and _list_declared_choices(model):
+        sentences.append(_SOME_UNKNOWN if choices else _ALL_UNKNOWN)
+    return sentences + describe_dependent_defaults(
         points.scenarios, points.levels, points.unknown, model.reported_assumptions
     )
-    return sentences
-
-
-def state_assumptions_for_paper(runs: pd.DataFrame, manifest: Manifest) -> list[str]:
-    """Return the sentence on the unvaried choices, without plain neutral values and code that repeats a phrase."""
-    model = find_model_class(runs)
-    if model is None or runs.empty:
-        return []
-
-    typed_runs = runs
-    if typed := find_typed_networks(manifest):
-        typed_runs = runs.assign(network=runs["network"].map(lambda label: typed.get(label, label)))
-    points = rebuild_points(model, typed_runs)
-    choices = _list_assumed_choices(model, points, "paper")
-    if clause := describe_fault_threshold(model, runs):
-        choices.append(clause)
-    return _write_assumptions(model, points, choices)
 
 
 def does_f_follow_traitors(model: type[AgreementModel], runs: pd.DataFrame) -> bool:
@@ -102,23 +83,12 @@ def _has_unset_threshold(model: type[AgreementModel], runs: pd.DataFrame) -> boo
     return any(isinstance(rule, ResilientRule) and rule.f is None for rule in rules)
 
 
-def _write_assumptions(model: type[AgreementModel], points: Points, choices: list[str]) -> list[str]:
-    """Return the sentence that lists the choices, and say if some points could not be rebuilt to find theirs."""
-    sentences = [f"Assumptions: {', '.join(choices)}."] if choices else []
-    are_all_rebuilt = points.scenarios.keys() == points.unknown.keys()
-    if are_all_rebuilt or not _list_declared_choices(model):
-        return sentences
-    if not sentences:
-        return ["Assumptions: unknown, because a setting cannot be rebuilt from the results."]
-    return [*sentences, "The assumptions are unknown where a setting cannot be rebuilt from the results."]
-
-
 def _list_declared_choices(model: type[AgreementModel]) -> list[str]:
     """Return the parameters that the model has, and declares as worth stating."""
     return [name for name in model.reported_assumptions.list_choices() if name in model.Scenario.model_fields]
 
 
-def _list_assumed_choices(model: type[AgreementModel], points: Points, form: _Form) -> list[str]:
+def _list_assumed_choices(model: type[AgreementModel], points: Points, brief: bool) -> list[str]:
     """Return a text for each choice that the model declares, unless it is varied or unknown."""
     varied = {factor.partition(".")[0] for factor in points.levels.columns}  # "rule.f" varies "rule"
     unknown = {name for names in points.unknown.values() for name in names}
@@ -127,17 +97,14 @@ def _list_assumed_choices(model: type[AgreementModel], points: Points, form: _Fo
     declared = model.reported_assumptions
     choices: list[str] = []
     for name in _list_declared_choices(model):
-        has_only_varied_parameters = name in varied and name not in points.levels.columns
         if name not in left_out:
-            choices += _describe_choice(declared, name, points, form)
-        elif thresholds := _describe_thresholds(declared, name, points):
-            choices += thresholds
-        elif form == "paper" and has_only_varied_parameters:
-            choices += _name_swept_part(name, points)
+            choices += _describe_choice(declared, name, points, brief)
+        else:
+            choices += _describe_thresholds(declared, name, points)
 
     # the placement `worst` tries only some positions of the traitors; readers must know this even if it is varied
     if "placement" in left_out:
-        choices += _describe_choice(declared, "placement", _select_worst_placements(points), form)
+        choices += _describe_choice(declared, "placement", _select_worst_placements(points), brief)
     return choices + _list_numbered_roles(declared, points)
 
 
@@ -182,51 +149,26 @@ def _format_threshold(declared: Assumptions[Any], name: str, scenario: Scenario)
     return f"local(most={value.most})" if type(value) is Local else declared.format_threshold(name, scenario)
 
 
-def _name_swept_part(name: str, points: Points) -> list[str]:
-    """Return a text such as "`mechanism=quorum`" for a sweep over `mechanism.size`."""
-    if any(name in unknown for unknown in points.unknown.values()):
-        class_name, _, _ = str(points.first_run[name]).partition("(")
-        return [_format_setting(name, class_name)]
-
-    parts = [getattr(scenario, name) for scenario in points.scenarios.values()]
-    if not are_of_one_kind(parts):
-        return []
-    return [_format_setting(name, format_shared_parameters(parts), _MAX_TYPED_LENGTH)]
-
-
-def _describe_choice(declared: Assumptions[Any], name: str, points: Points, form: _Form) -> list[str]:
+def _describe_choice(declared: Assumptions[Any], name: str, points: Points, brief: bool) -> list[str]:
     """Return a text such as "`rule=linear`" if a parameter has the same value wherever it has an effect."""
     affected = points.list_affected_scenarios(declared, name)
     values = [
         _format_threshold(declared, name, scenario) or declared.read_value(name, scenario)
         for scenario in affected
     ]
-    format_setting = _format_paper_setting if form == "paper" else _format_setting
-    settings = {format_setting(name, value) for value in values}
+    settings = {_format_setting(name, value) for value in values}
     if len(settings) != 1 or not declared.is_worth_stating(name, affected):
         return []
 
-    setting = settings.pop()
-    text = declared.explain_choice(name, setting, affected)
+    text = declared.explain_choice(name, settings.pop(), affected)
     is_neutral = name in declared.neutral_values and values[0] == declared.neutral_values[name]
-    if form == "brief":
+    if brief:
         return [] if is_neutral else [text]
-    if form == "paper":
-        if is_neutral and text == setting:
-            return []
-        text = text.removesuffix(f" ({setting})")  # as in "liars speak first (`head_start=True`)"
     background = declared.explain_background(name, affected)
     return [f"{text} ({background})" if background else text]
 
 
-def _format_paper_setting(name: str, value: object) -> str:
-    """Return a parameter with its value. A network keeps the typed parameters that equal their defaults."""
-    if isinstance(value, Topology) and not isinstance(value, Given):
-        return _format_setting(name, format_as_typed(value), _MAX_TYPED_LENGTH)
-    return _format_setting(name, value)
-
-
-def _format_setting(name: str, value: object, max_length: int = _MAX_VALUE_LENGTH) -> str:
+def _format_setting(name: str, value: object) -> str:
     """Return a parameter with its value. Some networks and placements get details that their names do not show."""
     if isinstance(value, Given):  # a graph that the user passed as an object
         nodes, links = plural(value.linked.n, "node"), plural(value.linked.m, "link")
@@ -235,10 +177,10 @@ def _format_setting(name: str, value: object, max_length: int = _MAX_VALUE_LENGT
         value = f"highest-degree(ties={value.ties})"
 
     text = without_folders(str(list(value) if isinstance(value, tuple) else value))
-    if len(text) > max_length:
+    if len(text) > _MAX_VALUE_LENGTH:
         if name == "witnesses" and isinstance(value, tuple):
             return f"{len(value):,} witnesses"
-        text = f"{text[:max_length]}..."
+        text = f"{text[:_MAX_VALUE_LENGTH]}..."
     setting = format_code(f"{name}={text}")
     if isinstance(value, Worst) and type(value.of) is Random:  # `of` draws the candidate placements
         draws = plural(value.draws, "random draw")

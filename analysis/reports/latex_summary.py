@@ -38,7 +38,7 @@ from .latex.arrangement import (
 )
 from .latex.content import Table
 from .latex.floats import make_label, typeset_floats
-from .latex.notes import check_caption_and_label, remove_advice
+from .latex.notes import check_caption_and_label
 from .latex.summary_note import add_note, can_explain, rank_sentences
 from .summary_labels import find_factor_columns, word_summary
 
@@ -194,9 +194,7 @@ def _generate_reductions(means: Means, chosen: Arrangement) -> Iterator[Arrangem
 def _list_cautions(
     result: Result, names: Sequence[str], against: Mapping[str, Any] | None, versus: Mapping[str, Any] | None
 ) -> list[str]:
-    return remove_advice(
-        [*list_paper_cautions(result, names), *list_result_captions(result, names, against, versus)]
-    )
+    return [*list_paper_cautions(result, names), *list_result_captions(result, names, against, versus)]
 
 
 def _select_shown_runs(result: Result, summary: pd.DataFrame, means: Means) -> pd.DataFrame:

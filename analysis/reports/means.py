@@ -14,8 +14,7 @@ from ...models.shares import SHARE
 from ..runs.frames import select_finished_runs
 from ..runs.outcomes import list_properties
 from ..statistics.of_result import summarise_result
-from ..vocabulary.definitions import define_result
-from ..vocabulary.results import name_result
+from ..vocabulary.definitions import define_in_words
 from .escaping import escape_markdown, format_code
 from .grids import rank_grid_factors
 from .latex.arrangement import Arrangement
@@ -55,7 +54,7 @@ def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -
     write_latex("\n\n".join(table.typeset() for table in tables), folder / "tables" / "means.tex")
 
     lines = [Heading("Means"), "", *_format_tables([table.content for table in tables])]
-    definitions = [define_result(result, name, name_result(result.runs, name).words) for name in outcomes]
+    definitions = [define_in_words(result, name) for name in outcomes]
     bullets = [f"- {escape_markdown(text)}" for text in definitions if text]
     bullets += _count_verdicts(result)
     if bullets:

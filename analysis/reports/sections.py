@@ -29,12 +29,12 @@ from ..sweep_plots import main_effects
 from ..vocabulary.cautions import list_paper_cautions
 from ..vocabulary.setting_sentences import state_settings
 from ..vocabulary.text_forms import show_names
+from .choices import find_choices
 from .column_words import attach_words
 from .escaping import escape_markdown, format_code_block
 from .exhibits import SavedFigure, SavedTable, save_figure, save_table
 from .full_labels import FullLabels, find_full_labels
-from .latex.notes import remove_advice
-from .latex.settings import state_choices
+from .latex.notes import remove_advice, split_sentences
 from .latex.short_note import Rank, fit_note, rank_settings
 from .line_kinds import Heading
 from .parallel import call_in_parallel
@@ -139,7 +139,9 @@ def _state_assumptions(result: Result) -> list[str]:
     """Return the main fixed settings in words, followed by the exact choices."""
     settings = state_settings(result, result.runs)
     sentences, _ = fit_note([(rank, text) for rank, text in rank_settings(settings) if rank < Rank.DEFAULT])
-    return [*sentences, *state_choices(result)]
+    for line in remove_advice(find_choices(result)):
+        sentences += split_sentences(line)
+    return sentences
 
 
 def _write_measure(
@@ -187,7 +189,7 @@ def _write_measure(
         caption = padding.extend_caption(caption)
     caption = " ".join([caption, *describe_populations(result, [*measure.needs, *digest.columns])])
     caption = " ".join([caption, *list_result_captions(result, digest.columns)])
-    cautions = remove_advice(list_paper_cautions(result, [*measure.needs, *table.columns]))
+    cautions = list_paper_cautions(result, [*measure.needs, *table.columns])
     csv_table = name_text_columns(result, table)
     saved = save_table(
         digest, caption, folder, name, complete=csv_table, assumptions=assumptions, cautions=cautions

@@ -24,7 +24,7 @@ from .latex.characters import escape_latex
 from .latex.content import Table, contain_intervals, join_cell
 from .latex.floats import typeset_floats
 from .latex.listing import build_listing
-from .latex.notes import describe_padding, explain_missing_intervals, select_explanations, split_sentences
+from .latex.notes import PADDING_METHOD, explain_missing_intervals, select_explanations, split_sentences
 from .line_kinds import TableLine
 
 __all__ = [
@@ -177,7 +177,7 @@ def typeset_table(
     if not re.search("95 % (credible|range)", title):  # a fit has other kinds of intervals
         if contain_intervals([*content.keys, *content.values]):
             notes.append("Brackets contain 95 % confidence intervals.")
-            comments += describe_padding() if PADDED in caption else []
+            comments += [PADDING_METHOD] if PADDED in caption else []
         notes += explain_missing_intervals(select_excerpt(table))
 
     # a row with columns such as "traitors=1" or "latency: Raft" holds several rows of the complete table

@@ -89,7 +89,9 @@ def _read_stored_clause(result: Result, runs: pd.DataFrame) -> str:
     has_varied_traitors = (runs.filter(["traitors", SHARE]).nunique() > 1).any()
     if not has_varied_traitors:
         return ""
-    stored = str(result.manifest.get("choices", {}).get("paper", ""))
+    stored = str(
+        result.manifest.get("choices", "")
+    )  # in version 0.13.0, the clause was part of a longer line
     return next((clause for clause in (_QUALIFIED_CLAUSE, _CLAUSE) if clause in stored), "")
 
 

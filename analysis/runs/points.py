@@ -18,7 +18,7 @@ _MAX_POINTS = 1_000
 
 
 class Points(NamedTuple):
-    """The combinations of levels that a sweep ran. The first three fields are indexed by the number of the point."""
+    """The combinations of levels that a sweep ran. The fields are indexed by the number of the point."""
 
     levels: pd.DataFrame
     """A column for each varied factor, in which the levels are numbered 0, 1, 2 and so on."""
@@ -29,8 +29,6 @@ class Points(NamedTuple):
 
     A point that cannot be rebuilt at all has an entry here too.
     """
-    first_run: Mapping[Any, Any]
-    """The cells of the first run, which also have the names of such classes."""
 
     def list_affected_scenarios(self, declared: Assumptions[Any], name: str) -> list[Scenario]:
         """Return the scenarios in which a parameter can have an effect."""
@@ -61,4 +59,4 @@ def rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> Points:
         scenario, unknown[point] = read_partial_scenario(model, row)
         if scenario is not None:
             scenarios[point] = scenario
-    return Points(varied_levels, scenarios, unknown, next(iter(row_of_point.values()), {}))
+    return Points(varied_levels, scenarios, unknown)

@@ -25,6 +25,7 @@ from ..statistics.endings import read_outcome
 from ..statistics.misleading_means import describe_composition_effect
 from ..statistics.pairs import Pairs, pair_with_baseline
 from ..statistics.worst_attacks import WorstEnd, find_worst_end
+from ..vocabulary.setting_sentences import state_settings
 from ..vocabulary.settings import describe_fixed_settings, name_setting
 from ..vocabulary.title import Title
 from .estimates import STEP, Estimates, by_setting, over_time
@@ -115,6 +116,7 @@ def plan_picture(
         refer_to_selection(roles, shows_worst=len(worst_ends) == len(names)),
         refer_to_tolerance(shown, roles),
     ]
+    settings = state_settings(shown, shown.runs, list_separated_factors(roles))
     return Picture(
         shown,
         result,
@@ -123,7 +125,7 @@ def plan_picture(
         worst_ends,
         baseline,
         padding_note=padding.note,
-        fixed_settings=describe_fixed_settings(shown, list_separated_factors(roles)),
+        fixed_settings=describe_fixed_settings(shown, settings),
         hints=[*filter(None, hints)],
     )
 

@@ -21,7 +21,7 @@ def resolve_criterion(result: Result, criterion: str) -> str:
     return resolve_response(result, criterion)
 
 
-def list_criterion_cautions(result: Result, criterion: str | None, *, for_paper: bool = False) -> list[str]:
+def list_criterion_cautions(result: Result, criterion: str | None) -> list[str]:
     """Return a caution if a criterion reads the gains of a society in which nobody has gained or lost anything."""
     runs = result.runs
     if criterion is None or "honest_gain" not in runs.columns or not is_ok(runs).any():
@@ -30,5 +30,4 @@ def list_criterion_cautions(result: Result, criterion: str | None, *, for_paper:
     gains = runs.filter(list_gains(runs))
     if set(gains.columns).isdisjoint(list_names(criterion)) or gains.fillna(0).to_numpy().any():
         return []
-    finding = "the criterion compares the gains of agents, but all are 0"
-    return [format_caution(finding if for_paper else f"{finding}; add to agent.gain")]
+    return [format_caution("the criterion compares the gains of agents, but all are 0; add to agent.gain")]

@@ -15,7 +15,6 @@ from ...models.placements import placements
 from ...models.placements.local import Local
 from ...models.society.run import SocietyRun
 from ..plain_frames import label_factor
-from ..reports.latex.widths import MAX_LEVEL_LENGTH, allow_breaks
 from .notes import Trials, join_levels
 from .rows import UNKNOWN_CONDUCT, list_own_labels
 from .words import Words
@@ -33,7 +32,7 @@ _NAME = re.compile(r"(?:^|(?<= \+ )|(?<=\(of=))[a-z][a-z-]*(?=$|[(),]| \+ )")
 
 def define_attacks_and_placements(trials: Trials, words: Words) -> list[str]:
     """Return sentences on the attacks that were tried, and on the placements if the sweep chose them."""
-    attacks = pd.concat([row.attacks for row in trials.rows])
+    attacks = trials.attacks
     if attacks.empty:
         return []
     runs = trials.result.runs.loc[attacks.index]
@@ -82,7 +81,7 @@ def _define_levels(
         definition = ", and ".join(filter(None, (_define_entry(trials, factor, name) for name in names)))
         if f"{factor}.most" not in trials.result.factors and "local" in names and "most=" not in cell:
             definition = definition.replace("`most`", str(Local().most))  # a label omits the default
-        shown = allow_breaks(words.get(label, label), MAX_LEVEL_LENGTH)
+        shown = words.get(label, label)
         if label in user_names and label != cell:
             shown += f" (`{cell}`)"
         labels_by_definition.setdefault(definition, []).append(shown)

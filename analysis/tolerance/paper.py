@@ -1,38 +1,30 @@
 """What a paper says about `Result.tolerance`: the note and the comments of its table, and the caption of its figure."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
-
-import pandas as pd
 
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 from ...models.shares import SHARE
-from ...models.society.run import SocietyRun
 from ..labels import join_names
 from ..questions.conditions import is_condition, list_names
 from ..questions.response_names import describe_covered_agents
-from ..reports.latex.characters import BREAK
 from ..reports.latex.notes import remove_advice
 from ..reports.latex.settings import list_factors
 from ..reports.latex.short_note import Rank, rank_settings
-from ..reports.latex.widths import MAX_LEVEL_LENGTH, allow_breaks
-from ..reports.network_sizes import describe_networks, describe_size, describe_time_of_count
+from ..reports.network_sizes import describe_networks
 from ..runs.cautions import format_caution, select_placed_runs
 from ..runs.fault_thresholds import write_threshold_note
-from ..runs.frames import select_finished_runs
 from ..runs.withstanding import list_success_columns
-from ..statistics.by_factor import MAX_LISTED_LEVELS
 from ..vocabulary.cautions import list_paper_cautions
 from ..vocabulary.results import name_result
-from ..vocabulary.setting_sentences import state_settings
+from ..vocabulary.setting_sentences import SettingSentences, state_settings
 from ..vocabulary.settings import describe_fixed_settings
 from .criteria import list_criterion_cautions
 from .failures import LIMIT
 from .glossary import define_attacks_and_placements
-from .notes import Trials, describe_scope, list_warnings, summarise_trials, write_notes
-from .rows import Row
+from .notes import Trials, compare_with_proofs, list_warnings, remove_fix, summarise_trials
 from .words import Words, name_factors_and_levels
 
 __all__ = ["FACTOR_OF_COLUMN", "PaperNote", "write_paper_note"]
@@ -58,65 +50,61 @@ class PaperNote(NamedTuple):
     identity: str = ""  # tells the labels of different tables apart
 
 
-def write_paper_note(
-    model: type[AgreementModel],
-    result: Result,
-    rows: Sequence[Row],
-    assumptions: Sequence[str],
-    criterion: str | None = None,
-) -> PaperNote:
+def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str | None) -> PaperNote:
     """Return the findings of the printed notes and cautions without their advice, and what a reader cannot look up."""
-    trials = Trials(model, result, rows)
-    # the glossary names the attacks, but only the folder knows the default conduct of a class that is not loaded
-    if model is not SocietyRun:
-        assumptions = [sentence for sentence in assumptions if not sentence.startswith("Traitors: ")]
+    result, rows = trials.result.without_absolute_paths(), trials.rows
     levels: dict[str, list[Any]] = {name: [] for name in FACTOR_OF_COLUMN.values() if name in result.factors}
     levels |= {factor: [row.levels[factor] for row in rows] for factor in rows[0].levels}
-    words = name_factors_and_levels(result, levels)
+    words = name_factors_and_levels(trials.result, levels)
+    varied = [factor for factor in result.factors if result.runs[factor].nunique(dropna=False) > 1]
+    settings = state_settings(result, result.runs, shown=[*varied, "traitors", SHARE])
+
+    success = _define_success(trials.model) if criterion is None else _state_criterion(result, criterion)
+    exact_criterion = f"Criterion: {criterion}" if criterion else ""
+    agents = describe_covered_agents(result, criterion or "")
+    limit = _LIMIT_FAILS if any(row.failure == LIMIT for row in rows) else ""
+    tried = summarise_trials(trials, words)
+    warnings = list(map(_replace_code, list_warnings(trials, words)))
+    glossary = define_attacks_and_placements(trials, words)
+    threshold = write_threshold_note(result, result.runs)
+
+    scope = [re.sub(r"\.$", "; this is no proof.", tried), *warnings, *glossary]
+    method = [success, *agents, limit, *scope, describe_fixed_settings(result, settings), threshold]
     return PaperNote(
         factors=list(rows[0].levels),
         row_count=len(rows),
         sentences=[
-            *list_factors(result.without_absolute_paths()),
-            *([_define_success(model)] if criterion is None else []),
-            *write_notes(model, result, rows, criterion, for_paper=True),
-            *define_attacks_and_placements(trials, words),
-            *_state_network_sizes(trials, words),
+            *list_factors(result),
+            *describe_networks(result),
             *remove_advice(assumptions),
+            exact_criterion,
+            *glossary,
+            *compare_with_proofs(rows),
         ],
         cautions=[
-            *remove_advice(list_paper_cautions(select_placed_runs(result), list(result.runs.columns))),
-            *list_criterion_cautions(result, criterion, for_paper=True),
+            *list_paper_cautions(select_placed_runs(trials.result), list(result.runs.columns)),
+            *map(remove_fix, list_criterion_cautions(result, criterion)),
         ],
         words=words,
-        method=_describe_method(trials, criterion, words),
-        ranked=_rank_sentences(trials, criterion, words),
-        warnings=[format_caution(_write_in_words(warning)) for warning in list_warnings(trials, words)],
-        identity=repr((result.model, result.without_absolute_paths().factors, criterion)),
+        method=" ".join(filter(None, method)).replace("`", ""),
+        ranked=[
+            (Rank.NEEDED, f"Traitors are tolerated if all runs succeed. {success}"),
+            (Rank.SETTING, tried),
+            *((Rank.NEEDED, sentence) for sentence in agents),
+            (Rank.DEFINITION, limit),
+            *_rank_settings(settings, has_one_attack="conduct" not in varied),
+            (Rank.DEFINITION, threshold),
+        ],
+        warnings=[format_caution(warning[0].lower() + warning[1:]) for warning in warnings],
+        identity=repr((result.model, result.factors, criterion)),
     )
 
 
-def _rank_sentences(trials: Trials, criterion: str | None, words: Words) -> list[tuple[Rank, str]]:
-    """Return when a run succeeds, what was tried, and the fixed settings."""
-    result = trials.result.without_absolute_paths()
-    success = _define_success(trials.model) if criterion is None else _state_criterion(result, criterion)
-    shown = _list_shown_factors(result)
-    settings = state_settings(result, result.runs, shown)
-    definition = f"Traitors are tolerated if all runs succeed. {success}"
-    ranked = [(Rank.NEEDED, definition), (Rank.SETTING, summarise_trials(trials, words))]
-    ranked += [(Rank.NEEDED, sentence) for sentence in describe_covered_agents(result, criterion or "")]
-    if any(row.failure == LIMIT for row in trials.rows):
-        ranked.append((Rank.DEFINITION, _LIMIT_FAILS))
-    has_one_attack = "conduct" not in shown
+def _rank_settings(settings: SettingSentences, *, has_one_attack: bool) -> Iterator[tuple[Rank, str]]:
+    """Yield the sentences on the fixed settings. Only the one on a single attack must stay in the note."""
     for rank, text in rank_settings(settings):
         is_needed = has_one_attack and text == settings.traitors
-        ranked.append((rank if is_needed else max(rank, Rank.SETTING), text))
-    return [*ranked, (Rank.DEFINITION, write_threshold_note(result, result.runs))]
-
-
-def _list_shown_factors(result: Result) -> list[str]:
-    varied = [factor for factor in result.factors if result.runs[factor].nunique(dropna=False) > 1]
-    return [*varied, "traitors", SHARE]
+        yield rank if is_needed else max(rank, Rank.SETTING), text
 
 
 def _state_criterion(result: Result, criterion: str) -> str:
@@ -138,24 +126,8 @@ def _state_criterion(result: Result, criterion: str) -> str:
     )
 
 
-def _write_in_words(sentence: str) -> str:
-    plain = re.sub("`([^`]+)`", lambda code: f"“{code[1].replace('_', ' ')}”", sentence)
-    return plain[0].lower() + plain[1:]
-
-
-def _describe_method(trials: Trials, criterion: str | None, words: Words) -> str:
-    """Return when a run succeeds and what was tried. Unlike a table's note, a caption has no columns to explain."""
-    result = trials.result.without_absolute_paths()
-    hits_limit = any(row.failure == LIMIT for row in trials.rows)
-    sentences = [
-        _define_success(trials.model) if criterion is None else "",
-        _LIMIT_FAILS if hits_limit else "",
-        *describe_scope(trials, criterion, for_paper=True),
-        *define_attacks_and_placements(trials, words),
-        describe_fixed_settings(result, shown=_list_shown_factors(result)),
-        write_threshold_note(result, result.runs),
-    ]
-    return " ".join(filter(None, sentences)).replace("`", "").replace(BREAK, "")
+def _replace_code(sentence: str) -> str:
+    return re.sub("`([^`]+)`", lambda code: f"“{code[1].replace('_', ' ')}”", sentence)
 
 
 def _define_success(model: type[AgreementModel]) -> str:
@@ -168,26 +140,3 @@ def _define_success(model: type[AgreementModel]) -> str:
     if criterion.optional:
         clause += f", and does not violate {' or '.join(criterion.optional)}"
     return f"A run succeeds if {clause.replace('_', ' ')}."
-
-
-def _state_network_sizes(trials: Trials, words: Words) -> list[str]:
-    """Return a sentence with the numbers of nodes and links. It names the networks as the rows do."""
-    runs_by_network: dict[str, list[pd.DataFrame]] = {}
-    for row in trials.rows:
-        levels = {name: level for name, level in row.levels.items() if name.partition(".")[0] == "network"}
-        network = words["network"][1][levels.pop("network")] if "network" in levels else ""
-        parameters = ", ".join(f"`{name}={level}`" for name, level in levels.items())
-        name = " with ".join(filter(None, [allow_breaks(str(network), MAX_LEVEL_LENGTH), parameters]))
-        runs_by_network.setdefault(name, []).append(select_finished_runs(row.runs))
-    if len(runs_by_network) > MAX_LISTED_LEVELS:
-        return describe_networks(trials.result.without_absolute_paths())
-
-    sizes = {name: describe_size(pd.concat(runs)) for name, runs in runs_by_network.items()}
-    distinct_sizes = set(sizes.values())
-    if not any(distinct_sizes):
-        return []
-    when = describe_time_of_count(trials.result)
-    if len(distinct_sizes) == 1:
-        return [f"{'The' if len(sizes) == 1 else 'Each'} network has {distinct_sizes.pop()}{when}."]
-    clauses = [f"{name} has {size}{when}" for name, size in sizes.items() if size]
-    return [f"Networks: {'; '.join(clauses)}."]

@@ -13,7 +13,7 @@ from ..reports.latex.entries import NO_VALUE
 from ..reports.latex.floats import make_label, typeset_floats
 from ..reports.latex.layout import fits_one_float
 from ..reports.latex.notes import check_caption_and_label
-from ..reports.latex.proper_names import spell_classes, spell_levels
+from ..reports.latex.proper_names import spell_classes
 from ..reports.latex.short_note import Rank, fit_note
 from ..vocabulary.text_forms import write_text_form
 from .failures import CRITERION, ERROR, LIMIT, UNFINISHED
@@ -112,7 +112,7 @@ def _build_column(name: str, cells: Sequence[str], words: Words) -> Column:
     elif name == "attack":
         texts = [write_text_form(cell, list(conducts)) for cell in cells]
     else:
-        texts = spell_levels(cells, title)
+        texts = list(cells)
     return Column(title, [text or NO_VALUE for text in texts])
 
 

@@ -21,11 +21,8 @@ from .text_forms import write_text_form
 
 __all__ = ["list_paper_cautions"]
 
-_SENTENCES_BY_KIND: dict[str, str] = {
-    CautionKind.DIFFERING_REPEAT: "the runs were made in several batches, which may not be comparable",
-    CautionKind.OUTDATED_RUNS: "these runs may have an error that the software has since corrected",
-}
 _UNKNOWN_RUNS = "some or all of these runs"
+_FIX = re.compile(r"; .*| \((add '|keep=).*", re.DOTALL)
 _CODE = re.compile(r"[=_`]|[a-z]\.[a-z]")
 # such as "conduct=extreme(reach=2): reach has no effect with traitors=1 or 2, because ..."
 _IDLE_SETTING = re.compile(
@@ -47,8 +44,6 @@ def list_paper_cautions(result: Result, names: Collection[str]) -> list[str]:
 
 def _write_plainly(result: Result, caution: Caution) -> str:
     """Return the sentence for a caution that has none. If it could be the user's own, it only loses its fix."""
-    if caution.kind in _SENTENCES_BY_KIND:
-        return _SENTENCES_BY_KIND[caution.kind]
     checksums = result.manifest["identity"]["code"]
     has_own_code = any(checksum for owner, checksum in checksums.items() if owner != "accord")
     idle = _IDLE_SETTING.match(caution) if caution.kind == CautionKind.IDLE_SETTING else None
@@ -59,7 +54,7 @@ def _write_plainly(result: Result, caution: Caution) -> str:
         scope = idle["scope"] if has_plain_condition else f" in {_UNKNOWN_RUNS}"
         return f"the setting “{name_factor(result.runs, idle['name']).phrase}” has no effect{scope}"
 
-    finding, _, _ = shorten_caution(caution).partition("; ")
+    finding = _FIX.sub("", shorten_caution(caution))
     if has_own_code or not _CODE.search(finding):
         return finding
     if caution.kind == CautionKind.UNFAIR_COMPARISON:

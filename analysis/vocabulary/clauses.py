@@ -19,10 +19,6 @@ __all__ = ["name_part", "put_in_singular", "write_decisive_clause", "write_part_
 _MAX_VALUE_LENGTH = 30
 _OPTIONAL_PASSAGE = re.compile(r"\[([^][]*)\]")
 _FIELD = re.compile(r"\{(\w+)\}")
-# the proper names that would otherwise lose their capital within a sentence
-_PROPER_NAME = re.compile(
-    r"Boyd|Bracha|Cliff|Deffuant|Dutch|English|Galam|Harary|Metropolis|Paxos|Petersen|Raft|Sznajd|Zeuthen|\w+-?[A-Z]"
-)
 
 # The entry "" is for all other parts. Networks are nouns, and conducts and placements are what "traitors" do.
 _TEMPLATES_OF_PARTS = {
@@ -277,8 +273,7 @@ def put_in_singular(deed: str) -> str:
 
 def name_part(name: str) -> str:
     """Return the words for a built-in part within a sentence. Only proper names keep their capitals."""
-    words = write_text_form(name, [name])
-    return words if _PROPER_NAME.match(words) else lower_first_word(words)
+    return lower_first_word(write_text_form(name, [name]))
 
 
 def _choose_verb(title: Title) -> str:

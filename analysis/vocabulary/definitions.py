@@ -14,13 +14,12 @@ from ...models.society.class_gains import list_class_gains
 from ..runs.quantities import quantities
 from .results import find_final_event, has_only_its_name, is_built_in_quantity, name_result, name_step_result
 
-__all__ = ["define_in_words", "define_result", "explain_heading"]
+__all__ = ["define_in_words", "explain_heading"]
 
 # The descriptions exist only as prose. `test_paper_wording.py` fails if one is reworded so that these patterns miss it.
 _YES_OR_NO = re.compile(r"^(whether|held, violated or inconclusive:) (the run is )?")
 _REFERENCE = re.compile(r", as in the frame of steps| \(see `\w+`\)|^(benchmark of \S+|Smith's alpha): ")
 _PART_OF_COLUMN = re.compile(r"`(\w+)` of (the class .*)")  # such as `honest_change_buyer`
-_NAMED_UNITS = ("rounds", "steps", "turns", "MW", "money/MWh")
 _LEARNERS = "the honest servers that are not witnesses"
 _FILLERS = "a alpha all from have in its number of period that the this to with"
 # this description relies on another column, which the table need not show
@@ -75,8 +74,7 @@ def explain_heading(result: Result, name: str) -> str:
     title = name_result(result.runs, name)
     if name in list_changes(result.runs):
         return _CHANGE
-    meaning, _ = _find_meaning_and_unit(result, name)
-    if not meaning:  # the user's own result
+    if not _find_meaning(result, name):  # the user's own result
         return ""
     if title.words in ("Gain per honest party", "Gain per traitor", "Total gain"):
         return _GAIN if has_traitors(result.runs) else ""
@@ -88,22 +86,8 @@ def explain_heading(result: Result, name: str) -> str:
     return f"“{title.words}”: {clause}" if clause else ""
 
 
-def define_result(result: Result, name: str, title: str) -> str:
-    """Return a sentence that says what a result measures; empty for a user's column, which has no description.
-
-    >>> from accord import sweep
-    >>> define_result(sweep("generals"), "last_decision", "Time to the last decision (rounds)")
-    '"Time to the last decision": time of the last decision by an honest party, in rounds.'
-    """
-    meaning, unit = _find_meaning_and_unit(result, name)
-    if not meaning:
-        return ""
-    words = title.removesuffix(f" ({name_result(result.runs, name).unit})")
-    return f'"{words}": {_shorten_meaning(meaning, unit)}.'
-
-
 def define_in_words(result: Result, name: str, *, is_over_time: bool = False) -> str:
-    """Return the definition of a result for a caption, without code; empty if its title says as much.
+    """Return the definition of a result, without code; empty if its title says as much.
 
     >>> from accord import sweep
     >>> define_in_words(sweep("generals"), "last_decision")
@@ -115,11 +99,11 @@ def define_in_words(result: Result, name: str, *, is_over_time: bool = False) ->
         meaning = "" if column is None or column.meaning == name else column.meaning
     else:
         title = name_result(result.runs, name)
-        meaning, _ = _find_meaning_and_unit(result, name)
+        meaning = _find_meaning(result, name)
         if not meaning and column is not None and "model_seed" in result.runs:
             meaning = "last value that the model reported in each run"
 
-    clause = _shorten_meaning(meaning, "").replace("`", "").replace("_", " ")
+    clause = _shorten_meaning(meaning).replace("`", "").replace("_", " ")
     if _list_stems(clause) - _list_stems(f"{title.words} {_FILLERS}"):
         return f"{title.words}: {clause}."
     has_final_value = (
@@ -133,41 +117,39 @@ def _list_stems(text: str) -> set[str]:
     return {word[:5].removesuffix("s") for word in re.findall(r"\w\w+", text.lower())}
 
 
-def _shorten_meaning(meaning: str, unit: str) -> str:
+def _shorten_meaning(meaning: str) -> str:
     """Return the first clause of a column's description, as it applies to a mean over runs."""
     clause, *special_cases = re.split(r"; |\. (?=[A-Z])", _REFERENCE.sub("", meaning))
     clause = clause.replace(_LEARNERS, "honest non-witness servers")
     clause = _YES_OR_NO.sub(lambda start: f"share of runs {'that are' if start[2] else 'in which'} ", clause)
-    if unit in _NAMED_UNITS and unit.removesuffix("s") not in clause:
-        clause += f", in {unit}"
     for case in special_cases:
         if case.startswith("0 "):  # unlike a missing value, it enters the mean unnoticed
             clause += f" ({case})"
     return clause
 
 
-def _find_meaning_and_unit(result: Result, name: str) -> tuple[str, str]:
+def _find_meaning(result: Result, name: str) -> str:
     columns = result.columns["runs"]
     if is_built_in_quantity(result.runs, name) and quantities[name].meaning:
-        return _SUCCEEDED if name == "succeeded" else quantities[name].meaning, ""
+        return _SUCCEEDED if name == "succeeded" else quantities[name].meaning
 
     if name == "steps" and (event := find_final_event(result.runs)):
-        return f"number of steps until {event.meaning}", ""
+        return f"number of steps until {event.meaning}"
     if name in ROLE_GAINS.values() and (side := find_trade_side(result.runs, name)):
-        return f"mean gain of the {side}s, including those without a deal", ""
+        return f"mean gain of the {side}s, including those without a deal"
 
     if name not in columns and name in TRADE_NAMES:
         name = _choose_trade_column(result.runs, name)
     name = issues(columns).get(name, name)
     column = columns.get(name)
     if column is None or column.meaning == name:
-        return _describe_derived_column(result.runs, name), ""
+        return _describe_derived_column(result.runs, name)
 
     part = _PART_OF_COLUMN.match(column.meaning)
     if part and part[1] in columns:
         whole, _, _ = columns[part[1]].meaning.partition("; ")
-        return f"{whole}, for {part[2]}", column.unit
-    return column.meaning, column.unit
+        return f"{whole}, for {part[2]}"
+    return column.meaning
 
 
 def _choose_trade_column(runs: pd.DataFrame, name: str) -> str:

@@ -65,7 +65,8 @@ def read_fixed_values(result: Result, runs: pd.DataFrame, shown: Collection[str]
 
 def _read_stored_conduct(result: Result, runs: pd.DataFrame) -> dict[str, list[Any]]:
     """Return the default conduct that a folder has stored for readers who lack the model's class."""
-    stored = re.search(r"Traitors: `([^`]+)`\.", str(result.manifest.get("choices", {}).get("paper", "")))
+    lines = result.manifest.get("choices", {}).get("full", ())
+    stored = re.search(r"Traitors: `([^`]+)` \(default\)\.", str(lines))
     is_needed = has_traitors(runs) and not any(factor.startswith("conduct") for factor in result.factors)
     return {"conduct": [write_text_form(stored[1], list(conducts))]} if stored and is_needed else {}
 

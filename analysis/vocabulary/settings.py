@@ -8,7 +8,7 @@ from ..labels import number
 from .factor_labels import find_level_label
 from .factors import name_factor
 from .levels import name_levels_in_words, write_value
-from .setting_sentences import state_settings, write_sentence
+from .setting_sentences import SettingSentences, write_sentence
 from .title import Title
 
 __all__ = ["describe_fixed_settings", "describe_named_levels", "name_setting"]
@@ -30,10 +30,9 @@ def name_setting(result: Result, factors: Sequence[str], place: int) -> str:
     return "; ".join(clauses)
 
 
-def describe_fixed_settings(result: Result, shown: Collection[str] = ()) -> str:
+def describe_fixed_settings(result: Result, settings: SettingSentences) -> str:
     """Return the sentences of `state_settings` for a caption. They also name the user's files."""
     runs = result.runs
-    settings = state_settings(result, runs, shown)
     fixed = [factor for factor in result.factors if runs[factor].nunique(dropna=False) == 1]
     files = [factor for factor in fixed if str(runs[factor].iloc[0]).startswith("file(")]
     others = write_sentence([*settings.chosen, *settings.defaults])

@@ -2,11 +2,12 @@
 
 import re
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Collection, Iterable, Mapping
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from typing import Any
 
+from ...core.context_variables import set_in_block
 from ...core.errors import InputError
 from ...core.text_form import split_outside_brackets
 from ..labels import PROPER_NAMES, heading, number, plural
@@ -37,17 +38,12 @@ _GIVEN = re.compile(r"given\((\w[\w -]*)#\w+[,)]")  # a network from Python, wit
 _level_names: ContextVar[Mapping[str, Mapping[Any, str]]] = ContextVar("level_names")
 
 
-@contextmanager
-def show_names(names: Mapping[str, Mapping[Any, str]]) -> Iterator[None]:
+def show_names(names: Mapping[str, Mapping[Any, str]]) -> AbstractContextManager[None]:
     """Let labels show the user's names, given by factor and level, while a figure is drawn from a plain frame.
 
     The entry "" has the labels of other texts, which `level_labels` uses unless they are ambiguous.
     """
-    token = _level_names.set(names)
-    try:
-        yield
-    finally:
-        _level_names.reset(token)
+    return set_in_block(_level_names, names)
 
 
 def find_name(level: Any, factor: str | None = None) -> str:

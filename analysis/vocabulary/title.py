@@ -3,10 +3,14 @@
 import re
 from typing import NamedTuple
 
-__all__ = ["Title", "lower_first_word", "read_title", "write_own_name"]
+__all__ = ["Title", "begins_with_proper_name", "lower_first_word", "read_title", "write_own_name"]
 
 _WITH_UNIT = re.compile(r"(.*) \(([^()]*)\)")
-_PROPER_NOUNS = ("Byzantine", "Gini", "Kalai", "Merkle", "Nash", "Pareto", "Smith")
+# the names that keep their capital within a sentence, and those with a second capital, such as "Ben-Or"
+_PROPER_NAME = re.compile(
+    r"(Boyd|Bracha|Byzantine|Cliff|Davis|Deffuant|Dutch|English|Florentine|Galam|Gini|Harary|Huber|Kalai|Les"
+    r"|Merkle|Metropolis|Nash|Pareto|Paxos|Petersen|Q-learning|Raft|Smith|Sznajd|Vicsek|Zeuthen)\b|\w+-?[A-Z]"
+)
 
 
 class Title(NamedTuple):
@@ -55,13 +59,18 @@ def write_own_name(name: str) -> Title:
     return Title(words, is_own=True)
 
 
+def begins_with_proper_name(words: str) -> bool:
+    """Return whether the first word is a proper name or an acronym."""
+    return _PROPER_NAME.match(words) is not None
+
+
 def lower_first_word(words: str) -> str:
     """Return a title for use within a sentence. Abbreviations and proper nouns keep their capitals.
 
-    >>> [lower_first_word(words) for words in ("Number of nodes", "Nash product", "PBFT", "Q-learning")]
-    ['number of nodes', 'Nash product', 'PBFT', 'Q-learning']
+    >>> [lower_first_word(words) for words in ("Number of nodes", "Nash product", "PBFT", "Les Misérables")]
+    ['number of nodes', 'Nash product', 'PBFT', 'Les Misérables']
     """
     is_plain_word = re.match(r"[A-Z][a-z]*( |$)|[A-Z][a-z]+[-'/,:]", words) is not None
-    if not is_plain_word or words.startswith(_PROPER_NOUNS):
+    if not is_plain_word or begins_with_proper_name(words):
         return words
     return words[0].lower() + words[1:]

@@ -2,7 +2,6 @@
 
 import re
 import warnings
-from itertools import product
 from types import SimpleNamespace
 
 import accord
@@ -345,19 +344,10 @@ def test_levels_are_printed_without_rounding_errors():
     assert list(map(_format_level, [None, 0.1 + 0.2, "ring"])) == ["none", "0.3", "ring"]
 
 
-@pytest.mark.parametrize(
-    ("model", "placement", "replicates", "beginnings"),
-    [
-        ("generals", ["random"], 10, []),
-        ("generals", ["last"], 9, ["With"]),
-        ("price-ledger", ["random"], 1, ["With"]),
-    ],
-)
-def test_advice_on_replicates(model, placement, replicates, beginnings):
-    scenario = models[model].Scenario
-    settings = product([1], scenario.standard_attacks, placement)
-    runs = pd.DataFrame(settings, columns=["traitors", "conduct", "placement"])
-    assert [text.split()[0] for text in advise_further_trials(scenario, runs, [], replicates)] == beginnings
+@pytest.mark.parametrize("replicates", [1, 9, 10])
+def test_advice_on_replicates(replicates):
+    result = accord.sweep("generals", traitors=1, placement="last", replicates=replicates, seed=1)
+    assert ("With so few runs" in read_text(result.tolerance())) == (replicates < 10)
 
 
 @pytest.mark.parametrize(("traitors", "count"), [(0, 1), (1, 0)])
@@ -365,8 +355,8 @@ def test_an_attack_without_traitors_was_not_tried(traitors, count):
     scenario = models["generals"].Scenario
     runs = pd.DataFrame({"conduct": [*scenario.standard_attacks, "crash"], "traitors": 2})
     runs.loc[0, "traitors"] = traitors
-    advice = list(advise_further_trials(scenario, runs, [], 20))
-    assert advice == ['For all standard attacks, use conduct="byzantine".'] * count
+    advice = list(advise_further_trials(scenario, runs, []))
+    assert advice == ['Not all standard attacks were tried; use conduct="byzantine".'] * count
 
 
 @pytest.mark.parametrize("passed", [1, 2, 3])
@@ -385,7 +375,7 @@ def test_up_to_three_reasons_for_a_missing_proof_are_given(quorums, quorum_row, 
     for reason in reasons:
         runs = quorum_row.runs.head(5).assign(traitors=[1, 3, 2, 2, 2], uncovered=["x", "y", "", reason, "z"])
         rows.append(quorum_row._replace(runs=runs, proven=Bracket(1, 2)))
-    _, note = notes.write_notes(models["generals"], quorums, rows)
+    _, note = notes.write_notes(notes.Trials(models["generals"], quorums, rows), None)
     assert note == f"Some settings passed outside the proven bounds: {ending}"
 
 
@@ -395,7 +385,7 @@ def test_up_to_three_reasons_for_a_missing_proof_are_given(quorums, quorum_row, 
 )
 def test_notes_on_a_failure_within_the_proven_bounds(quorums, quorum_row, failure, beginnings):
     row = quorum_row._replace(tolerated=Bracket(0, 1), failure=failure)
-    _, *others = notes.write_notes(models["generals"], quorums, [row])
+    _, *others = notes.write_notes(notes.Trials(models["generals"], quorums, [row]), None)
     assert [note.split()[0] for note in others] == beginnings
 
 

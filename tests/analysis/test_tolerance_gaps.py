@@ -97,9 +97,9 @@ def test_the_placements_do_not_know_the_roles_in_a_society(clocks):
 def test_the_note_of_a_society_is_true():
     latex = sweep(traitors=range(3), conduct="honest", placement="last").tolerance("synced").latex()
     assert "Honest = act as the society's own code prescribes for traitors." in latex
-    assert "The sweep covered 0 to 2 traitors" in latex
+    assert "The trials cover 0 to 2 traitors" in latex
     assert "Placements: Last = the last nodes." in latex
-    assert "The network has 6 nodes and 15 links.\n" in latex
+    assert "There are 6 agents." in read_note(latex)
 
 
 def test_the_map_refers_a_society_to_the_table(clocks):

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import zip_longest
 
 from ....core.errors import escape_control_characters
-from .characters import BREAK, escape_latex, typeset_numbers
+from .characters import escape_latex, typeset_numbers
 from .content import Column, Table, join_cell, split_cell
 from .layout import ROW_GAP, TITLE_WIDTH, Part, divide_table
 from .proper_names import name_classes
@@ -66,7 +66,7 @@ def typeset_floats(table: Table, label: str, *, wide: bool = False, kind: str = 
 
 def _typeset_comments(comments: Iterable[str]) -> Iterator[str]:
     for comment in dict.fromkeys(filter(None, comments)):
-        text = " ".join(name_classes(comment).replace("`", "").replace(BREAK, "").split())
+        text = " ".join(name_classes(comment).replace("`", "").split())
         for line in textwrap.wrap(escape_control_characters(text), _COMMENT_WIDTH, break_on_hyphens=False):
             yield f"% {line}"
 

@@ -9,30 +9,27 @@ from ....core.errors import InputError, quote_value
 from ....experiments.frames.interval_choice import PADDED
 
 __all__ = [
+    "PADDING_METHOD",
     "check_caption_and_label",
-    "describe_padding",
     "explain_missing_intervals",
     "remove_advice",
     "select_explanations",
     "split_sentences",
 ]
 
+PADDING_METHOD = (
+    f"{PADDED} A padded interval is the t interval after adding the values 0 and 1 (−1 and 1 for differences), each "
+    "weighted by the squared fraction of observations that were whole numbers."
+)
+"""The comment above a table with padded intervals."""
+
 _MARKUP_CHARACTERS = set("\\{}%#~\n")
 _END_OF_SENTENCE = re.compile(r"(?<=[.?])(?<!\.\w\.)(?<!\bvs\.)(?<!\bal\.) (?=[A-Z`\"])")
 _NAME = re.compile(r"`(\w+)`(?: \(headed \w+\))?")
 _OUTSIDE_THE_PAPER = re.compile(r"complete table|CSV file|`accord\.|`--|the measure `")
 _CONTINUATION = re.compile(r"(It|They|This|These)\b")
-_PADDING_METHOD = (
-    "A padded interval is the t interval after adding the values {}, each weighted by the squared fraction of "
-    "observations that were exactly {}."
-)
 # Folders store some of these sentences, so the advice is removed from the finished text.
-_ADVICE = re.compile(
-    r"; (also try|a cartel is) `[^`]*`"
-    r"| \(see `covered`\); `runs\.uncovered` says why"
-    r"| \(add '.*?' to columns to use it\)"
-    r"| \(keep=rejected keeps them\)"
-)
+_ADVICE = re.compile(r"; (also try|a cartel is) `[^`]*`| \(see `covered`\); `runs\.uncovered` says why")
 
 
 def check_caption_and_label(caption: object, label: object) -> None:
@@ -52,19 +49,6 @@ def remove_advice(lines: Iterable[str]) -> list[str]:
     ['Traitors: `silent` (default).']
     """
     return [_ADVICE.sub("", line) for line in lines]
-
-
-def describe_padding(*, is_change: bool | None = None, has_versus: bool = False) -> list[str]:
-    """Return the method of padded intervals.
-
-    `is_change` says whether the cells have differences, and is None if they may have means as well as differences.
-    `has_versus` says that they are differences in differences.
-    """
-    values = {True: "−1 and 1", False: "0 and 1", None: "0 and 1 (−1 and 1 for differences)"}[is_change]
-    whole_values = {True: "−1, 0 or 1", False: "0 or 1", None: "0 or 1 (or −1 for differences)"}[is_change]
-    if has_versus:
-        whole_values = "−2, −1, 0, 1 or 2"
-    return [PADDED, _PADDING_METHOD.format(values, whole_values)]
 
 
 def explain_missing_intervals(summary: pd.DataFrame, *, brief: bool = False) -> list[str]:

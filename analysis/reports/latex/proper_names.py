@@ -7,15 +7,10 @@ import re
 from collections.abc import Sequence
 
 from ...labels import heading
+from ...vocabulary.title import begins_with_proper_name
 
 __all__ = ["name_classes", "spell_classes", "spell_levels"]
 
-# `heading` knows the names with a capital after the first letter, so these are only the others
-_CAPITALISED = {
-    *("bracha", "deffuant", "dutch", "english", "galam", "harary", "huber", "merkle", "metropolis"),
-    *("paxos", "petersen", "raft", "smith", "sznajd", "vicsek", "zeuthen", "q-learning"),
-    *("florentine-families", "merkle-disk"),
-}
 # elsewhere, as in a user's factor `scale`, these are ordinary words
 _HEADINGS_OF_ACRONYMS = {
     "extra": ("Algorithm",),
@@ -60,5 +55,4 @@ def _find_proper_name(name: str, title: str) -> str:
     if name in _HEADINGS_OF_ACRONYMS and title not in _HEADINGS_OF_ACRONYMS[name]:
         return name
     proper = heading(name)
-    has_inner_capital = proper[1:] != proper[1:].lower()
-    return proper if has_inner_capital or name in _CAPITALISED else name
+    return proper if begins_with_proper_name(proper) else name

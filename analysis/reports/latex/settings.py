@@ -3,20 +3,17 @@
 from ....core.parameters import Parameters
 from ....experiments.result import Result
 from ....experiments.user_code.file_paths import without_folders
-from ...labels import number, shortened
+from ...labels import shortened
 from ...runs.points import rebuild_points
 from ...runs.replicates import describe_replicates
 from ...runs.setting_columns import find_model_class
 from ...runs.spelling import spell_out_defaults
 from ...vocabulary.factor_labels import define_named_levels, factor_labels
 from ...vocabulary.levels import name_levels_in_words
-from ..choices import find_paper_choices
-from ..circumstances import describe_runs_outside_bounds
-from ..network_sizes import describe_networks
-from .notes import remove_advice, split_sentences
+from ..circumstances import describe_circumstances
+from .notes import remove_advice
 
-__all__ = ["list_exact_settings", "list_factors", "state_choices"]
-
+__all__ = ["list_exact_settings", "list_factors"]
 
 _MAX_LISTED_LEVELS = 20
 _MAX_LISTED_PARTS = 6
@@ -25,8 +22,7 @@ _MAX_VALUE_LENGTH = 200
 
 def list_exact_settings(result: Result) -> list[str]:
     """Return the lines of `list_factors`, and those on the circumstances of the runs."""
-    outside = remove_advice(describe_runs_outside_bounds(result))
-    return [*list_factors(result), *describe_networks(result), *outside, " ".join(state_choices(result))]
+    return [*list_factors(result), *remove_advice(describe_circumstances(result))]
 
 
 def list_factors(result: Result) -> list[str]:
@@ -65,14 +61,3 @@ def _list_defaults(result: Result) -> str:
             shown = [shortened(without_folders(text), _MAX_VALUE_LENGTH) for text in texts]
             settings.append(f"{field}={' or '.join(shown)}")
     return f"With defaults: {', '.join(settings)}." if settings else ""
-
-
-def state_choices(result: Result) -> list[str]:
-    """Return sentences on the traitors and the assumptions, without neutral values and remarks on defaults.
-
-    >>> from accord import sweep
-    >>> state_choices(sweep("price-ledger", traitors=1, pairs=1))[0]
-    'Traitors: `misreport(factor=1.5)`.'
-    """
-    lines = remove_advice(find_paper_choices(result))
-    return [number(sentence) for line in lines for sentence in split_sentences(line)]  # 80 for 80.0

@@ -26,7 +26,7 @@ from ...statistics.misleading_means import (
 from ...statistics.missing_values import describe_missing_values
 from ...statistics.population_notes import describe_populations
 from ...statistics.worst_attacks import describe_valueless_attacks, find_worst_end
-from ...vocabulary.definitions import define_result, explain_heading
+from ...vocabulary.definitions import define_in_words, explain_heading
 from ...vocabulary.level_phrases import write_setting_phrase
 from ...vocabulary.results import name_result, name_time
 from ...vocabulary.setting_sentences import state_settings
@@ -34,7 +34,7 @@ from ...vocabulary.title import lower_first_word
 from .arrangement import Arrangement, Means
 from .content import Table, contain_intervals, split_cell
 from .entries import NO_VALUE, UNPROVEN
-from .notes import describe_padding, explain_missing_intervals
+from .notes import PADDING_METHOD, explain_missing_intervals
 from .settings import list_exact_settings
 from .short_note import MAX_WORDS, Rank, fit_note, name_attacks, rank_settings
 
@@ -60,10 +60,9 @@ def add_note(table: Table, means: Means, names: Sequence[str], ranked: Sequence[
         table = table._replace(cautions=[*table.cautions, *cautions])
 
     comments = list_exact_settings(result)
-    comments += [define_result(result, name, name) for name in names]
+    comments += [define_in_words(result, name) for name in names]
     if _is_padded(means, names) and contain_intervals(table.values):
-        is_change, has_versus = "against" in means.rows.attrs, "versus" in means.rows.attrs
-        comments += describe_padding(is_change=is_change, has_versus=has_versus)
+        comments.append(PADDING_METHOD)
     comments += describe_misleading_means(result.runs, names)
     return table._replace(notes=notes, comments=[*comments, *surplus])
 

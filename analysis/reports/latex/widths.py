@@ -6,13 +6,11 @@ from typing import NamedTuple
 
 from .characters import BREAK
 
-__all__ = ["EM", "MAX_LEVEL_LENGTH", "Box", "allow_breaks", "measure_numbers", "measure_text", "wrap_text"]
+__all__ = ["EM", "Box", "allow_breaks", "measure_numbers", "measure_text", "wrap_text"]
 
 EM = 9.25
 """The unit in which LaTeX gets widths, so that they grow with the document's font."""
 
-MAX_LEVEL_LENGTH = 30
-"""A note may break a longer word of a level. So many wide letters fit a line."""
 
 _CHARACTERS_BY_WIDTH = {
     0.0: BREAK,

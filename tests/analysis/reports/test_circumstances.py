@@ -150,7 +150,9 @@ def test_all_summaries_and_reports_have_the_lines(tmp_path: Path, capsys: pytest
     table, report = result.summary(), result.report(tmp_path)
     texts = [str(table.round(1)), table._repr_html_(), result._repr_html_()]
     texts.append(report.read_text().partition("## What was run")[2].partition("## How to")[0])
-    assert all(words in read_comments(result.latex()) for words in (" 15 links", "Traitors: stubborn."))
+    assert all(
+        words in read_comments(result.latex()) for words in (" 15 links", "Traitors: stubborn (default).")
+    )
     for show, shown in ((show_summary, result), (show_report, report)):
         show(shown)
         texts.append(capsys.readouterr().out)

@@ -17,8 +17,8 @@ from ...pdflatex import compile_tables, needs_pdflatex
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
 
-ADVICE = re.compile(r"\b[Tt]ry\b|[;,] (use|set|raise|add|see) |result\.[a-z]|runs\.[a-z]|Unless set")
-CODE = re.compile(r"\\texttt|\w\(\w+=|\w\w=\w|\w\\_\w")
+ADVICE = re.compile(r"\b[Tt]ry\b|[;,] (use|set|raise|add|see) |result\.[a-z]|runs\.[a-z]")
+CODE = re.compile(r"Unless set|\\texttt|\w\(\w+=|\w\w=\w|\w\\_\w")
 NETWORKS = ["complete(n=12)", "ring(n=12)", "watts-strogatz(n=12, k=4, p=0.25)"]
 CORE_SWEEPS = {
     "averaging": {"network": NETWORKS, "rule": "w-msr", "max_steps": 30},

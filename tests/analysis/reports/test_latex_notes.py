@@ -34,7 +34,7 @@ def ledger():
 def test_the_comments_define_each_result_and_the_note_only_those_whose_heading_does_not(servers):
     latex = servers.latex("latency", "all_answered", "agreement", "served_share")
     comments = read_comments(latex)
-    assert '"latency": mean time from a command to its answer, in rounds.' in comments
+    assert "Mean latency: mean time from a command to its answer." in comments
     assert "share of runs in which every command of the honest clients was answered." in comments
     assert "share of runs in which for any two servers, one ledger is a prefix of the other." in comments
     assert "No command counts as served in a run that violates safety." in read_note(latex)
@@ -51,7 +51,7 @@ class Club(accord.Society):
         self.running = False
 
 
-def test_derived_columns_are_defined_but_those_of_the_user_are_not():
+def test_derived_columns_are_defined_but_the_note_omits_those_of_the_user():
     club = accord.sweep(Club, traitors=[0, 1], conduct="silent", seed=1, workers=1)
     latex = club.latex("honest_rank", "rank", "honest_gain_Server", "honest_change_Server", "mine")
     comments = read_comments(latex)
@@ -59,13 +59,13 @@ def test_derived_columns_are_defined_but_those_of_the_user_are_not():
     assert "“Rank”: final mean over all agents, including any traitors." in read_note(latex)
     assert "mean gain of the honest agents of the class Server." in comments
     assert "own gains, against the run without traitors, for the class or role Server." in comments
-    assert '"mine"' not in comments
+    assert "Mine: last value that the model reported in each run." in comments
     assert "“Mine”" not in latex
 
     result = accord.sweep("negotiation", domain="trade(value=80, cost=30)", network="path(n=2)")
     comments = read_comments(result.latex("price", "buyer_gain"))
-    assert 'price": agreed value of this issue' in comments
-    assert '"buyer_gain": gain of the first party' in comments
+    assert "Agreed price: agreed value of this issue" in comments
+    assert "Gain per buyer: gain of the first party" in comments
 
 
 def test_a_note_omits_neutral_values_and_the_comments_have_them(servers, ledger):
@@ -80,7 +80,10 @@ def test_a_note_omits_neutral_values_and_the_comments_have_them(servers, ledger)
     )
     assert "channel=constant(delay=1.0)" in read_comments(latex)
     assert "warmup=0.0" in read_comments(latex)
-    assert "a price within 1 % counts as true, liars speak first." in read_comments(ledger.latex())
+    assert (
+        "a price within 1 % counts as true (relative_tolerance=0.01), liars speak first (head_start=True)."
+        in read_comments(ledger.latex())
+    )
 
 
 def test_levels_have_their_proper_names(servers):
@@ -95,15 +98,14 @@ def test_levels_have_their_proper_names(servers):
 
 
 def test_the_comments_name_the_method_of_padded_intervals(ledger):
+    method = (
+        "the t interval after adding the values 0 and 1 (−1 and 1 for differences), each weighted by the squared "
+        "fraction of observations that were whole numbers."
+    )
     latex = ledger.latex("true_share")
     assert "Intervals of shares are widened for rare outcomes." in read_note(latex)
-    assert "the t interval after adding the values 0 and 1, each weighted by the squared" in read_comments(
-        latex
-    )
-    assert "observations that were exactly 0 or 1." in read_comments(latex)
-    comments = read_comments(ledger.latex("true_share", against={"traitors": 0}))
-    assert "were exactly −1, 0 or 1." in comments
-    assert "adding the values −1 and 1," in comments
+    assert method in read_comments(latex)
+    assert method in read_comments(ledger.latex("true_share", against={"traitors": 0}))
 
 
 @pytest.mark.parametrize(
@@ -140,7 +142,7 @@ def test_the_tolerance_table_defines_its_marks_and_names(ledger, servers):
         "Placements: Cut = the fewest nodes that cut somebody off, or that stall a quorum; Around ="
         in comments
     )
-    assert "Watts-Strogatz (n = 8, k = 4, p = 0.3) has 8 nodes and 16 links" in comments
+    assert "watts-strogatz(n=8, p=0.3) has 8 nodes and 16 links" in comments
     assert "use at least" not in latex
     assert "There are 4 servers on a complete network." in read_note(servers.tolerance().latex())
 

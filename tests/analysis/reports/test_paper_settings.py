@@ -12,7 +12,7 @@ from accord.models import Generals, Registers, Servers, Treaty
 
 from ...latex_texts import read_note
 
-CLAUSE = "fault threshold `f` follows the number of traitors"
+CLAUSE = "fault threshold f follows the number of traitors"
 TRIMMING = {"network": "complete(n=7)", "rule": "trimmed-mean", "max_steps": 3}
 
 
@@ -28,7 +28,8 @@ class Loner(accord.General):
 
 
 def write_note(model, factors):
-    return " ".join(list_exact_settings(accord.sweep(model, factors, seed=1)))
+    result = accord.sweep(model, factors, seed=1)
+    return write_threshold_note(result, result.runs)
 
 
 @pytest.mark.parametrize(
@@ -79,24 +80,26 @@ def test_figures_state_the_threshold_of_the_runs_that_they_show():
         result.plot("final_error", ax=plt.subplots()[1]).caption,
     ]
     plt.close("all")
-    assert all(CLAUSE.replace("`", "") in caption for caption in captions)
+    assert all(CLAUSE in caption for caption in captions)
     assert not write_threshold_note(result, result.select(traitors=2).runs)
 
 
 @pytest.mark.parametrize(
     ("factors", "phrase"),
     [
-        ({"mechanism.size": [2, 3]}, "`mechanism=quorum`,"),
-        ({"network.rows": [3, 4]}, "`network=torus(columns=6)`"),
-        ({"network": "harary(k=3, n=12)"}, "`network=harary(k=3, n=12)`"),
-        ({"network": "harary(k=3)", "network.n": [8, 12]}, "`network=harary(k=3)`"),
+        ({"mechanism.size": [2, 3]}, "mechanism=quorum(size=2) or quorum(size=3),"),
+        ({"network.rows": [3, 4]}, "network=torus(rows=3, columns=6) or torus(rows=4, columns=6)"),
+        ({"network": "harary(k=3, n=12)"}, "network: harary(k=3, n=12)"),
+        ({"network": "harary(k=3)", "network.n": [8, 12]}, "network: harary(k=3)"),
         ({"network": ["harary(k=3, n=12)", "petersen"]}, "`harary(n=12)` has 12 nodes"),
         ({"traitors": 1, "placement": "local"}, "`placement=local(most=1)`"),
         ({"traitors": 1, "placement": ["random", "local"]}, "`local(most=1)`"),
     ],
 )
 def test_a_note_names_parts_with_their_fixed_parameters(factors, phrase):
-    assert phrase in write_note("price-ledger", {"pairs": 1, **factors})
+    assert phrase in " ".join(
+        list_exact_settings(accord.sweep("price-ledger", {"pairs": 1, **factors}, seed=1))
+    )
 
 
 class Baker(mesa.Agent):

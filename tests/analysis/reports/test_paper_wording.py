@@ -4,7 +4,7 @@ import re
 
 import accord
 import pytest
-from accord.analysis.reports.latex.settings import state_choices
+from accord.analysis.reports.latex.settings import list_exact_settings
 from accord.analysis.vocabulary.definitions import _shorten_meaning
 from accord.models.catalogue import models
 
@@ -43,29 +43,32 @@ def test_the_tolerance_table_says_when_a_run_succeeds(ledger):
 
 
 def test_a_note_gives_no_advice():
-    sentences = state_choices(sweep("averaging", traitors=1, placement="worst(draws=2)", max_steps=1))
+    sentences = list_exact_settings(sweep("averaging", traitors=1, placement="worst(draws=2)", max_steps=1))
     assert sentences[-1].endswith("(the worst of 2 random draws, which can miss the hubs).")
 
 
-class Plain(accord.models.PriceLedger):
+class Plain(accord.models.Averaging):
     """A user's model, whose folder stores the sentences."""
 
 
-def test_a_reader_without_the_class_gets_the_same_note(tmp_path, monkeypatch):
-    factors = {"traitors": 1, "pairs": 1, "network": "complete(n=5)"}
+@pytest.mark.parametrize(
+    "key", ["threshold", "paper"]
+)  # version 0.13.0 stored the remark in the form "paper"
+def test_a_reader_without_the_class_gets_the_same_assumptions(tmp_path, monkeypatch, key):
+    factors = {"traitors": [0, 1], "rule": "trimmed-mean", "max_steps": 1}
     result = accord.sweep(Plain, factors, out=tmp_path / "runs", workers=1)
-    sentences = state_choices(result)
-    monkeypatch.setattr("accord.analysis.reports.choices.find_model_class", lambda _: None)
-    assert state_choices(result) == sentences
-
-    del result.manifest["choices"]["paper"]  # as in an old folder
-    assert state_choices(result)[0] == "Traitors: `misreport(factor=1.5)` (default)."
+    line = list_exact_settings(result)[-1]
+    for module in ("reports.choices", "runs.fault_thresholds"):
+        monkeypatch.setattr(f"accord.analysis.{module}.find_model_class", lambda _: None)
+    result.manifest["choices"][key] = result.manifest["choices"].pop("threshold")
+    assert list_exact_settings(result)[-1] == line
+    assert "The fault threshold f follows the number of traitors." in read_note(result.latex())
 
 
 @pytest.mark.parametrize("name", list(models))
 def test_the_descriptions_of_columns_become_definitions(name):
     for column in models[name].outcomes.values():
-        clause = _shorten_meaning(column.meaning, column.unit)
+        clause = _shorten_meaning(column.meaning)
         assert not re.search(r"see `|\bframe\b", clause)
         if column.dtype == "bool":
             assert clause.startswith("share of runs ")

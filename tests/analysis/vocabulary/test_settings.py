@@ -4,7 +4,12 @@ import accord
 from accord.analysis.vocabulary.definitions import define_in_words
 from accord.analysis.vocabulary.factors import name_factor
 from accord.analysis.vocabulary.results import name_result
+from accord.analysis.vocabulary.setting_sentences import state_settings
 from accord.analysis.vocabulary.settings import describe_fixed_settings, describe_named_levels
+
+
+def describe(result, shown=()):
+    return describe_fixed_settings(result, state_settings(result, result.runs, shown))
 
 
 def test_defaults_are_stated_only_where_they_have_an_effect():
@@ -14,13 +19,13 @@ def test_defaults_are_stated_only_where_they_have_an_effect():
         "are uniform between 0 and 1."
     )
     deeds = "The traitor is placed at random and quotes a fixed value."
-    assert describe_fixed_settings(result) == f"{start} {deeds}"
-    assert describe_fixed_settings(result.select(traitors=0), shown=["weights"]) == start
+    assert describe(result) == f"{start} {deeds}"
+    assert describe(result.select(traitors=0), shown=["weights"]) == start
 
 
 def test_a_part_with_a_varied_parameter_has_no_fixed_default():
     result = accord.sweep("negotiation", {"tactic.beta": [0.2, 1], "rivals.beta": [2, 3], "deadline": 4})
-    assert describe_fixed_settings(result) == (
+    assert describe(result) == (
         "There are 2 parties. The deadline is 4 rounds, the first party uses the time-dependent tactic, opponents use "
         "the time-dependent tactic, bargaining is by alternating offers, and preferences over 3 issues are random."
     )
@@ -62,4 +67,4 @@ def test_a_table_of_parties_is_known_by_its_file(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "people.csv").write_text("name,opinion\n0,0.1\n1,0.3\n2,0.8\n")
     settings = {"network": "ring(n=3)", "parties": "people.csv", "initial": "attribute(name=opinion)"}
-    assert ": table of parties = people.csv." in describe_fixed_settings(accord.sweep("averaging", settings))
+    assert ": table of parties = people.csv." in describe(accord.sweep("averaging", settings))

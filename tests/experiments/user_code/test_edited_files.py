@@ -173,7 +173,7 @@ def test_a_reader_without_the_class_sees_the_same_assumptions():
     assert str(reopened.summary()) == texts[0]
     assert read_rows(reopened.latex()) == read_rows(texts[1])
     for latex in (texts[1], reopened.latex()):
-        assert "Traitors: misreport. Assumptions: placement=random." in read_comments(latex)
+        assert "Traitors: misreport (default). Assumptions: placement=random." in read_comments(latex)
         assert "misreport" in read_note(latex).lower()
     assert describe_circumstances(reopened.select(traitors=0))[0].startswith("In the whole sweep")
 
