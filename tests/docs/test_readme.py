@@ -1,5 +1,6 @@
 """The examples of the README run, and the README shows what they print and draw."""
 
+import re
 from unittest.mock import patch
 
 import accord
@@ -11,6 +12,8 @@ from .outputs import outputs_of
 
 README = (TESTS.parent / "README.md").read_text(encoding="utf-8")
 HUBS = "barabasi-albert(n=36, m=2)"
+# The alternative text of the figure of tolerance has three mechanisms for each of the two networks.
+TOLERATED = [int(digit) for digit in re.findall(r"\d", re.search('alt="Tolerated traitors.*', README)[0])]
 
 
 def test_the_readme_shows_the_outputs_of_its_examples(check_outputs, tmp_path, caplog, recwarn):
@@ -22,7 +25,9 @@ def test_the_readme_shows_the_outputs_of_its_examples(check_outputs, tmp_path, c
     assert [str(each.message) for each in recwarn if issubclass(each.category, UserWarning)] == []
     assert "0.46" in (tmp_path / "table.tex").read_text()
     # One liar misleads averaging, and two mislead a quorum of two. Proofs stay safe with all four.
-    assert names["limits"]["safe"].tolist() == [0, 1, 4] * 2
+    limits = names["result"].tolerance().to_pandas()
+    assert limits["safe"].tolist() == [0, 1, 4] * 2
+    assert limits["tolerated"].tolist() == TOLERATED
     changes = (
         names["bluffs"].to_pandas().groupby(["network", "traitors"], observed=True)["traitor_change"].mean()
     )
@@ -55,8 +60,7 @@ def test_the_command_in_the_readme_runs(tmp_path):
 
 
 def test_the_tolerances_of_merkle_proofs_in_the_readme_follow_from_mengers_theorem():
-    rows = [line.split() for line in README.splitlines() if line.startswith(("lattice ", "rewired "))]
-    tolerated = {row[0]: int(row[-1]) for row in rows}
+    tolerated = {"lattice": TOLERATED[2], "rewired": TOLERATED[5]}
 
     for name, p in {"lattice": 0, "rewired": 0.3}.items():
         result = accord.sweep(
@@ -68,3 +72,4 @@ def test_the_tolerances_of_merkle_proofs_in_the_readme_follow_from_mengers_theor
 
 def test_the_readme_is_short():
     assert len(README.splitlines()) <= 160
+    assert len(README.split()) <= 1060
