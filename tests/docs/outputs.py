@@ -6,6 +6,7 @@
 - A block that writes NAME.tex can be followed by docs/figures/NAME.png. Drawing it needs pdflatex and pdftoppm.
 - A `console` block has one command, which begins with "$ accord", and its output. Commands run after the script.
 - A block after the comment <!-- file: NAME --> is saved under this name before anything runs.
+- If that file is a LaTeX document, NAME.tex, it is compiled after the script, and docs/figures/NAME.png shows its page.
 - In an output, "..." stands for any text. An output that still fits is not written again.
 
 Blocks in other languages, such as `py` and `bash`, do not run.
@@ -40,6 +41,7 @@ from PIL import Image
 from PIL.PngImagePlugin import PngInfo
 
 from ..pdflatex import draw_table
+from .typesetting import draw_page
 
 ROOT = Path(accord.__file__).resolve().parent
 FIGURES = ROOT / "docs" / "figures"
@@ -55,8 +57,8 @@ NEXT = "\f"  # the script prints this after each block
 class Saved(NamedTuple):
     block: int
     checksum: str
-    content: bytes | str
-    """A PNG file, or the LaTeX of a table."""
+    content: bytes | str | Path
+    """A PNG file, the LaTeX of a table, or the path of a LaTeX document."""
 
 
 class Outputs(NamedTuple):
@@ -107,11 +109,14 @@ def _stored_checksum(file: Path) -> str | None:
 
 def _run_script(blocks: list[str], page: str) -> tuple[list[str], dict[str, Saved], dict]:
     printed, figures, savefig = io.StringIO(), {}, Figure.savefig
+    pdf_checksums = []
 
     def save(figure, file, **options):
         savefig(figure, file, **options)
         if isinstance(file, str) and file.endswith(".png"):  # reports save their figures under a Path
             figures[file] = Saved(printed.getvalue().count(NEXT), _checksum(figure), Path(file).read_bytes())
+        elif isinstance(file, str) and file.endswith(".pdf"):
+            pdf_checksums.append(_checksum(figure))
 
     Path("page.py").write_text("".join(f"{code}print(end={NEXT!r})\n" for code in blocks), encoding="utf-8")
     plt.close("all")  # an example would draw into a figure that an earlier page left open
@@ -122,6 +127,11 @@ def _run_script(blocks: list[str], page: str) -> tuple[list[str], dict[str, Save
             latex = Path(f"{name}.tex").read_text(encoding="utf-8")
             if f"figures/{name}.png" in page:
                 figures[f"{name}.png"] = Saved(position, sha256(latex.encode()).hexdigest()[:16], latex)
+    for name, content in FILE.findall(page):
+        if content.startswith(r"\documentclass"):
+            texts = [file.read_text(encoding="utf-8") for file in sorted(Path().glob("*.tex"))]
+            checksum = sha256(repr((texts, pdf_checksums)).encode()).hexdigest()[:16]
+            figures[f"{Path(name).stem}.png"] = Saved(len(blocks) - 1, checksum, Path(name).resolve())
     return printed.getvalue().split(NEXT), figures, names
 
 
@@ -167,18 +177,24 @@ def update(page: Path) -> None:
     before = page.read_text(encoding="utf-8")
     with TemporaryDirectory() as folder, patch.dict(os.environ, XDG_CONFIG_HOME=folder):
         found = outputs_of(page, Path(folder))
+        for name in stale(found.figures):
+            _store(found.figures[name], FIGURES / name)
     if found.page != before:
         page.write_text(found.page, encoding="utf-8", newline="\n")
-    for name in stale(found.figures):
-        saved, info = found.figures[name], PngInfo()
-        info.add_text("checksum", saved.checksum)
-        if isinstance(saved.content, str):
-            image = draw_table(saved.content)
-        else:
-            image = Image.open(io.BytesIO(saved.content)).convert("RGB")
-        image.quantize(256, dither=Image.Dither.NONE).save(FIGURES / name, pnginfo=info, optimize=True)
     for name in found.missing:
         sys.stderr.write(f"{page.name}: show figures/{name} below the block that saves it\n")
+
+
+def _store(saved: Saved, file: Path) -> None:
+    if isinstance(saved.content, Path):
+        image = draw_page(saved.content)
+    elif isinstance(saved.content, str):
+        image = draw_table(saved.content)
+    else:
+        image = Image.open(io.BytesIO(saved.content)).convert("RGB")
+    info = PngInfo()
+    info.add_text("checksum", saved.checksum)
+    image.quantize(256, dither=Image.Dither.NONE).save(file, pnginfo=info, optimize=True)
 
 
 if __name__ == "__main__":

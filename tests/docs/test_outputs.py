@@ -1,10 +1,14 @@
 """Each example of the docs runs, and its page shows what it prints and draws."""
 
+import re
+
 import accord
 import pytest
 
+from ..pdflatex import needs_pdflatex
 from . import outputs
 from .outputs import EXAMPLE, ROOT, outputs_of, stale, update
+from .typesetting import compile_page
 
 PAGES = [ROOT / "README.md", *sorted(ROOT.glob("docs/**/*.md"))]
 WITH_EXAMPLES = {
@@ -17,6 +21,7 @@ WITH_OWN_TESTS = (
     "docs/tutorial.md",
     "docs/market-tutorial.md",
     "docs/models-compared.md",
+    "docs/paper-figures.md",
     "docs/spread.md",
 )
 # The tutorials are left out on purpose, so that CI runs them.
@@ -67,6 +72,15 @@ def test_false_ledgers_make_the_buyers_of_the_town_overpay(check_outputs):
     assert gains.min()["merkle"] >= 0  # only false entries cause losses
 
 
+@needs_pdflatex
+def test_the_paper_with_two_figures_and_a_table_compiles_to_one_page(check_outputs, tmp_path):
+    check_outputs("docs/paper-figures.md")
+    compile_page(tmp_path / "paper.tex")
+
+    for name in ("shares", "tolerance"):  # LaTeX would silently drop the rest of a caption after a bare %
+        assert not re.search(r"(?<!\\)%", (tmp_path / f"{name}.tex").read_text(encoding="utf-8"))
+
+
 @pytest.mark.heavy
 def test_the_six_compared_models_have_at_most_eight_lines_of_notes(check_outputs, monkeypatch):
     summaries = []
@@ -90,7 +104,7 @@ def test_each_example_that_draws_saves_its_figure():
         (name, example["code"])
         for name, page in WITH_EXAMPLES.items()
         for example in EXAMPLE.finditer(page.read_text(encoding="utf-8"))
-        if ".plot(" in (example["code"] or "") and '.png"' not in example["code"]
+        if ".plot(" in (example["code"] or "") and not re.search(r'\.(png|pdf)"', example["code"])
     ]
     assert unsaved == []
 
