@@ -11,11 +11,11 @@ from pandas import DataFrame
 from scipy import stats
 
 TOPOLOGIES = {
-    "Ring lattice": {"network": "circulant(n=36, offsets=[1, 2])"},
+    "Circulant": {"network": "circulant(n=36, offsets=[1, 2])"},
     "Torus": {"network": "torus(rows=6, columns=6)"},
-    "Small world": {"network": "watts-strogatz(n=36, k=4, p=0.2)"},
-    "Scale-free": {"network": "barabasi-albert(n=36, m=2)"},
-    "Scale-free, at the hubs": {
+    "Watts-Strogatz": {"network": "watts-strogatz(n=36, k=4, p=0.2)"},
+    "Barabási-Albert": {"network": "barabasi-albert(n=36, m=2)"},
+    "Barabási-Albert, hubs lie": {
         "network": "barabasi-albert(n=36, m=2)",
         "placement": "highest-degree(ties=random)",
     },

@@ -41,7 +41,7 @@ def test_signatures_and_proofs_keep_their_guarantees(small):
 def test_the_page_has_the_rankings_of_the_scale_free_network():
     docs = Path(accord.__file__).resolve().parent / "docs"
     assert {panel["network"] for panel in rankings.TOPOLOGIES.values()} == set(STUDY.factors["network"])
-    rows = "\n".join(rankings.generate_rows("Scale-free"))
+    rows = "\n".join(rankings.generate_rows("Barabási-Albert"))
     assert rows in (docs / "studies" / "mechanisms.md").read_text(encoding="utf-8")
 
 
