@@ -16,6 +16,10 @@ from matplotlib.figure import Figure
 from PIL import Image
 
 DOCS = Path(accord.__file__).resolve().parent / "docs"
+WIDTHS = {
+    "tolerance-map": 10,
+    "message-cost": 5,
+}  # inches, because their labels need more room than the default gives
 
 
 def draw(name: str, page: str, folder: Path) -> list[Figure]:
@@ -30,7 +34,7 @@ def draw(name: str, page: str, folder: Path) -> list[Figure]:
     if name == "locks":
         result = result.select(lock=["test-and-set", "ticket", "mcs"])
     shown = ("tolerance-map", "trajectories") if name == "traitors" else study.figures[:1]
-    return [figures[figure].page(result) for figure in shown]
+    return [figures[figure].page(result, width=WIDTHS.get(figure)) for figure in shown]
 
 
 def update(name: str, folder: Path) -> None:
