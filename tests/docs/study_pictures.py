@@ -20,6 +20,9 @@ WIDTHS = {
     "tolerance-map": 10,
     "message-cost": 5,
 }  # inches, because their labels need more room than the default gives
+MAX_NOTE_LENGTH = (
+    160  # a longer note lists settings that the page describes, and a report moves it to the caption
+)
 
 
 def draw(name: str, page: str, folder: Path) -> list[Figure]:
@@ -42,6 +45,8 @@ def update(name: str, folder: Path) -> None:
     page = (DOCS / "studies" / f"{name}.md").read_text(encoding="utf-8")
     files = re.findall(r"\]\(\.\./(figures/\S+\.png)\)", page)
     for file, figure in zip(files, draw(name, page, folder), strict=True):
+        if len(figure.get_suptitle()) > MAX_NOTE_LENGTH:
+            figure.suptitle("")
         content = io.BytesIO()
         figure.savefig(content, format="png", dpi=200)
         Image.open(content).convert("RGB").save(DOCS / file, optimize=True)
