@@ -16,13 +16,10 @@ from matplotlib.figure import Figure
 from PIL import Image
 
 DOCS = Path(accord.__file__).resolve().parent / "docs"
-WIDTHS = {
-    "tolerance-map": 10,
-    "message-cost": 5,
-}  # inches, because their labels need more room than the default gives
-MAX_NOTE_LENGTH = (
-    160  # a longer note lists settings that the page describes, and a report moves it to the caption
-)
+# Inches, for the figures whose labels overlap at the default width.
+WIDTHS = {"tolerance-map": 10, "message-cost": 5, "double-spending": 5}
+# A longer note lists settings that the page describes. A report, too, removes it from the figure.
+MAX_NOTE_LENGTH = 160
 
 
 def draw(name: str, page: str, folder: Path) -> list[Figure]:
