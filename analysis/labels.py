@@ -80,6 +80,8 @@ PROPER_NAMES = {
     "ricart-agrawala": "Ricart-Agrawala",
     "wait-die": "Wait-die",
     "wound-wait": "Wound-wait",
+    "equal-back-off": "Equal back-off",
+    "random-back-off": "Random back-off",
 }
 # a user's result can have the same name, so a term applies only beside another column of accord's own table
 _TERMS = {

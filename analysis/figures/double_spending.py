@@ -22,6 +22,7 @@ __all__ = ["double_spending"]
     theory=("mining",),
     needs=("share", "confirmations", "double_spent"),
     separates=("share", "confirmations"),
+    wide=True,
     overview=Overview("double_spent", columns="confirmations", rows="share"),
 )
 def double_spending(runs: DataFrame, *, ax: Axes) -> None:

@@ -60,7 +60,8 @@ def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     cases=_select_faultless_runs,
     separates=("protocol", "nodes"),
     key=_add_key,
-    aspect=1.05,
+    aspect=0.7,
+    wide=True,
     overview=Overview("messages", columns="network.n", rows="protocol"),
 )
 def message_cost(runs: DataFrame, *, ax: Axes) -> None:

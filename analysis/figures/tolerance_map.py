@@ -1,5 +1,6 @@
 """Number of traitors that a network tolerates: share of runs that withstood them."""
 
+import re
 from functools import partial
 
 from matplotlib.axes import Axes
@@ -115,12 +116,20 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     tolerated = _read_tolerated(runs)
     cells = tabulate_worst_attacks(tolerated, networks, runs["traitors"], attacks)
     draw_tolerance_cells(cells, networks.unique().tolist(), ax)
-    ax.set_yticks(ax.get_yticks(), [label.replace(" (", "\n(") for label in level_labels(networks).values()])
+    ax.set_yticks(ax.get_yticks(), _label_rows(networks))
     worst = "\n(worst attack)" if attacks.nunique() > 1 else ""
     if (runs.filter(["placement", "weak_spot"]).nunique() > 1).any():
         worst = "\n(worst attack and placement)"
     ax.set_xlabel(f"{name_factor(runs, 'traitors')}{worst}")
     note_undecided_runs(tolerated, ax)
+
+
+def _label_rows(networks: "Series[str]") -> list[str]:
+    """Return the names of the networks. The rows are low, so parameters appear only if they tell networks apart."""
+    labels = list(level_labels(networks).values())
+    names = [re.sub(r" \([^()]+ = .*\)$", "", label) for label in labels]
+    pairs = zip(names, labels, strict=True)
+    return [name if names.count(name) == 1 else label.replace(" (", "\n(") for name, label in pairs]
 
 
 def _list_attack_fields(runs: DataFrame) -> list[str]:

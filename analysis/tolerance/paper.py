@@ -20,7 +20,7 @@ from ..runs.withstanding import list_success_columns
 from ..vocabulary.cautions import list_paper_cautions
 from ..vocabulary.results import name_result
 from ..vocabulary.setting_sentences import SettingSentences, state_settings
-from ..vocabulary.settings import describe_fixed_settings
+from ..vocabulary.settings import describe_fixed_settings, describe_named_levels
 from .criteria import list_criterion_cautions
 from .failures import LIMIT
 from .glossary import define_attacks_and_placements
@@ -69,7 +69,8 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
     threshold = write_threshold_note(result, result.runs)
 
     scope = [re.sub(r"\.$", "; this is no proof.", tried), *warnings, *glossary]
-    method = [success, *agents, limit, *scope, describe_fixed_settings(result, settings), threshold]
+    names = describe_named_levels(trials.result, varied)
+    method = [success, *agents, limit, *scope, names, describe_fixed_settings(result, settings), threshold]
     return PaperNote(
         factors=list(rows[0].levels),
         row_count=len(rows),

@@ -59,8 +59,11 @@ def factor_labels(result: Result, factor: str, *, keeps_typed: bool = False) -> 
     return labels
 
 
-def define_named_levels(result: Result, factor: str) -> dict[str, str]:
-    """Return what each named level of a factor stands for, by its name. Parameters with defaults are written too."""
+def define_named_levels(result: Result, factor: str, *, is_brief: bool = False) -> dict[str, str]:
+    """Return what each named level of a factor stands for, by its name. Parameters with defaults are written too.
+
+    With `is_brief`, only those defaults are written that are whole numbers, such as sizes and degrees.
+    """
     objects = _build_level_objects(result, factor)
     definitions = {}
     for level, name in result._levels.get_names(factor).items():
@@ -72,6 +75,8 @@ def define_named_levels(result: Result, factor: str) -> dict[str, str]:
         for component in objects[level].joined:
             fields = type(component).model_fields
             fixed_fields = [field for field in fields if f"{factor}.{field}" not in result.factors]
+            if is_brief:
+                fixed_fields = [field for field in fixed_fields if type(getattr(component, field)) is int]
             shown_parameters[get_public_name(type(component))] = fixed_fields
         definitions[name] = spelled(objects[level], shown_parameters)
     return definitions

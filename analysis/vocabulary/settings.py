@@ -5,7 +5,7 @@ from collections.abc import Collection, Sequence
 
 from ...experiments.result import Result
 from ..labels import number
-from .factor_labels import find_level_label
+from .factor_labels import define_named_levels, find_level_label
 from .factors import name_factor
 from .levels import name_levels_in_words, write_value
 from .setting_sentences import SettingSentences, write_sentence
@@ -45,9 +45,11 @@ def describe_named_levels(result: Result, factors: Collection[str]) -> str:
     clauses = []
     for factor in filter(result._levels.get_names, factors):
         shown = {*result.runs[factor].astype(str)}
+        definitions = define_named_levels(result, factor, is_brief=True)
         for level, name in result._levels.get_names(factor).items():
-            words = write_value(result.runs, factor, level)
-            is_readable = _NUMBER.fullmatch(level) or (words != number(level) and "{" not in words)
+            text = definitions[name]
+            words = write_value(result.runs, factor, text)
+            is_readable = _NUMBER.fullmatch(level) or (words != number(text) and "{" not in words)
             if level in shown and is_readable and words.lower() != name.lower():
                 clauses.append(f"“{name}” stands for {words}")
     return f"{'; '.join(clauses)}." if clauses else ""

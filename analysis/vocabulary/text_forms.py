@@ -123,9 +123,8 @@ def _write_setting(setting: str) -> str:
     parameter, equals, value = setting.partition("=")
     if not (equals and parameter.isidentifier()):
         return setting
-    return (
-        f"{_GREEK.get(parameter, parameter.replace('_', ' '))} = {_TRUTH_VALUES.get(value) or number(value)}"
-    )
+    words = _GREEK.get(parameter, parameter).replace("trade_off", "trade-off").replace("_", " ")
+    return f"{words} = {_TRUTH_VALUES.get(value) or number(value)}"
 
 
 def panel_title(column: str, label: str) -> str:
@@ -145,6 +144,8 @@ def panel_title(column: str, label: str) -> str:
         return ("Around one victim" if name == "Around" else f"{name} placement") + bracket + parameters
     if column in ("nodes", "discount") or (column == "quota" and label.isdecimal()):
         return f"{column[0]} = {label}"
+    if column == "quota":
+        return label.capitalize()
     if column in ("tax", "debt", "ceiling", "floor"):
         return f"{column.capitalize()} = {label}"
     if column == "loss":

@@ -16,8 +16,6 @@ from matplotlib.figure import Figure
 from PIL import Image
 
 DOCS = Path(accord.__file__).resolve().parent / "docs"
-# Inches, for the figures whose labels overlap at the default width.
-WIDTHS = {"tolerance-map": 10, "message-cost": 5, "double-spending": 5}
 # A longer note lists settings that the page describes. A report, too, removes it from the figure.
 MAX_NOTE_LENGTH = 160
 
@@ -34,7 +32,7 @@ def draw(name: str, page: str, folder: Path) -> list[Figure]:
     if name == "locks":
         result = result.select(lock=["test-and-set", "ticket", "mcs"])
     shown = ("tolerance-map", "trajectories") if name == "traitors" else study.figures[:1]
-    return [figures[figure].page(result, width=WIDTHS.get(figure)) for figure in shown]
+    return [figures[figure].page(result) for figure in shown]
 
 
 def update(name: str, folder: Path) -> None:

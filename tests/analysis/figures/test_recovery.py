@@ -18,7 +18,7 @@ def test_marks_are_means_and_lines_are_theory() -> None:
     assert next(line.get_ydata().tolist() for line in ax.lines if line.get_marker() == "o") == [1.5, 1]
     assert next(line.get_ydata().tolist() for line in ax.lines if line.get_linestyle() == "--") == [2, 4 / 3]
     labels = [text.get_text() for text in ax.get_legend().get_texts()]
-    assert labels == ["Random back off", "Equal back off (never)"]
+    assert labels == ["Random back-off", "Equal back-off (never)"]
 
 
 def test_the_legend_says_how_often_a_recovery_fails() -> None:

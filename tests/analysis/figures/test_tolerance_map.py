@@ -153,3 +153,10 @@ def test_the_weak_spots_share_a_panel_that_shows_the_worst_of_them() -> None:
     assert set(weak_spots.select(traitors=2).runs["termination"]) > {"held"}
     for source in (weak_spots, weak_spots.runs):
         assert read_texts(tolerance_map(source, ax=Figure().add_subplot())) == ["100", "0"]
+
+
+def test_rows_have_parameters_only_to_tell_networks_apart():
+    networks = ["ring(n=5)", "ring(n=6)", "watts-strogatz(n=8, k=4, p=0.3)"]
+    result = sweep("averaging", network=networks, traitors=[0, 1], max_steps=2, seed=1)
+    labels = tolerance_map.page(result).axes[0].get_yticklabels()
+    assert [label.get_text() for label in labels] == ["Ring\n(n = 5)", "Ring\n(n = 6)", "Watts-Strogatz"]

@@ -1,6 +1,7 @@
 """A caption states the settings that its figure does not show, and titles say whose result or parameter is meant."""
 
 import accord
+import matplotlib.pyplot as plt
 from accord.analysis.vocabulary.definitions import define_in_words
 from accord.analysis.vocabulary.factors import name_factor
 from accord.analysis.vocabulary.results import name_result
@@ -68,3 +69,11 @@ def test_a_table_of_parties_is_known_by_its_file(tmp_path, monkeypatch):
     (tmp_path / "people.csv").write_text("name,opinion\n0,0.1\n1,0.3\n2,0.8\n")
     settings = {"network": "ring(n=3)", "parties": "people.csv", "initial": "attribute(name=opinion)"}
     assert ": table of parties = people.csv." in describe(accord.sweep("averaging", settings))
+
+
+def test_the_captions_define_named_levels_with_their_default_sizes():
+    networks = {"Lattice": "watts-strogatz(n=8, k=4, p=0)", "Rewired": "watts-strogatz(n=8, k=4, p=0.3)"}
+    result = accord.sweep("price-ledger", {"network": networks, "traitors": [0, 1], "pairs": 1}, seed=1)
+    for grid in (result.plot("true_share"), accord.plot(result.tolerance())):
+        assert "“Rewired” stands for Watts-Strogatz (n = 8, k = 4, p = 0.3)." in grid.caption
+        plt.close(grid.figure)
