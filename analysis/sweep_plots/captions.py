@@ -120,7 +120,8 @@ def _describe_combined_factors(picture: Picture) -> Iterator[str]:
         if end := picture.worst_ends.get(name):
             averaged = [factor for factor in roles.combined if factor not in roles.attacks]
             words = estimates.title.phrase.removesuffix(", worst attack")
-            yield f"Each point shows the {_join_factors(picture, roles.attacks)} with the {end} mean of {words}."
+            attacks = _join_factors(picture, roles.attacks)
+            yield f"For the {words}, each point is the {end} mean over all levels of {attacks}."
         if averaged and roles.is_sample:
             yield f"The points of the sample also differ in {_join_factors(picture, averaged)}."
         elif averaged:
