@@ -63,7 +63,8 @@ def idle_traitors(scenario: MessageScenario) -> Iterator[str]:
             reason = _not_alone(single, scenario)
         if reason:
             yield Caution.idle("conduct", f"conduct={single} has no effect, because {reason}")
-    if conduct.adaptive and str(scenario.placement) != "random":
+    ignores_placement = conduct.adaptive and not scenario.placement.spares_sender
+    if ignores_placement and str(scenario.placement) != "random":
         yield Caution.idle(
             "placement",
             f"placement={scenario.placement} has no effect, because conduct={conduct} chooses the traitors during the "

@@ -88,7 +88,7 @@ def test_a_note_names_the_rows_that_pass_over_a_gap(clocks):
 @pytest.mark.heavy
 def test_the_placements_do_not_know_the_roles_in_a_society(clocks):
     sentence = "The placements know only the network, so these numbers can be too high"
-    assert sentence in clocks.tolerance("synced").latex()
+    assert f"Caution: {sentence.lower()}" in read_note(clocks.tolerance("synced").latex())
     text = read_text(sweep(traitors=1, placement="weak-spots").tolerance("synced"))
     assert all(words in text for words in (sentence, "among", "worst"))
     assert sentence not in read_text(sweep(traitors=1, placement="among(Negotiator)").tolerance("synced"))

@@ -25,7 +25,8 @@ def test_plays(conduct: str, to: list[tuple[int, ...]], tempted: bool) -> None:
 
 def test_the_first_senders_are_corrupted_first() -> None:
     # in a broadcast that is the sender, 0, and then whoever echoes first
-    model = Generals(network="complete(n=7)", traitors=2, conduct="adaptive", placement="last", rng=1)
+    with pytest.warns(SettingWarning, match="placement=last has no effect"):
+        model = Generals(network="complete(n=7)", traitors=2, conduct="adaptive", placement="last", rng=1)
     assert model.traitors.tolist() == []
     model.run()
     assert model.traitors.tolist() == [0, 1]
@@ -34,9 +35,7 @@ def test_the_first_senders_are_corrupted_first() -> None:
 
 def test_relayed_messages_count_as_sent() -> None:
     # 0 has four neighbours of eight others, and speaks to all by way of them
-    model = Generals(
-        network="harary(k=4, n=9)", f=1, relay=True, traitors=1, conduct="adaptive", placement="last", rng=1
-    )
+    model = Generals(network="harary(k=4, n=9)", f=1, relay=True, traitors=1, conduct="adaptive", rng=1)
     assert model.run().traitors.tolist() == [0]
     assert model.verdict.violated == ()
 

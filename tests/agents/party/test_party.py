@@ -61,7 +61,7 @@ def test_generals_and_traitors_host_machines() -> None:
 
 
 def test_a_general_may_turn_traitor_in_the_course_of_a_run() -> None:
-    model = Generals(traitors=1, conduct="adaptive", placement="last", rng=1)
+    model = Generals(traitors=1, conduct="adaptive", rng=1)
     assert Traitor not in model.agents_by_type
     model.run()
     assert [party.node for party in model.agents if isinstance(party.machine, Puppet)] == [0]

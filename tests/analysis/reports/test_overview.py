@@ -45,7 +45,7 @@ def test_the_report_of_a_market_is_about_its_headlines(tmp_path: Path) -> None:
         "Change in gain per honest buyer",
         "Change in gain per honest seller",
     ]
-    assert '- "Mean transaction price": mean price of the deals' in report
+    assert "- Mean transaction price: mean price of the deals that both parties honoured." in report
     tables = (tmp_path / "tables" / "means.tex").read_text(encoding="utf-8")
     assert tables.startswith(result.latex() + "\n")
     assert "Change in gain per honest seller" in {cell for row in read_rows(tables) for cell in row}

@@ -69,6 +69,7 @@ def state(model, factors):
             {"traitors": 1, "conduct": "hunting", "placement": "last", "commands": 2},
             "The faulty server crashes when it becomes leader.",
         ),
+        ("generals", {"traitors": 1, "conduct": "adaptive", "placement": "spare-witnesses"}, "or the sender"),
         ("generals", {"traitors": 1, "placement": "cut"}, "occupies a smallest cut, if there is one, and"),
         ("price-ledger", {"traitors": 1, "placement": "spare-witnesses"}, "is never a witness or the sender"),
         ("price-ledger", {"traitors": 1, "placement": "witnesses"}, "takes the place of a witness"),
@@ -104,11 +105,6 @@ def test_a_fixed_setting_has_its_sentence(model, factors, phrase):
 def test_the_level_none_is_described_by_its_meaning(model, fixed, factor, level, phrase):
     result = accord.sweep(model, {**fixed, factor: [None, level]}, seed=1, workers=1)
     assert write_level_phrase(result, factor, result.runs[factor].iloc[0]).startswith(phrase)
-
-
-def test_a_placement_that_an_adaptive_conduct_ignores_gets_a_caution():
-    with pytest.warns(accord.agents.SettingWarning, match="placement=last has no effect"):
-        models["generals"](traitors=1, conduct="adaptive", placement="last")
 
 
 @pytest.mark.parametrize(

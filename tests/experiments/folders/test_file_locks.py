@@ -55,7 +55,6 @@ os._exit(0)
 
 
 @needs_unix
-@pytest.mark.slow
 def test_a_sweep_installs_no_audit_hook():
     program = """
 import sys
