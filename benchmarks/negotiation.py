@@ -16,7 +16,6 @@ party's offer. Without a deal, both parties get their reservation values.
 """
 
 from collections.abc import Iterator
-from itertools import cycle
 from statistics import fmean
 from typing import Any
 
@@ -47,9 +46,10 @@ def measure() -> Iterator[str]:
     their_welfare = fmean(_negotiate_in_negmas(_build_utilities(tables)) for tables in domains)
     yield f"mean welfare: {own_welfare / their_welfare - 1:+.2%} compared with NegMAS {negmas.__version__}"
 
-    upcoming = cycle(domains)
-    ours = Work(lambda: _negotiate_in_accord(next(upcoming)))
-    theirs = Work(lambda: _negotiate_in_negmas(_build_utilities(next(upcoming))))
+    ours = Work(lambda: [_negotiate_in_accord(tables) for tables in domains], units=DOMAINS)
+    theirs = Work(
+        lambda: [_negotiate_in_negmas(_build_utilities(tables)) for tables in domains], units=DOMAINS
+    )
     yield compare_times("a negotiation on a new domain", ours, theirs)
 
     scenario = Negotiation.Scenario(domain=_build_bargain(domains[0]), **SETTINGS)

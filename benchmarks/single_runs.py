@@ -1,7 +1,8 @@
 """A single run of each core model, compared with the same run in a sweep.
 
 A sweep passes its seeds to `run_many`. The baseline is this method with one seed, which leaves out the fixed cost of a
-sweep. With many seeds, some models also share the cost of each step between their runs.
+sweep. With many seeds, some models also share the cost of each step between their runs. Both sides are accord, so they
+share one process. They alternate 200 times, and their least times count.
 """
 
 from collections.abc import Iterator
@@ -11,7 +12,7 @@ from typing import Any
 from accord.models import models
 from accord.models.seeds import Seed
 
-from ._turns import Work, compare_times
+from ._timing import fastest
 
 SEED = Seed(1)
 CONDUCTS = {
@@ -39,4 +40,5 @@ def measure() -> Iterator[str]:
             alone = partial(_run_alone, name, scenario)
             in_sweep = partial(_run_as_in_sweep, name, scenario)
             assert repr(alone().run) == repr(in_sweep().run)
-            yield compare_times(f"{name} with {settings}", Work(alone), Work(in_sweep))
+            single, swept = fastest(200, alone, in_sweep)
+            yield f"{name} with {settings}: {single / swept:.2f} times as long (baseline {1000 * swept:.3g} ms)"

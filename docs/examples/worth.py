@@ -170,7 +170,7 @@ def draw_panel(ax: Axes, table: pd.DataFrame) -> None:
     """Draw a line with its interval for each mechanism."""
     for name, (colour, marker) in LOOKS.items():
         line = table[table["mechanism"] == name]
-        label = "merkle (trusted root)" if name == "merkle" else name
+        label = "Merkle proofs" if name == "merkle" else name.replace("-", " ").capitalize()
         ax.plot(line["traitors"], line["worth"], color=colour, marker=marker, markersize=5, label=label)
         ax.fill_between(line["traitors"], line["low"], line["high"], color=colour, alpha=0.2, linewidth=0)
 
