@@ -62,7 +62,7 @@ def test_a_single_name_that_is_wider_than_its_panel_is_broken():
     assert "\n" in ax.get_xticklabels()[0].get_text()
 
 
-@pytest.mark.parametrize(("repeats", "layouts"), [(1, 3), (9, 5)])
+@pytest.mark.parametrize(("repeats", "layouts"), [(1, 2), (9, 4)])
 def test_the_layout_is_repeated_only_if_texts_have_changed(
     repeats: int, layouts: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
