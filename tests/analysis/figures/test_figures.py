@@ -32,7 +32,7 @@ PANELS: dict[str | None, set[str]] = {
     "traitors": {"0 traitors", "1 traitor"},
     "cost": {"Messages per command", "Rounds to the answer", "Bytes per command"},
     "quantity": set(),
-    "quota": {"majority", "unanimity"},
+    "quota": {"Majority", "Unanimity"},
     "deadline": {"10 rounds", "20 rounds"},
     "matching": {"Replacement (rounds = 5)", "Leaving"},
     "trader": {"Zero-intelligence", "Truthful"},
