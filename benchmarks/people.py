@@ -21,7 +21,7 @@ import pandas as pd
 from accord.agents.bargaining import solutions
 
 PAGE = Path(__file__).resolve().parents[1] / "docs" / "compared-with-people.md"
-GAP = "price above equilibrium (%)"
+GAP = "gap"  # the price above the equilibrium, in percent
 POINTS = ["utility", "rival_utility"]
 HALF = 515
 
@@ -63,7 +63,7 @@ def _odd_games(page: dict[str, Any], setting: dict[str, str] | None = None) -> p
 def _without_book(page: dict[str, Any]) -> pd.DataFrame:
     """Return the periods of the markets without an order book, for the people and the tuned traders."""
     quotes = page["all_quotes"].query("treatment in ['BB', 'BBMoreB', 'BBMoreS', 'BBLargeCE']")
-    settings = {"people": None, "zip, tuned": page["traders"]["zip, tuned"]}
+    settings = {"people": None, "ZIP, tuned": page["traders"]["ZIP, tuned"]}
     return pd.concat({who: _steps(page, quotes, setting) for who, setting in settings.items()}, names=["who"])
 
 
