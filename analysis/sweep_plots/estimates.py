@@ -18,6 +18,8 @@ from ...experiments.frames.outcomes import (
     judges_termination,
 )
 from ...experiments.frames.padding import SHARE, mark_within
+from ...experiments.frames.populations import list_gains
+from ...experiments.frames.trade_names import ROLE_GAINS
 from ...experiments.result import Result
 from ...models.records import Column
 from ..runs.frames import number_groups
@@ -43,7 +45,6 @@ from ..statistics.tallies import count_gaps
 from ..vocabulary.results import name_result, name_share_of_runs, name_step_result
 from ..vocabulary.title import Title
 from .collection_steps import list_collections, mark_skipped_steps
-from .signs import can_be_negative
 
 __all__ = ["STEP", "Estimates", "by_setting", "over_time"]
 
@@ -56,6 +57,9 @@ _SUFFIXES = {"mean": "", "low": "_low", "high": "_high"}
 # Temporary names for the column with each run's group, and for the result that is shown. The brackets keep them apart
 # from the names of the user's factors and columns.
 _GROUP, _SHOWN = "(group)", "(shown)"
+# accord's results in these units have a sign, except for the distances, whose names have these endings
+_SIGNED_UNITS = ("value", "utility", "opinion")
+_DISTANCES = ("disagreement", "dispersion", "distance", "error", "loss", "price", "range", "sd", "stolen")
 
 
 class Estimates(NamedTuple):
@@ -167,9 +171,16 @@ def by_setting(
     estimates = Estimates(
         levels, numbers, values, title, note, outcome.is_share, span, remarks=tuple(remarks)
     )
-    if is_difference or can_be_negative(runs, name, find_declaration(runs, name), values):
+    if is_difference or _can_be_negative(runs, name, find_declaration(runs, name), values):
         return estimates
     return _cut_intervals_at_zero(estimates)._replace(is_magnitude=not span)
+
+
+def _can_be_negative(runs: pd.DataFrame, name: str, column: Column | None, values: pd.DataFrame) -> bool:
+    """Return whether a result has a sign. A user's reporter declares nothing, so only its `values` can show this."""
+    if (values < 0).any(axis=None) or name in (*list_gains(runs), *ROLE_GAINS):
+        return True
+    return column is not None and column.unit in _SIGNED_UNITS and not name.endswith(_DISTANCES)
 
 
 def _cut_intervals_at_zero(estimates: Estimates) -> Estimates:
@@ -259,7 +270,7 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     span = (0, 1) if is_share else ()
     note = describe_endings(table)
     estimates = Estimates(levels, numbers, values, title, note, is_share, span, remarks=tuple(remarks))
-    if pairs is not None or can_be_negative(runs, name, column, values):
+    if pairs is not None or _can_be_negative(runs, name, column, values):
         return estimates
     return _cut_intervals_at_zero(estimates)._replace(is_magnitude=not is_share and case is None)
 
