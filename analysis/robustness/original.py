@@ -18,6 +18,7 @@ from ...experiments.designs.parts import Needed
 from ...experiments.designs.plan import Plan
 from ...experiments.executors.packet import RunStatus
 from ...experiments.folders.manifest import get_original_defaults, get_stored_files
+from ...experiments.frames.gain_changes import list_changes, list_free_factors
 from ...experiments.maintenance.stored_networks import StoredNetworks
 from ...experiments.result import Result
 from ...experiments.sharing.stored_design import restore_model_and_design
@@ -123,10 +124,6 @@ class Original:
             control_point=int(self._design.find_control_points([point])[0]) if self._design.control else None,
         )
 
-    def get_levels_of_run(self, run: int) -> Mapping[str, Any]:
-        """Return the levels of any run of the sweep, even if a selection lacks it."""
-        return self._design.point(run // self.result.replicates)
-
     def list_comparisons(self) -> list[tuple[int, int]]:
         """Return the positions of each two settings that differ in one factor, or of which the first is the control."""
         points = [setting.point for setting in self.settings]
@@ -163,6 +160,34 @@ class Original:
         return replace(
             plan, part=Needed(tuple(replicates)), listed_seeds=layout.listed_seeds[: plan.replicates]
         )
+
+    def plan_with_baselines(
+        self, column: str, levels_by_position: Mapping[int, Mapping[str, Any]], counts: Sequence[int]
+    ) -> Plan:
+        """Return a plan that begins with new levels for some settings, and ends with the baselines of `column`.
+
+        A change of gains needs the runs without traitors. But a variant repeats only the settings that it affects, and
+        a selection can lack these runs. `counts` has the number of replicates at each position of `settings`.
+        """
+        points = list(levels_by_position.values())
+        replicates = [counts[position] for position in levels_by_position]
+        if column not in list_changes(self.result.runs):
+            return self.build_plan(points, replicates)
+
+        baseline_of_run = self.result._find_baseline_runs()
+        for position, levels in levels_by_position.items():
+            runs = [run for run in self.settings[position].runs["run"] if run in baseline_of_run]
+            if not runs:
+                continue
+            stored = self._design.point(baseline_of_run[runs[0]] // self.result.replicates)
+            free_factors = list_free_factors(stored, self.result._layout.model)
+            baseline = {**levels, **{factor: stored[factor] for factor in free_factors}}
+            if baseline not in points:
+                points.append(baseline)
+                replicates.append(0)
+            place = points.index(baseline)
+            replicates[place] = max(replicates[place], counts[position])
+        return self.build_plan(points, replicates)
 
 
 def _check_sweep_can_be_repeated(result: Result) -> None:

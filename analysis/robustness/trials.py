@@ -23,7 +23,6 @@ from ..runs.reporters import add_reporter_means
 from ..runs.traitor_effects import advise_on_missing_change, find_pooled_gain, list_main_changes
 from ..statistics.endings import MAX_CONVERGED_ERROR, Outcome, has_converged, read_outcome
 from ..statistics.population_notes import describe_populations
-from .baselines import plan_with_baselines
 from .changes import Variant
 from .original import Original
 from .remarks import describe_unusual_endings, list_new_cautions
@@ -65,7 +64,7 @@ def try_alternatives(
     column = _choose_column(result, column)
     counts = _count_replicates(original, replicates)
     variants = build_variants(original, own)
-    plans = [plan_with_baselines(original, column, variant.levels, counts) for variant in variants]
+    plans = [original.plan_with_baselines(column, variant.levels, counts) for variant in variants]
 
     run = partial(run_plan_quietly, workers=workers, progress=progress)
     before = _repeat_original(original, column, counts, run)
@@ -142,11 +141,11 @@ def _repeat_original(
     is_stored = np.array([np.isin(range(size), setting.runs["replicate"]) for setting in settings])
 
     points = {position: setting.levels for position, setting in enumerate(settings)}
-    plan = plan_with_baselines(original, column, points, [1] * len(points))
+    plan = original.plan_with_baselines(column, points, [1] * len(points))
     warn_of_changed_builders(result.manifest, plan.points.builders.values())
     can_reuse_runs = is_stored.sum() == sum(counts) and _has_same_code(result, plan)
     if not can_reuse_runs:
-        plan = plan_with_baselines(original, column, points, counts)
+        plan = original.plan_with_baselines(column, points, counts)
     repetition = run(plan)
     repeated = _read_values(repetition, column, range(len(points)), size)
 
@@ -214,9 +213,8 @@ def _judge_variant(
 
     parameter = variant.parameter
     declared = original.model.reported_assumptions.alternatives
-    summed = find_pooled_gain(
-        original.result.runs, column
-    )  # a change grows with the periods, as its gain does
+    # a change grows with the periods, as its gain does
+    summed = find_pooled_gain(original.result.runs, column)
     if any(alternative.parameter == parameter and summed in alternative.sums for alternative in declared):
         for position, levels in variant.levels.items():
             former = getattr(original.settings[position].scenario, parameter)
