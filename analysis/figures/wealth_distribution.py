@@ -50,7 +50,7 @@ def wealth_distribution(parties: DataFrame, *, ax: Axes) -> None:
             levels = levels[np.unique(indices)]
         poorer_counts = np.searchsorted(sorted_wealth, levels)  # parties with less wealth than each level
         shares = 1 - poorer_counts / len(sorted_wealth)
-        draw_curve(ax, levels, shares, index, label, marks_all=len(levels) == 1)
+        draw_curve(ax, levels, shares, index, label)
 
         # for each run, a function that returns the share with at least each wealth; None if no theory applies
         tails = tail.of(_tabulate_runs(economy)).tolist()

@@ -40,12 +40,10 @@ def draw_means(
     draw_points(ax, x, table[name], place, label, **look)
 
 
-def draw_curve(
-    ax: Axes, x: ArrayLike, y: ArrayLike, place: int, label: str, *, marks_all: bool = False
-) -> None:
+def draw_curve(ax: Axes, x: ArrayLike, y: ArrayLike, place: int, label: str) -> None:
     """Draw a line with a few marks. Equal lines stay visible, because their marks alternate."""
     # the start and the distance of the marks are shares of the panel's diagonal
-    every = None if marks_all or np.size(x) == 1 else (0.03 * place, 0.2)
+    every = None if np.size(x) == 1 else (0.03 * place, 0.2)
     draw_points(ax, x, y, place, label, line_width=1.2, markersize=3, markevery=every)
 
 

@@ -17,7 +17,7 @@ def test_the_marks_of_equal_curves_alternate() -> None:
     ax = Figure().add_subplot()
     draw_curve(ax, [0, 1], [3, 4], 0, "First")
     draw_curve(ax, [0, 1], [3, 4], 1, "Second")
-    draw_curve(ax, [0], [3], 2, "Third", marks_all=True)
+    draw_curve(ax, [0], [3], 2, "Third")
     assert [line.get_markevery() for line in ax.lines] == [(0, 0.2), (0.03, 0.2), None]
     assert ax.lines[1].get_color() == VERMILION
 
