@@ -112,13 +112,8 @@ def dispatch_rounds(runs: DataFrame, *, ax: Axes) -> None:
             ax.plot(values[:, node], color=colour, linewidth=1.0, zorder=2)
         if shown == "power":
             ax.plot(starts, optima[:, node], color=colour, linewidth=0.7, zorder=1, **dashed)
-    ax.plot(
-        [],
-        [],
-        color=colormaps[VALUES](0.4),
-        linewidth=1.0,
-        label="Unit (lighter: greater optimal power)",
-    )
+    label = "Unit (lighter: greater optimal power)"
+    ax.plot([], [], color=colormaps[VALUES](0.4), linewidth=1.0, label=label)
     if shown == "price":
         ax.plot(starts, optima, color=BLACK, linewidth=0.8, zorder=4, **dashed)
     ax.plot([], [], "--", color=BLACK, linewidth=0.8, label="Least cost")

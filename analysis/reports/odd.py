@@ -49,13 +49,7 @@ from .class_descriptions import describe_class
 from .escaping import escape_markdown, format_code
 from .methods import describe_design, describe_provenance
 from .references import References, list_cited_works
-from .sources import (
-    Settings,
-    collect_settings,
-    find_used_entries,
-    has_effect,
-    walk_used_parts,
-)
+from .sources import Settings, collect_settings, find_used_entries, has_effect, walk_used_parts
 from .tables import format_markdown_row
 
 __all__ = ["write_odd"]

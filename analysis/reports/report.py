@@ -32,12 +32,7 @@ from .findings import compute_findings
 from .first_screen import FirstScreen
 from .further_figures import choose_further_figures, explain_figures
 from .line_kinds import Heading
-from .methods import (
-    describe_changed_code,
-    describe_design,
-    describe_provenance,
-    tabulate_factors,
-)
+from .methods import describe_changed_code, describe_design, describe_provenance, tabulate_factors
 from .prompts import describe_prompts
 from .sections import MeasureSection
 from .sources import collect_references
@@ -149,13 +144,8 @@ def write_report(
 
     # add the appendices
     lines += describe_prompts(result)  # empty unless a language model or a person took part
-    lines += [
-        Heading("How to reproduce"),
-        "",
-        *describe_provenance(result),
-        *describe_changed_code(result),
-        "",
-    ]
+    lines += [Heading("How to reproduce"), "", *describe_provenance(result)]
+    lines += [*describe_changed_code(result), ""]
     lines += _write_citations(result, folder)
     lines += ["", *_format_sections("Checks against theory", passed_checks)]
 
@@ -223,9 +213,8 @@ def _is_shown_in_full(section: MeasureSection, first_screen: FirstScreen) -> boo
     """Return whether the first screen has all the rows that the section of a measure would show."""
     if section.digest is None or section.digest.rows is not first_screen.table:
         return False
-    section_rows = select_excerpt(
-        first_screen.table
-    )  # a section also shortens a long table, but allows more rows
+    # a section also shortens a long table, but allows more rows
+    section_rows = select_excerpt(first_screen.table)
     return len(section_rows) == len(first_screen.rows)
 
 

@@ -29,37 +29,33 @@ __all__ = [
 
 WorstEnd = Literal["lowest", "highest"]
 
-_WORST_IF_LOW = frozenset(
-    {
-        "true_share",
-        "tolerated",
-        "solved",
-        "succeeded",
-        "consistent",
-        "served_share",
-        "all_answered",
-        "one_deal",
-        "efficiency",
-        "realised_efficiency",
-        "deal_share",
-        "total_gain",
-        "honest_gain",
-    }
+_WORST_IF_LOW = (
+    "true_share",
+    "tolerated",
+    "solved",
+    "succeeded",
+    "consistent",
+    "served_share",
+    "all_answered",
+    "one_deal",
+    "efficiency",
+    "realised_efficiency",
+    "deal_share",
+    "total_gain",
+    "honest_gain",
 )
-_WORST_IF_HIGH = frozenset(
-    {
-        "false_share",
-        "missing_share",
-        "price_error",
-        "final_error",
-        "final_disagreement",
-        "mean_error",
-        "undecided",
-        "any_wrong",
-        "deceived",
-        "stolen",
-        "traitor_gain",
-    }
+_WORST_IF_HIGH = (
+    "false_share",
+    "missing_share",
+    "price_error",
+    "final_error",
+    "final_disagreement",
+    "mean_error",
+    "undecided",
+    "any_wrong",
+    "deceived",
+    "stolen",
+    "traitor_gain",
 )
 
 

@@ -16,15 +16,7 @@ from ..runs.reporters import add_reporter_means
 from ..runs.withstanding import judge_withstanding
 from .criteria import resolve_criterion
 
-__all__ = [
-    "CRITERION",
-    "ERROR",
-    "LIMIT",
-    "NO_VALUE",
-    "UNFINISHED",
-    "judge_by_criterion",
-    "judge_runs",
-]
+__all__ = ["CRITERION", "ERROR", "LIMIT", "NO_VALUE", "UNFINISHED", "judge_by_criterion", "judge_runs"]
 
 CRITERION = "criterion"
 ERROR = "error"

@@ -100,9 +100,8 @@ def _build_grid(
 ) -> Panels:
     """Return empty panels that are as high as their bars need."""
     across = len(panels[0].levels) if panels else 1
-    panel_width = (
-        (width or (COLUMN if across == 1 else PAGE)) - 1.2
-    ) / across  # the names of the bars need the rest
+    # the names of the bars need the rest
+    panel_width = ((width or (COLUMN if across == 1 else PAGE)) - 1.2) / across
     return Panels(numbers, panels, width, {"aspect": panel_width / (_BAR_HEIGHT * bar_count)})
 
 

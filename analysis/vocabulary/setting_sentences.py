@@ -23,13 +23,8 @@ from .size_sentence import count_nodes, count_traitors, state_size
 
 __all__ = ["SettingSentences", "state_settings", "write_sentence"]
 
-_MECHANISMS = (
-    "institution",
-    "mechanism",
-    "protocol",
-    "rule",
-    "rivals",
-)  # as important as the user's settings
+# as important as the user's settings
+_MECHANISMS = ("institution", "mechanism", "protocol", "rule", "rivals")
 _IN_OWN_SENTENCES = ("network", "traitors", SHARE, "conduct", "placement")
 
 
