@@ -9,14 +9,12 @@ from pandas import DataFrame
 from ...agents.bargaining.tactics.time_dependent import TimeDependent
 from ...models.bargaining.session import Table
 from ...models.deals.deal import Ending
-from ..styles.style import BLACK, BLUE, VERMILION
+from ..styles.style import BLACK, colour_of
 from ..subjects.negotiation import bids, examples, session_of
 from ..theory.concession import exponential, polynomial
 from . import figure
 
 __all__ = ["concession_curves"]
-
-_COLOURS = (BLUE, VERMILION)
 
 
 @figure(
@@ -42,7 +40,8 @@ def concession_curves(runs: DataFrame, *, ax: Axes) -> None:
     """
     # a `Table` is one session of a negotiation, and its two parties have the seats 0 and 1
     table, names = session_of(runs.iloc[0].to_dict())
-    for seat, (colour, name) in enumerate(zip(_COLOURS, names, strict=True)):
+    for seat, name in enumerate(names):
+        colour = colour_of(seat)
         profile = table.profiles[seat]
         # `worth(profile)` is the utility of each offer for this party; the axis counts rounds from 1
         made = bids(table, seat)
@@ -58,16 +57,10 @@ def concession_curves(runs: DataFrame, *, ax: Axes) -> None:
 
     deal = table.deal
     if deal is not None and deal.outcome is not None:
-        for seat, colour in enumerate(_COLOURS):
-            ax.plot(
-                deal.round + 1,
-                table.worth(seat, deal.outcome),
-                "*",
-                color=colour,
-                markerfacecolor=colour if deal.ending is Ending.AGREED else "white",
-                markersize=7,
-                zorder=4,
-            )
+        for seat in (0, 1):
+            face = colour_of(seat) if deal.ending is Ending.AGREED else "white"
+            look = {"color": colour_of(seat), "markerfacecolor": face, "markersize": 7, "zorder": 4}
+            ax.plot(deal.round + 1, table.worth(seat, deal.outcome), "*", **look)
 
     ax.set_xlabel("Round")
     ax.set_ylabel("Own utility")

@@ -3,7 +3,7 @@
 from typing import Any
 
 from matplotlib.axes import Axes
-from matplotlib.ticker import FixedLocator, NullFormatter, StrMethodFormatter
+from matplotlib.ticker import FixedLocator, NullFormatter
 from pandas import DataFrame, to_numeric
 
 from ...experiments.result import Result
@@ -81,7 +81,7 @@ def consensus_rounds(runs: DataFrame, *, ax: Axes) -> None:
             labelled = look | {"label": label_complete_network_theory(look["label"], runs)}
             ax.plot(reach, values * 3 if len(fs) == 1 else values, linewidth=0.9, zorder=1, **labelled)
     ax.set_yscale("log")
-    ax.yaxis.set_major_formatter(StrMethodFormatter("{x:g}"))
+    ax.yaxis.set_major_formatter("{x:g}")
     ax.yaxis.set_minor_formatter(NullFormatter())
     ax.xaxis.set_major_locator(FixedLocator(fs))
     ax.set_xlim(fs[0] - 0.4, fs[-1] + 0.4)

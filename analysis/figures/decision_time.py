@@ -104,14 +104,8 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
     ax.axhline(0, color=GREY, linewidth=0.6, zorder=0)
     expected = _predict_faultless_time(runs)
     if expected is not None:
-        ax.axhline(
-            expected,
-            color=BLACK,
-            linestyle="--",
-            linewidth=0.9,
-            zorder=0,
-            label=label_complete_network_theory("Without faults, at the delay bound", runs),
-        )
+        label = label_complete_network_theory("Without faults, at the delay bound", runs)
+        ax.axhline(expected, color=BLACK, linestyle="--", linewidth=0.9, zorder=0, label=label)
     waiting_count = int(runs["waits"].sum())
     if waiting_count:
         note(ax, f"Some party had not decided in {waiting_count:,} of {plural(len(runs), 'run')}.")

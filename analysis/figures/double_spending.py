@@ -42,12 +42,8 @@ def double_spending(runs: DataFrame, *, ax: Axes) -> None:
     least = 1.0
     for place, level in enumerate(sorted(set(runs["share"]))):
         part = runs[runs["share"] == level].sort_values("confirmations")
-        points = summarise(
-            part,
-            ["confirmations"],
-            shares={"spent": judge_awaited_event(part, part["double_spent"])},
-            is_known_random=True,
-        )
+        shares = {"spent": judge_awaited_event(part, part["double_spent"])}
+        points = summarise(part, ["confirmations"], shares=shares, is_known_random=True)
         mark_range(ax, points["confirmations"], points, "spent", colour_of(place))
         points = points[points["spent"] > 0]
         at = points["confirmations"]

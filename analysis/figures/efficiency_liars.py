@@ -10,7 +10,7 @@ from ..runs.scenarios import require_finished_runs
 from ..runs.spelling import spell_out_objects
 from ..statistics.intervals import compute_ratio_terms
 from ..statistics.summary import summarise
-from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
+from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION, marker_of
 from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
 
@@ -21,7 +21,6 @@ _GAINS = ("honest_gain", "honest_due", "traitor_gain", "traitor_due")
 # for each group of parties, whether it includes the honest parties and whether it includes the liars, as 1 or 0
 _GROUP_WEIGHTS = {"all": (1, 1), "honest": (1, 0), "liars": (0, 1)}
 _COLOURS = (BLUE, VERMILION, GREEN, ORANGE, PURPLE, "#56B4E9", GREY)
-_MARKERS = "osD^vPX"
 _MAX_LINEAR_GAIN = 2  # the scale is logarithmic if a gain or loss exceeds this multiple of the benchmark
 _INSTITUTIONS = ("institution", "matching", "procedure", "payment", "exchange", "protocol")
 """Fields that define how deals are made. The figure uses the first of these fields that the model has."""
@@ -95,7 +94,7 @@ def efficiency_liars(runs: DataFrame, *, ax: Axes) -> None:
     greatest_magnitude = 0.0
     for index, (conduct, label) in enumerate(conducts.items()):
         colour = _COLOURS[index % len(_COLOURS)]
-        marker = _MARKERS[index % len(_MARKERS)]
+        marker = marker_of(index)
         if conduct == "honest":
             colour, marker, label = BLACK, "x", "Control: the same parties without lies"
 

@@ -66,24 +66,18 @@ def false_accepts(runs: DataFrame, *, ax: Axes) -> None:
     runs = runs.assign(bits=[cut.bits for cut in cuts], level=[cut.level for cut in cuts])
     runs = runs.assign(law=stores.false_accepts.of(runs).astype(float))
     at_root = runs["level"] == "root"
-    lines = [("Only root truncated", runs[at_root])] if at_root.any() else []
-    lines += [(f"All truncated, {plural(keys, 'block')}", part) for keys, part in _by_keys(runs[~at_root])]
-    for place, (label, part) in enumerate(lines):
-        root = label == "Only root truncated"
-        turn = place - bool(at_root.any())
-        colour = BLACK if root else _COLOURS[turn % len(_COLOURS)]
-        marker = "o" if root else _MARKERS[turn % len(_MARKERS)]
-        _draw(part, ax, label=label, color=colour, marker=marker)
+    if at_root.any():
+        _draw(runs[at_root], ax, label="Only root truncated", color=BLACK, marker="o")
+    others = runs[~at_root]
+    for place, keys in enumerate(sorted(set(others["keys"].astype(int)))):
+        look = {"color": _COLOURS[place % len(_COLOURS)], "marker": _MARKERS[place % len(_MARKERS)]}
+        _draw(others[others["keys"] == keys], ax, label=f"All truncated, {plural(keys, 'block')}", **look)
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
     ax.set_yscale("log")
     ax.set_ylim(top=1)
     ax.xaxis.set_major_locator(MaxNLocator(integer=True))
     ax.set_xlabel("Bits k of a hash")
     ax.set_ylabel("Share of false blocks accepted")
-
-
-def _by_keys(runs: DataFrame) -> list[tuple[int, DataFrame]]:
-    return [(keys, runs[runs["keys"] == keys]) for keys in sorted(set(runs["keys"].astype(int)))]
 
 
 def _draw(runs: DataFrame, ax: Axes, *, color: str, **look: Any) -> None:

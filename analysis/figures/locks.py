@@ -1,7 +1,6 @@
 """Variance of the waiting time and cache traffic of locks, by number of threads."""
 
 from matplotlib.axes import Axes
-from matplotlib.ticker import StrMethodFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
@@ -65,7 +64,7 @@ def locks(runs: DataFrame, *, ax: Axes) -> None:
 
     log_axis(ax, table["threads"])
     ax.set_yscale("symlog", linthresh=1)  # fair locks have the variance 0
-    ax.yaxis.set_major_formatter(StrMethodFormatter("{x:,g}"))
+    ax.yaxis.set_major_formatter("{x:,g}")
     ax.set_ylim(-0.1, 2 * max(ax.get_ylim()[1], 1))
     ax.set_xlabel("Threads")
     if "shown" not in runs.columns:  # otherwise the panel's title names the quantity

@@ -8,7 +8,7 @@ import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
 from matplotlib.lines import Line2D
-from matplotlib.ticker import FixedLocator, NullFormatter, StrMethodFormatter
+from matplotlib.ticker import FixedLocator, NullFormatter
 from pandas import DataFrame
 
 from ...experiments.result import Result
@@ -27,6 +27,7 @@ _COLOURS = (BLUE, VERMILION, GREEN, ORANGE, PURPLE, BLACK)
 _MARKERS = "osD^vPXp<>*h"
 _TICK_WIDTH = 0.07  # width of a tick label, as a share of the axes' width
 _LABEL_DISTANCE = 0.042  # distance between the labels of two lines, as a share of the axes' height
+_POINTER: dict[str, Any] = {"arrowstyle": "-", "linewidth": 0.4, "shrinkB": 2, "relpos": (0, 0.5)}
 
 
 class _LineEnd(NamedTuple):
@@ -86,14 +87,8 @@ def message_cost(runs: DataFrame, *, ax: Axes) -> None:
         tolerated = of_protocol["f"].fillna(0) if "f" in of_protocol.columns else 0
         means = of_protocol.assign(f=tolerated).groupby(["nodes", "f"], as_index=False)["messages"].mean()
         colour = _COLOURS[index % len(_COLOURS)]
-        ax.plot(
-            means["nodes"],
-            means["messages"],
-            _MARKERS[index % len(_MARKERS)],
-            color=colour,
-            markersize=3.2,
-            alpha=0.9,
-        )
+        marker = _MARKERS[index % len(_MARKERS)]
+        ax.plot(means["nodes"], means["messages"], marker, color=colour, markersize=3.2, alpha=0.9)
 
         formula: Any = [
             messages(protocol, int(n), int(f)) for n, f in zip(means["nodes"], means["f"], strict=True)
@@ -107,7 +102,7 @@ def message_cost(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_yscale("log")
     party_counts = sorted(set(runs["nodes"].astype(int)))
     ax.xaxis.set_major_locator(FixedLocator(_choose_ticks(party_counts)))
-    ax.xaxis.set_major_formatter(StrMethodFormatter("{x:g}"))
+    ax.xaxis.set_major_formatter("{x:g}")
     ax.xaxis.set_minor_locator(FixedLocator(party_counts))
     ax.xaxis.set_minor_formatter(NullFormatter())
     _label_lines(ax, line_ends)
@@ -141,22 +136,9 @@ def _label_lines(ax: Axes, ends: list[_LineEnd]) -> None:
         for end, height in zip(ends_at_n, label_heights, strict=True):
             point = (end.n, end.messages)
             if n == greatest_n:
-                pointer = {
-                    "arrowstyle": "-",
-                    "color": end.colour,
-                    "linewidth": 0.4,
-                    "shrinkB": 2,
-                    "relpos": (0, 0.5),
-                }
+                pointer = _POINTER | {"color": end.colour}
+                look: dict[str, Any] = {"textcoords": "axes fraction", "va": "center", "arrowprops": pointer}
                 beside_axes = (1.03, height)
-                ax.annotate(
-                    end.label,
-                    point,
-                    beside_axes,
-                    textcoords="axes fraction",
-                    va="center",
-                    arrowprops=pointer,
-                    **font,
-                )
+                ax.annotate(end.label, point, beside_axes, **look, **font)
             else:
                 ax.annotate(end.label, point, (-2, 4), textcoords="offset points", ha="right", **font)

@@ -1,16 +1,16 @@
 """Offers of a run by their utilities for both parties, with the Pareto frontier and the bargaining solutions."""
 
+from typing import Any
+
 from matplotlib.axes import Axes
 from pandas import DataFrame
 
 from ...models.deals.deal import Ending
-from ..styles.style import BLACK, BLUE, GREY, VERMILION
+from ..styles.style import BLACK, GREY, colour_of
 from ..subjects.negotiation import SOLUTIONS, OfferSpace, bids, examples, session_of
 from . import figure
 
 __all__ = ["offers"]
-
-_COLOURS = (BLUE, VERMILION)
 
 
 @figure(
@@ -41,35 +41,19 @@ def offers(runs: DataFrame, *, ax: Axes) -> None:
     ax.plot(*points.T, ".", color="#d0d0d0", markersize=2, zorder=0, rasterized=len(points) > 1000)
     marks = ".-" if space.is_curve else "."
     ax.plot(*space.frontier.T, marks, color=GREY, linewidth=0.8, markersize=3, zorder=1, label="Frontier")
-    for seat, (colour, name) in enumerate(zip(_COLOURS, names, strict=True)):
+    for seat, name in enumerate(names):
         path = points[bids(table, seat).outcomes]
-        ax.plot(
-            *path.T,
-            ".-",
-            color=colour,
-            linewidth=0.6,
-            markersize=4,
-            alpha=0.8,
-            label=f"{name}'s offers",
-            zorder=2,
-        )
+        look: dict[str, Any] = {"color": colour_of(seat), "linewidth": 0.6, "markersize": 4, "alpha": 0.8}
+        ax.plot(*path.T, ".-", label=f"{name}'s offers", **look)
     for name, point in space.solutions.items():
         label, colour, marker = SOLUTIONS[name]
         drawn = ax.plot(*point, marker, color=colour, linestyle="none", label=label, zorder=3)
         drawn[0].set(markersize=7, markerfacecolor="none", markeredgewidth=1.4)
     deal = table.deal
     if deal is not None and deal.outcome is not None:
-        kept = deal.ending is Ending.AGREED
-        ax.plot(
-            *points[deal.outcome],
-            "*",
-            color=BLACK,
-            markerfacecolor=BLACK if kept else "white",
-            markersize=7,
-            linestyle="none",
-            label="Deal" if kept else "Broken deal",
-            zorder=4,
-        )
+        face, label = (BLACK, "Deal") if deal.ending is Ending.AGREED else ("white", "Broken deal")
+        star: dict[str, Any] = {"color": BLACK, "markerfacecolor": face, "markersize": 7, "zorder": 4}
+        ax.plot(*points[deal.outcome], "*", label=label, **star)
     if space.no_deal.any():
         ax.axvline(space.no_deal[0], color=GREY, linewidth=0.6, linestyle=":", zorder=0)
         ax.axhline(space.no_deal[1], color=GREY, linewidth=0.6, linestyle=":", zorder=0)

@@ -85,14 +85,8 @@ def price_averaging(runs: DataFrame, *, ax: Axes) -> None:
         ax.vlines(centres, bars["gain_low"], bars["gain_high"], color=BLACK, linewidth=0.8)
         tops = bars["gain_high"].fillna(bars["gain"]).clip(lower=0)
         for centre, top, gain in zip(centres, tops, bars["gain"], strict=True):
-            ax.annotate(
-                f"{gain:.0%}",
-                (centre, top),
-                xytext=(0, 3),
-                textcoords="offset points",
-                ha="center",
-                fontsize=font_size(7),
-            )
+            text = ax.annotate(f"{gain:.0%}", (centre, top), xytext=(0, 3), textcoords="offset points")
+            text.set(ha="center", fontsize=font_size(7))
 
     ax.axhline(0, color=GREY, linewidth=0.6)
     ax.margins(y=0.1)

@@ -99,13 +99,8 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
             rows["traitors"], rows["gain"], color=colour, linewidth=width, marker="o", markersize=2 + width
         )
         with_interval = rows[rows["runs"] > 2]  # the interval of two runs would cover the panel
-        ax.vlines(
-            with_interval["traitors"],
-            with_interval["gain_low"],
-            with_interval["gain_high"],
-            color=colour,
-            linewidth=0.8,
-        )
+        low, high = with_interval["gain_low"], with_interval["gain_high"]
+        ax.vlines(with_interval["traitors"], low, high, color=colour, linewidth=0.8)
         line_ends.append((rows["gain"].iloc[-1], str(rule), colour))
 
     # label each line to the right of the axes, at about the height of its last gain
@@ -127,9 +122,6 @@ def reputation(runs: DataFrame, *, ax: Axes) -> None:
     among = ""
     if "nodes" in runs and runs["nodes"].nunique() == 1:
         among = f" among {runs['nodes'].iloc[0]:g} traders"
-    ax.set(
-        xlabel=f"Number of traitors{among}",
-        ylabel="Share of gains that honest traders keep",
-        ylim=(bottom, top),
-    )
+    ax.set(xlabel=f"Number of traitors{among}", ylabel="Share of gains that honest traders keep")
+    ax.set_ylim(bottom, top)
     note_missing_baseline(ax, runs, "honest_due")

@@ -52,14 +52,8 @@ def safety_liveness(runs: DataFrame, *, ax: Axes) -> None:
         for gap, x in (("untested", 0.25), ("inconclusive", 0.75)):
             for row, count in zip(y, worst.get(f"{share}_{gap}", ()), strict=False):
                 if count:
-                    ax.text(
-                        x,
-                        row,
-                        f"{label}: {count:.0f} {gap}",
-                        ha="center",
-                        va="bottom",
-                        fontsize=font_size(SMALL),
-                    )
+                    text = f"{label}: {count:.0f} {gap}"
+                    ax.text(x, row, text, ha="center", va="bottom", fontsize=font_size(SMALL))
 
     ax.set_yticks(rows, list(labels.values()))
     ax.set_ylim(len(rows) - 0.5, -0.5)

@@ -3,7 +3,6 @@
 from typing import Any
 
 from matplotlib.axes import Axes
-from matplotlib.ticker import StrMethodFormatter
 from pandas import DataFrame, concat
 
 from ...experiments.result import Result
@@ -77,7 +76,7 @@ def scaling(runs: DataFrame, *, ax: Axes) -> None:
         mark_range(ax, of_ledger["nodes"], of_ledger, column, colour)
 
     ax.set_xscale("log")
-    ax.xaxis.set_major_formatter(StrMethodFormatter("{x:,g}"))
+    ax.xaxis.set_major_formatter("{x:,g}")
     if column in _LOGARITHMIC:
         ax.set_yscale("log")
     else:

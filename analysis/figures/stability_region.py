@@ -6,11 +6,14 @@ from pandas import DataFrame
 
 from ...experiments.result import Result
 from ..runs.scenarios import require_finished_runs
-from ..styles.style import BLACK, BLUE, VERMILION
+from ..styles.levels import draw_points
+from ..styles.style import BLACK
 from ..theory.integral_action import integral_limit
 from . import Overview, figure
 
 __all__ = ["stability_region"]
+
+_GAINS = ["proportional_gain", "integral_gain"]
 
 
 def _cases(result: Result) -> DataFrame:
@@ -21,16 +24,10 @@ def _cases(result: Result) -> DataFrame:
 
 @figure(
     theory=("integral-action",),
-    needs=(
-        "proportional_gain",
-        "integral_gain",
-        "largest_eigenvalue",
-        "initial_disagreement",
-        "final_disagreement",
-    ),
+    needs=(*_GAINS, "largest_eigenvalue", "initial_disagreement", "final_disagreement"),
     cases=_cases,
     columns="network",
-    separates=lambda runs: runs[["proportional_gain", "integral_gain"]],
+    separates=lambda runs: runs[_GAINS],
     overview=Overview("final_disagreement", columns="controller.proportional", rows="controller.integral"),
 )
 def stability_region(runs: DataFrame, *, ax: Axes) -> None:
@@ -47,30 +44,14 @@ def stability_region(runs: DataFrame, *, ax: Axes) -> None:
     """
     runs = runs.dropna(subset="integral_gain")
     fell = runs["final_disagreement"] < runs["initial_disagreement"]
-    for part, colour, marker, label in (
-        (runs[fell], BLUE, "o", "Disagreement fell"),
-        (runs[~fell], VERMILION, "x", "Disagreement grew"),
-    ):
-        ax.plot(
-            part["proportional_gain"],
-            part["integral_gain"],
-            marker,
-            color=colour,
-            markersize=3.5,
-            linestyle="None",
-            label=label,
-        )
+    groups = [(runs[fell], "o", "Disagreement fell"), (runs[~fell], "x", "Disagreement grew")]
+    for place, (part, marker, label) in enumerate(groups):
+        draw_points(ax, part["proportional_gain"], part["integral_gain"], place, label, marker=marker)
     largest = float(runs["largest_eigenvalue"].iloc[0])
     gains = np.linspace(0, 4 / largest, 200)
     low, high = integral_limit(gains, largest)
-    ax.plot(
-        np.append(gains, gains[::-1]),
-        np.append(high, low[::-1]),
-        "--",
-        color=BLACK,
-        linewidth=1,
-        label="Theory",
-    )
+    boundary = np.append(gains, gains[::-1]), np.append(high, low[::-1])
+    ax.plot(*boundary, "--", color=BLACK, linewidth=1, label="Theory")
     ax.set_xlim(0, 1.05 * max(runs["proportional_gain"].max(), 4 / largest))
     ax.set_ylim(0, 1.35 * max(runs["integral_gain"].max(), 4 / largest))  # the legend is above the marks
     ax.set_xlabel("Proportional gain a")

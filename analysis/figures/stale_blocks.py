@@ -1,7 +1,7 @@
 """Share of stale blocks, by the time between two blocks."""
 
 from matplotlib.axes import Axes
-from matplotlib.ticker import NullLocator, StrMethodFormatter
+from matplotlib.ticker import NullLocator
 from pandas import DataFrame
 
 from ..measures.stale_blocks import stale_blocks as measured
@@ -34,7 +34,7 @@ def stale_blocks(runs: DataFrame, *, ax: Axes) -> None:
         draw_means(ax, part["interval"], part, "stale", place, label)
         ax.plot(part["interval"], part["stale_theory"], "--", linewidth=0.9, zorder=1, color=colour_of(place))
     ax.set_xscale("log")
-    ax.xaxis.set_major_formatter(StrMethodFormatter("{x:g}"))
+    ax.xaxis.set_major_formatter("{x:g}")
     ax.xaxis.set_minor_locator(NullLocator())
     ax.set_ylim(0)
     ax.set_xlabel("Rounds between two blocks")

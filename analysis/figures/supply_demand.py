@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
 __all__ = ["supply_demand"]
 
+_NEEDS: Final = ("valuation", "trader", "seed", "replicate")
 _DEALS_WIDTH: Final = 1.6  # width of the right part (deals), divided by the width of the left part
 _GAP: Final = 0.06  # width of the gap between the parts, divided by the width of the left part
 # at most this many periods have a number; if there are more, only every second, third, ... period has one
@@ -30,10 +31,8 @@ _MAX_NUMBERED_PERIODS: Final = 8
 
 @figure(
     features=("deals",),
-    needs=("valuation", "trader", "seed", "replicate"),
-    cases=lambda result: require_finished_runs(
-        result, ("valuation", "trader", "seed", "replicate"), "figure supply-demand"
-    ),
+    needs=_NEEDS,
+    cases=lambda result: require_finished_runs(result, _NEEDS, "figure supply-demand"),
     rows="valuation",
     columns="trader",
     separates=(),
@@ -111,14 +110,8 @@ def _number_periods(ax: Axes, middles: list[float]) -> None:
     """Write the numbers of the periods at the top of the panel. `middles` has the position of each period."""
     low, high = ax.get_ylim()
     ax.set_ylim(low, high + 0.08 * (high - low))  # room for the numbers
-    stride = ceil(len(middles) / _MAX_NUMBERED_PERIODS)
-    for index, middle in enumerate(middles):
-        if index % stride == 0:
-            ax.annotate(
-                str(index + 1),
-                (middle, 0.96),
-                xycoords=("data", "axes fraction"),
-                fontsize=font_size(SMALL),
-                ha="center",
-                bbox={"facecolor": "white", "edgecolor": "none", "pad": 0.6},
-            )
+    stride = ceil(len(middles) / _MAX_NUMBERED_PERIODS) or 1
+    background = {"facecolor": "white", "edgecolor": "none", "pad": 0.6}
+    for index in range(0, len(middles), stride):
+        text = ax.annotate(str(index + 1), (middles[index], 0.96), xycoords=("data", "axes fraction"))
+        text.set(fontsize=font_size(SMALL), ha="center", bbox=background)

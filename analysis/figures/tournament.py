@@ -74,18 +74,11 @@ def tournament(runs: DataFrame, *, ax: Axes) -> None:
     for row, column in np.argwhere(is_best_response).tolist():
         colour, width = (VERMILION, 1.8) if is_equilibrium[row, column] else (BLACK, 0.9)
         # the frame lies just inside its cell; the first column of the map has the means
-        ax.add_patch(
-            Rectangle(
-                (column + 1.06, row + 0.06),
-                0.88,
-                0.88,
-                fill=False,
-                zorder=2,
-                edgecolor=colour,
-                linewidth=width,
-                path_effects=[withStroke(linewidth=width + 1.4, foreground="white")],  # visible on dark cells
-            )
-        )
+        corner = column + 1.06, row + 0.06
+        frame = Rectangle(corner, 0.88, 0.88, fill=False, zorder=2, edgecolor=colour, linewidth=width)
+        outline = withStroke(linewidth=width + 1.4, foreground="white")  # visible on dark cells
+        frame.set_path_effects([outline])
+        ax.add_patch(frame)
 
     ranks = [str(rank) for rank in range(1, tactic_count + 1)]
     ax.set_xticks(np.arange(tactic_count + 1) + 0.5, ["All", *ranks])

@@ -57,14 +57,9 @@ def trajectories(parties: DataFrame, *, ax: Axes) -> None:
     first = honest[:, 0]
     low, high = hull(first) or (0.0, 1.0)
     ax.axhspan(low, high, color="#ececec", zorder=0, linewidth=0, label="Range of initial honest opinions")
-    ax.add_collection(
-        LineCollection(
-            [np.column_stack([steps, line]) for line in honest],
-            colors=colormaps[VALUES]((first - low) / (high - low or 1.0)),
-            linewidths=0.7,
-            alpha=0.8,
-        )
-    )
+    paths = [np.column_stack([steps, line]) for line in honest]
+    colours = colormaps[VALUES]((first - low) / (high - low or 1.0))
+    ax.add_collection(LineCollection(paths, colors=colours, linewidths=0.7, alpha=0.8))
     ax.plot([], [], color=colormaps[VALUES](0.4), linewidth=1.0, label="Honest, coloured by initial opinion")
     # the dashes of equal lines would overlap and look solid
     lines = {line.tobytes(): line for line in traitors}
@@ -100,8 +95,6 @@ def _rest(steps: NDArray[np.int64], opinions: NDArray[np.float64]) -> float:
     """Return the end of the horizontal axis: the last step with a visible change of opinions, plus a margin."""
     moving = np.abs(opinions - opinions[:, -1:]).max(axis=0) > 0.01 * np.ptp(opinions)
     last = steps[np.flatnonzero(moving)[-1]] if moving.any() else steps[0]
-    return (
-        float(min(steps[-1], steps[0] + max(10, 1.15 * (last - steps[0]))))
-        if len(steps) > 1
-        else steps[0] + 1.0
-    )
+    if len(steps) <= 1:
+        return float(steps[0] + 1)
+    return float(min(steps[-1], steps[0] + max(10, 1.15 * (last - steps[0]))))

@@ -40,15 +40,11 @@ def curves(ax: Axes, schedules: Schedules, tax: float, *, later: bool = False) -
     """Draw demand and supply. Curves of `later` periods are dashed."""
     lines = side_curves(schedules.demand, tax, buys=True) + side_curves(schedules.supply, tax, buys=False)
     for kind, name, colour, amounts in lines:
-        look: Any = {
-            "color": colour,
-            "label": name,
-            "linestyle": _DASHES[kind],
-            "linewidth": 0.9 if later else 1.4,
-        }
+        look: Any = {"color": colour, "label": name, "linestyle": _DASHES[kind]}
         if later and kind == "line":
             look |= {"label": f"{name} after a shock", "linestyle": "--"}
-        ax.stairs(amounts, np.arange(len(amounts) + 1), baseline=None, **look)
+        width = 0.9 if later else 1.4
+        ax.stairs(amounts, np.arange(len(amounts) + 1), baseline=None, linewidth=width, **look)
 
 
 def controls(ax: Axes, interventions: Interventions) -> None:

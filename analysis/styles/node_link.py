@@ -81,14 +81,8 @@ def draw_links(network: Network, ax: Axes) -> NDArray[np.float64]:
     if network.positions is not None:
         ax.set_aspect("equal")
     sources, targets, _ = network.edge_list
-    ax.add_collection(
-        LineCollection(
-            list(np.stack([where[sources], where[targets]], axis=1)),
-            colors="#c4c4c4",
-            linewidths=0.5,
-            zorder=1,
-        )
-    )
+    segments = list(np.stack([where[sources], where[targets]], axis=1))
+    ax.add_collection(LineCollection(segments, colors="#c4c4c4", linewidths=0.5, zorder=1))
     if network.directed:
         # the arrowhead is near the middle, where nodes do not cover it
         along = 0.6 * (where[targets] - where[sources])

@@ -64,16 +64,13 @@ def panels_of(
             Panel(divmod(i, wrap), select_marked_rows(frame, part), title)
             for i, (title, part) in enumerate(sequence)
         ]
-    return [
-        Panel(
-            (i, j),
-            select_marked_rows(frame, strip & part),
-            title if i == 0 else "",
-            margin if j == len(across) - 1 else "",
-        )
-        for i, (margin, strip) in enumerate(down)
-        for j, (title, part) in enumerate(across)
-    ]
+    panels = []
+    for i, (margin, strip) in enumerate(down):
+        for j, (title, part) in enumerate(across):
+            above = title if i == 0 else ""
+            beside = margin if j == len(across) - 1 else ""
+            panels.append(Panel((i, j), select_marked_rows(frame, strip & part), above, beside))
+    return panels
 
 
 def split(frame: DataFrame, column: str | None) -> list[tuple[str, NDArray[np.bool_]]]:

@@ -140,15 +140,8 @@ def find_missing_means(numbers: pd.DataFrame) -> NDArray[np.bool_]:
 
 def _draw_crosses(ax: Axes, x: Any, group: Group, **look: Any) -> None:
     """Draw crosses on the horizontal axis for the points that have no mean."""
-    ax.plot(
-        x,
-        np.zeros(len(x)),
-        "x",
-        color=group.colour,
-        clip_on=False,
-        transform=ax.get_xaxis_transform(),
-        **look,
-    )
+    on_axis = ax.get_xaxis_transform()
+    ax.plot(x, np.zeros(len(x)), "x", color=group.colour, clip_on=False, transform=on_axis, **look)
 
 
 def _extend_x_axis(ax: Axes, x: Any) -> None:
@@ -269,12 +262,8 @@ def explain_unusual_marks(numbers: pd.DataFrame) -> dict[str, Line2D]:
     if find_missing_means(numbers).any():
         looks["No value"] = {"marker": "x", "markersize": 4}
     if (numbers.get("mean_upper", mean) > mean).any():
-        looks["Range with inconclusive runs"] = {
-            "marker": "|",
-            "markersize": 8,
-            "markeredgewidth": 5,
-            "alpha": 0.5,
-        }
+        broad_bar = {"marker": "|", "markersize": 8, "markeredgewidth": 5, "alpha": 0.5}
+        looks["Range with inconclusive runs"] = broad_bar
     return {label: Line2D([], [], linestyle="none", color=GREY, **look) for label, look in looks.items()}
 
 

@@ -85,14 +85,8 @@ def draw(
             choice = choice._replace(x=name)
             names = []  # `plan_picture` then chooses the results
 
-    picture = plan_picture(
-        result,
-        names,
-        choice,
-        against,
-        has_one_panel=ax is not None,
-        wraps_columns=bool(options.get("col_wrap")),
-    )
+    wraps = bool(options.get("col_wrap"))
+    picture = plan_picture(result, names, choice, against, has_one_panel=ax is not None, wraps_columns=wraps)
     cautions = list_paper_cautions(result, picture.estimates) if shows_cautions else []
     cautions += list_result_captions(result, picture.estimates, against)
     drawn = draw_picture(picture, cautions, ax=ax, width=width, options=options)
