@@ -59,8 +59,7 @@ def availability(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_xlim(0, 1)
     ax.set_ylim(0, 1.03)
     ax.yaxis.set_major_formatter(PercentFormatter(1.0))
-    ax.set_xlabel("Probability that a server is down")
-    ax.set_ylabel("Availability")
+    ax.set(xlabel="Probability that a server is down", ylabel="Availability")
     if "cut" in table.columns:
         counts = table.loc[table["p"] == table["p"].min(), ["cut", "runs"]].sum()
         note(ax, f"{counts['cut']:,} of {plural(counts['runs'], 'run')} did not answer in time.")

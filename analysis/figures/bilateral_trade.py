@@ -51,8 +51,7 @@ def bilateral_trade(runs: DataFrame, *, ax: Axes) -> None:
         ax.plot(weights, [law(k) for k in weights], "--", color=colour_of(place), linewidth=0.9, zorder=1)
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Equilibrium")
     ax.set_ylim(0, max(1.0, 1.05 * table["efficiency"].max()))
-    ax.set_xlabel("Weight k of the bid in the price")
-    ax.set_ylabel("Share of possible gains or of pairs")
+    ax.set(xlabel="Weight k of the bid in the price", ylabel="Share of possible gains or of pairs")
 
 
 double_auction = bilateral_trade  # the name in earlier versions

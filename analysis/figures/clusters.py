@@ -75,5 +75,4 @@ def clusters(parties: DataFrame, *, ax: Axes) -> None:
 
     ax.yaxis.set_major_locator(MaxNLocator(integer=True))
     ax.set_ylim(bottom=0)
-    ax.set_xlabel("Confidence bound ε")
-    ax.set_ylabel("Number of large clusters")
+    ax.set(xlabel="Confidence bound ε", ylabel="Number of large clusters")

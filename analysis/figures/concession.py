@@ -127,8 +127,7 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
     ax.minorticks_off()
     ax.tick_params(length=2)
     ax.spines[:].set_visible(False)
-    ax.set_xlabel("Second party's β")
-    ax.set_ylabel("First party's β")
+    ax.set(xlabel="Second party's β", ylabel="First party's β")
 
 
 def _tabulate_by_betas(runs: DataFrame, values: "Series[Any]") -> DataFrame:

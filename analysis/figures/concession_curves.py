@@ -62,8 +62,7 @@ def concession_curves(runs: DataFrame, *, ax: Axes) -> None:
             look = {"color": colour_of(seat), "markerfacecolor": face, "markersize": 7, "zorder": 4}
             ax.plot(deal.round + 1, table.worth(seat, deal.outcome), "*", **look)
 
-    ax.set_xlabel("Round")
-    ax.set_ylabel("Own utility")
+    ax.set(xlabel="Round", ylabel="Own utility")
 
 
 def _compute_aspiration_levels(table: Table, seat: int) -> tuple[np.ndarray, np.ndarray] | None:

@@ -93,6 +93,5 @@ def condition_number(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_yscale("log" if (table["time"] > 0).all() else "linear")
     for axis in (ax.xaxis, ax.yaxis):
         axis.set_major_formatter("{x:,g}")
-    ax.set_xlabel("Condition number λₙ/λ₂")
-    ax.set_ylabel("Time to agreement (steps)")
+    ax.set(xlabel="Condition number λₙ/λ₂", ylabel="Time to agreement (steps)")
     note(ax, describe_gaps(table, "agreed"))

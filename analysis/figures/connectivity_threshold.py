@@ -100,6 +100,5 @@ def connectivity_threshold(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_ylim(-0.04, 1.04)
     ax.xaxis.set_major_locator(MaxNLocator(integer=True))
     ax.yaxis.set_major_formatter(PercentFormatter(1.0))
-    ax.set_xlabel("Vertex connectivity")
-    ax.set_ylabel("Problem solved under the worst\nattack (share of runs)")
+    ax.set(xlabel="Vertex connectivity", ylabel="Problem solved under the worst\nattack (share of runs)")
     note(ax, describe_gaps(attacks, "solved"))

@@ -79,5 +79,4 @@ def coordinated_attack(runs: DataFrame, *, ax: Axes) -> None:
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
     log_axis(ax, runs["rounds"])
     ax.set_ylim(-0.03, 1.03)
-    ax.set_xlabel("Rounds k")
-    ax.set_ylabel("Share of runs")
+    ax.set(xlabel="Rounds k", ylabel="Share of runs")

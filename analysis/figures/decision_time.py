@@ -111,8 +111,7 @@ def decision_time(runs: DataFrame, *, ax: Axes) -> None:
         note(ax, f"Some party had not decided in {waiting_count:,} of {plural(len(runs), 'run')}.")
 
     ax.set_xticks(stable_times)
-    ax.set_xlabel("Stabilisation time (rounds)")
-    ax.set_ylabel(str(name_result(runs, "after")))
+    ax.set(xlabel="Stabilisation time (rounds)", ylabel=str(name_result(runs, "after")))
 
 
 def _label_runs(runs: DataFrame) -> list[str]:

@@ -114,8 +114,7 @@ def disagreement(steps: DataFrame, *, ax: Axes) -> None:
             top = max(top, 2 * slowest[0])  # leaves room above the start of the dashed line
     ax.set_ylim(bottom, top)
 
-    ax.set_xlabel(str(name_time(steps)))
-    ax.set_ylabel(str(name_step_result(steps, "disagreement")))
+    ax.set(xlabel=str(name_time(steps)), ylabel=str(name_step_result(steps, "disagreement")))
 
 
 def _split_by_traitors(steps: DataFrame) -> list[tuple[Any, DataFrame]]:

@@ -123,5 +123,4 @@ def dispatch_rounds(runs: DataFrame, *, ax: Axes) -> None:
     is_moving = np.abs(values - values[-1]).max(axis=1) > least_visible
     last_moving = float(np.flatnonzero(is_moving).max(initial=0))
     ax.set_xlim(0, min(len(values) - 1, 10 + 1.15 * last_moving))
-    ax.set_xlabel("Round")
-    ax.set_ylabel(_QUANTITIES[shown])
+    ax.set(xlabel="Round", ylabel=_QUANTITIES[shown])

@@ -58,5 +58,4 @@ def double_spending(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_yscale("log")
     ax.set_ylim(least / 3, 1.3)
     ax.xaxis.set_major_locator(MaxNLocator(integer=True))
-    ax.set_xlabel("Confirmations")
-    ax.set_ylabel("Probability of a double spend")
+    ax.set(xlabel="Confirmations", ylabel="Probability of a double spend")

@@ -115,5 +115,4 @@ def efficiency_liars(runs: DataFrame, *, ax: Axes) -> None:
     ax.axhline(1, color=GREY, linestyle="--", linewidth=0.8, zorder=0, label="Benchmark")
     ax.xaxis.set_major_formatter(PercentFormatter(1, decimals=0))
     ax.yaxis.set_major_formatter(PercentFormatter(1, decimals=0))
-    ax.set_xlabel("Share of traitors")
-    ax.set_ylabel(f"Gain{whose_gain} (share of benchmark)")
+    ax.set(xlabel="Share of traitors", ylabel=f"Gain{whose_gain} (share of benchmark)")

@@ -76,8 +76,7 @@ def false_accepts(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_yscale("log")
     ax.set_ylim(top=1)
     ax.xaxis.set_major_locator(MaxNLocator(integer=True))
-    ax.set_xlabel("Bits k of a hash")
-    ax.set_ylabel("Share of false blocks accepted")
+    ax.set(xlabel="Bits k of a hash", ylabel="Share of false blocks accepted")
 
 
 def _draw(runs: DataFrame, ax: Axes, *, color: str, **look: Any) -> None:

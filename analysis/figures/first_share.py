@@ -77,5 +77,4 @@ def first_share(runs: DataFrame, *, ax: Axes) -> None:
         )  # fmt: skip
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Theory")
     ax.set_ylim(-0.03, 1.03)
-    ax.set_xlabel("Second party's discount factor d₂")
-    ax.set_ylabel(str(name_result(runs, "share")))
+    ax.set(xlabel="Second party's discount factor d₂", ylabel=str(name_result(runs, "share")))

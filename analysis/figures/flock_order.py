@@ -41,5 +41,4 @@ def flock_order(runs: DataFrame, *, ax: Axes) -> None:
     honest = int((runs["robots"] - runs["traitors"]).max())
     ax.axhline(random_order(honest), color=GREY, linestyle="--", linewidth=0.9, label="Random directions")
     ax.set_ylim(0, 1.03)
-    ax.set_xlabel("Noise (rad)")
-    ax.set_ylabel("Order")
+    ax.set(xlabel="Noise (rad)", ylabel="Order")

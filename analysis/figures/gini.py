@@ -61,5 +61,4 @@ def gini(steps: DataFrame, *, ax: Axes) -> None:
     ax.set_xscale("symlog", linthresh=1, linscale=0.3)
     ax.margins(x=0)
     ax.update_datalim([(0, 0)])  # both axes include 0
-    ax.set_xlabel("Step")
-    ax.set_ylabel("Gini coefficient")
+    ax.set(xlabel="Step", ylabel="Gini coefficient")

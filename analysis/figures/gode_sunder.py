@@ -56,5 +56,4 @@ def gode_sunder(runs: DataFrame, *, ax: Axes) -> None:
         label = "Gode and Sunder (1993)"
         ax.plot(x, published, "_", color=GREY, markersize=14, markeredgewidth=1.5, zorder=1, label=label)
     ax.set_xticks(table["market"].unique())
-    ax.set_xlabel("Market")
-    ax.set_ylabel(f"{name_result(runs, 'efficiency').words} (%)")
+    ax.set(xlabel="Market", ylabel=f"{name_result(runs, 'efficiency').words} (%)")

@@ -91,5 +91,4 @@ def incentives(runs: DataFrame, *, ax: Axes) -> None:
     ax.margins(y=0.2)
     ax.set_xlim(-0.05, 1.05)
     ax.xaxis.set_major_formatter(PercentFormatter(1, decimals=0))
-    ax.set_xlabel(f"Share of others who {lie}")
-    ax.set_ylabel(f"Gain from {lying}")
+    ax.set(xlabel=f"Share of others who {lie}", ylabel=f"Gain from {lying}")

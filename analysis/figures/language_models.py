@@ -88,5 +88,4 @@ def language_models(runs: DataFrame, *, ax: Axes) -> None:
     ax.axhline(0, color=GREY, linewidth=0.6, linestyle=":")
     ax.set_xticks(range(len(opponents)), list(opponent_labels.values()), rotation=20, ha="right")
     ax.set_xlim(-0.5, len(opponents) - 0.5)
-    ax.set_xlabel("Opponent")
-    ax.set_ylabel("Gain (utility)")
+    ax.set(xlabel="Opponent", ylabel="Gain (utility)")

@@ -77,8 +77,7 @@ def lorenz(parties: DataFrame, *, ax: Axes) -> None:
     ax.set_xlim(0, 1)
     if not debt_limit:
         ax.set_ylim(0, 1)
-    ax.set_xlabel("Share of parties, poorest first")
-    ax.set_ylabel("Share of all wealth")
+    ax.set(xlabel="Share of parties, poorest first", ylabel="Share of all wealth")
 
 
 def _interpolate_curve(wealth: np.ndarray) -> np.ndarray:

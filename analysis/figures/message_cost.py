@@ -106,8 +106,7 @@ def message_cost(runs: DataFrame, *, ax: Axes) -> None:
     ax.xaxis.set_minor_locator(FixedLocator(party_counts))
     ax.xaxis.set_minor_formatter(NullFormatter())
     _label_lines(ax, line_ends)
-    ax.set_xlabel(str(name_result(runs, "nodes")))
-    ax.set_ylabel("Messages per decision")
+    ax.set(xlabel=str(name_result(runs, "nodes")), ylabel="Messages per decision")
 
 
 def _choose_ticks(party_counts: list[int]) -> list[int]:

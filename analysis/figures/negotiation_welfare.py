@@ -91,8 +91,7 @@ def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
         draw_points(ax, x, points["efficiency"], index, label, line_width=0.9, markersize=3)
 
     ax.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
-    ax.set_xlabel(str(name_result(runs, "opposition")))
-    ax.set_ylabel(str(name_result(runs, "efficiency")))
+    ax.set(xlabel=str(name_result(runs, "opposition")), ylabel=str(name_result(runs, "efficiency")))
 
 
 efficiency = negotiation_welfare  # the name in earlier versions

@@ -57,5 +57,4 @@ def offers(runs: DataFrame, *, ax: Axes) -> None:
     if space.no_deal.any():
         ax.axvline(space.no_deal[0], color=GREY, linewidth=0.6, linestyle=":", zorder=0)
         ax.axhline(space.no_deal[1], color=GREY, linewidth=0.6, linestyle=":", zorder=0)
-    ax.set_xlabel(f"{names[0]}'s utility")
-    ax.set_ylabel(f"{names[1]}'s utility")
+    ax.set(xlabel=f"{names[0]}'s utility", ylabel=f"{names[1]}'s utility")

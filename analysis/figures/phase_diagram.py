@@ -132,8 +132,7 @@ def phase_diagram(runs: DataFrame, *, ax: Axes) -> None:
     ax.tick_params(length=0)
     for axis in (ax.xaxis, ax.yaxis):
         axis.set_major_locator(MaxNLocator(integer=True))
-    ax.set_xlabel(str(name_result(runs, "nodes")))
-    ax.set_ylabel(str(name_factor(runs, "traitors")))
+    ax.set(xlabel=str(name_result(runs, "nodes")), ylabel=str(name_factor(runs, "traitors")))
     gap_counts = [f"{has_gap.sum():,} {gap}" for gap, has_gap in outcome.gaps.items() if has_gap.any()]
     if gap_counts:
         note(ax, f"{len(runs):,} runs: {', '.join(gap_counts)}")

@@ -92,6 +92,5 @@ def price_averaging(runs: DataFrame, *, ax: Axes) -> None:
     ax.margins(y=0.1)
     ax.set_xticks(range(len(networks)), [label.replace(" (", "\n(") for label in networks.values()])
     ax.yaxis.set_major_formatter(PercentFormatter(1, decimals=0))
-    ax.set_xlabel("Network")
-    ax.set_ylabel("Gains that honest traders\nkeep in the worst case")
+    ax.set(xlabel="Network", ylabel="Gains that honest traders\nkeep in the worst case")
     note_missing_baseline(ax, runs, "honest_before")

@@ -54,8 +54,7 @@ def proof_cost(runs: DataFrame, *, ax: Axes) -> None:
     ax.set_xscale("log", base=2)
     ax.xaxis.set_major_formatter(FuncFormatter(lambda blocks, _: _format_block_count(blocks)))
     ax.set_ylim(0)
-    ax.set_xlabel("Blocks B")
-    ax.set_ylabel("Hashes")
+    ax.set(xlabel="Blocks B", ylabel="Hashes")
 
 
 def _format_block_count(blocks: float) -> str:

@@ -76,8 +76,7 @@ def recovery(runs: DataFrame, *, ax: Axes) -> None:
 
     log_axis(ax, runs["processes"])
     ax.set_ylim(0, 2 * ax.get_ylim()[1])  # the upper half has room for the legend
-    ax.set_xlabel("Processes")
-    ax.set_ylabel("Rounds until recovery")
+    ax.set(xlabel="Processes", ylabel="Rounds until recovery")
     unfinished_count = int(runs["recovery_time"].isna().sum())
     if unfinished_count:
         note(ax, f"The deadlock did not end in {unfinished_count:,} of {plural(len(runs), 'run')}.")

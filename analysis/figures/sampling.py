@@ -36,8 +36,7 @@ def sampling(runs: DataFrame, *, ax: Axes) -> None:
         at = part["traitors"] / np.sqrt(voters)
         draw_means(ax, at, part, "decided", place, f"n = {voters:,}", bar_width=1.2, line_width=0.8)
     ax.set_ylim(-0.03, 1.03)
-    ax.set_xlabel("Liars / √n")
-    ax.set_ylabel("Share of runs with a decision in time")
+    ax.set(xlabel="Liars / √n", ylabel="Share of runs with a decision in time")
     if "cut" in table.columns:
         total = plural(int(table["runs"].sum()), "run")
         note(ax, f"{table['cut'].sum():,} of {total} were undecided at the step limit.")

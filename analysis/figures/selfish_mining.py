@@ -40,5 +40,4 @@ def selfish_mining(runs: DataFrame, *, ax: Axes) -> None:
     ax.plot(ends, ends, ":", color=GREY, linewidth=0.9, label="Honest miner")
     ax.set_xlim(0)
     ax.set_ylim(0)
-    ax.set_xlabel("Share of the computing power")
-    ax.set_ylabel("Share of the blocks")
+    ax.set(xlabel="Share of the computing power", ylabel="Share of the blocks")

@@ -54,5 +54,4 @@ def stability_region(runs: DataFrame, *, ax: Axes) -> None:
     ax.plot(*boundary, "--", color=BLACK, linewidth=1, label="Theory")
     ax.set_xlim(0, 1.05 * max(runs["proportional_gain"].max(), 4 / largest))
     ax.set_ylim(0, 1.35 * max(runs["integral_gain"].max(), 4 / largest))  # the legend is above the marks
-    ax.set_xlabel("Proportional gain a")
-    ax.set_ylabel("Integral gain b")
+    ax.set(xlabel="Proportional gain a", ylabel="Integral gain b")

@@ -37,5 +37,4 @@ def stale_blocks(runs: DataFrame, *, ax: Axes) -> None:
     ax.xaxis.set_major_formatter("{x:g}")
     ax.xaxis.set_minor_locator(NullLocator())
     ax.set_ylim(0)
-    ax.set_xlabel("Rounds between two blocks")
-    ax.set_ylabel("Share of stale blocks")
+    ax.set(xlabel="Rounds between two blocks", ylabel="Share of stale blocks")

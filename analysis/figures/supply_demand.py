@@ -102,8 +102,7 @@ def supply_demand(runs: DataFrame, *, ax: Axes) -> None:
     quantities = MaxNLocator(4, integer=True).tick_values(0, unit_count)
     ax.set_xticks([tick for tick in quantities if 0 <= tick <= unit_count])
     ax.set_xlim(0, axis_end)
-    ax.set_xlabel("Units, then deals by period")
-    ax.set_ylabel("Price (monetary units)")
+    ax.set(xlabel="Units, then deals by period", ylabel="Price (monetary units)")
 
 
 def _number_periods(ax: Axes, middles: list[float]) -> None:

@@ -81,5 +81,4 @@ def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
     band(ax, schedules, model.equilibrium)
     controls(ax, model.scenario.interventions)  # draws the ceiling, the floor and the reserve price
     ax.xaxis.set_major_locator(MaxNLocator(4, integer=True))
-    ax.set_xlabel("Units, and deals in order")
-    ax.set_ylabel("Price (monetary units)")
+    ax.set(xlabel="Units, and deals in order", ylabel="Price (monetary units)")

@@ -87,5 +87,4 @@ def tournament(runs: DataFrame, *, ax: Axes) -> None:
         [f"{labels[name]}  {rank}" for name, rank in zip(names, ranks, strict=True)],
     )
     ax.tick_params(axis="both", length=0, labelrotation=0)
-    ax.set_xlabel("Opponent, by rank")
-    ax.set_ylabel("")
+    ax.set(xlabel="Opponent, by rank", ylabel="")

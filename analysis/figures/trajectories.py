@@ -68,8 +68,7 @@ def trajectories(parties: DataFrame, *, ax: Axes) -> None:
     ax.autoscale_view()
     ax.set_xlim(steps[0], _rest(steps, honest))
     _name_lines(parties[(parties["step"] == steps[0]) & (parties["role"] != "traitor")], ax)
-    ax.set_xlabel(str(name_time(parties)))
-    ax.set_ylabel("Opinion")
+    ax.set(xlabel=str(name_time(parties)), ylabel="Opinion")
 
 
 def _name_lines(start: DataFrame, ax: Axes) -> None:

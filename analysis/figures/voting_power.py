@@ -88,5 +88,4 @@ def voting_power(members: DataFrame, *, ax: Axes) -> None:
         ax.plot(theory.index, theory[column], line, color=colour, linewidth=0.9, label=label)
     ax.update_datalim([(at[0], 0)])
     ax.xaxis.set_major_locator(MaxNLocator(5, integer=True, min_n_ticks=1))
-    ax.set_xlabel("Quota q (votes)")
-    ax.set_ylabel("Share of one member")
+    ax.set(xlabel="Quota q (votes)", ylabel="Share of one member")

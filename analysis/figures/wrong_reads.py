@@ -75,5 +75,4 @@ def wrong_reads(runs: DataFrame, *, ax: Axes) -> None:
     ax.yaxis.set_minor_locator(NullLocator())
     ax.yaxis.set_major_formatter(FuncFormatter(lambda value, _: f"{100 * value:g} %"))
     ax.xaxis.set_major_locator(MaxNLocator(integer=True))
-    ax.set_xlabel("Servers that lie")
-    ax.set_ylabel("Wrong reads, worst conduct")
+    ax.set(xlabel="Servers that lie", ylabel="Wrong reads, worst conduct")
