@@ -112,13 +112,8 @@ def dispatch_rounds(runs: DataFrame, *, ax: Axes) -> None:
             ax.plot(values[:, node], color=colour, linewidth=1.0, zorder=2)
         if shown == "power":
             ax.plot(starts, optima[:, node], color=colour, linewidth=0.7, zorder=1, **dashed)
-    ax.plot(
-        [],
-        [],
-        color=colormaps[VALUES](0.4),
-        linewidth=1.0,
-        label="Unit (lighter: greater optimal power)",
-    )
+    label = "Unit (lighter: greater optimal power)"
+    ax.plot([], [], color=colormaps[VALUES](0.4), linewidth=1.0, label=label)
     if shown == "price":
         ax.plot(starts, optima, color=BLACK, linewidth=0.8, zorder=4, **dashed)
     ax.plot([], [], "--", color=BLACK, linewidth=0.8, label="Least cost")
@@ -128,5 +123,4 @@ def dispatch_rounds(runs: DataFrame, *, ax: Axes) -> None:
     is_moving = np.abs(values - values[-1]).max(axis=1) > least_visible
     last_moving = float(np.flatnonzero(is_moving).max(initial=0))
     ax.set_xlim(0, min(len(values) - 1, 10 + 1.15 * last_moving))
-    ax.set_xlabel("Round")
-    ax.set_ylabel(_QUANTITIES[shown])
+    ax.set(xlabel="Round", ylabel=_QUANTITIES[shown])
