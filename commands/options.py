@@ -92,8 +92,7 @@ Design = Annotated[
     ),
 ]
 Points = Annotated[
-    int | None,
-    typer.Option(metavar="N", min=1, help="Number of points of a sample, such as --design sobol."),
+    int | None, typer.Option(metavar="N", min=1, help="Number of points of a sample, such as --design sobol.")
 ]
 Where = Annotated[
     list[str] | None,

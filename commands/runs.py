@@ -56,8 +56,7 @@ def replay(
         list[str] | None, typer.Option("--set", metavar="FACTOR=LEVEL", help="The same as FACTOR=LEVEL.")
     ] = None,
     seed: Annotated[
-        int | None,
-        typer.Option(metavar="N", min=0, help="For a model: the random seed. Default: 0."),
+        int | None, typer.Option(metavar="N", min=0, help="For a model: the random seed. Default: 0.")
     ] = None,
     start: Annotated[
         float | None,

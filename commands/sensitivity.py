@@ -22,8 +22,7 @@ def sensitivity(
     more: options.MoreSettings = None,
     settings: options.Settings = None,
     method: Annotated[
-        str,
-        typer.Option(help="sobol: variance decomposition; morris: quick screening; pawn: distributions."),
+        str, typer.Option(help="sobol: variance decomposition; morris: quick screening; pawn: distributions.")
     ] = "sobol",
     samples: Annotated[
         int | None,

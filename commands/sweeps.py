@@ -103,9 +103,8 @@ def run(
     }
     chosen = chosen.but(**{name: value for name, value in changes.items() if value is not None})
     folder = out or Path("results") / chosen.name
-    if (
-        study in load_catalogue("study") and not factors
-    ):  # the user need not check how accord reads its own files
+    if study in load_catalogue("study") and not factors:
+        # the user need not check how accord reads its own files
         getLogger("accord").setLevel(WARNING)
     with _dry_if(dry_run):
         result = chosen.run(

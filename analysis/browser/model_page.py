@@ -212,15 +212,7 @@ def Run(
                 solara.Text(playback.model.scenario.describe_network(playback.model.network))
             stop = player.pause if player.is_playing else None
             Transport(
-                playback,
-                player.runs,
-                frame,
-                stop,
-                player.play,
-                player.speed,
-                player.choose_speed,
-                to,
-                last,
+                playback, player.runs, frame, stop, player.play, player.speed, player.choose_speed, to, last
             ).key("transport")
             if has_words:
                 with solara.Div(classes=["accord-views"]):

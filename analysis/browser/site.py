@@ -50,9 +50,8 @@ class Site:
         own = load_model(model)
         own_name = get_public_name(own)
         others = {name: kind for name, kind in models.items() if name != own_name}
-        site = cls(
-            {**others, own_name: own}, results, allowance=Allowance(results)
-        )  # the user's model is last
+        # the user's model is last
+        site = cls({**others, own_name: own}, results, allowance=Allowance(results))
         site.code.add_model(own_name, model)
         return site
 

@@ -89,9 +89,8 @@ def _read_stored_clause(result: Result, runs: pd.DataFrame) -> str:
     has_varied_traitors = (runs.filter(["traitors", SHARE]).nunique() > 1).any()
     if not has_varied_traitors:
         return ""
-    stored = str(
-        result.manifest.get("choices", "")
-    )  # in version 0.13.0, the clause was part of a longer line
+    # in version 0.13.0, the clause was part of a longer line
+    stored = str(result.manifest.get("choices", ""))
     return next((clause for clause in (_QUALIFIED_CLAUSE, _CLAUSE) if clause in stored), "")
 
 

@@ -27,11 +27,7 @@ from .frames import select_finished_runs
 from .outcomes import list_numeric_outcomes, list_properties
 from .quantities import quantities
 from .reporter_names import is_user_column
-from .traitor_effects import (
-    add_honest_means,
-    list_effect_columns,
-    replace_gains_by_changes,
-)
+from .traitor_effects import add_honest_means, list_effect_columns, replace_gains_by_changes
 
 __all__ = [
     "Headlines",

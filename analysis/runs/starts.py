@@ -76,9 +76,8 @@ def _draw_start(model_class: type[AgreementModel], scenario: Scenario, seed: See
         return None
     if model_class.involves_user_code(scenario) or find_language_model_parts(scenario):
         return None
-    candidates = list(
-        draw_initial_settings(scenario, seed)
-    )  # an initial state for each placement of traitors
+    # an initial state for each placement of traitors
+    candidates = list(draw_initial_settings(scenario, seed))
     if len(candidates) > 1:  # only the model can try them and keep the worst
         return None
     return _Start(scenario, candidates[0])

@@ -97,9 +97,7 @@ def advise_on_missing_change(runs: pd.DataFrame, name: str) -> str:
 
 
 def replace_gains_by_changes(
-    names: Sequence[str],
-    runs: pd.DataFrame,
-    against: Mapping[str, Any] | None = None,
+    names: Sequence[str], runs: pd.DataFrame, against: Mapping[str, Any] | None = None
 ) -> list[str]:
     """Return some results with the changes in place of the gains, and with those of the honest classes or roles.
 

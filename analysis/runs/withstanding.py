@@ -11,13 +11,7 @@ from ...experiments.frames.quantities import COMBINED
 from ...models.agreement import AgreementModel
 from ...models.verdict import Kind
 
-__all__ = [
-    "Withstanding",
-    "can_judge_withstanding",
-    "judge_withstanding",
-    "list_success_columns",
-    "name_pooled_spots",
-]
+__all__ = ["can_judge_withstanding", "judge_withstanding", "list_success_columns", "name_pooled_spots"]
 
 
 class Withstanding(NamedTuple):

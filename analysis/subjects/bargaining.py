@@ -76,10 +76,7 @@ def first_share(first: float, second: float, deadline: int | None) -> float:
 
 @prediction(Theory.BARGAINING, otherwise=False)
 def is_equilibrium(
-    tactic: Tactic,
-    rivals: Tactic,
-    procedure: Procedure,
-    tactics: OwnTactics = _NO_OWN_TACTICS,
+    tactic: Tactic, rivals: Tactic, procedure: Procedure, tactics: OwnTactics = _NO_OWN_TACTICS
 ) -> bool:
     """Return True if both parties play the equilibrium of alternating offers."""
     both_play_equilibrium = isinstance(tactic, Equilibrium) and isinstance(rivals, Equilibrium)

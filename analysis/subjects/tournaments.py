@@ -26,14 +26,7 @@ from ..statistics.comparisons import compute_sign_test
 from ..statistics.endings import is_cut, read_outcome
 from ..statistics.summary import factors
 
-__all__ = [
-    "Payoffs",
-    "encounters",
-    "have_two_roles",
-    "payoffs",
-    "require_two_sides",
-    "table_of_games",
-]
+__all__ = ["Payoffs", "encounters", "have_two_roles", "payoffs", "require_two_sides", "table_of_games"]
 
 Floats = NDArray[np.float64]
 

@@ -69,11 +69,7 @@ def _shares(name: str, texts: "pd.Series[str]", palette: Palette) -> Panel:
         kinds = [text for text in kinds if text in common]
 
     curves = [
-        curve(
-            f"{name}: {shortened(text, 30)}",
-            (texts == text).groupby("step").mean().to_dict(),
-            colour,
-        )
+        curve(f"{name}: {shortened(text, 30)}", (texts == text).groupby("step").mean().to_dict(), colour)
         for text, colour in zip(kinds, KINDS, strict=False)
         if text in common
     ]

@@ -216,9 +216,8 @@ def _draw_heat_map(model: AgreementModel, trail: Trail) -> dict[str, Any]:
             **_build_value_axis(model),
             "type": "category",
             "data": bin_centres,
-            "axisLabel": {
-                "interval": trail.BINS // 8 - 1
-            },  # the number of skipped labels, so that eight remain
+            # the interval is the number of skipped labels, so that eight remain
+            "axisLabel": {"interval": trail.BINS // 8 - 1},
             "axisTick": {"show": False},
         },
         "visualMap": gradient(0, greatest_log, dimension=3, ends=("1 party", f"{party_count} parties")),

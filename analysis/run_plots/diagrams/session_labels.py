@@ -13,11 +13,7 @@ from ....models.bargaining.domains.trade import Trade
 from ....models.bargaining.session import Table
 from ....models.deals.deal import Ending
 from ...labels import number, shortened
-from .concession_bars import (
-    is_mediated,
-    is_signed,
-    list_shown_sessions,
-)
+from .concession_bars import is_mediated, is_signed, list_shown_sessions
 from .dealings import PARTIES, TERMS
 from .plots import name_in_role
 
