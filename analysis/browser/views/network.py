@@ -17,19 +17,7 @@ from ...subjects.held_values import held
 from ...subjects.mesa_model import is_society, trait_name, traits
 from ...subjects.model_types import has_simulation
 from ...subjects.opinions import shown_opinions, traitors_of
-from ..diagram import (
-    add_labels,
-    foot,
-    is_crowd,
-    is_drawable,
-    links,
-    mark,
-    parties,
-    places,
-    plane,
-    size,
-    symbols,
-)
+from .. import diagram
 from ..honest_mean import add_honest_mean
 from ..node_colours import HELD, Holdings, colour_holdings, explain_colours, get_ledger, name_grey, name_scale
 from ..playback import Playback
@@ -54,10 +42,10 @@ def _has_informative_network(model: AgreementModel) -> bool:
     own diagram of the network. A Mesa model of the class `Society` has this view because its links can change.
     """
     if is_society(model):
-        return is_drawable(model)
+        return diagram.is_drawable(model)
     if Feature.NETWORK not in features(model):
         return False
-    if is_model(model, "price-ledger") or not is_drawable(model) or len(parties(model)) <= 2:
+    if is_model(model, "price-ledger") or not diagram.is_drawable(model) or len(diagram.parties(model)) <= 2:
         return False
     assert has_network(model)
 
@@ -83,9 +71,9 @@ def network(playback: Playback) -> Chart:
     model = playback.model
     assert has_network(model)
     net = model.network
-    all_parties = parties(model)
+    all_parties = diagram.parties(model)
     party_count = len(all_parties)
-    positions = places(model, party_count)
+    positions = diagram.places(model, party_count)
     # A holding is the value that gives a party its colour, and `scale` is the colour scale in the format of ECharts.
     holdings, scale = colour_holdings(playback, party_count)
     tooltip_columns, tooltip_rows = _tabulate_tooltips(model, party_count)
@@ -97,11 +85,11 @@ def network(playback: Playback) -> Chart:
         row: list[Any] = [*position, party.label, holding, *tooltip_row]
         items_by_role.setdefault(party.role, []).append(_build_party_item(row, scale))
 
-    shapes = symbols(items_by_role)
-    link_series = links(net, positions)
+    shapes = diagram.symbols(items_by_role)
+    link_series = diagram.links(net, positions)
     # The page paints a crowd of plain dots itself, instead of ECharts (see chart.vue). This needs a continuous colour
     # scale, and links without arrowheads, whose series has the entry "large".
-    has_crowd = is_crowd(party_count) and _is_continuous(scale) and "large" in link_series
+    has_crowd = diagram.is_crowd(party_count) and _is_continuous(scale) and "large" in link_series
     series = [link_series]
     for role, shape in shapes.items():
         role_series = _draw_role(role, shape, items_by_role[role], tooltip_columns, scale, party_count)
@@ -126,13 +114,13 @@ def network(playback: Playback) -> Chart:
 
     are_links_omitted = net.m > 0 and not link_series["data"]
     chart = {
-        **plane(right=110),
+        **diagram.plane(right=110),
         "nodes": positions[: model.network.n].tolist(),
         "tooltip": {"confine": True},
         "legend": {"top": 0, "left": 0, "itemWidth": 14, "data": legend},
         "visualMap": _drop_unmade_decisions(model, holdings, scale),
         "title": [
-            foot(f"{net.m} links, too many to draw" if are_links_omitted else ""),
+            diagram.foot(f"{net.m} links, too many to draw" if are_links_omitted else ""),
             *name_scale(model, scale),
         ],
         "series": series,
@@ -148,14 +136,15 @@ def network(playback: Playback) -> Chart:
 def _add_party_names(chart: dict[str, Any], model: AgreementModel, names: list[str], positions: Any) -> Chart:
     """Return the chart with a label for each party. The labels keep clear of the symbols and the links."""
     assert has_network(model)
-    radii = np.full(len(names), size(len(names)) / 2 + 1)  # of the symbols, in pixels, with a margin of 1
+    # the radii of the symbols are in pixels, with a margin of 1
+    radii = np.full(len(names), diagram.size(len(names)) / 2 + 1)
     radii[traitors_of(model)] *= _RING_SCALE
     sources, targets, _ = model.network.edge_list
     link_ends = positions[np.column_stack((sources, targets))]
 
     texts = _label_protocol_parties(model, names) if has_simulation(model) else names
     labels = list(map(Label, positions.tolist(), texts, radii.tolist()))
-    return add_labels(chart, labels, link_ends)
+    return diagram.add_labels(chart, labels, link_ends)
 
 
 def _is_continuous(scale: dict[str, Any]) -> bool:
@@ -180,7 +169,7 @@ def _draw_role(
         "name": _name_role(role),
         "z": 3,
         "symbol": shape,
-        "symbolSize": size(party_count),
+        "symbolSize": diagram.size(party_count),
         "dimensions": [
             {"name": "x"},
             {"name": "y"},
@@ -190,7 +179,7 @@ def _draw_role(
             *({"name": name, "type": "ordinal"} for name in columns),
         ],
         "encode": {"itemName": 2, "tooltip": list(range(4, 4 + len(columns)))},
-        "itemStyle": mark(party_count, is_traitor=False),
+        "itemStyle": diagram.mark(party_count, is_traitor=False),
         "data": items,
     }
 
@@ -202,8 +191,8 @@ def _draw_rings(points: Any, party_count: int) -> dict[str, Any]:
         "name": "Traitor",
         "silent": True,
         "z": 4,
-        "symbolSize": _RING_SCALE * size(party_count),
-        "itemStyle": mark(party_count, is_traitor=True),
+        "symbolSize": _RING_SCALE * diagram.size(party_count),
+        "itemStyle": diagram.mark(party_count, is_traitor=True),
         "data": [{"value": point, "visualMap": False} for point in points.tolist()],
     }
 
