@@ -50,11 +50,9 @@ def listed(
     """Return one page of the list of the given runs. Pages are counted from 0."""
     page_runs = runs.iloc[page * MOST : (page + 1) * MOST]
     # A factor with a single level is the same in all runs, so the list leaves it out.
-    setting_columns = [
-        name
-        for name in ("run", *result.factors, "replicate", "status")
-        if not _is_constant_factor(result, name)
-    ]
+    constant = [factor for factor, levels in result.factors.items() if len(levels) <= 1]
+    candidates = ("run", *result.factors, "replicate", "status")
+    setting_columns = [name for name in candidates if name not in constant]
     result_columns = [*find_headlines(result).names, *list_properties(result), "steps"]
     if "value" in runs.columns:
         result_columns.append("value")
@@ -116,7 +114,3 @@ def _format_results(result: Result, runs: pd.DataFrame, name: str) -> list[str]:
         return run_texts(result.runs, name, runs.index)
     except InputError:  # a column of the user's model can have texts
         return [number(value) for value in runs[name]]
-
-
-def _is_constant_factor(result: Result, column: str) -> bool:
-    return column in result.factors and len(result.factors[column]) <= 1

@@ -73,11 +73,9 @@ def explain_missing_columns(frame: pd.DataFrame, asker: str) -> Iterator[None]:
         if isinstance(error, InputError) or find_model_class(frame) is not None:
             raise
         name = frame["model"].iloc[0] if "model" in frame.columns else None
-        fix = (
-            f"import {name} first, so that accord knows the defaults"
-            if name
-            else "keep the column `model`, which accord needs to add missing settings"
-        )
+        fix = "keep the column `model`, which accord needs to add missing settings"
+        if name:
+            fix = f"import {name} first, so that accord knows the defaults"
         raise InputError(f"{asker} needs the column {error}, but the frame does not have it; {fix}") from None
 
 

@@ -128,12 +128,8 @@ def _rebuild_models_with_roles(runs: DataFrame) -> dict[int, Any]:
 
     In such runs, only the model knows which node has which seat. In all others, node 0 has seat 0 and node 1 seat 1.
     """
-    settings_by_run = zip(
-        runs.to_dict("records"),
-        read_field_values(runs, "domain"),
-        read_field_values(runs, "roles"),
-        strict=True,
-    )
+    settings = (read_field_values(runs, name) for name in ("domain", "roles"))
+    settings_by_run = zip(runs.to_dict("records"), *settings, strict=True)
     # nodes from a file or a list can have the names of roles
     has_names = [isinstance(network, File | Given) for network in read_field_values(runs, "network")]
     models = {}

@@ -3,6 +3,7 @@
 import numpy as np
 from pandas import DataFrame
 
+from ..runs.frames import select_last_steps
 from ..statistics.endings import is_cut
 from ..theory.voting_power import banzhaf, shapley_shubik
 
@@ -17,7 +18,7 @@ def final_shares(runs: DataFrame, parties: DataFrame) -> DataFrame:
     The share is 0 if no proposal passed, and missing if the run was cut. Failed runs have no rows, nor have runs of
     versions that recorded no weights.
     """
-    last = parties[parties["step"] == parties.groupby("run")["step"].transform("max")]
+    last = select_last_steps(parties)
     own = last[["run", "party", "label", "weight", "share", "expected_share"]].dropna()
     rows = runs[runs["needed"].notna()].merge(own, on="run").sort_values(["run", "party"], ignore_index=True)
     weights, needed = rows["weight"].to_numpy(dtype=int), rows["needed"].to_numpy(dtype=int)
@@ -25,9 +26,8 @@ def final_shares(runs: DataFrame, parties: DataFrame) -> DataFrame:
     for places in rows.groupby("run").indices.values():
         game = tuple(weights[places].tolist()), int(needed[places[0]])
         if game not in known:
-            known[game] = np.column_stack(
-                (np.divide(game[0], sum(game[0])), shapley_shubik(*game), banzhaf(*game))
-            )
+            vote_shares = np.divide(game[0], sum(game[0]))
+            known[game] = np.column_stack((vote_shares, shapley_shubik(*game), banzhaf(*game)))
         power[places] = known[game]
     return rows.assign(
         share=rows["share"].where(rows["ended"] == "agreed", 0.0).mask(is_cut(rows)),

@@ -38,8 +38,6 @@ def final_disagreement(model: BiasedAveraging) -> float:
     if left > 0 or not bias.any():
         return 0.0
     gain = controller.gain("integral" if isinstance(controller, Integral) else "proportional")
-    return (
-        float(np.linalg.norm(proportional_residual(model.laplacian.toarray(), bias, gain)))
-        if left == 0
-        else inf
-    )
+    if left < 0:
+        return inf
+    return float(np.linalg.norm(proportional_residual(model.laplacian.toarray(), bias, gain)))

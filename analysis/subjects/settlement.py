@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping
-from itertools import product
+from itertools import product, starmap
 from math import nan
 from typing import Any, NamedTuple
 
@@ -96,10 +96,7 @@ class Defences(NamedTuple):
         return f"only {used[0]}" if used else "no defences"
 
 
-_ALL_DEFENCES = [
-    Defences(averaging, quorum, proofs)
-    for averaging, quorum, proofs in product(("no", "trimmed", "plain"), (True, False), (True, False))
-]
+_ALL_DEFENCES = list(starmap(Defences, product(("no", "trimmed", "plain"), (True, False), (True, False))))
 BY_NAME = {defences.name: defences for defences in _ALL_DEFENCES}
 """All sets of defences, by their values in the column `defences`."""
 

@@ -58,11 +58,9 @@ def _write_heading(model: AgreementModel) -> str:
 def _explain_marks(model: AgreementModel) -> str:
     values = held(model)
     assert values is not None
-    return (
-        "Each line is one party."
-        if len(values) <= Trail.FEW
-        else "Colours show how many parties have each value."
-    )
+    if len(values) <= Trail.FEW:
+        return "Each line is one party."
+    return "Colours show how many parties have each value."
 
 
 @view(

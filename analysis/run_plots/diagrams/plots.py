@@ -9,7 +9,7 @@ import numpy as np
 from ...labels import number, party_name, shortened
 from ...styles.label_places import Label
 from ...styles.style import VERMILION
-from ...subjects.opinions import traitors_of
+from ...subjects.opinions import hull, traitors_of
 
 if TYPE_CHECKING:
     from ....models.agreement import AgreementModel
@@ -89,9 +89,7 @@ class Axis(NamedTuple):
     @classmethod
     def around(cls, name: str, values: Any, below: float = 0.06, above: float = 0.1) -> "Axis":
         """Return an axis for some values, with room at both ends as shares of their range. NaN is ignored."""
-        finite = np.asarray(values, dtype=float)
-        finite = finite[np.isfinite(finite)]
-        low, high = (float(finite.min()), float(finite.max())) if len(finite) else (0.0, 1.0)
+        low, high = hull(np.asarray(values, dtype=float)) or (0.0, 1.0)
         # Equal values have no range, so their size serves instead, or 1 if they are 0.
         extent = (high - low) or abs(high) or 1.0
         return cls(name, low - below * extent, high + above * extent)
