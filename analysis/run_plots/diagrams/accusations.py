@@ -102,22 +102,13 @@ def accusations(model: "Market") -> Plot:
     if network.m <= _MAX_LINKS:
         sources, targets, _ = network.edge_list
     # `ways` joins separate segments into the points of one line.
-    marks = [
-        Mark("line", "", GREY, ways(positions[sources], positions[targets]), size=choose_link_size(network.m))
-    ]
+    links = ways(positions[sources], positions[targets])
+    marks = [Mark("line", "", GREY, links, size=choose_link_size(network.m))]
     for kind, pairs in summary.arrows.items():
         line_style, colour = _LINE_STYLES[kind]
         accusers, accused = np.transpose(pairs)
-        marks.append(
-            Mark(
-                line_style,
-                kind,
-                colour,
-                ways(positions[accusers], positions[accused]),
-                size=0.8,
-                arrows_to=node_size,
-            )
-        )
+        arrows = ways(positions[accusers], positions[accused])
+        marks.append(Mark(line_style, kind, colour, arrows, size=0.8, arrows_to=node_size))
 
     # The last entry of a role selects its nodes, as a mask or as their numbers.
     roles: Any = (
@@ -131,23 +122,9 @@ def accusations(model: "Market") -> Plot:
         shows_names = network.n <= NAMED and name in ("Buyer", "Seller")
         side: Any = "around" if shows_names else "tooltip"
         symbol_size = node_size * (0.6 if symbol == "cross" else 1)
-        marks.append(
-            Mark(
-                symbol,
-                name,
-                colour,
-                positions[nodes],
-                texts=labels[nodes].tolist(),
-                size=symbol_size,
-                side=side,
-            )
-        )
+        texts = labels[nodes].tolist()
+        marks.append(Mark(symbol, name, colour, positions[nodes], texts, size=symbol_size, side=side))
 
     title = f"Period {model.clock}: {plural(len(summary.banned), 'banned trader')}"
-    return Plot(
-        title,
-        Axis.around("", positions[:, 0], below=0.1),
-        Axis.around("", positions[:, 1], below=0.1),
-        marks,
-        nodes=positions,
-    )
+    x, y = (Axis.around("", positions[:, axis], below=0.1) for axis in (0, 1))
+    return Plot(title, x, y, marks, nodes=positions)

@@ -45,11 +45,10 @@ def answers(model: "StoreModel") -> Sketch:
     cells_by_label = {}
     for client in clients:
         shown = commands_by_client[client][first_shown:]
-        cells = [
+        cells_by_label[model.label(client)] = [
             _build_cell(command, is_wrong=command in wrong_answers, has_several_keys=has_several_keys)
             for command in shown
         ]
-        cells_by_label[model.label(client)] = cells
 
     sketch = Sketch()
     colours = {_WRITE: GREEN, _READ: BLUE, _WRONG: VERMILION, _OPEN: GREY}

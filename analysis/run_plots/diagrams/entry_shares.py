@@ -22,12 +22,11 @@ _SHARES: dict[str, tuple[Kind, str]] = {
 }
 
 
-@diagram(
-    "Shares of entries",
-    model="price-ledger",
-    fits=lambda model: model.network.n <= MAX_DRAWN_SERVERS,
-    place=1,
-)
+def _fits(model: "PriceLedger") -> bool:
+    return model.network.n <= MAX_DRAWN_SERVERS
+
+
+@diagram("Shares of entries", model="price-ledger", fits=_fits, place=1)
 def entry_shares(model: "PriceLedger") -> Plot:
     """Only the honest servers that are not witnesses count."""
     columns = model.step_columns()

@@ -26,10 +26,8 @@ def holdings(model: "Exchange") -> list[Plot]:
         rates = np.where(np.isfinite(rates), rates, np.nan)
         theory: Any = [("diamond", "Theory, if nobody lies", GREY, np.full(len(rates), price))]
         title = f"Step {model.clock}: what the first good is truly worth to each party{broken}"
-        return [
-            rows(title, "Worth (units of the second good)", model, rates, sides(model), theory),
-            gains(model),
-        ]
+        bars = rows(title, "Worth (units of the second good)", model, rates, sides(model), theory)
+        return [bars, gains(model)]
     wealth = model.wealth
     start: Any = [("diamond", "At the start", GREY, wealth - model.gains())]
     most, least = number(wealth.max(), short=True), number(wealth.min(), short=True)
@@ -38,9 +36,5 @@ def holdings(model: "Exchange") -> list[Plot]:
     if np.isnan(ginis).all():
         return [bars]
     line = [Mark("line", "", PURPLE, by_step(ginis))]
-    return [
-        bars,
-        course(
-            "Inequality: 0 if all are equal, 1 if one has all", "Gini coefficient", line, model.clock, 0, 1
-        ),
-    ]
+    inequality_title = "Inequality: 0 if all are equal, 1 if one has all"
+    return [bars, course(inequality_title, "Gini coefficient", line, model.clock, 0, 1)]

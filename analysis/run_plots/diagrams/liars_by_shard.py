@@ -29,17 +29,12 @@ def liars_by_shard(model: "Shards") -> Plot:
     shards = np.arange(len(model.sizes))
     liars = np.bincount(model.places[: model.scenario.traitors], minlength=len(shards))
     limits = (np.column_stack([shards + aside, model.tolerated]) for aside in (-0.5, 0.5))
+    left, right = shards - 0.4, shards + 0.4
     marks = [
-        Mark(
-            "box",
-            "Honest nodes",
-            "#99c7e0",
-            np.column_stack([shards - 0.4, liars, shards + 0.4, model.sizes]),
-        ),
-        Mark("box", "Liars", VERMILION, np.column_stack([shards - 0.4, 0 * liars, shards + 0.4, liars])),
+        Mark("box", "Honest nodes", "#99c7e0", np.column_stack([left, liars, right, model.sizes])),
+        Mark("box", "Liars", VERMILION, np.column_stack([left, 0 * liars, right, liars])),
         Mark("line", "Tolerated liars", BLACK, ways(*limits)),
     ]
     nodes = Axis("Nodes", 0, 1.05 * model.sizes.max(), counts=True)
-    return Plot(
-        story(model, liars), Axis("Shard", -0.7, len(shards) - 0.3, counts=True), nodes, marks, (1, 1.1)
-    )
+    shard_axis = Axis("Shard", -0.7, len(shards) - 0.3, counts=True)
+    return Plot(story(model, liars), shard_axis, nodes, marks, (1, 1.1))

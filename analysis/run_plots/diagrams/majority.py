@@ -36,9 +36,6 @@ def majority(model: "Sampling") -> Plot:
             Mark("dot", "", colour, points[-1]),
         ]
     voters = f"{plural(len(model.opinions) - traitors, 'honest voter')} and {plural(traitors, 'traitor')}"
-    return Plot(
-        f"Step {model.clock}: {voters}; {share(steps['decided'][-1], short=True)} have decided",
-        Axis("Step", 0, max(1.02 * model.clock, 10), counts=True),
-        Axis("Share of the honest voters", -0.03, 1.03),
-        marks,
-    )
+    title = f"Step {model.clock}: {voters}; {share(steps['decided'][-1], short=True)} have decided"
+    step_axis = Axis("Step", 0, max(1.02 * model.clock, 10), counts=True)
+    return Plot(title, step_axis, Axis("Share of the honest voters", -0.03, 1.03), marks)

@@ -38,18 +38,13 @@ def offer_space(model: "Negotiation") -> Plot:
     digits, (first, second) = 4 - int(np.floor(np.log10(np.abs(space.outcomes).max() or 1))), space.no_deal
     outcomes = space.outcomes.round(digits)
     frontier = space.frontier[some(len(space.frontier), _OFFERS)].round(digits)
+    shown_outcomes = outcomes[some(len(outcomes), _OUTCOMES)]
+    no_deal_lines = ways([(first, y.low), (x.low, second)], [(first, y.high), (x.high, second)])
     marks = [
-        Mark(
-            "dot", "All outcomes", "#9a9a9a59", outcomes[some(len(outcomes), _OUTCOMES)], (), 0.3, "tooltip"
-        ),
+        Mark("dot", "All outcomes", "#9a9a9a59", shown_outcomes, (), 0.3, "tooltip"),
         Mark("line", "Frontier", GREY, frontier if space.is_curve else [], size=0.75),
         Mark("dot", "Frontier", GREY, frontier, (), 0.5, "tooltip"),
-        Mark(
-            "dotted",
-            "No deal",
-            GREY,
-            ways([(first, y.low), (x.low, second)], [(first, y.high), (x.high, second)]),
-        ),
+        Mark("dotted", "No deal", GREY, no_deal_lines),
     ]
     colours = colours_of(model, table)
     for seat, name in (names | {MEDIATOR: "the mediator"}).items():
@@ -64,13 +59,11 @@ def offer_space(model: "Negotiation") -> Plot:
         marks.append(Mark(_KINDS[marker], name, "#00000000", point, [name], 1.3, "tooltip", edge=colour))
     if (deal := table.deal) and deal.outcome is not None:
         text = _text(deal.ending.value.capitalize(), deal.round, table, deal.outcome)
-        marks.append(
-            Mark("star", "Deal", YELLOW, outcomes[deal.outcome], [text], 1, "tooltip", steps=[deal.round + 1])
-        )
+        point = outcomes[deal.outcome]
+        marks.append(Mark("star", "Deal", YELLOW, point, [text], 1, "tooltip", steps=[deal.round + 1]))
     is_part = len(table.nodes) > 2 or len(model.tables) > 1
-    return Plot(
-        f"Session 1 of {len(model.tables)}, 2 of {len(table.nodes)} parties" if is_part else "", x, y, marks
-    )
+    title = f"Session 1 of {len(model.tables)}, 2 of {len(table.nodes)} parties" if is_part else ""
+    return Plot(title, x, y, marks)
 
 
 def _text(subject: str, when: int, table: Table, outcome: int) -> str:

@@ -56,13 +56,11 @@ def colours_of(model: "Negotiation", table: Table) -> dict[int, str]:
     return {**colours, MEDIATOR: GREY}
 
 
-@diagram(
-    "Offers and limits",
-    model="negotiation",
-    fits=lambda run: not has_sessions_on_links(run),
-    place=0,
-    main=True,
-)
+def _fits(model: "Negotiation") -> bool:
+    return not has_sessions_on_links(model)
+
+
+@diagram("Offers and limits", model="negotiation", fits=_fits, place=0, main=True)
 def offers(model: "Negotiation") -> list[Plot]:
     """Lines are offers. A party prefers no deal to anything beyond its limit, so a deal must be in the green zone."""
     table: Table = model.tables[0]  # a negotiating table, at which each party has a seat
@@ -114,12 +112,8 @@ def offers(model: "Negotiation") -> list[Plot]:
     elif not find_acceptable_outcomes(table.bargain.profiles).any():
         detail = ". No offer could suit all"
 
-    offers_plot = Plot(
-        _describe_state(model, table, detail),
-        Axis(model.step_noun.capitalize(), *step_range, counts=True),
-        Axis.around(axis_name, scale),
-        marks,
-    )
+    step_axis = Axis(model.step_noun.capitalize(), *step_range, counts=True)
+    offers_plot = Plot(_describe_state(model, table, detail), step_axis, Axis.around(axis_name, scale), marks)
     if is_one_number:
         return [offers_plot]
     return [offers_plot, _plot_terms(table, offers_by_seat, names, colours)]
@@ -154,9 +148,8 @@ def _describe_state(model: "Negotiation", table: Table, detail: str) -> str:
     if deal is None:
         return f"Step {model.clock}: no deal yet{detail}"
     if deal.outcome is None:
-        return (
-            f"Step {deal.round + 1}: no deal, {_ENDINGS.get(deal.ending, 'a party gave no answer')}{detail}"
-        )
+        reason = _ENDINGS.get(deal.ending, "a party gave no answer")
+        return f"Step {deal.round + 1}: no deal, {reason}{detail}"
     story = f"Step {deal.round + 1}: a deal{detail}"
     if deal.ending is Ending.BREACHED:
         story += ", but a traitor breaks it"
@@ -292,9 +285,5 @@ def _plot_terms(table: Table, offers_by_seat: Any, names: Any, colours: Any) -> 
     for seat, offered in offers_by_seat.items():
         placeholder = [(np.nan, np.nan)] if len(offered) else []
         marks.append(Mark("line", f"Offers of {names[seat]}", colours[seat], placeholder))
-    return Plot(
-        title,
-        Axis("", -0.15, 1.15),
-        Axis("", names=[fill(shortened(issue.name, 32), 12) for issue in issues]),
-        marks,
-    )
+    issue_names = [fill(shortened(issue.name, 32), 12) for issue in issues]
+    return Plot(title, Axis("", -0.15, 1.15), Axis("", names=issue_names), marks)

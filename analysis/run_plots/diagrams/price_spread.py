@@ -58,9 +58,8 @@ def _network(model: "PriceLedger") -> Plot:
     network, states = model.network, _states(model)
     where, links = _drawing(model)
     size = float(np.clip(9 / np.sqrt(network.n), 0.25, 1.5))
-    has_names = network.n <= _MAX_LABELLED_SERVERS and not all(
-        str(label).isdigit() for label in network.node_labels
-    )
+    are_numbered = all(str(label).isdigit() for label in network.node_labels)
+    has_names = network.n <= _MAX_LABELLED_SERVERS and not are_numbered
     reasons = Reasons(model)
 
     marks = [Mark("line", "", GREY, links, size=choose_link_size(network.m))]

@@ -43,17 +43,15 @@ def proof_tree(model: "Disks") -> Plot:
     below = points[points[:, 1] < len(audit.way)]
     marks = [Mark("line", "", GREY, ways(below + half * (0, 1), (below + 1 - half) * (0, 1)), size=0.5)]
     for kind, colour in _COLOURS.items():  # half transparent, so that text is readable in both themes
-        marks.append(
-            Mark("box", kind, f"{colour}80", np.hstack([points - half, points + half])[kinds == kind])
-        )
+        corners = np.hstack([points - half, points + half])[kinds == kind]
+        marks.append(Mark("box", kind, f"{colour}80", corners))
     result, colour, sign = ("accepted", BLUE, "=") if audit.believed else ("rejected", VERMILION, "≠")
     steps = [max(ceil(audit.time), 1)] * len(points)
     marks.append(Mark("dot", "", "#00000000", points, tooltips.tolist(), 3, "tooltip", steps=steps))
     marks.append(Mark("label", "", "", points, texts.tolist(), min(1, 25 / top), "inside"))
     marks.append(Mark("label", "", colour, (_ASIDE / 2, top), [sign], 1.6, "inside"))
-    title = (
-        f"Claim by {prover}, checked by {verifier} at time {number(audit.time)}:\n{result}: it {audit.why}"
-    )
+    title = f"Claim by {prover}, checked by {verifier} at time {number(audit.time)}:\n"
+    title += f"{result}: it {audit.why}"
     return Plot(title, Axis("", -1.8, 1.8), Axis("", -2 * half[1], top + 2 * half[1]), marks)
 
 

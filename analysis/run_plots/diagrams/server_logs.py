@@ -10,7 +10,7 @@ from ....agents.stores.command import Command
 from ....agents.stores.registers.base import Consistency
 from ....models.messages.borders import Border
 from ....models.messages.channels import Row
-from ....models.stores.histories import Access
+from ....models.stores.histories import Access, Operation
 from ....models.stores.registers.consistency import wrong_reads
 from ...labels import number, party_name, plural, shortened
 from ...styles.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
@@ -178,9 +178,8 @@ def _build_client_rows(
 ) -> tuple[dict[int, Sequence[Cell | None]], list[str]]:
     """Return the cells of each client, and sentences about all answers."""
     history = run.history
-    summary = [
-        f"Step {run.clock}: {len(run.returned):,} of {plural(run.scenario.asked, 'command')} answered."
-    ]
+    asked = plural(run.scenario.asked, "command")
+    summary = [f"Step {run.clock}: {len(run.returned):,} of {asked} answered."]
 
     commands = {}
     for client in clients:
@@ -191,11 +190,9 @@ def _build_client_rows(
     # each client has its own disk, but all clients share the keys of the other stores
     is_disk = hasattr(run, "audits")
     store_histories = list(commands.values()) if is_disk else [history]
-    wrong_answers = {
-        read
-        for store_history in store_histories
-        for read in wrong_reads(store_history, initial=0, overlapping=not is_safe)
-    }
+    wrong_answers: set[Operation] = set()
+    for store_history in store_histories:
+        wrong_answers.update(wrong_reads(store_history, initial=0, overlapping=not is_safe))
 
     lies = []
     if is_disk and hasattr(run, "told"):  # `told` returns the answers of the servers

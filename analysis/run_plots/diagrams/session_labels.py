@@ -79,11 +79,8 @@ def label_offers(model: "Negotiation") -> dict[Table, str]:
     has_room = model.network.n <= PARTIES and len(model.tables) <= TERMS
     if not is_one_number or not has_room or isinstance(model.scenario.domain, Pie):
         return {}
-    return {
-        table: _describe_offers(model, table)
-        for table in list_shown_sessions(model.tables)
-        if not is_signed(table)
-    }
+    shown_tables = list_shown_sessions(model.tables)
+    return {table: _describe_offers(model, table) for table in shown_tables if not is_signed(table)}
 
 
 def _describe_offers(model: "Negotiation", table: Table) -> str:
@@ -142,10 +139,8 @@ def describe_terms(model: "Negotiation", table: Any) -> str:
     if isinstance(model.scenario.domain, Trade):
         price = _write_price(table, table.deal.outcome)
         return f"at {price}" if len(model.tables) > _MAX_SESSIONS_WITH_LONG_PRICES else f"price = {price}"
-    lines = [
-        f"{issue} = {number(value, short=True)}"
-        for issue, value in table.space.outcome(table.deal.outcome).items()
-    ]
+    terms = table.space.outcome(table.deal.outcome)
+    lines = [f"{issue} = {number(value, short=True)}" for issue, value in terms.items()]
     if len(lines) > MAX_LINES_OF_TERMS:
         lines[MAX_LINES_OF_TERMS - 1 :] = [f"and {len(lines) - MAX_LINES_OF_TERMS + 1} more"]
     if isinstance(model.scenario.domain, Pie):

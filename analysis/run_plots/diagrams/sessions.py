@@ -38,16 +38,11 @@ def sessions(model: "Negotiation") -> Plot:
     offers = label_offers(model)
     blocked = [table for table in tables if is_blocked_by_lies(table)]
     cross_labels = [offers.get(table, "") for table in blocked] if offers else []
-    terms = [
-        (where[list(table.nodes)].mean(axis=0), text)
-        for table, text in offers.items()
-        if table not in blocked
-    ]
+    unblocked = [table for table in offers if table not in blocked]
+    terms = [(where[list(table.nodes)].mean(axis=0), offers[table]) for table in unblocked]
     signed = [table for table in tables if is_signed(table)]
-    if (
-        model.network.n <= PARTIES
-        and len(signed) * min(len(tables[0].space.issues), MAX_LINES_OF_TERMS) <= TERMS
-    ):
+    lines_per_deal = min(len(tables[0].space.issues), MAX_LINES_OF_TERMS)
+    if model.network.n <= PARTIES and len(signed) * lines_per_deal <= TERMS:
         terms += [(where[list(table.nodes)].mean(axis=0), describe_terms(model, table)) for table in signed]
         terms += label_last_offers(model, where, {node for table in signed for node in table.nodes})
     elif signed:

@@ -21,19 +21,17 @@ _SIZE = np.array([0.88, 0.75])  # of a box, as shares of the distances between t
 
 def story(model: "Shards", liars: Any) -> str:
     """Return how many shards have too many liars now, and how often this has happened."""
-    text = (
-        f"Shards with too many liars at step {model.clock}: {(liars > model.tolerated).sum()} of {len(liars)}"
-    )
+    fallen = (liars > model.tolerated).sum()
+    text = f"Shards with too many liars at step {model.clock}: {fallen} of {len(liars)}"
     unsafe = np.count_nonzero(model.step_columns()["disagreement"])
     return f"{text}\nSteps with such a shard: {unsafe} of {model.clock}" if model.clock else text
 
 
-@diagram(
-    "Shards",
-    model="shards",
-    fits=lambda run: len(run.places) <= _NODES and len(run.sizes) <= _SHARDS,
-    place=0,
-)
+def _fits(model: "Shards") -> bool:
+    return len(model.places) <= _NODES and len(model.sizes) <= _SHARDS
+
+
+@diagram("Shards", model="shards", fits=_fits, place=0)
 def shard_boxes(model: "Shards") -> Plot:
     """Boxes are shards, and red diamonds are liars. A shard with a red border has more liars than it tolerates."""
     count, traitors = len(model.sizes), model.scenario.traitors  # liars have the lowest numbers
@@ -44,19 +42,16 @@ def shard_boxes(model: "Shards") -> Plot:
     ranks = np.zeros(len(model.places), dtype=int)  # of the nodes within their shards
     for shard, size in enumerate(model.sizes):
         ranks[model.places == shard] = np.arange(size)
-    where = (
-        corners[model.places] + _SIZE * (np.column_stack(np.divmod(ranks, side)[::-1]) + 0.5) / side
-    ).round(3)
+    cells = np.column_stack(np.divmod(ranks, side)[::-1])
+    where = (corners[model.places] + _SIZE * (cells + 0.5) / side).round(3)
     names = [f"node {node}" for node in range(len(where))]
     dot = float(np.clip(23 / max(columns, rows) / side, 0.2, 1.4))
     marks = [
         Mark("dot", "Honest node", BLUE, where[traitors:], names[traitors:], dot, "tooltip"),
         Mark("diamond", "Liar", VERMILION, where[:traitors], names[:traitors], dot, "tooltip"),
     ]
-    for colour, width, own in (
-        (GREY, 0.5, liars <= model.tolerated),
-        (VERMILION, 1.5, liars > model.tolerated),
-    ):
+    has_fallen = liars > model.tolerated
+    for colour, width, own in ((GREY, 0.5, ~has_fallen), (VERMILION, 1.5, has_fallen)):
         marks.append(Mark("line", "", colour, corners[own, None] + _SIZE * _FRAME, size=width))
         texts = [f"{lying} of {size} lie" for lying, size in zip(liars[own], model.sizes[own], strict=True)]
         if count <= _TITLED:

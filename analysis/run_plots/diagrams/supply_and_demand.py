@@ -83,9 +83,8 @@ def _mark_curves(model: "Market") -> Iterator[Mark]:
             _, side_name, side_colour, _ = curves[0]
             sign = -1 if buys else 1  # demand falls, and supply rises
             sorted_claims = sign * np.sort(sign * claimed_worths)
-            yield Mark(
-                "dashed", f"Claimed {side_name.lower()}", side_colour, _build_stairs(sorted_claims), size=0.7
-            )
+            stairs = _build_stairs(sorted_claims)
+            yield Mark("dashed", f"Claimed {side_name.lower()}", side_colour, stairs, size=0.7)
 
         # The point of a unit is in the middle of its step of the curve.
         points = np.column_stack([np.arange(len(owners)) + 0.5, true_worths])

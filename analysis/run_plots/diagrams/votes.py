@@ -88,9 +88,8 @@ def _compose_title(model: "Treaty") -> str:
     summary = f"{sum(len(deal.parties) for deal in deals)} of {len(model.honest)} honest countries ratify"
     if len(deals) > 1:
         summary = f"{len(deals)} different treaties are ratified"
-    return (
-        f"Step {model.clock}: {summary}; {setup.approving(0)} approve, {plural(setup.needed, 'vote')} needed"
-    )
+    needed = plural(setup.needed, "vote")
+    return f"Step {model.clock}: {summary}; {setup.approving(0)} approve, {needed} needed"
 
 
 def _read_traitor_votes(model: "Treaty") -> dict[int, list[Any]]:

@@ -236,9 +236,8 @@ class SequenceChart(Content):
 
 def _taking_part(lines: Iterable[Line]) -> tuple[int, ...]:
     """Return the parties in the given lines, ascending."""
-    return tuple(
-        sorted({party for line in lines for party in (*line.parties, line.sender) if party is not None})
-    )
+    parties = {party for line in lines for party in (*line.parties, line.sender) if party is not None}
+    return tuple(sorted(parties))
 
 
 def _labels(model: AgreementModel, parties: Iterable[int]) -> dict[int, str]:

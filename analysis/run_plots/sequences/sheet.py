@@ -22,6 +22,7 @@ _LEFT = 0.45  # width of the margin with the times, in inches
 _SMALL, _SIZE, _LARGE = 6, 6.5, 7  # font sizes in points
 _MAX_WIDTH = 6.5  # inches; a wider chart would shrink on a page, and its smallest texts with it
 _DASHES: Any = (0, (3, 2))
+_LOST_IN_KEY: dict[str, Any] = {"color": BLACK, "marker": "x", "ms": 4, "ls": "--", "lw": 0.8}
 
 
 class Sheet:
@@ -162,13 +163,7 @@ class Sheet:
         kinds = {line.kind for line in self.chart.lines}
         used = {mark.meaning: _mark(kind) for kind, mark in MARKS.items() if kind in kinds}
         if "lost" in kinds:
-            used["never arrives, drawn when sent"] = {
-                "color": BLACK,
-                "marker": "x",
-                "ms": 4,
-                "ls": "--",
-                "lw": 0.8,
-            }
+            used["never arrives, drawn when sent"] = _LOST_IN_KEY
         if set(self.chart.traitors) & set(self.chart.parties):
             used["traitor"] = {"color": VERMILION, "ls": _DASHES, "lw": 0.8}
         return used

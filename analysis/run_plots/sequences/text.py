@@ -140,10 +140,10 @@ class Page:
         low, high = (start + 1, start + self.step - 2) if right else (start - self.step + 2, start - 1)
         text = f" {line.text} "
         if len(text) + 1 > high - low + 1:
-            reach = (
-                (start + 1, min(e for e in ends if e > start) - 2) if right else (max(ends) + 2, start - 1)
-            )
-            low, high = reach
+            if right:
+                high = min(end for end in ends if end > start) - 2
+            else:
+                low = max(ends) + 2
         if len(text) + 1 > high - low + 1:
             return self._told(line)
         self._write(row, low + (high - low + 1 - len(text)) // 2, text)
