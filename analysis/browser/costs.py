@@ -39,17 +39,11 @@ def _list_gain_tiles(model: SocietyRun) -> list[Tile]:
         classes = model.mesa_model._class_names_of_accord
         gaining = {name for name, gain in zip(classes, gains, strict=True) if gain}
         by_class = average_honest_gains_by_class(gains, classes, model.honest)
-        means = {
-            (f"Gain per honest {name}", f"honest_gain_{name}"): mean
-            for name, mean in by_class.items()
-            if name in gaining
-        }
+        shown = [name for name in by_class if name in gaining]
+        means = {(f"Gain per honest {name}", f"honest_gain_{name}"): by_class[name] for name in shown}
     means["Gain per traitor", "traitor_gain"] = average_gains(gains[model.traitors])
-    return [
-        Tile(title, number(mean, short=True), column=column)
-        for (title, column), mean in means.items()
-        if pd.notna(mean)
-    ]
+    known = {key: number(mean, short=True) for key, mean in means.items() if pd.notna(mean)}
+    return [Tile(title, text, column=column) for (title, column), text in known.items()]
 
 
 def _list_headline_tiles(model: AgreementModel) -> list[Tile]:

@@ -262,13 +262,8 @@ def curve(
 def mark(name: str, step: float, vertical: dict[str, Any]) -> dict[str, Any]:
     """Return a dotted vertical line at a step."""
     ends = [[step, vertical["min"]], [step, vertical["max"]]]
-    return {
-        **_GUIDE,
-        "name": name,
-        "color": GREY,
-        "data": ends,
-        "lineStyle": {"width": 1.5, "type": "dotted"},
-    }
+    dotted = {"width": 1.5, "type": "dotted"}
+    return {**_GUIDE, "name": name, "color": GREY, "data": ends, "lineStyle": dotted}
 
 
 def chart(panels: Sequence[Panel], last: float, height: int, along: str = "Step") -> dict[str, Any]:

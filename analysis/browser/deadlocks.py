@@ -22,10 +22,8 @@ def explain_deadlocks(playback: Playback) -> list[str]:
     if not isinstance(model, Negotiation) or model.running or has_person(model.scenario):
         return []
 
-    run = pd.DataFrame(
-        [{**playback.canonical.settings, **model.outcome(), "max_steps": model.scenario.max_steps}]
-    )
-    if cautions := list_deadlock_cautions(run, model.Scenario):
+    row = {**playback.canonical.settings, **model.outcome(), "max_steps": model.scenario.max_steps}
+    if cautions := list_deadlock_cautions(pd.DataFrame([row]), model.Scenario):
         return [str(caution) for caution in cautions]
 
     # A sweep blames only the default tactic, and only without traitors. The sessions of a run reveal more.

@@ -149,12 +149,8 @@ def foot(text: str) -> dict[str, Any]:
 def plane(right: int = 20) -> dict[str, Any]:
     """Return a coordinate plane without visible axes. `right` is its right margin in pixels."""
     axis = {"type": "value", "show": False, "min": -0.04 * SIDE, "max": 1.04 * SIDE}
-    return {
-        "animation": False,
-        "grid": {"left": 20, "right": right, "top": 34, "bottom": 20},
-        "xAxis": axis,
-        "yAxis": axis,
-    }
+    grid = {"left": 20, "right": right, "top": 34, "bottom": 20}
+    return {"animation": False, "grid": grid, "xAxis": axis, "yAxis": axis}
 
 
 def segments(data: list[Any], **options: Any) -> dict[str, Any]:

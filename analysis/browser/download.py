@@ -43,11 +43,8 @@ def frames_of(playback: Playback) -> bytes:
     with playback.lock:
         model = playback.model
         record = model.recorded()
-        frames: dict[str, Any] = {
-            "run": {key: [value] for key, value in record.run.items()},
-            "steps": record.steps,
-            "parties": record.parties,
-        }
+        run = {key: [value] for key, value in record.run.items()}
+        frames: dict[str, Any] = {"run": run, "steps": record.steps, "parties": record.parties}
         # A page records only what its charts need. If frames are missing, the run is repeated with all of them.
         # `frame_outcomes` has all frames that the model declares, and `model.record` names the recorded ones.
         has_all_frames = model.frame_outcomes.keys() <= model.record

@@ -38,13 +38,8 @@ def with_earlier(now: Mapping[str, Any], earlier: Mapping[str, Any]) -> Mapping[
     legend, *other_legends = _list_components(now.get("legend", {}))
     # a legend of the type "scroll" stays in one line
     legend = {"type": "scroll", **legend, "data": [*legend.get("data", ()), _LEGEND_NAME]}
-    return {
-        **now,
-        **axes,
-        **datasets,
-        "legend": [legend, *other_legends],
-        "series": [*now["series"], *_draw_in_grey(earlier["series"], has_dataset=has_dataset)],
-    }
+    series = [*now["series"], *_draw_in_grey(earlier["series"], has_dataset=has_dataset)]
+    return {**now, **axes, **datasets, "legend": [legend, *other_legends], "series": series}
 
 
 def _list_components(entry: Any) -> list[Any]:

@@ -236,13 +236,7 @@ def _SweepChart(
         hint = "Click a cell to list its runs."
         _, row_levels = sweep.levels.values()
         height = measure_heat_map(len(row_levels))
-    Drawing(
-        option=option,
-        name=title,
-        height=height,
-        event_go=lambda cell: choose_cell(tuple(cell)),
-        run=sweep.command,
-    )
+    Drawing(option, title, height, event_go=lambda cell: choose_cell(tuple(cell)), run=sweep.command)
     PlainText(
         "p", f"{hint} This command computes the same runs, and saves their data if you add --out FOLDER:"
     )

@@ -41,9 +41,8 @@ def picture(result: Result, name: str, form: Literal["png", "svg"] = "png") -> b
     try:
         with _DRAWING, style():
             whole = BytesIO()
-            figure.page(result).savefig(
-                whole, format=form, metadata={"Date": None} if form == "svg" else None
-            )
+            metadata = {"Date": None} if form == "svg" else None
+            figure.page(result).savefig(whole, format=form, metadata=metadata)
     except InputError as error:
         raise InputError(f"{heading(name)} does not fit these runs: {error}") from None
     return whole.getvalue()

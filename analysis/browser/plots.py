@@ -300,11 +300,8 @@ def _style_outline(mark: Mark) -> dict[str, Any]:
     if mark.edge:
         return {"borderColor": mark.edge, "borderWidth": _OUTLINE}
     if mark.kind == "ring":
-        return {
-            "color": "transparent",
-            "borderColor": mark.colour,
-            "borderWidth": _OUTLINE * min(mark.size, 1),
-        }
+        width = _OUTLINE * min(mark.size, 1)
+        return {"color": "transparent", "borderColor": mark.colour, "borderWidth": width}
     if mark.kind == "star":
         return {"borderColor": "#444", "borderWidth": 1}
     return {"borderColor": "#fff", "borderWidth": mark.size} if mark.kind == "diamond" else {}

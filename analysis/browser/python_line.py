@@ -66,10 +66,8 @@ def _write_class(playback: Playback) -> tuple[str, str]:
         name for name in type(playback.scenario).model_fields if name not in kind.Scenario.model_fields
     ]
     if undeclared:
-        return (
-            f"{imports}; {_write_import(add_open_parameters)}",
-            f"add_open_parameters({loaded}, {undeclared!r})",
-        )
+        imports += f"; {_write_import(add_open_parameters)}"
+        loaded = f"add_open_parameters({loaded}, {undeclared!r})"
     return imports, loaded
 
 

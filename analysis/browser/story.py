@@ -119,11 +119,8 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
                 if results and not cancelled.is_set():
                     set_comparison(((model, step), results))
 
-            if (
-                not is_playing
-                and find_honest_settings(model)
-                and not runs_user_code(playback.kind, playback.scenario)
-            ):
+            is_wanted = not is_playing and find_honest_settings(model)
+            if is_wanted and not runs_user_code(playback.kind, playback.scenario):
                 Thread(target=compare_when_idle, daemon=True).start()
             return cancelled.set
 
@@ -149,9 +146,8 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
     with rv.Html(tag="p", class_="accord-happened", attributes={"role": "status", "aria-live": live}):
         PlainText("span", spoken_text, classes=["accord-spoken"])
         # no line break may separate a number from its percent sign
-        solara.HTML(
-            tag="span", unsafe_innerHTML=re.sub(r"\S+ %", r"<nobr>\g<0></nobr>", escape(visible_text))
-        )
+        html = re.sub(r"\S+ %", r"<nobr>\g<0></nobr>", escape(visible_text))
+        solara.HTML(tag="span", unsafe_innerHTML=html)
     if tiles:
         solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML="".join(map(_format_tile, tiles)))
     do_lies_matter = any(tile.usual not in ("", tile.value) for tile in tiles)

@@ -111,10 +111,8 @@ def _count_nodes(network: Topology) -> int:
 def _list_nearby_levels(control: Control) -> list[str]:
     """Return the value of a control and some other values."""
     if control.choices:
-        return [
-            control.value,
-            *(level for level in control.choices if level.lower() != control.value.lower()),
-        ]
+        others = [level for level in control.choices if level.lower() != control.value.lower()]
+        return [control.value, *others]
     if control.kind == "switch":
         return ["true", "false"]
     if control.path == SHARE:

@@ -37,9 +37,8 @@ def drop_named_nodes(scenario: Scenario, paths: Iterable[str]) -> dict[str, str]
     placement = scenario.collect_given_parameters().get("placement")
     if "placement" not in fields and isinstance(placement, Given):
         # `default_of` would return the nodes that the conduct names
-        settings["placement"] = str(
-            type(scenario).model_fields["placement"].get_default(call_default_factory=True)
-        )
+        field = type(scenario).model_fields["placement"]
+        settings["placement"] = str(field.get_default(call_default_factory=True))
 
     conduct = getattr(scenario, "conduct", None)
     if "conduct" in fields or not isinstance(conduct, Named):

@@ -88,34 +88,14 @@ def Tools(playback: Playback, frame: int, is_pinned: bool, pin: Callable[[], Non
                 attributes={"title": "Keep this run beside the next ones"},
             )
             name = file_name(playback.address.model)
-            Saved(
-                "Data",
-                "mdi-table",
-                "Save the values of this single run as CSV files",
-                f"{name}.zip",
-                lambda: frames_of(playback),
-            )
-            Saved(
-                "Film",
-                "mdi-movie-outline",
-                "Save a page that plays alone",
-                f"{name}.html",
-                lambda: film(playback),
-            )
-            Copy(
-                label="Python",
-                icon="mdi-language-python",
-                hint="Copy the line of Python that repeats this run",
-                text=code,
-                is_path=False,
-            )
-        Copy(
-            label="Link",
-            icon="mdi-link-variant",
-            hint="Copy the address of this step",
-            text=str(playback.here),
-            is_path=True,
-        )
+            hint = "Save the values of this single run as CSV files"
+            Saved("Data", "mdi-table", hint, f"{name}.zip", lambda: frames_of(playback))
+            hint = "Save a page that plays alone"
+            Saved("Film", "mdi-movie-outline", hint, f"{name}.html", lambda: film(playback))
+            hint = "Copy the line of Python that repeats this run"
+            Copy(label="Python", icon="mdi-language-python", hint=hint, text=code, is_path=False)
+        hint = "Copy the address of this step"
+        Copy(label="Link", icon="mdi-link-variant", hint=hint, text=str(playback.here), is_path=True)
 
 
 @solara.component_vue("copy.vue")
@@ -131,10 +111,5 @@ def Saved(name: str, icon: str, title: str, file: str, content: Callable[[], byt
 
 
 def _button(icon: str, name: str, on_click: Callable[[], None], disabled: bool) -> None:
-    solara.Button(
-        icon_name=icon,
-        on_click=on_click,
-        disabled=disabled,
-        icon=True,
-        attributes={"aria-label": name, "title": name},
-    )
+    attributes = {"aria-label": name, "title": name}
+    solara.Button(icon_name=icon, on_click=on_click, disabled=disabled, icon=True, attributes=attributes)

@@ -104,9 +104,8 @@ def describe_traitors(model: AgreementModel) -> str:
 
     conduct: Conduct = vars(model.scenario)["conduct"]
     if isinstance(conduct, Several):
-        act = (
-            f"[has its own conduct|have their own conducts] ({', '.join(map(str, conduct.kinds)) or conduct})"
-        )
+        kinds = ", ".join(map(str, conduct.kinds)) or conduct
+        act = f"[has its own conduct|have their own conducts] ({kinds})"
     elif is_society(model):  # the user's code decides where a conduct acts, and can replace it
         act = f"start[s|] with the conduct {conduct}"
     else:

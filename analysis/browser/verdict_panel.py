@@ -41,9 +41,8 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
         if judgement.status is Status.VIOLATED or not _is_hidden(judgement, verdict):
             tiles.append(Judged(declared, judgement, text, to).key(declared.name))
     if tiles:
-        title = rv.Html(
-            tag="summary", class_="violated" if verdict.violated else "", children=[f"Verdict: {summary}"]
-        )
+        classes = "violated" if verdict.violated else ""
+        title = rv.Html(tag="summary", class_=classes, children=[f"Verdict: {summary}"])
         grid = solara.Div(classes=["accord-verdict"], children=tiles)
         rv.Html(tag="details", class_="accord-properties", children=[title, grid])
 
@@ -53,12 +52,8 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
         if not _is_pending(judgement, playback) and not _is_hidden(judgement, verdict):
             status = declared.in_words(judgement.status, vacuous=judgement.vacuous)
             announcements.append(f"{_name_property(declared)}: {status}.")
-    rv.Html(
-        tag="p",
-        class_="accord-spoken",
-        attributes={"aria-live": "polite"},
-        children=[" ".join(announcements)],
-    )
+    spoken = " ".join(announcements)
+    rv.Html(tag="p", class_="accord-spoken", attributes={"aria-live": "polite"}, children=[spoken])
     if note:
         PlainText("small", note)
 

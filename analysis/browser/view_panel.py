@@ -45,14 +45,8 @@ def Seen(
     with solara.Div(classes=["accord-view", *(["is-pinned"] if is_pinned else [])]):
         PlainText("h3", f"{title} (pinned run)" if is_pinned else title)
         solara.HTML(tag="p", unsafe_innerHTML=escape(caption, quote=False))
-        Drawing(
-            option=with_earlier(option, before) if before else option,
-            name=title,
-            height=view.height,
-            event_step=to,
-            event_go=turn,
-            run=str(playback.address),
-        )
+        chart = with_earlier(option, before) if before else option
+        Drawing(chart, title, view.height, event_step=to, event_go=turn, run=str(playback.address))
 
 
 def use_views(scene: Scene | None, playback: Playback) -> list[View]:

@@ -113,16 +113,14 @@ def network(playback: Playback) -> Chart:
         legend.append({"name": name})
 
     are_links_omitted = net.m > 0 and not link_series["data"]
+    omission = f"{net.m} links, too many to draw" if are_links_omitted else ""
     chart = {
         **diagram.plane(right=110),
         "nodes": positions[: model.network.n].tolist(),
         "tooltip": {"confine": True},
         "legend": {"top": 0, "left": 0, "itemWidth": 14, "data": legend},
         "visualMap": _drop_unmade_decisions(model, holdings, scale),
-        "title": [
-            diagram.foot(f"{net.m} links, too many to draw" if are_links_omitted else ""),
-            *name_scale(model, scale),
-        ],
+        "title": [diagram.foot(omission), *name_scale(model, scale)],
         "series": series,
     }
 

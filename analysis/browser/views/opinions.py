@@ -76,11 +76,8 @@ def opinions(playback: Playback) -> Chart:
     trail = playback.trail
     # the trail keeps the value of each party if there are few parties, and otherwise only histograms
     draw = _draw_lines if trail.values else _draw_heat_map
-    return {
-        "animation": False,
-        "grid": {"left": 56, "right": 76, "top": 34, "bottom": 40},
-        **draw(playback.model, trail),
-    }
+    grid = {"left": 56, "right": 76, "top": 34, "bottom": 40}
+    return {"animation": False, "grid": grid, **draw(playback.model, trail)}
 
 
 def _draw_lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
@@ -112,12 +109,9 @@ def _draw_lines(model: AgreementModel, trail: Trail) -> dict[str, Any]:
             series.append({"type": "line", "name": name, "symbol": "none", "data": [], **look})
 
     drawn_looks = {look_names[node] for node in drawn}
+    legend_names = [name for name in looks if name in drawn_looks]
     return {
-        "legend": {
-            **LINE_LEGEND,
-            "selectedMode": False,
-            "data": [name for name in looks if name in drawn_looks],
-        },
+        "legend": {**LINE_LEGEND, "selectedMode": False, "data": legend_names},
         "tooltip": {"trigger": "axis", "show": are_few, "confine": True},
         "xAxis": {**_build_time_axis(model), "type": "value", "min": 0, "max": upto(trail.steps[-1])},
         "yAxis": {**_build_value_axis(model), "type": "value", "scale": True},
@@ -150,11 +144,8 @@ def _choose_looks(model: AgreementModel, party_count: int) -> tuple[dict[str, di
         _HONEST: {"color": BLUE, "lineStyle": {"width": 1, "opacity": 0.5}, "z": 2}
     }
     if traitors:
-        looks[traitor_name] = {
-            "color": VERMILION,
-            "lineStyle": {"width": 2, "opacity": 0.9, "type": "dashed"},
-            "z": 3,
-        }
+        dashed = {"width": 2, "opacity": 0.9, "type": "dashed"}
+        looks[traitor_name] = {"color": VERMILION, "lineStyle": dashed, "z": 3}
     look_names = [traitor_name if node in traitors else _HONEST for node in range(party_count)]
 
     # If all parties negotiate at one table, each has the colour that it has in the diagram of the offers.

@@ -213,12 +213,8 @@ def _place_label(text: str, letters_by_side: Mapping[str, int]) -> dict[str, Any
     """
     fitting_sides = [side for side in letters_by_side if len(text) <= letters_by_side[side]]
     side = fitting_sides[0] if fitting_sides else max(letters_by_side, key=lambda side: letters_by_side[side])
-    return {
-        "show": True,
-        "fontSize": 10,
-        "position": side,
-        "formatter": shortened(text, max(letters_by_side[side], 1)),
-    }
+    label = shortened(text, max(letters_by_side[side], 1))
+    return {"show": True, "fontSize": 10, "position": side, "formatter": label}
 
 
 def _choose_colour(line: Line, traitors: set[int]) -> str:

@@ -73,12 +73,8 @@ def space(playback: Playback) -> Chart:
     if below:
         layers[0] |= {"symbolSize": 1.5 * width, "z": 3, "itemStyle": {"opacity": 1, "borderColor": "#fff"}}
         layers.insert(0, {"type": "scatter", "symbol": "rect", "symbolSize": 2 * width, "data": below})
-    return {
-        **plane(right=110),
-        "tooltip": {"confine": True, "formatter": "{b}"},
-        "visualMap": scale,
-        "series": [*edges, *layers],
-    }
+    tooltip = {"confine": True, "formatter": "{b}"}
+    return {**plane(right=110), "tooltip": tooltip, "visualMap": scale, "series": [*edges, *layers]}
 
 
 @lru_cache(maxsize=4)
