@@ -74,10 +74,8 @@ def watch(
         register_code(results, code)
     elif code:
         raise InputError("--code names the classes of a results folder; name the folder: accord watch FOLDER")
-    chosen = {
-        factor: format_with_tuples(level)
-        for factor, level in options.single_levels_of(settings, more).items()
-    }
+    levels = options.single_levels_of(settings, more)
+    chosen = {factor: format_with_tuples(level) for factor, level in levels.items()}
     run = recorded_run(model, chosen) if model is not None and model.endswith(".json") else None
     site = Site.of(None if run else model, results)
     site.allowance.meter = Meter(options.budget_of(budget))

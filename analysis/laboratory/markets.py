@@ -38,9 +38,8 @@ def observed_markets(
         names.remove("group")  # the values then describe the whole session, and cannot be divided
         note = "the groups have different traders, and count as one market (where chooses one group)"
         table = table.with_note(note)
-    if len({*table.keys(*names)}) > 1 and len({*table.keys(*names, "period")}) == len(
-        {*table.keys("period")}
-    ):
+    share_no_period = len({*table.keys(*names, "period")}) == len({*table.keys("period")})
+    if len({*table.keys(*names)}) > 1 and share_no_period:
         note = f"the {names[-1]}s share no period, and count as consecutive parts of one market"
         table, names = table.with_note(note), []
     rows: dict[tuple[str, ...], set[int]] = {}
@@ -48,10 +47,8 @@ def observed_markets(
         rows.setdefault(key, set()).add(row)
     if len(rows) <= 1:
         return _market(table, parameters), table
-    markets = {
-        key: _market(table.without({*range(len(table.rows))} - own, ""), parameters)
-        for key, own in rows.items()
-    }
+    all_rows = set(range(len(table.rows)))
+    markets = {key: _market(table.without(all_rows - own, ""), parameters) for key, own in rows.items()}
     stacked = (
         pd.concat(frames, keys=[*markets], names=names) for frames in zip(*markets.values(), strict=True)
     )

@@ -76,9 +76,8 @@ def observed_negotiations(
     columns = [_values(table, name, issue) for name, issue in zip(names, space.issues, strict=True)]
     failures = lacks_deal(table)
     if "accepted" in table.columns and "accepted" not in names:
-        failures = (
-            np.array(failures, dtype=bool) | np.logical_not(read_acceptances(table, "accepted"))
-        ).tolist()
+        is_rejected = np.logical_not(read_acceptances(table, "accepted"))
+        failures = (np.array(failures, dtype=bool) | is_rejected).tolist()
     empty = sum(
         not is_broken and {*values} == {""} for is_broken, *values in zip(failures, *columns, strict=True)
     )
@@ -136,9 +135,8 @@ def _outcomes(
     """Return the columns of a negotiation that ended in the round `last`. Without a deal, `weights` is empty."""
     session = _ObservedSession(range(len(bargain.profiles)), bargain, bargain.profiles, discounting, "")
     session.weights = weights
-    session.deal = Deal(
-        session.nodes, next(iter(weights), None), last, Ending.AGREED if weights else Ending.LEFT
-    )
+    ending = Ending.AGREED if weights else Ending.LEFT
+    session.deal = Deal(session.nodes, next(iter(weights), None), last, ending)
     own = {"deals": int(bool(weights)), "total_gain": session.gains().sum(), **measure_session(session)}
     if len(weights) > 1:  # the frontier is known only on the grid, so this distance is interpolated too
         distances = [
@@ -153,11 +151,9 @@ def _neighbours(space: Space, given: dict[str, Any]) -> dict[int, float]:
     choices = {name: {value: 1.0} for name, value in given.items()}
     for issue in space.issues:
         value = given.get(issue.name)
-        if (
-            isinstance(issue, Continuous | Integer)
-            and isinstance(value, int | float)
-            and issue.low < value < issue.high
-        ):
+        if not isinstance(issue, Continuous | Integer):
+            continue
+        if isinstance(value, int | float) and issue.low < value < issue.high:
             place = (value - issue.low) / (issue.high - issue.low) * ((issue.size or 1) - 1)
             level, rest = divmod(round(place, 9), 1)
             choices[issue.name] = {

@@ -91,9 +91,8 @@ def _locate_doubtful_cells(folder: str, _modified: int) -> tuple[Manifest, dict[
     places: dict[str, dict[Any, int]] = {}
     for factor, labels in manifest["plan"]["factors"].items():
         places[factor] = {}
-        for place, (label, content) in enumerate(
-            zip(labels, manifest["identity"]["factors"][factor], strict=False)
-        ):
+        contents = manifest["identity"]["factors"][factor]
+        for place, (label, content) in enumerate(zip(labels, contents, strict=False)):
             is_text = isinstance(content, str) and content == label
             if is_text or factor in ambiguous:
                 cell = level_to_label(label)

@@ -111,9 +111,8 @@ def wealth(
         above = tail(exchange, conduct, traitors, network, nodes, mean_wealth, debt, tax)
         if above is not None:
             broke = 1 - float(above(np.array(debt)))
-            known = Wealth(
-                scale * _stationary_gini(exchange, n, tax), broke, mean_wealth if traitors else nan
-            )
+            gini = scale * _stationary_gini(exchange, n, tax)
+            known = Wealth(gini, broke, mean_wealth if traitors else nan)
         elif isinstance(exchange, YardSale) and not tax:
             known = Wealth(gini=scale * condensed_gini(n))
     return known

@@ -97,11 +97,8 @@ class Game:
         """Return the standard errors of the payoffs and of the welfare, if the shares of an equilibrium are given."""
         payoffs = self._chances(point.shares, self._others) @ self._payoffs
         misses = self._totals @ self._chances(point.shares, self.counts) - point.welfare * self._honest
-        errors = (
-            pd.DataFrame(np.column_stack([payoffs, misses / (self._honest.mean() or np.nan)]))
-            .sem()
-            .to_numpy()
-        )
+        relative_misses = misses / (self._honest.mean() or np.nan)
+        errors = pd.DataFrame(np.column_stack([payoffs, relative_misses])).sem().to_numpy()
         return errors[:-1], float(errors[-1])
 
     def equilibria(self) -> tuple[list[Equilibrium], Floats]:
@@ -175,11 +172,8 @@ class Game:
     def _supports(self) -> NDArray[np.bool_]:
         """The smallest sets of strategies that have one for each role, as rows of a mask."""
         strategies, roles = range(len(self.roles)), {*self.roles}
-        subsets = (
-            subset
-            for size in range(len(roles), len(strategies) + 1)
-            for subset in combinations(strategies, size)
-        )
+        sizes = range(len(roles), len(strategies) + 1)
+        subsets = (subset for size in sizes for subset in combinations(strategies, size))
         supports = (subset for subset in subsets if {*self.roles[[*subset]]} == roles)
         return np.array([np.isin(strategies, support) for support in islice(supports, _SUPPORTS)])
 

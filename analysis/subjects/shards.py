@@ -36,6 +36,5 @@ def division(nodes: int, shards: int, traitors: int, capacity: int) -> Division:
     Division(throughput=4.0, unsafe=0.0, any_unsafe=0.0)
     """
     risk = theory.unsafe(nodes, shards, traitors)
-    return Division(
-        (1 - risk) * theory.throughput(shards, capacity), risk, theory.any_unsafe(nodes, shards, traitors)
-    )
+    throughput = (1 - risk) * theory.throughput(shards, capacity)
+    return Division(throughput, risk, theory.any_unsafe(nodes, shards, traitors))
