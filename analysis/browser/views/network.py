@@ -197,8 +197,12 @@ def _draw_rings(points: Any, party_count: int) -> dict[str, Any]:
 
 def _list_legend_roles(shapes: dict[str, str]) -> list[str]:
     """Return the roles for the legend. A role of traitors is listed only if no honest party has its shape."""
-    honest = {role: shape for role, shape in shapes.items() if not role.endswith("traitor")}
-    return [role for role, shape in shapes.items() if role in honest or shape not in honest.values()]
+    honest_shapes = {shape for role, shape in shapes.items() if not role.endswith("traitor")}
+    roles = []
+    for role, shape in shapes.items():
+        if not role.endswith("traitor") or shape not in honest_shapes:
+            roles.append(role)
+    return roles
 
 
 def _label_protocol_parties(model: "MessageModel", names: list[str]) -> list[str]:
