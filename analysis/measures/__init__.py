@@ -15,13 +15,8 @@ Runs that did not end normally follow the rule of `accord.analysis.statistics.en
 Each measure has the name of its file. The names can therefore be listed without importing the files and pandas.
 """
 
-from typing import TYPE_CHECKING
-
 from ...core.catalogue import Catalogue
 from ._base import Measure, measure
-
-if TYPE_CHECKING:
-    pass
 
 __all__ = ["Measure", "measure", "measures"]
 

@@ -47,9 +47,7 @@ def _build_main_table(table: DataFrame) -> DataFrame:
 
 
 @measure(
-    features=("deals",),
-    needs=("tactic", "rivals", "deals", "tables", *_MEANS),
-    digest=_build_main_table,
+    features=("deals",), needs=("tactic", "rivals", "deals", "tables", *_MEANS), digest=_build_main_table
 )
 def bargaining(runs: DataFrame) -> DataFrame:
     """Share of runs in which every session ended with a deal, and mean results, by tactics and other settings.

@@ -36,11 +36,7 @@ def _build_main_table(table: DataFrame) -> DataFrame:
     return build_digest(shown, "factor", "gain", "truth", "more", "excess_cost")
 
 
-@measure(
-    features=("deals",),
-    needs=("traitors", "conduct", *_NEEDS),
-    digest=_build_main_table,
-)
+@measure(features=("deals",), needs=("traitors", "conduct", *_NEEDS), digest=_build_main_table)
 def best_lies(runs: DataFrame) -> DataFrame:
     """Most profitable multiple of the true costs that a unit can claim if all others are honest, by payment rule.
 

@@ -13,19 +13,12 @@ from . import measure
 
 __all__ = ["bias"]
 
+_MEANS = ("final_disagreement", "mean_error", "drift")
+
 
 @measure(
     theory=("integral-action",),
-    needs=(
-        "controller",
-        "kind",
-        "agreement",
-        "final_disagreement",
-        "mean_error",
-        "drift",
-        "seed",
-        "replicate",
-    ),
+    needs=("controller", "kind", "agreement", *_MEANS, "seed", "replicate"),
     digest=lambda table: build_digest(table, "final_disagreement", across="kind"),
 )
 def bias(runs: DataFrame) -> DataFrame:
@@ -45,12 +38,7 @@ def bias(runs: DataFrame) -> DataFrame:
     finished = select_finished_runs(runs)
     predictions = [final_disagreement(model) for model in rebuild_models(finished)]
     theory_by_run = Series(predictions, index=finished.index, dtype=float)
-    table = summarise(
-        runs,
-        by,
-        shares={"agreed": judge_properties(runs, "agreement")},
-        means=["final_disagreement", "mean_error", "drift"],
-    )
+    table = summarise(runs, by, shares={"agreed": judge_properties(runs, "agreement")}, means=_MEANS)
 
     groups = [runs[name] for name in by]
     theory = theory_by_run.reindex(runs.index).groupby(groups, sort=False, dropna=False).mean()

@@ -11,10 +11,7 @@ __all__ = ["collusion"]
 
 
 @measure(
-    features=("deals",),
-    theory=("market",),
-    needs=("institution", "trader"),
-    needs_steps=("step", "price"),
+    features=("deals",), theory=("market",), needs=("institution", "trader"), needs_steps=("step", "price")
 )
 def collusion(runs: DataFrame, steps: DataFrame) -> DataFrame:
     """Prices at the end of repeated markets, and the share of runs whose price has settled, by institution.

@@ -70,8 +70,7 @@ def command_cost(runs: DataFrame) -> DataFrame:
     )
 
     runs = separate_sizes(runs).assign(
-        f=runs["f"].astype("Int64").fillna(0).astype(int),
-        waited=runs["latency"] * runs["answered"],
+        f=runs["f"].astype("Int64").fillna(0).astype(int), waited=runs["latency"] * runs["answered"]
     )
     by = factors(runs, "protocol", "nodes", "f", pooled=["commands", *ATTACK_FACTORS])
     marginal = _tabulate_replicates(runs, has_unanswered, [*by, "replicate"])

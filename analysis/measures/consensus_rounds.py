@@ -63,21 +63,16 @@ def consensus_rounds(runs: DataFrame) -> DataFrame:
     by = factors(runs, "protocol", "nodes", "f", "scheduler", pooled=ATTACK_FACTORS)
     undecided = runs["undecided"].gt(0).fillna(False).astype(bool)
     means = {"rounds": build_duration(runs["rounds"].mask(undecided), undecided)}
-    table = summarise(
-        runs,
-        by,
-        shares={"decided": judge_termination(runs), "unsafe": negate_share(judge_safety(runs))},
-        means=means,
-    )
+    shares = {"decided": judge_termination(runs), "unsafe": negate_share(judge_safety(runs))}
+    table = summarise(runs, by, shares=shares, means=means)
     table = table.assign(**DataFrame(predicted.of(runs.drop_duplicates(by)).tolist()))
-    differs = mark_significant_rows(
-        lambda level: summarise(runs, by, means=means, confidence=level),
-        "rounds",
-        table["best"].mask(
-            count_gaps(table, "rounds", "unfinished") > 0, 0
-        ),  # a lower bound can be too small
-        table["worst_seeing_coins"],
-    )
+
+    def summary(confidence: float) -> DataFrame:
+        return summarise(runs, by, means=means, confidence=confidence)
+
+    # a lower bound can be too small
+    least = table["best"].mask(count_gaps(table, "rounds", "unfinished") > 0, 0)
+    differs = mark_significant_rows(summary, "rounds", least, table["worst_seeing_coins"])
     return table.assign(within=~differs)
 
 

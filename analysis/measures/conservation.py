@@ -57,10 +57,7 @@ def conservation(runs: DataFrame) -> DataFrame:
     departure = relative_change.where(runs["mean_error"].notna())
 
     by = factors(runs, "network", pooled=ATTACK_FACTORS)  # fewer settings may vary among the remaining runs
-    table = summarise(
-        runs,
-        by,
-        shares={"conserved": judge_properties(runs, "average", fails=departure > _MAX_ROUNDING_ERROR)},
-    )
+    conserved = judge_properties(runs, "average", fails=departure > _MAX_ROUNDING_ERROR)
+    table = summarise(runs, by, shares={"conserved": conserved})
     greatest = departure.groupby([runs[name] for name in by], sort=False, dropna=False).max()
     return table.assign(greatest_departure=greatest.to_numpy())

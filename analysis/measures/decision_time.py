@@ -83,11 +83,7 @@ def decision_time(runs: DataFrame) -> DataFrame:
     # A time after stabilisation exists only if the network stabilises. It can be negative, so it has no least value.
     is_stable = np.isfinite(runs["stable_from"])
     after = build_duration(runs["after"], unfinished=is_undecided & is_stable, least=None)
-    table = summarise(
-        runs,
-        by,
-        shares={"safe": judge_safety(runs), "decided": judge_termination(runs)},
-        means={"last_decision": last_decision, "after": after},
-    )
+    shares = {"safe": judge_safety(runs), "decided": judge_termination(runs)}
+    table = summarise(runs, by, shares=shares, means={"last_decision": last_decision, "after": after})
     latest = runs.groupby(by, sort=False, dropna=False)["after"].max().to_numpy()
     return table.assign(latest=latest, **guarantee_counts(runs, by))

@@ -17,6 +17,9 @@ from . import measure
 __all__ = ["dispatch"]
 
 _HONEST = "honest"
+_PROPERTIES = {"agreed": "agreement", "balanced": "balance", "optimal": "optimality"}  # by their shares
+_GAINS = ("traitor_gain", "traitor_due")
+_MEANS = ("mismatch", "excess_cost", "misallocation", "price_range", *_GAINS, "traitor_truth")
 
 
 def _digest(table: DataFrame) -> DataFrame:
@@ -34,16 +37,7 @@ def _digest(table: DataFrame) -> DataFrame:
 
 @measure(
     features=("deals",),
-    needs=(
-        "agreement",
-        "balance",
-        "optimality",
-        "mismatch",
-        "excess_cost",
-        "price_range",
-        "traitor_gain",
-        "traitor_due",
-    ),
+    needs=(*_PROPERTIES.values(), "mismatch", "excess_cost", "price_range", *_GAINS),
     digest=_digest,
 )
 def dispatch(runs: DataFrame) -> DataFrame:
@@ -77,33 +71,17 @@ def dispatch(runs: DataFrame) -> DataFrame:
         conduct=runs["conduct"].where(runs["traitors"] > 0, _HONEST),
         bears=[tolerated[network] for network in networks],
     )
-    return summarise(
-        runs,
-        [*factors(runs, "network", "rule", "traitors", "conduct", pooled=["placement"]), "bears"],
-        shares={
-            "agreed": judge_properties(runs, "agreement"),
-            "balanced": judge_properties(runs, "balance"),
-            "optimal": judge_properties(runs, "optimality"),
-        },
-        means=(
-            "mismatch",
-            "excess_cost",
-            "misallocation",
-            "price_range",
-            "traitor_gain",
-            "traitor_due",
-            "traitor_truth",
-        ),
-    )
+    by = [*factors(runs, "network", "rule", "traitors", "conduct", pooled=["placement"]), "bears"]
+    shares = {share: judge_properties(runs, name) for share, name in _PROPERTIES.items()}
+    return summarise(runs, by, shares=shares, means=_MEANS)
 
 
 def _count_tolerated_traitors(text: str, nodes: int) -> float:
     """Return the number of traitors that W-MSR provably tolerates on a network, which is given as text."""
     try:
         topology = topologies.choose(text)
-        topology = (
-            topology.sized(int(nodes)) or topology
-        )  # a level such as "ring" takes the size of each case
+        # a level such as "ring" takes the size of each case
+        topology = topology.sized(int(nodes)) or topology
         network = None if topology.is_random else topology.build()
         if network is None or network.n > ENUMERABLE:
             return np.nan

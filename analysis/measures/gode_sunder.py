@@ -128,10 +128,8 @@ def gode_sunder(runs: DataFrame) -> DataFrame:
         theory_efficiencies.append(100 * _predict_efficiency(runs_of_row))
 
         constrained = _is_constrained(runs_of_row)  # None unless the traders have zero intelligence
-        if _has_rules_of_paper(runs_of_row):
-            paper_values.append(_PAPER_VALUES.get((market, constrained), _UNKNOWN))
-        else:
-            paper_values.append(_UNKNOWN)
+        published = _PAPER_VALUES.get((market, constrained), _UNKNOWN)
+        paper_values.append(published if _has_rules_of_paper(runs_of_row) else _UNKNOWN)
         slopes.append(nan if constrained is None else _fit_slope(runs_of_row))
 
     table = table.assign(slope=slopes, efficiency_theory=theory_efficiencies)

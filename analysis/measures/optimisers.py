@@ -10,6 +10,9 @@ from . import measure
 
 __all__ = ["optimisers"]
 
+_PROPERTIES = {"valid": "validity", "agreed": "agreement", "optimal": "optimality"}  # by their shares
+_MEANS = ("distance", "optimal_steps", "messages")
+
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return the distances with a column for each number of traitors, and the rows of the first network first."""
@@ -21,7 +24,7 @@ def _digest(table: DataFrame) -> DataFrame:
 
 @measure(
     theory=("optimisation",),
-    needs=("algorithm", "validity", "agreement", "optimality", "distance", "optimal_steps", "messages"),
+    needs=("algorithm", *_PROPERTIES.values(), *_MEANS),
     digest=_digest,
 )
 def optimisers(runs: DataFrame) -> DataFrame:
@@ -39,13 +42,6 @@ def optimisers(runs: DataFrame) -> DataFrame:
         optimal result. `messages` is the mean number of messages. All six have intervals.
     """
     runs = described(runs)
-    return summarise(
-        runs,
-        factors(runs, "algorithm"),
-        shares={
-            "valid": judge_properties(runs, "validity"),
-            "agreed": judge_properties(runs, "agreement"),
-            "optimal": judge_properties(runs, "optimality"),
-        },
-        means=["distance", "optimal_steps", "messages"],
-    )
+    by = factors(runs, "algorithm")
+    shares = {share: judge_properties(runs, name) for share, name in _PROPERTIES.items()}
+    return summarise(runs, by, shares=shares, means=_MEANS)

@@ -53,18 +53,12 @@ def proof_cost(runs: DataFrame) -> DataFrame:
     """
     runs = described(runs)
     by = factors(runs, "keys")
-    table = summarise(
-        runs,
-        by,
-        means=("hashes", "proof_bytes", "hashes_read"),
-    )
-    runs = select_finished_runs(runs).assign(
-        believed=lambda frame: frame["accepted_false"],
-        broken=lambda frame: frame["accepted_false"].where(frame["covered"].astype(bool), 0),
-    )
+    table = summarise(runs, by, means=("hashes", "proof_bytes", "hashes_read"))
+    runs = select_finished_runs(runs)
+    believed = runs["accepted_false"]
+    runs = runs.assign(believed=believed, broken=believed.where(runs["covered"].astype(bool), 0))
     grouped = runs.groupby(by, sort=False, dropna=False)
     counts = grouped[[*_COUNTS, "broken"]].sum().join(grouped["hashes_max"].max())
-    theory = {"mean_path": mean_path, "longest": longest_path}
-    return table.merge(counts.reset_index(), on=by, how="left").assign(
-        **{name: table["keys"].map(lambda keys, path=path: path(int(keys))) for name, path in theory.items()}
-    )
+    blocks = table["keys"].map(int)
+    table = table.merge(counts.reset_index(), on=by, how="left")
+    return table.assign(mean_path=blocks.map(mean_path), longest=blocks.map(longest_path))

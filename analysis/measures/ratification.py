@@ -24,6 +24,7 @@ from . import measure
 __all__ = ["ratification"]
 
 _POINT = ("nodes", "protocol", "needed", "conduct", "proposer", "traitors")
+_GAINS = ("honest_gain", "honest_due", "traitor_gain", "traitor_due")
 _ROUNDING = 1e-9
 
 
@@ -41,16 +42,7 @@ def _digest(table: DataFrame) -> DataFrame:
 
 @measure(
     features=("messages", "deals"),
-    needs=(
-        "needed",
-        "approvals",
-        "deals",
-        "traitor_nodes",
-        "honest_gain",
-        "honest_due",
-        "traitor_gain",
-        "traitor_due",
-    ),
+    needs=("needed", "approvals", "deals", "traitor_nodes", *_GAINS),
     digest=_digest,
     check=lambda table: (table["traitors"] <= table["safe"]) & (table["conflict"] > 0),
 )
@@ -94,21 +86,18 @@ def ratification(runs: DataFrame) -> DataFrame:
             "blocked": negate_share(judge_awaited_event(runs, ~enough | (runs["deals"] > 0))),
             "forced": judge_awaited_event(runs, ~enough & (runs["deals"] > 0)),
         },
-        means=("honest_gain", "honest_due", "traitor_gain", "traitor_due", "traitor_change"),
+        means=(*_GAINS, "traitor_change"),
     )
     table = table.merge(runs[[*by, "theory"]].drop_duplicates(by), on=by)
-    differs = mark_significant_rows(
-        lambda level: summarise(runs, by, shares=ratified_share, confidence=level),
-        "ratified",
-        table["theory"],
-        table["theory"],
-    )
-    gained = mark_significant_rows(
-        lambda level: summarise(runs, by, means=("traitor_change",), confidence=level),
-        "traitor_change",
-        -_ROUNDING,
-        _ROUNDING,
-    )
+
+    def summarise_ratified(confidence: float) -> DataFrame:
+        return summarise(runs, by, shares=ratified_share, confidence=confidence)
+
+    def summarise_change(confidence: float) -> DataFrame:
+        return summarise(runs, by, means=("traitor_change",), confidence=confidence)
+
+    differs = mark_significant_rows(summarise_ratified, "ratified", table["theory"], table["theory"])
+    gained = mark_significant_rows(summarise_change, "traitor_change", -_ROUNDING, _ROUNDING)
     sizes = list(zip(table["nodes"], table["needed"], strict=True))
     safe = [most_safe(n, q) for n, q in sizes]
     live = [most_borne(n, q) for n, q in sizes]

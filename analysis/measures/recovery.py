@@ -58,9 +58,8 @@ def recovery(runs: DataFrame) -> DataFrame:
     )
     expected = theory["rounds_theory"].replace(np.inf, np.nan)
     table = summary(0.95).assign(**theory)
-    least = expected.mask(
-        count_gaps(table, "recovered", "inconclusive") > 0, 0
-    )  # a lower bound can be too small
+    # a lower bound can be too small
+    least = expected.mask(count_gaps(table, "recovered", "inconclusive") > 0, 0)
     return table.assign(
         within=~mark_significant_rows(summary, "recovery_time", least.where(expected.notna()), expected)
     )

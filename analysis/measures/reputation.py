@@ -8,6 +8,8 @@ from . import measure
 
 __all__ = ["reputation"]
 
+_BANS = ("banned_honest", "banned_traitors")
+
 
 def _digest(table: DataFrame) -> DataFrame:
     """Return the gains under the most harmful attack in the first market, with a row for each rule."""
@@ -21,15 +23,7 @@ def _digest(table: DataFrame) -> DataFrame:
 @measure(
     features=("deals",),
     theory=("market",),
-    needs=(
-        "reputation",
-        "escrow",
-        "traitors",
-        "honest_gain",
-        "honest_due",
-        "banned_honest",
-        "banned_traitors",
-    ),
+    needs=("reputation", "escrow", "traitors", "honest_gain", "honest_due", *_BANS),
     digest=_digest,
 )
 def reputation(runs: DataFrame) -> DataFrame:

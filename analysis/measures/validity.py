@@ -36,8 +36,5 @@ def validity(runs: DataFrame) -> DataFrame:
     runs = runs[runs["traitors"] > 0]
     if runs.empty:
         raise InputError("measure validity needs runs with traitors, but there are none; sweep traitors=1")
-    return summarise(
-        runs,
-        factors(runs, "rule", "network", "traitors"),
-        shares={"valid": judge_properties(runs, "validity")},
-    )
+    by = factors(runs, "rule", "network", "traitors")
+    return summarise(runs, by, shares={"valid": judge_properties(runs, "validity")})

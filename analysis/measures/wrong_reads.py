@@ -17,6 +17,8 @@ from . import measure
 
 __all__ = ["wrong_reads"]
 
+_COUNTS = ["answered_reads", "wrong_reads", "blank_reads"]
+
 
 def _build_main_table(table: DataFrame) -> DataFrame:
     """Return a row for each protocol and number of servers, with the fewest traitors that caused wrong reads."""
@@ -45,16 +47,7 @@ def _build_main_table(table: DataFrame) -> DataFrame:
 
 @measure(
     features=("store",),
-    needs=(
-        "protocol",
-        "nodes",
-        "covered",
-        "answered_reads",
-        "wrong_reads",
-        "blank_reads",
-        "consistency",
-        "durability",
-    ),
+    needs=("protocol", "nodes", "covered", *_COUNTS, "consistency", "durability"),
     digest=_build_main_table,
     check=lambda table: table["broken"] > 0,
 )
@@ -84,17 +77,16 @@ def wrong_reads(runs: DataFrame) -> DataFrame:
     """
     runs = separate_sizes(described(runs))
     is_finished = runs.index.isin(select_finished_runs(runs).index)
-    count_columns = ["answered_reads", "wrong_reads", "blank_reads"]
     # the reads of runs that did not finish do not count
-    runs = runs.assign(**{name: runs[name].where(is_finished, 0).fillna(0) for name in count_columns})
+    runs = runs.assign(**{name: runs[name].where(is_finished, 0).fillna(0) for name in _COUNTS})
 
     by = factors(runs, "protocol", "nodes", "traitors", "conduct")
     table = summarise(runs, by, shares={"spoilt": read_outcome(runs, "any_wrong")})
     # the setting `reads` is renamed, because the number of answered reads gets this name below
     table = table.rename(columns={"reads": "read_share"})
 
-    sums = runs.groupby(by, sort=False, dropna=False)[count_columns].sum()
-    reads, wrong, blank = (sums[name].to_numpy(dtype=int) for name in count_columns)
+    sums = runs.groupby(by, sort=False, dropna=False)[_COUNTS].sum()
+    reads, wrong, blank = (sums[name].to_numpy(dtype=int) for name in _COUNTS)
     divisor = np.where(reads > 0, reads, np.nan)
     wrong_share = wrong / divisor
 

@@ -44,11 +44,9 @@ def selfish_revenue(share: float, gamma: float = 0.0) -> float:
     (0.4837, 0.3333)
     """
     a = share
-    return float(
-        (a * (1 - a) ** 2 * (4 * a + gamma * (1 - 2 * a)) - a**3) / (1 - a * (1 + (2 - a) * a))
-        if a < 0.5
-        else 1.0
-    )
+    if a < 0.5:
+        return float((a * (1 - a) ** 2 * (4 * a + gamma * (1 - 2 * a)) - a**3) / (1 - a * (1 + (2 - a) * a)))
+    return 1.0
 
 
 def selfish_threshold(gamma: float = 0.0) -> float:
