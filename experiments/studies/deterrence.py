@@ -21,6 +21,7 @@ _ROWS = csv.DictReader(_LINES)
 _POINTS = [{**row, "escrow": row["escrow"] == "True", "traitors": int(row["traitors"])} for row in _ROWS]
 _BUYERS = [row for row in _POINTS if row["placement"] == "first" and "pairs" in str(row["institution"])]
 _FEW = [row for row in _BUYERS if row["traitors"] == 1 and "q=2" not in str(row["reputation"])]
+_WITHOUT_LIES = {"conduct": "honest", "reputation": "own", "escrow": False}
 _BAN = "Ban by 3 accusers, 2 accusations each"
 _DEPOSIT = f"{_BAN}, deposit of 1.6 lost at each accusation"
 _LARGE = "Ban by 3 accusers, no limit, deposit of 3.25 lost at each accusation"
@@ -45,14 +46,7 @@ deterrence = Study(
         "Cheating adds {deposit:.1f} if each accusation also costs the accused a deposit of 1.6, and {large:z.1f} if "
         "this deposit equals the highest price (3.25) and accusations are unlimited. If a trustee holds the goods and "
         "money instead (escrow), cheating changes the earnings by {escrow:.1f}.",
-        usual=cell(
-            "honest_gain",
-            table="summary",
-            conduct="honest",
-            reputation="own",
-            escrow=False,
-            of_rows="greatest",
-        ),
+        usual=cell("honest_gain", table="summary", **_WITHOUT_LIES, of_rows="greatest"),
         own=cell("profit", rule="Own experience", traitors=1, of_rows="greatest"),
         ban=cell("profit", rule=_BAN, traitors=1, of_rows="greatest"),
         deposit=cell("profit", rule=_DEPOSIT, traitors=1, of_rows="greatest"),

@@ -38,7 +38,6 @@ gode_sunder = Study(
         holds="best < 95 < least",
     ),
     small=Small(
-        factors={"trader": ["zero-intelligence(constrained=false)", "zero-intelligence"]},
-        replicates=3,
+        factors={"trader": ["zero-intelligence(constrained=false)", "zero-intelligence"]}, replicates=3
     ),
 )

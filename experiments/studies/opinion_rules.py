@@ -11,6 +11,8 @@ from ..study import Answer, Small, Study, cell
 
 __all__ = ["opinion_rules"]
 
+_STUBBORN = "stubborn(value=2.0)"  # the complete text of the level
+
 opinion_rules = Study(
     name="opinion-rules",
     question="Which opinion rules tolerate traitors?",
@@ -45,13 +47,8 @@ opinion_rules = Study(
         "reliably tolerate two. The rule `min` succeeded only because no lie was below the honest opinions.",
         most=cell("traitors", of_rows="greatest"),
         resilient=cell("tolerated", where="rule in ['w-msr', 'trimmed-mean', 'min']", of_rows="least"),
-        plain=cell(
-            "tolerated",
-            conduct="stubborn(value=2.0)",
-            where="rule in ['linear', 'voter']",
-            of_rows="greatest",
-        ),
-        pair=cell("tolerated", conduct="stubborn(value=2.0)", rule="sznajd", traitors=2),
+        plain=cell("tolerated", conduct=_STUBBORN, where="rule in ['linear', 'voter']", of_rows="greatest"),
+        pair=cell("tolerated", conduct=_STUBBORN, rule="sznajd", traitors=2),
         holds="resilient == 1 and plain == 0 and pair < 1",
     ),
     small=Small(factors={"traitors": [0, 2], "conduct": ["stubborn(value=2)", "silent"]}, replicates=2),

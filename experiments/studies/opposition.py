@@ -43,8 +43,5 @@ opposition = Study(
         few=cell("efficiency", tactic=_TACTICS[0], domain="random(issues=2, levels=5, opposition=0.35)"),
         holds="medium < low and medium < high and medium < few",
     ),
-    small=Small(
-        factors={"domain.issues": [2, 5], "domain.opposition": [0.05, 0.35, 0.65]},
-        replicates=2,
-    ),
+    small=Small(factors={"domain.issues": [2, 5], "domain.opposition": [0.05, 0.35, 0.65]}, replicates=2),
 )

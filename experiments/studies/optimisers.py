@@ -10,6 +10,8 @@ from ..study import Answer, Small, Study, cell
 
 __all__ = ["optimisers"]
 
+_EXACT = "algorithm != 'gradient-descent'"
+
 optimisers = Study(
     name="optimisers",
     question="Which distributed algorithms find the optimum, and which resist a traitor?",
@@ -30,13 +32,9 @@ optimisers = Study(
         "EXTRA, gradient tracking and ADMM find the optimum, but resist a traitor only if parties ignore extreme "
         "neighbours (W-MSR). With one traitor, their mean distance from the optimum is at most {near:.2f} with W-MSR, "
         "and at least {far:.1f} without it. Gradient descent misses the optimum even without traitors.",
-        exact=cell("optimal", traitors=0, where="algorithm != 'gradient-descent'", of_rows="least"),
-        near=cell(
-            "distance", traitors=1, rule="w-msr", where="algorithm != 'gradient-descent'", of_rows="greatest"
-        ),
-        far=cell(
-            "distance", traitors=1, rule="linear", where="algorithm != 'gradient-descent'", of_rows="least"
-        ),
+        exact=cell("optimal", traitors=0, where=_EXACT, of_rows="least"),
+        near=cell("distance", traitors=1, rule="w-msr", where=_EXACT, of_rows="greatest"),
+        far=cell("distance", traitors=1, rule="linear", where=_EXACT, of_rows="least"),
         descent=cell("optimal", traitors=0, algorithm="gradient-descent", of_rows="greatest"),
         holds="exact == 1 and 5 * near < far and descent == 0",
     ),

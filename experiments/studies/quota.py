@@ -10,6 +10,8 @@ from ..study import Answer, Small, Study, cell
 
 __all__ = ["quota"]
 
+_MAJORITY = {"recognition": "random", "quota": "majority"}
+
 quota = Study(
     name="quota",
     question="How does a proposer's share depend on quota, number of members, discounting and choice of proposers?",
@@ -31,16 +33,12 @@ quota = Study(
         "patient. With {members} members and a discount factor of 0.9, it keeps {majority:.0%} under majority rule and "
         "{unanimity:.0%} under unanimity. A member with the sole right to propose keeps everything.",
         members=cell("nodes", of_rows="greatest"),
-        majority=cell(
-            "proposer_share", recognition="random", quota="majority", discount=0.9, of_rows="least"
-        ),
+        majority=cell("proposer_share", **_MAJORITY, discount=0.9, of_rows="least"),
         unanimity=cell(
             "proposer_share", recognition="random", quota="unanimity", discount=0.9, of_rows="least"
         ),
-        few=cell("proposer_share", recognition="random", quota="majority", discount=0.9, nodes=3),
-        impatient=cell(
-            "proposer_share", recognition="random", quota="majority", discount=0.5, of_rows="least"
-        ),
+        few=cell("proposer_share", **_MAJORITY, discount=0.9, nodes=3),
+        impatient=cell("proposer_share", **_MAJORITY, discount=0.5, of_rows="least"),
         fixed=cell("proposer_share", recognition="fixed", of_rows="least"),
         holds="unanimity < majority < few and majority < impatient and fixed > 1 - 1e-9",
     ),

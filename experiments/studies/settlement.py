@@ -47,10 +47,8 @@ _SERVERS_LIE = (
     " and traitors in [0, 4] and placement == 'random' and conduct == 'breach'"
 )
 
-_WORST = {
-    "defences": "no averaging",
-    "of_rows": "least",
-}  # the most harmful attack, in the more vulnerable market
+# the most harmful attack, in the more vulnerable market
+_WORST = {"defences": "no averaging", "of_rows": "least"}
 
 settlement = Study(
     name="settlement",

@@ -27,6 +27,7 @@ _ENTRIES = [
     "stubborn",
     "random",
 ]
+_FEW = ["time-dependent(beta=0.3)", "micro", "stubborn"]
 
 tournament = Study(
     name="tournament",
@@ -58,11 +59,5 @@ tournament = Study(
         stable=cell("entry", table="best-responses", equilibrium=True),
         holds=f"stable == 'micro' and winner in {_LATE}",
     ),
-    small=Small(
-        factors={
-            "tactic": ["time-dependent(beta=0.3)", "micro", "stubborn"],
-            "rivals": ["time-dependent(beta=0.3)", "micro", "stubborn"],
-        },
-        replicates=3,
-    ),
+    small=Small(factors={"tactic": _FEW, "rivals": _FEW}, replicates=3),
 )

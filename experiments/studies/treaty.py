@@ -56,12 +56,7 @@ treaty = Study(
         holds="safe < split and blocked > 0",
     ),
     small=Small(
-        factors={
-            "network.n": [10],
-            "domain.parties": [10],
-            "draft": ["selfish"],
-            "traitors": [0, 2, 4],
-        },
+        factors={"network.n": [10], "domain.parties": [10], "draft": ["selfish"], "traitors": [0, 2, 4]},
         replicates=5,
     ),
     expected_cautions={
