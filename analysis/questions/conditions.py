@@ -9,13 +9,7 @@ import pandas as pd
 from pandas.api.types import is_bool_dtype
 
 from ...core.errors import InputError, quote_value
-from ...experiments.frames.outcomes import (
-    find_quantity,
-    is_ok,
-    is_stopped,
-    is_unfinished,
-    marks,
-)
+from ...experiments.frames.outcomes import find_quantity, is_ok, is_stopped, is_unfinished, marks
 from ...experiments.frames.trade_names import add_needed_trade_names
 from ...models.spreadsheets.conditions import evaluate_condition
 from ..runs.quantities import quantities

@@ -36,12 +36,7 @@ from ..runs.quantities import quantities
 from ..statistics.endings import Outcome, judge_properties, read_outcome
 from ..statistics.intervals import compute_padded_interval, mean_interval, share_interval
 from ..statistics.step_values import read_values_at_steps
-from .conditions import (
-    evaluate_in_runs,
-    is_plain_name,
-    list_names,
-    list_names_at_steps,
-)
+from .conditions import evaluate_in_runs, is_plain_name, list_names, list_names_at_steps
 
 if TYPE_CHECKING:
     from ...experiments.designs.plan import Plan

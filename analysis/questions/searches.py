@@ -25,6 +25,7 @@ from ...experiments.sweeps import sweep
 from ...models.shares import SHARE, has_traitor_share
 from .conditions import list_names, success_of
 from .crossing import Crossing
+from .ranges import Range
 from .repeated_sweeps import round_seed
 from .response import counts_deadlocks, needed_record, with_steps
 from .response_names import describe_covered_agents, resolve_response
@@ -97,9 +98,7 @@ def searches_of(plan: Plan, factor: str, target: float, confidence: float) -> li
 
 def are_numbers(levels: Sequence[Any]) -> bool:
     """Return whether a factor has several levels, which are all numbers."""
-    if len(levels) < 2:
-        return False
-    return all(isinstance(level, int | float) and not isinstance(level, bool) for level in levels)
+    return len(levels) > 1 and Range(tuple(levels)).is_numeric
 
 
 def run_searches(

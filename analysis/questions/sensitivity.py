@@ -165,12 +165,7 @@ def sensitivity(
     if out is None:
         out = Path("results") / file_name("-".join([get_public_name(model_class), method, *record]))
     result = run_plan(
-        plan,
-        workers=workers,
-        out=out,
-        overwrite=overwrite,
-        time_limit=time_limit,
-        progress=None,
+        plan, workers=workers, out=out, overwrite=overwrite, time_limit=time_limit, progress=None
     )
     distinct_responses, tally = _read_responses(result, response)
 
@@ -240,11 +235,8 @@ def _find_distinct_points(columns: Mapping[str, list[Any]]) -> tuple[dict[str, l
     """
     number_by_key: dict[tuple[str, ...], int] = {}
     label_columns = [map(str, levels_to_labels(column)) for column in columns.values()]
-    keys = list(zip(*label_columns, strict=True))  # a point is identified by the labels of its values
-    for key in keys:
-        if key not in number_by_key:
-            number_by_key[key] = len(number_by_key)
-    numbers = np.array([number_by_key[key] for key in keys])
+    keys = zip(*label_columns, strict=True)  # a point is identified by the labels of its values
+    numbers = np.array([number_by_key.setdefault(key, len(number_by_key)) for key in keys])
     _, first_rows = np.unique(numbers, return_index=True)
     return {factor: [column[row] for row in first_rows] for factor, column in columns.items()}, numbers
 

@@ -149,9 +149,8 @@ class Strategies:
         first_settings = settings | _select_first_levels(choices)
         scenario, candidates = _find_candidates(model, first_settings, named_conducts, conduct_ranges)
         assert hasattr(scenario, "traitors")
-        if (
-            has_share
-        ):  # with a share and a number, the model refuses any strategy that would change the number
+        # with a share and a number, the model refuses any strategy that would change the number
+        if has_share:
             settings["traitors"] = scenario.traitors
 
         cautions: list[Caution] = []

@@ -13,21 +13,9 @@ from ..labels import number
 from ..runs.quantities import quantities
 from ..statistics.intervals import share_interval
 from ..statistics.summary_tables import list_key_columns
+from ..styles import style
 from ..styles.lettering import formulas_in, keep_as_text, keep_in_legend
 from ..styles.pages import FOOTNOTE_HEIGHT, add_footnote
-from ..styles.style import (
-    BLUE,
-    COLUMN,
-    GREY,
-    PAGE,
-    SMALL,
-    axes,
-    colour_of,
-    font_size,
-    marker_of,
-    style,
-    use_print_settings,
-)
 from ..vocabulary.levels import write_setting
 from ..vocabulary.results import SHARE_OF_RUNS
 from ..vocabulary.text_forms import panel_title
@@ -39,18 +27,7 @@ _CURVE_OFFSET = 0.025  # distance between the marks of two curves, as a share of
 _ROW_HEIGHT = 0.16  # height of a row in a list, in inches
 _LABEL_LENGTH = 30  # letters in a line of the vertical axis
 _LEGEND_LENGTH = 40  # letters in a row of the legend
-_LEGEND_BELOW: dict[str, Any] = {
-    "loc": "upper center",
-    "bbox_to_anchor": (0.5, 0),
-    "ncols": 3,
-    "borderaxespad": 4,  # in heights of letters, which leaves room for the label of the axis
-}
-_LEGEND_ABOVE: dict[str, Any] = {
-    "loc": "lower right",
-    "bbox_to_anchor": (1, 1),
-    "ncols": 3,
-    "borderaxespad": 0.2,
-}
+_LEGEND_GAP = 4  # below the axes, in heights of letters, which leaves room for the label of the axis
 
 
 def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axes:
@@ -80,15 +57,15 @@ def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axe
         by = numeric[0]
     if ax is None:
         is_list = not by and len(table) != 1
-        width = PAGE if is_list else COLUMN
-        height = 0.7 + _ROW_HEIGHT * len(table) if is_list else 0.75 * COLUMN
+        width = style.PAGE if is_list else style.COLUMN
+        height = 0.7 + _ROW_HEIGHT * len(table) if is_list else 0.75 * style.COLUMN
         if by:  # the legend has a line for each curve
             height += _ROW_HEIGHT * table[by].value_counts().max()
         height += FOOTNOTE_HEIGHT * len(found._notes)
-        ax = axes(width, aspect=height / width)
-    use_print_settings(ax.figure.figure, keeps_resolution=True)
+        ax = style.axes(width, aspect=height / width)
+    style.use_print_settings(ax.figure.figure, keeps_resolution=True)
     formulas = formulas_in(ax)  # the formulas that the caller's axes already have
-    with style():
+    with style.style():
         if len(table) == 1:
             _draw_shares(found, ax)
         elif by:
@@ -115,23 +92,22 @@ def _draw_shares(answer: Threshold, ax: Axes) -> None:
     if not np.isnan(threshold_interval).any():
         widened = _widen_interval(threshold_interval, answer.shares[answer.factor])
         ax.axvspan(*widened, color="#e4e4e4", linewidth=0, label="Interval")
-    ax.axhline(answer.target, color=GREY, linewidth=0.8)
-    ax.vlines(levels, share_low, share_high, color=BLUE, linewidth=1)
-    ax.plot(levels, shares["successes"] / shares["runs"], "o", color=BLUE, markersize=3.5, label="Runs")
+    ax.axhline(answer.target, color=style.GREY, linewidth=0.8)
+    ax.vlines(levels, share_low, share_high, color=style.BLUE, linewidth=1)
+    ax.plot(levels, shares["successes"] / shares["runs"], "o", color=style.BLUE, markersize=3.5, label="Runs")
     levels_without_result = answer.shares.loc[answer.shares["runs"] == 0, answer.factor]
     if len(levels_without_result):
         # A level without a result gets a line, because a dot at any height would look like a share.
         ax.vlines(levels_without_result, 0, 1, color="black", linestyle=":", linewidth=0.6, label="No result")
     if pd.notna(row["theory"]):
-        ax.axvline(row["theory"], color=GREY, linestyle="--", linewidth=1, label="Theory")
+        ax.axvline(row["theory"], color=style.GREY, linestyle="--", linewidth=1, label="Theory")
 
     ax.set_ylim(-0.03, 1.03)
     ax.yaxis.set_major_formatter(PercentFormatter(1.0))
     _use_integer_ticks(answer, ax)
     ax.set_xlabel(str(answer._words.get_title(answer.factor)))
     ax.set_ylabel(f"{fill(_name_response(answer), _LABEL_LENGTH)}\n(share of runs)")
-    legend = ax.legend(**_LEGEND_BELOW)
-    add_footnote(ax, answer._notes, below=legend)
+    _add_legend_and_notes(answer, ax, columns=3)
 
 
 def _draw_curves(answer: Threshold, by: str, ax: Axes) -> None:
@@ -146,7 +122,7 @@ def _draw_curves(answer: Threshold, by: str, ax: Axes) -> None:
     middle_index = (len(curves) - 1) / 2
     for index, curve in enumerate(curves):
         curve = curve.sort_values(by)
-        look: dict[str, Any] = {"color": colour_of(index)}
+        look: dict[str, Any] = {"color": style.colour_of(index)}
         # The marks are side by side, so that their intervals do not cover each other, but within the range of levels.
         centres = curve[by].clip(
             table[by].min() + spacing * middle_index, table[by].max() - spacing * middle_index
@@ -154,11 +130,11 @@ def _draw_curves(answer: Threshold, by: str, ax: Axes) -> None:
         positions = centres + spacing * (index - middle_index)
         name = _name_search(answer, curve.iloc[0], omit=by) or "Runs"
         ax.vlines(positions, curve["low"], curve["high"], linewidth=1.2, **look)
-        ax.plot(positions, curve["threshold"], marker_of(index), markersize=3.5, label=name, **look)
+        ax.plot(positions, curve["threshold"], style.marker_of(index), markersize=3.5, label=name, **look)
         if curve["theory"].notna().any():
             ax.plot(curve[by], curve["theory"], "--", linewidth=0.9, zorder=1, **look)
     if table["theory"].notna().any():  # an empty line gives all dashed curves one entry in the legend
-        ax.plot([], [], "--", color=GREY, linewidth=0.9, label="Theory")
+        ax.plot([], [], "--", color=style.GREY, linewidth=0.9, label="Theory")
 
     if pd.api.types.is_integer_dtype(table[by]):
         ax.xaxis.set_major_locator(MaxNLocator(integer=True))
@@ -167,8 +143,11 @@ def _draw_curves(answer: Threshold, by: str, ax: Axes) -> None:
     ax.set_title(fill(title(answer), _LEGEND_LENGTH), loc="left")
     keep_in_legend(ax)
     _, labels = ax.get_legend_handles_labels()
-    columns = max(1, min(3, _LEGEND_LENGTH // max(map(len, labels))))
-    legend = ax.legend(**_LEGEND_BELOW | {"ncols": columns})
+    _add_legend_and_notes(answer, ax, columns=max(1, min(3, _LEGEND_LENGTH // max(map(len, labels)))))
+
+
+def _add_legend_and_notes(answer: Threshold, ax: Axes, columns: int) -> None:
+    legend = ax.legend(loc="upper center", bbox_to_anchor=(0.5, 0), ncols=columns, borderaxespad=_LEGEND_GAP)
     add_footnote(ax, answer._notes, below=legend)
 
 
@@ -179,28 +158,23 @@ def _draw_list(answer: Threshold, ax: Axes) -> None:
     names = [_name_search(answer, row) for _, row in table.iterrows()]
 
     low, high = _clip_intervals(answer).T
-    ax.hlines(rows, low, high, color=BLUE, linewidth=1.6)
-    ax.plot(table["threshold"], rows, "o", color=BLUE, markersize=3.5, label="Runs")
+    ax.hlines(rows, low, high, color=style.BLUE, linewidth=1.6)
+    ax.plot(table["threshold"], rows, "o", color=style.BLUE, markersize=3.5, label="Runs")
     if table["theory"].notna().any():
         ax.plot(table["theory"], rows, "|", color="black", markersize=8, label="Theory")
     # A search without a threshold gets a text at the left end of its row, such as "always above".
     for row in rows[table["threshold"].isna()]:
         trend = table["trend"].iloc[row]
         text = f"always {trend}" if trend in ("above", "below") else trend
-        ax.annotate(
-            text,
-            (answer.shares[answer.factor].min(), row),
-            va="center",
-            fontsize=font_size(SMALL),
-            color=GREY,
-        )
+        start = answer.shares[answer.factor].min(), row
+        ax.annotate(text, start, va="center", fontsize=style.font_size(style.SMALL), color=style.GREY)
 
     ax.set_yticks(rows, names)
     ax.set_ylim(len(rows) - 0.4, -0.6)  # the first row is at the top
     _use_integer_ticks(answer, ax)
     ax.set_xlabel(str(answer._words.get_title(answer.factor)))
     ax.set_title(title(answer), loc="left")
-    ax.legend(**_LEGEND_ABOVE)
+    ax.legend(loc="lower right", bbox_to_anchor=(1, 1), ncols=3, borderaxespad=0.2)
     add_footnote(ax, answer._notes, below=ax.xaxis.label)
 
 

@@ -47,8 +47,7 @@ def read_acceptances(table: Export, column: str) -> list[bool]:
     for row, entry in enumerate(entries):
         if read_truth(entry) is None and not is_missing(entry):
             raise table.fault(
-                row,
-                f"{column} is {quote_value(entry)}; write 1, true or yes, or 0, false or no, or {advice}",
+                row, f"{column} is {quote_value(entry)}; write 1, true or yes, or 0, false or no, or {advice}"
             )
     return [bool(read_truth(entry)) for entry in entries]
 

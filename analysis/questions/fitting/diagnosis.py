@@ -304,10 +304,7 @@ def _warn_of_plausible_ends(name: str, span: Range, draws: Floats) -> Iterator[s
     """Yield a warning for each end of a range that is almost as likely as the best value."""
     # The first and the last bin are the two ends of the range.
     counts, _ = np.histogram(draws, bins=round(1 / _EDGE), range=(0, 1))
-    for count, side, value in (
-        (counts[0], "above", span.values[0]),
-        (counts[-1], "below", span.values[-1]),
-    ):
+    for count, side, value in ((counts[0], "above", span.values[0]), (counts[-1], "below", span.values[-1])):
         if count >= _PLAUSIBLE * counts.max():
             yield (
                 f"The data do not show that {name} is {side} {value:g}. The interval leaves this value out only "

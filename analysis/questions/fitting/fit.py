@@ -33,7 +33,6 @@ from ....experiments.executors.progress import open_progress_bar
 from ....experiments.frames.gain_changes import list_changes, refuse_changes
 from ....experiments.result import Result
 from ....experiments.user_code.loading import load_model
-from ....models.agreement import AgreementModel
 from ..repeated_sweeps import claim, notes_once, overwritable, resumable
 from ..response import needed_record, statistic_outcome, statistic_values
 from ..tally import marks_of, tally_of
@@ -206,7 +205,7 @@ def fit(
     for setting in settings:
         waves.check(setting)
     if folder is not None:
-        _claim_folder(folder, model_class, parameters, settings[0], seed)
+        _claim_folder(folder, waves, parameters, settings[0])
 
     explorations, run_count = _explore_settings(settings, waves, progress)
     comparison = _compare_settings(explorations, waves)
@@ -214,22 +213,11 @@ def fit(
     return replace(first, runs=run_count, rivals=tuple(rivals))
 
 
-def _claim_folder(
-    folder: Path,
-    model_class: type[AgreementModel],
-    parameters: Mapping[str, Any],
-    setting: Setting,
-    seed: int,
-) -> None:
+def _claim_folder(folder: Path, waves: Waves, parameters: Mapping[str, Any], setting: Setting) -> None:
     """Record the question in the folder. Raise InputError if the folder belongs to another question."""
     ranges = {f"the parameter {name}": str(span) for name, span in setting.ranges.items()}
-    question = {
-        "model": get_public_name(model_class),
-        "parameters": sorted(parameters),
-        **ranges,
-        "seed": int(seed),
-    }
-    claim(folder, question)
+    model = get_public_name(waves.model)
+    claim(folder, {"model": model, "parameters": sorted(parameters), **ranges, "seed": int(waves.seed)})
 
 
 def _check_error(error: float | None) -> None:

@@ -256,25 +256,15 @@ def _complete_notes(notes: tuple[str, ...], used: _Columns, samples: _Samples) -
         notes = _reword_for_rounds(notes, len(group_names))
     if used.quantities is not None:
         notes = (*notes, "prices are weighted by quantity")
-    has_group_names = "group" in used.cells or "session" in used.cells
-    on_means = _describe_averaging(
-        samples, has_repetitions=used.has_repetitions, has_group_names=has_group_names
-    )
-    return (*notes, *on_means)
 
-
-def _describe_averaging(
-    samples: _Samples, *, has_repetitions: bool, has_group_names: bool
-) -> tuple[str, ...]:
-    """Return a note if several rows count as their mean, and otherwise no note."""
     most_rows = max(map(len, samples.values()), default=1)
-    if most_rows <= 1:
-        return ()
-    unit = "one group" if has_repetitions else "one group and step"
-    note = f"up to {most_rows} rows of {unit} count as their mean"
-    if not has_group_names:
-        note += " (without a column group, equal conditions make one group)"
-    return (note,)
+    if most_rows > 1:
+        unit = "one group" if used.has_repetitions else "one group and step"
+        note = f"up to {most_rows} rows of {unit} count as their mean"
+        if "group" not in used.cells and "session" not in used.cells:
+            note += " (without a column group, equal conditions make one group)"
+        notes = (*notes, note)
+    return notes
 
 
 def _check_columns_have_values(

@@ -64,13 +64,8 @@ class PanelWaves(Waves):
             places = places[:1]
         design = setting.design(self.model, places, [condition.parameters for condition in self.conditions])
         with without_notes():
-            result = run_plan(
-                Plan.of(self.model, design, _TRIAL_REPLICATES, self.seed, self.record),
-                workers=1,
-                out=None,
-                time_limit=self.time_limit,
-                progress=False,
-            )
+            plan = Plan.of(self.model, design, _TRIAL_REPLICATES, self.seed, self.record)
+            result = run_plan(plan, workers=1, out=None, time_limit=self.time_limit, progress=False)
 
         values = self.measure(result).to_numpy(dtype=float).reshape(-1, _TRIAL_REPLICATES, len(self.names))
         tolerance = 1e-9 * np.abs(values).max(axis=1) + 1e-12

@@ -19,7 +19,6 @@ from .menus import HONEST, Choice, Menu
 from .players import PARTY, Players, Seating
 
 __all__ = [
-    "MOST_PROFILES",
     "MOST_RUNS",
     "SITUATIONS",
     "Mixture",

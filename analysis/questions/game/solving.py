@@ -32,18 +32,8 @@ __all__ = ["Solving"]
 
 _LOG = getLogger(__name__)
 _REPLIES = ["against", "role", "reply", "gain", "gain_low", "gain_high", "added"]
-_COLUMNS = [
-    "equilibrium",
-    "role",
-    "strategy",
-    "share",
-    "payoff",
-    "payoff_se",
-    "kind",
-    "basin",
-    "welfare",
-    "welfare_se",
-]
+_OF_STRATEGY = ["equilibrium", "role", "strategy", "share", "payoff", "payoff_se"]
+_OF_EQUILIBRIUM = ["kind", "basin", "welfare", "welfare_se"]
 _REGRETS = ["regret", "regret_high", "best_switch"]
 
 
@@ -101,7 +91,7 @@ class Solving:
         converged = round(float(basins.sum()), 9)
         unsearched = {place for place, _, _ in waiting}
         return Equilibria(
-            equilibria=pd.DataFrame(rows, columns=[*_COLUMNS, *_REGRETS]),
+            equilibria=pd.DataFrame(rows, columns=[*_OF_STRATEGY, *_OF_EQUILIBRIUM, *_REGRETS]),
             payoffs=_payoffs(game, self._menu),
             replies=pd.DataFrame(self._replies, columns=_REPLIES),
             menu={role: [choice.name for choice in choices] for role, choices in self._menu.items()},
