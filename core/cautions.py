@@ -27,9 +27,8 @@ class CautionKind(StrEnum):
     RUN = "run"  # anything else that a model noticed during a run, usually in the user's code
     MILD_CONDUCT = "mild-conduct"  # the traitors have a conduct that does little harm
     NO_TRAITORS = "no-traitors"  # a sweep varies the tolerance f, but has no traitors
-    UNTESTED_VALIDITY = (
-        "untested-validity"  # runs succeeded outside the proven bounds, where any decision was valid
-    )
+    # runs succeeded outside the proven bounds, where any decision was valid
+    UNTESTED_VALIDITY = "untested-validity"
     FAILED_RUNS = "failed-runs"
     CUT_RUNS = "cut-runs"  # runs hit the step or event limit
     FEW_REPLICATES = "few-replicates"

@@ -114,13 +114,8 @@ def own_copies(
         named = named_in(values.values(), model)
     copies = _try_deep_copy(mutable, named)
     if copies is None:
-        copies = (
-            _try_deep_copy(
-                {name: value for name, value in mutable.items() if _try_deep_copy({name: value}, named)},
-                named,
-            )
-            or {}
-        )
+        copyable = {name: value for name, value in mutable.items() if _try_deep_copy({name: value}, named)}
+        copies = _try_deep_copy(copyable, named) or {}
     return {**values, **copies}, [name for name in mutable if name not in copies]
 
 

@@ -141,11 +141,8 @@ def _merge_parameter_into_choice(
     """
     if isinstance(chosen, Parameters):
         merged = chosen.but(**{parameter: value})
-        if (
-            is_given
-            and parameter in list_changed_parameters(chosen)
-            and getattr(merged, parameter) != getattr(chosen, parameter)
-        ):
+        was_set = is_given and parameter in list_changed_parameters(chosen)
+        if was_set and getattr(merged, parameter) != getattr(chosen, parameter):
             raise InputError(f"{part}.{parameter} is given twice; give it once")
         return merged
 

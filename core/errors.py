@@ -255,20 +255,13 @@ def optional(package: str, need: str, extra: str) -> Iterator[None]:
     """
     try:
         yield
-    except ModuleNotFoundError as error:
-        missing_package = str(error.name).partition(".")[0]
-        if find_spec(missing_package) is None:
-            raise MissingPackageError(need, extra) from None
-        raise _build_import_error(package, need, error) from None
     except Exception as error:  # a package that conflicts with another one can raise any error
-        raise _build_import_error(package, need, error) from None
-
-
-def _build_import_error(package: str, need: str, error: Exception) -> InputError:
-    command = format_install_command("--upgrade", package)
-    return InputError(
-        f"{need}, whose import fails ({type(error).__name__}: {error}); repair it with: {command}"
-    )
+        if isinstance(error, ModuleNotFoundError) and find_spec(str(error.name).partition(".")[0]) is None:
+            raise MissingPackageError(need, extra) from None
+        command = format_install_command("--upgrade", package)
+        raise InputError(
+            f"{need}, whose import fails ({type(error).__name__}: {error}); repair it with: {command}"
+        ) from None
 
 
 def _select_likeliest_errors(errors: list[dict[str, Any]]) -> list[dict[str, Any]]:
@@ -294,8 +287,7 @@ def _select_likeliest_errors(errors: list[dict[str, Any]]) -> list[dict[str, Any
 
     meant_types: dict[Any, Any] = {}  # the name of the first type in this order, by field
     for field, type_name in sorted(depths, key=rank_type):
-        if field not in meant_types:
-            meant_types[field] = type_name
+        meant_types.setdefault(field, type_name)
 
     likeliest = []
     for error in errors:

@@ -46,25 +46,12 @@ _PARTY_WORDS = re.compile(
     "|".join(COUNTS) + "|n|size|agents|parties|players|traders|members|servers|generals|miners|network"
 )
 TRAITOR_WORDS = re.compile("traitors|liars|faulty|faults|byzantine|adversaries|attackers|malicious|cheaters")
+_DURATION_FIELDS = ("periods", "deadline", "rounds", "max_steps")
+_STRATEGY_FIELDS = ("tactic", "trader", "rule", "protocol", "mechanism", "procedure", "institution")
 _SYNONYMS = {
     "topology graph g net": ("network",),
-    "rounds steps periods deadline iterations ticks time duration": (
-        "periods",
-        "deadline",
-        "rounds",
-        "max_steps",
-    ),
-    "strategy algorithm tactic rule protocol": (
-        "tactic",
-        "trader",
-        "rule",
-        "protocol",
-        "mechanism",
-        "procedure",
-        "institution",
-        "behaviour",
-        "conduct",
-    ),
+    "rounds steps periods deadline iterations ticks time duration": _DURATION_FIELDS,
+    "strategy algorithm tactic rule protocol": (*_STRATEGY_FIELDS, "behaviour", "conduct"),
     "attack adversary lie behaviour behavior": ("conduct", "behaviour", "lie", "attack"),
     "mechanism auction auction_type auction_format": ("institution", "procedure"),
     "opinions initial_opinions initial_values opening inputs": ("initial",),
@@ -252,11 +239,8 @@ def _propose_traitor_counts(
             rounded = int(share * party_count + 0.5)
             yield Fix("", {field: max(1, rounded)}, reason)
     elif wants_share and type(value) is int and value and party_count:  # convert a count to a share
-        yield Fix(
-            "",
-            {field: round(value / party_count, 4)},
-            f"the model needs a share of its {party_count} parties",
-        )
+        reason = f"the model needs a share of its {party_count} parties"
+        yield Fix("", {field: round(value / party_count, 4)}, reason)
     elif isinstance(value, str) and share is not None:  # convert a percentage to a share
         yield Fix("", {field: share})
     else:

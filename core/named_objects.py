@@ -36,11 +36,9 @@ def named_in(levels: Iterable[Any], model: type) -> dict[int, Any]:
     Only objects that compare by identity count, and instances of the user's classes.
     """
     objects, code = search_with_cache(_contents, [level for level in levels if type(level) not in _ATOMS])
-    reached = (
-        search_with_cache(_find_reachable_objects, [getattr(model, "mesa_class", model), *code])
-        if objects
-        else {}
-    )
+    if not objects:
+        return {}
+    reached = search_with_cache(_find_reachable_objects, [getattr(model, "mesa_class", model), *code])
     return {key: objects[key] for key in objects.keys() & reached.keys()}
 
 
@@ -109,10 +107,9 @@ def _find_reachable_objects(roots: list[Any]) -> dict[int, Any]:
             if isinstance(thing, ModuleType):
                 modules += [thing] if is_user_code(thing.__name__) else []
             elif isinstance(thing, type):
-                values += [
-                    *thing.__bases__,
-                    *(_attributes(thing) if is_user_code(str(thing.__module__)) else ()),
-                ]
+                values += thing.__bases__
+                if is_user_code(str(thing.__module__)):
+                    values += _attributes(thing)
             elif is_user_code(str(thing.__globals__.get("__name__"))):
                 uses = _uses(thing.__code__)
                 names |= {name for _, name in uses}
@@ -125,11 +122,8 @@ def _find_reachable_objects(roots: list[Any]) -> dict[int, Any]:
 
 
 def _attributes(kind: type) -> list[Any]:
-    return [
-        value
-        for name, value in read_members(kind).items()
-        if name[:2] != "__" or isinstance(value, FunctionType)
-    ]
+    members = read_members(kind).items()
+    return [value for name, value in members if name[:2] != "__" or isinstance(value, FunctionType)]
 
 
 def _variables(function: FunctionType, uses: Collection[tuple[str, str]]) -> list[Any]:
@@ -139,12 +133,9 @@ def _variables(function: FunctionType, uses: Collection[tuple[str, str]]) -> lis
     modules = [
         path for name in imported for path in (name, name.partition(".")[0], f"{package}.{name}".rstrip("."))
     ]
+    loaded = [name for operation, name in uses if operation in ("LOAD_GLOBAL", "LOAD_NAME")]
     return [
-        *(
-            resolve_global(function.__globals__, name)
-            for operation, name in uses
-            if operation in ("LOAD_GLOBAL", "LOAD_NAME")
-        ),
+        *(resolve_global(function.__globals__, name) for name in loaded),
         *map(sys.modules.get, modules),
         *gc.get_referents(*function.__closure__ or ()),
         vars(function),

@@ -309,10 +309,8 @@ def _is_housekeeping(guard: _Guard) -> bool:
     modules = {frame.f_globals.get("__name__") for frame in _list_callers()}
     if modules & _CACHING_MODULES:
         return True
-    if {
-        "weakref",
-        "shutil",
-    } <= modules:  # the garbage collector removes a temporary folder, such as a result's
+    # the garbage collector removes a temporary folder, such as a result's
+    if {"weakref", "shutil"} <= modules:
         return True
     top_level = _find_top_level()
     if top_level is None or top_level is guard.top_level:

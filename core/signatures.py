@@ -50,7 +50,5 @@ def read_members(owner: object) -> dict[str, Any]:
 
 def nested_code(code: CodeType) -> list[CodeType]:
     """Return the code of a function, followed by that of all functions inside it."""
-    return [
-        code,
-        *(found for inner in code.co_consts if isinstance(inner, CodeType) for found in nested_code(inner)),
-    ]
+    functions = [constant for constant in code.co_consts if isinstance(constant, CodeType)]
+    return [code, *(found for inner in functions for found in nested_code(inner))]

@@ -245,10 +245,8 @@ def text_to_value(text: str, *, is_path: bool = False) -> Any:
     if text.lower() in _KEYWORDS:
         return _KEYWORDS[text.lower()]
     if text[:1] == "[" and text[-1:] == "]":
-        return [
-            text_to_value(part.strip(), is_path=is_path)
-            for part in split_outside_brackets(text[1:-1], ",", text)
-        ]
+        parts = split_outside_brackets(text[1:-1], ",", text)
+        return [text_to_value(part.strip(), is_path=is_path) for part in parts]
     unquoted = _strip_quotes(text, is_path=is_path)
     if unquoted is not None:
         return unquoted

@@ -213,12 +213,9 @@ def _docstring(path: str, home: str, value: Any) -> str:
     body = ast.parse(inspect.getsource(vars(module).get("_base", module))).body
     for statement, below in pairwise(body):
         if isinstance(statement, ast.Assign) and path.endswith(f".{ast.unparse(statement.targets[0])}"):
-            is_described = isinstance(below, ast.Expr)
-            return (
-                ast.literal_eval(ast.unparse(below))
-                if is_described
-                else f"The type `{ast.unparse(statement.value)}`."
-            )
+            if isinstance(below, ast.Expr):
+                return str(ast.literal_eval(ast.unparse(below)))
+            return f"The type `{ast.unparse(statement.value)}`."
     raise LookupError(f"{path} has no description")
 
 

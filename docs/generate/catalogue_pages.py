@@ -49,9 +49,8 @@ def _entry(kind: str, name: str) -> Iterator[str]:
     """Yield the blocks of the section on an entry."""
     entry = load_catalogue(kind)[name]
     yield f"## {name}"
-    docstring = (
-        load_catalogue(kind).file(name).__doc__ or ""
-    )  # a measure has a second one, which `explain` adds
+    # a measure has a second docstring, which `explain` adds
+    docstring = load_catalogue(kind).file(name).__doc__ or ""
     yield markdown("\n".join([*explain_entry(kind, name)][2:]) if kind == "measure" else docstring)
     if kind in MODEL_SPECIFIC_KINDS:
         yield "**Models.** " + ", ".join(

@@ -17,11 +17,8 @@ def signature_of(value: Any) -> str:
     """Return the parameters of a function or class, without types. Base classes that users never call have none."""
     if inspect.isfunction(value) or inspect.ismethod(value):
         return f"({', '.join(_parameters(value))})"
-    if (
-        not inspect.isclass(value)
-        or not is_of_accord(value)
-        or issubclass(value, Enum | Exception | dict | Acting)
-    ):
+    is_own_class = inspect.isclass(value) and is_of_accord(value)
+    if not is_own_class or issubclass(value, Enum | Exception | dict | Acting):
         return ""
     if issubclass(value, AgreementModel) and value in models.values():
         return f"(*, {', '.join(value.Scenario.model_fields)})"
