@@ -109,10 +109,7 @@ class Study(Parameters):
         None, ge=1, description="with until, the largest number of replicates; by default 1,000"
     )
     seed: int = Field(0, ge=0, description="the seed of all random numbers")
-    record: tuple[str, ...] = Field(
-        ("steps",),
-        description=f"details to record: any of {', '.join(Detail)}",
-    )
+    record: tuple[str, ...] = Field(("steps",), description=f"details to record: any of {', '.join(Detail)}")
     measures: tuple[str, ...] = Field((), description="names of the measures that summarise the results")
     figures: tuple[str, ...] = Field((), description="names of the figures that show the results")
     small: Small = Field(Small(), description="the changes for the small version")

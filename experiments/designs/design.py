@@ -22,13 +22,7 @@ from numpy.typing import ArrayLike, NDArray
 from ...core.errors import InputError, quote_value
 from ...models.networks.topologies import topologies
 from ...models.seeds import derive_seeds
-from .labelled_levels import (
-    Level,
-    adopt_label,
-    join_levels,
-    list_levels,
-    parse_levels,
-)
+from .labelled_levels import Level, adopt_label, join_levels, list_levels, parse_levels
 from .level_forms import PLAIN, are_equivalent_levels, level_to_key, level_to_label, levels_to_cells
 from .levels import check_levels_are_distinct, expand_levels, read_levels
 from .named_levels import NamedLevels, select_factors_with_named_levels

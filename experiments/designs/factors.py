@@ -24,13 +24,7 @@ from ...models.mesa_model import add_open_parameters
 from ...models.mesa_model.constructor import ClassAddress
 from ...models.networks.topologies.given import Given
 from .design import Design
-from .labelled_levels import (
-    DefaultLevels,
-    join_levels,
-    list_added_parameters,
-    list_levels,
-    replace_values,
-)
+from .labelled_levels import DefaultLevels, join_levels, list_added_parameters, list_levels, replace_values
 from .level_forms import PLAIN, level_to_json
 from .levels import WRONG_RANGE, check_levels_are_distinct
 

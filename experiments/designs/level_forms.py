@@ -17,10 +17,7 @@ from pydantic_core import PydanticSerializationError
 from ...core.errors import InputError
 from ...core.parameters import Parameters, get_public_name
 from ...core.recorded_paths import restore_recorded_import_paths
-from ...core.text_form import (
-    parse_text_form,
-    text_to_value,
-)
+from ...core.text_form import parse_text_form, text_to_value
 from ...models.networks.topologies._function import FromFunction
 from ..user_code.level_contents import compute_checksum_with_sorted_sets, compute_object_checksum
 from ..user_code.value_checksums import compute_value_checksum

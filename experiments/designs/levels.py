@@ -11,18 +11,8 @@ import numpy as np
 
 from ...core.errors import InputError, quote_value, shorten_text
 from ...core.shell import format_shell_command
-from ...core.text_form import (
-    LONGEST_ADVICE,
-    is_path_parameter,
-    split_outside_brackets,
-    text_to_value,
-)
-from .level_forms import (
-    PLAIN,
-    group_indices_of_same_label,
-    level_to_key,
-    level_to_label,
-)
+from ...core.text_form import LONGEST_ADVICE, is_path_parameter, split_outside_brackets, text_to_value
+from .level_forms import PLAIN, group_indices_of_same_label, level_to_key, level_to_label
 
 __all__ = [
     "MOST_LEVELS",

@@ -21,13 +21,7 @@ from ...models.agreement import AgreementModel
 from .design import Design, grid
 from .doubtful_keys import describe_doubtful_keys
 from .factors import build_part, check_names
-from .labelled_levels import (
-    Level,
-    join_levels,
-    list_added_parameters,
-    list_levels,
-    replace_values,
-)
+from .labelled_levels import Level, join_levels, list_added_parameters, list_levels, replace_values
 from .level_forms import level_to_label
 from .levels import MOST_LEVELS
 from .lost_levels import describe_lost_levels

@@ -42,11 +42,7 @@ from .doubtful_ranges import describe_doubtful_range
 from .draws import check_random_network_can_fit
 from .factors import add_control_defaults, add_network_sizes, find_field_of_factor, takes_only_integers
 from .given_factors import label_finished_design, parse_control, prepare_factors, resolve_control_level_names
-from .labelled_levels import (
-    join_levels,
-    list_levels,
-    parse_levels,
-)
+from .labelled_levels import join_levels, list_levels, parse_levels
 from .level_forms import are_equivalent_levels
 from .levels import expand_levels
 from .listed_seeds import add_listed_seeds, read_listed_seeds

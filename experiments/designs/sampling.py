@@ -15,10 +15,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...core.errors import InputError, quote_value
-from .labelled_levels import (
-    parse_levels,
-    pick_levels,
-)
+from .labelled_levels import parse_levels, pick_levels
 from .levels import MOST_LEVELS, NUMBER
 
 __all__ = ["METHODS", "Range", "draw_sample", "read_range"]

@@ -16,9 +16,7 @@ from ...models.parties.scenario import PartyScenario
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .design import Design, paired
-from .labelled_levels import (
-    pick_levels,
-)
+from .labelled_levels import pick_levels
 from .level_forms import level_to_key
 
 __all__ = ["SEATS", "add_traitor_seats_to_controls", "list_seating_notes"]

@@ -101,10 +101,7 @@ def difference(worker: str, there: Mapping[str, str], here: Mapping[str, str]) -
 
 
 def compute(
-    order: Order,
-    blocks: Sequence[Parcel],
-    time_limit: float | None,
-    patience: float,
+    order: Order, blocks: Sequence[Parcel], time_limit: float | None, patience: float
 ) -> tuple[list[Packet | StoredPacket], float, set[str]]:
     """Compute blocks, and start no further block when the time is over. A Dask worker calls this function.
 

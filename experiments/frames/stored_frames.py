@@ -23,11 +23,7 @@ from ...models.shares import SHARE
 from ..executors.packet import is_hidden_column
 from ..folders.file_names import FRAMES
 from ..folders.open_folder import OpenFolder, PickledState
-from ..folders.shards import (
-    find_undeclared_columns,
-    read_frame,
-    read_run_numbers_and_statuses,
-)
+from ..folders.shards import find_undeclared_columns, read_frame, read_run_numbers_and_statuses
 from ..folders.stored_cautions import read_run_cautions
 from ..maintenance.verifying import report_lost_runs, report_stray_shard_files
 from ..user_code.loading import find_known_model

@@ -9,12 +9,7 @@ from logging import getLogger
 from pathlib import Path
 
 from ...core.files_in_use import retry_while_in_use
-from ..folders.file_names import (
-    journal_file,
-    recorded_checksums,
-    shard_files,
-    shard_number,
-)
+from ..folders.file_names import journal_file, recorded_checksums, shard_files, shard_number
 from ..folders.journal import entry
 from ..folders.layout import Layout
 from ..folders.manifest_keys import Manifest

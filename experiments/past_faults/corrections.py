@@ -894,9 +894,7 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
         fits_levels=lambda factors: "snowball" in factors.get("rule", ["snowball"]),
     ),
     "matrix-diagonal": Correction(
-        FILES,
-        "the diagonal of a symmetric matrix weights a party's own opinion",
-        uses_matrix_diagonal,
+        FILES, "the diagonal of a symmetric matrix weights a party's own opinion", uses_matrix_diagonal
     ),
     # it concerns a design: see `has_mislabelled_runs`
     "sized-conditions": Correction(

@@ -25,10 +25,7 @@ from ..designs.design import Design
 from ..folders.separators import unify_path
 from ..folders.writing import store_copy
 from .file_checksums import collect_file_checksums, with_checksums
-from .file_paths import (
-    renamed,
-    replace_paths,
-)
+from .file_paths import renamed, replace_paths
 
 __all__ = ["LIMIT", "NO_FILES", "StoredFiles", "contents"]
 
