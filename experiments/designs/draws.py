@@ -32,12 +32,8 @@ _NODES = 50  # size of the networks that stand for larger ones, whose checks can
 _COMPLETE = 500  # size of the largest complete network that is tried after real draws have failed
 _DRAWS = 100  # least number of draws that must fail, unless the network is large
 _DRAWN = 1_000_000  # largest number of nodes and links in all draws, unless three draws have more
-_NEVER_DENSER = (
-    "barabasi-albert",
-    "gnm",
-    "random-regular",
-    "watts-strogatz",
-)  # their number of links is fixed
+# the networks whose number of links is fixed
+_NEVER_DENSER = ("barabasi-albert", "gnm", "random-regular", "watts-strogatz")
 
 
 def check_random_network_can_fit(plan: Plan) -> None:
@@ -51,10 +47,8 @@ def check_random_network_can_fit(plan: Plan) -> None:
         nodes, links = count_nodes_and_edges(network)
         nodes, is_empty = int(nodes), nodes > 0 and not links
         fewer = {"traitors": 1} if nodes > _NODES and 1 < traitors < nodes - 1 else {}
-        with (
-            defer_restoring_generators(),
-            catch_warnings(action="ignore"),
-        ):  # warnings about other networks would mislead
+        # warnings about other networks would mislead
+        with defer_restoring_generators(), catch_warnings(action="ignore"):
             ring, complete = (
                 _refusal(scenario, shape, min(nodes, _NODES), fewer) for shape in ("ring", "complete")
             )

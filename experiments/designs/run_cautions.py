@@ -31,9 +31,8 @@ def merge_run_cautions(
         if not has_caution.any():
             continue
 
-        if (
-            caution.kind == CautionKind.NO_LIES
-        ):  # this can happen by chance, so it must concern a whole setting
+        if caution.kind == CautionKind.NO_LIES:
+            # this can happen by chance, so it must concern a whole setting
             points = finished // replicates
             idle = np.setdiff1d(points[has_caution], points[~has_caution]).tolist()
             settings = _list_treated_settings(idle, design)

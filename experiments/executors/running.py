@@ -254,11 +254,10 @@ def _check_folder_can_be_continued(
                 plan, replicates=max(plan.replicates, read_manifest_and_layout(folder)[1].replicates)
             )
         check_same_corrections(folder, plan, retry, overwrite=True)
-        with warnings.catch_warnings(action="ignore"):  # the store gives the warnings
+        # the store gives the warnings of the next two checks
+        with warnings.catch_warnings(action="ignore"):
             check_levels_mean_the_same(folder, plan, retry)
-        check_user_code_unchanged(
-            folder, plan, retry, limit, overwrite=True, is_quiet=True
-        )  # the store gives the warnings
+        check_user_code_unchanged(folder, plan, retry, limit, overwrite=True, is_quiet=True)
         if locate_points_in_larger_plan(folder, plan) is None:
             claim_folder(folder, plan)
 

@@ -38,9 +38,8 @@ class OpenFolder:
         self.folder = Path(folder)
         self.manifest, self._layout = read_manifest_and_layout(self.folder)
         self.is_temporary = False
-        self._owner: OpenFolder | None = (
-            None  # of a copy: the object with which a temporary folder is deleted
-        )
+        # of a copy: the object with which a temporary folder is deleted
+        self._owner: OpenFolder | None = None
         self._written: int | None = None  # the time of the manifest when it was last checked
 
     def _make_folder_temporary(self) -> None:

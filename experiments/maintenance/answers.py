@@ -54,9 +54,8 @@ def check_same_answers(folders: Sequence[Path]) -> None:
     The first folder is the whole sweep.
     """
     _check_same_prompts(folders)
-    first_answers: dict[
-        str, tuple[Path, int]
-    ] = {}  # by request: the first folder, and the hash of its answer
+    # by request: the first folder, and the hash of its answer
+    first_answers: dict[str, tuple[Path, int]] = {}
     for folder in folders:
         for key, line in AnswerFiles(folder).intact():
             answer_hash = content_of(line)

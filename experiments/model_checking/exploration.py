@@ -13,12 +13,8 @@ from ...models.catalogue.generals import Generals
 __all__ = ["Answer", "Exploration"]
 
 _LIVE = "termination"
-_ORDER = (
-    "violated",
-    "infinite run",
-    "incomplete",
-    "proved",
-)  # of answers for several inputs, the first one counts
+# of answers for several inputs, the first one counts
+_ORDER = ("violated", "infinite run", "incomplete", "proved")
 _SHOWN = 4  # largest number of vectors of inputs in a text
 
 

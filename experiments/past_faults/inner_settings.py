@@ -19,11 +19,8 @@ from .shared_state import find_own_places
 
 __all__ = ["has_wrong_inner_settings"]
 
-_GENERATORS = (
-    Random,
-    np.random.Generator,
-    np.random.RandomState,
-)  # sharing them gave other draws, but valid ones
+# sharing these objects gave other draws, but valid ones
+_GENERATORS = (Random, np.random.Generator, np.random.RandomState)
 
 
 def has_wrong_inner_settings(folder: Path, layout: Layout, plan: Plan, *, overwrite: bool) -> bool:

@@ -50,9 +50,8 @@ def shared_state(folder: Path, layout: Layout, plan: Plan, names: Collection[str
     if not names or len(plan.points.scenarios) == len(plan.design) or str(folder) in plan.history.opened:
         return set()
     if list_edited_files(folder, read_manifest_and_layout(folder)[0], plan.layout.model):
-        return (
-            set()
-        )  # `check_user_code_unchanged` refuses the folder, unless all its runs still give their results
+        # `check_user_code_unchanged` refuses the folder, unless all its runs still give their results
+        return set()
     found: set[str] = set()
     try:
         runs = chosen_runs(folder, plan, find_own_places(folder, layout, plan), few=_POINTS)
