@@ -26,21 +26,10 @@ from ...core.parameters import is_of_accord
 from ...core.user_line import warn_at_user_line
 from ..designs.plan import Plan
 from ..maintenance.growing import locate_points_in_larger_plan
+from ..user_code import origins
 from ..user_code.loading import make_address_absolute
 from ..user_code.model_source import ModelSource, locate_source_copies
-from ..user_code.origins import (
-    FILE,
-    INPUT,
-    LOADED,
-    VALUE,
-    describe_differing_versions,
-    have_comparable_code_checksums,
-    list_changed_inputs,
-    list_changed_names,
-    list_edited_user_code_names,
-    list_names_that_lost_a_checksum,
-    list_names_without_full_checksum,
-)
+from ..user_code.origins import FILE, INPUT, LOADED, VALUE
 from ..user_code.own_parts import collect_part_origins as origins_of_parts
 from ..user_code.plan_fingerprints import describe_changed_builds
 from ..user_code.provenance import get_command_and_platform
@@ -149,21 +138,21 @@ def _compare_checksums_and_repeat_runs(
         return None  # only the new levels have code of the user
 
     plan = replace(plan, constants=get_original_defaults(manifest))
-    origins = [recorded, identity]
-    is_comparable = have_comparable_code_checksums(*origins) or not own
+    identities = [recorded, identity]
+    is_comparable = origins.have_comparable_code_checksums(*identities) or not own
     edits = (
-        list_edited_user_code_names(origins)
+        origins.list_edited_user_code_names(identities)
         if is_comparable
         else list_edited_files(folder, manifest, plan.layout.model)
     )
-    is_changed = bool(edits or list_changed_names(origins, VALUE))
-    inputs = list_changed_inputs(recorded, identity)
+    is_changed = bool(edits or origins.list_changed_names(identities, VALUE))
+    inputs = origins.list_changed_inputs(recorded, identity)
 
     # a changed value can be a cache, which only a repeat shows, but a few repeats cannot excuse an edit
     amount: Amount = "few"
     if edits:
         amount = "all or none"
-    elif is_changed or inputs or list_names_without_full_checksum(recorded) or not is_comparable:
+    elif is_changed or inputs or origins.list_names_without_full_checksum(recorded) or not is_comparable:
         amount = "all or few"
     limit = time_limit if is_changed else _drop_infinite_limit(time_limit)
     repeat = repeat_stored_runs(
@@ -179,10 +168,12 @@ def _compare_checksums_and_repeat_runs(
     )
     repeat.changed_inputs = inputs
 
-    values = [name for name in list_changed_names(origins, VALUE) if name not in repeat.changed]
+    values = [name for name in origins.list_changed_names(identities, VALUE) if name not in repeat.changed]
     if repeat.difference and is_comparable:
         edits += [
-            name for name in list_names_that_lost_a_checksum(recorded, identity) if name not in repeat.changed
+            name
+            for name in origins.list_names_that_lost_a_checksum(recorded, identity)
+            if name not in repeat.changed
         ]
     return _Comparison(
         folder=folder,
@@ -285,7 +276,7 @@ def _log_lasting_repeats(repeat: Repeat) -> None:
 def _log_unchecked_runs_and_values(comparison: _Comparison) -> None:
     """Say which runs and values the check has left out."""
     changing = {
-        *list_names_without_full_checksum(comparison.manifest["identity"]),
+        *origins.list_names_without_full_checksum(comparison.manifest["identity"]),
         *comparison.repeat.changed,
     }
     unchecked = sorted(name for name in changing if not name.startswith(FILE))
@@ -409,7 +400,7 @@ def _list_reasons_repeat_may_differ(comparison: _Comparison) -> list[str]:
 
         code = session.get("code", manifest["identity"]["code"])
         there = {**session, "code": {"accord": code["accord"]}}
-        then, now = describe_differing_versions([there, here])
+        then, now = origins.describe_differing_versions([there, here])
         if then == now:
             then = session.get("platform")
             now = get_command_and_platform()["platform"]
