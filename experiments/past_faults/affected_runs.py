@@ -12,6 +12,7 @@ import numpy as np
 from ...agents.bargaining.solutions import solve
 from ...agents.conducts import Conduct
 from ...agents.conducts.crash import Crash
+from ...agents.conducts.drift import Drift
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.random import Random
 from ...agents.conducts.replaying import Replaying
@@ -19,6 +20,8 @@ from ...agents.conducts.silent import Silent
 from ...agents.messages.protocols import Faults, Problem
 from ...agents.opinions.resilient import ResilientRule
 from ...agents.opinions.rules import Contact, Rule
+from ...agents.opinions.rules.max import Max
+from ...agents.opinions.rules.min import Min
 from ...agents.party.parts import Agents
 from ...agents.stores.protocols.raft import Raft
 from ...agents.stores.registers.base import QuorumProtocol
@@ -68,6 +71,7 @@ if TYPE_CHECKING:
     from ...models.stores.ledgers.scenario import ServersScenario
 
 __all__ = [
+    "can_drift_arrive_late",
     "delays_mass",
     "has_abandoned_broadcast",
     "has_another_problem",
@@ -83,6 +87,7 @@ __all__ = [
     "has_lost_control_seats",
     "has_merged_delays",
     "has_own_weights",
+    "has_settled_with_validity",
     "has_ties",
     "has_traitors_with",
     "has_unexplained_stall",
@@ -305,6 +310,25 @@ def has_early_ending(runs: Any) -> bool:
     """Return whether a run ended with traitors or without agreement, as none did on changing links before 0.9.0."""
     has_traitors = runs["traitor_nodes"].fillna("") != ""
     return bool((runs["termination"].eq("held") & (has_traitors | runs["agreement"].ne("held"))).any())
+
+
+def can_drift_arrive_late(scenario: "AveragingScenario") -> bool:
+    """Return whether a built-in rule ignores a drifting lie at first, and can heed it once it has passed."""
+    rule = scenario.rule
+    rates = [single.rate for single in scenario.conduct.singles if type(single) is Drift]
+    if not (scenario.traitors and rates) or has_own_code(rule):
+        return False
+    if isinstance(rule, Max):
+        return max(rates) > 0
+    if isinstance(rule, Min):
+        return min(rates) < 0
+    return isinstance(rule, ResilientRule) and rule.f is not None and scenario.traitors > rule.f
+
+
+def has_settled_with_validity(runs: Any) -> bool:
+    """Return whether a run with traitors ended before its step limit, and had kept its validity."""
+    has_traitors = runs["traitor_nodes"].fillna("").ne("")
+    return bool((has_traitors & runs["termination"].eq("held") & runs["validity"].eq("held")).any())
 
 
 def may_lose_listed_quorums(scenario: "RegistersScenario") -> bool:

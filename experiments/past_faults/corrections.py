@@ -35,7 +35,6 @@ from ..folders.layout import Layout
 from . import (
     affected_runs,
     broken_conducts,
-    early_endings,
     late_faults,
     misjudged_ledgers,
     stored_parts,
@@ -882,8 +881,8 @@ CORRECTIONS: Mapping[str, Correction[Any]] = {
     "late-drift": Correction(
         _OPINION_MODELS,
         "a run waits for a drifting lie that can still move the parties",
-        early_endings.can_drift_arrive_late,
-        symptom=early_endings.has_settled_with_validity,
+        affected_runs.can_drift_arrive_late,
+        symptom=affected_runs.has_settled_with_validity,
         fits_levels=lambda factors: "rule" in factors and may_mention_conduct(factors, "drift"),
     ),
     "snowball-streaks": Correction(
