@@ -71,18 +71,9 @@ class Job:
         The finder comes first, so that the worker finds the modules that the model needs.
         """
         model_class = getattr(self.model, "mesa_class", self.model)
-        # the arguments of `_rebuild_job`, in its order
-        return _rebuild_job, (
-            FINDER,
-            model_class,
-            self.record,
-            getattr(self.model, "others", ()),
-            self.answers,
-            self.meter,
-            GUESTS,
-            self.is_repeat,
-            self.workload,
-        )
+        names = ("record", "answers", "meter", "is_repeat", "workload")
+        fields = {name: getattr(self, name) for name in names}
+        return _rebuild_job, (FINDER, model_class, getattr(self.model, "others", ()), GUESTS, fields)
 
     @property
     def is_of_accord(self) -> bool:
@@ -100,26 +91,20 @@ class Job:
 def _rebuild_job(
     _finder: object,
     model: type,
-    record: tuple[str, ...],
     open_parameters: tuple[str, ...],
-    answers: Records | None,
-    meter: Meter | None,
     guests: Mapping[str, Any],
-    is_repeat: bool,
-    workload: Workload | None,
+    fields: Mapping[str, Any],
 ) -> Job:
     """Rebuild a pickled job in a worker.
 
     The finder of the user's modules is an argument only so that it is unpickled before the model.
     `open_parameters` are those that the constructor of a Mesa model accepts without declaring them. `guests` are the
-    negotiators from the package NegMAS that the user has allowed.
+    negotiators from the package NegMAS that the user has allowed. `fields` are passed on to the job.
     """
     GUESTS.update(guests)
     accord_model = adapted(model)  # wraps a plain Mesa model in a model of accord
     assert accord_model is not None
-    return Job(
-        add_open_parameters(accord_model, open_parameters), record, answers, meter, is_repeat, workload
-    )
+    return Job(add_open_parameters(accord_model, open_parameters), **fields)
 
 
 @dataclass(frozen=True)

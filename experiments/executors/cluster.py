@@ -8,7 +8,7 @@ lost, Dask repeats its tasks on another one.
 from collections import deque
 from collections.abc import Collection, Generator, Iterable, Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from logging import CRITICAL, getLogger
 from pathlib import Path
 from queue import Empty, SimpleQueue
@@ -163,30 +163,23 @@ def compute_on_cluster(
         tasks.cancel()
 
 
+@dataclass(eq=False)
 class _Tasks:
     """The tasks that Dask has not finished yet, and the blocks that are in no task."""
 
-    def __init__(
-        self,
-        client: "Client",
-        order: "Order",
-        blocks: Iterator[Block],
-        time_limit: float | None,
-        named: Collection[int],
-    ) -> None:
-        self._client = client
-        self._order = order
-        self._blocks = blocks
-        self._named = named
-        self._time_limit = time_limit
-        self._again: deque[Block] = deque()
-        self._alone: deque[Block] = deque()  # single runs that may have ended a Dask worker
-        self._pace = _SECONDS  # duration of a run, a guess until the first task is finished
-        self._tasks: dict[str, tuple[Future, list[Block]]] = {}
-        self._ended: SimpleQueue[Future] = SimpleQueue()
-        self._differing: set[str] = set()
-        self._slots = 0
-        self._counted = -1.0  # time of the last count of the slots
+    _client: "Client"
+    _order: "Order"
+    _blocks: Iterator[Block]
+    _time_limit: float | None
+    _named: Collection[int]
+    _again: deque[Block] = field(default_factory=deque)
+    _alone: deque[Block] = field(default_factory=deque)  # single runs that may have ended a Dask worker
+    _pace: float = _SECONDS  # duration of a run, a guess until the first task is finished
+    _tasks: "dict[str, tuple[Future, list[Block]]]" = field(default_factory=dict)
+    _ended: "SimpleQueue[Future]" = field(default_factory=SimpleQueue)
+    _differing: set[str] = field(default_factory=set)
+    _slots: int = 0
+    _counted: float = -1.0  # time of the last count of the slots
 
     @property
     def _seconds(self) -> float:
