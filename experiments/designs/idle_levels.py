@@ -9,8 +9,8 @@ from collections.abc import Sequence
 from typing import Any
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ...core.array_types import Flags, Indices
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import shorten_text
 from .design import Design
@@ -47,9 +47,7 @@ def add_idle_levels(
     return named
 
 
-def _describe_points(
-    points: NDArray[np.intp], is_idle: NDArray[np.bool_], design: Design, conduct_parameter: str
-) -> str:
+def _describe_points(points: Indices, is_idle: Flags, design: Design, conduct_parameter: str) -> str:
     """Return words such as "with traitors=1 or 2" that single out the idle points; empty if none are needed."""
     indices = design.find_level_indices(points)
     # In a sample, a range has its own level at each point, and could explain any point. So such factors come last.
@@ -82,7 +80,7 @@ def _describe_points(
     return f"in {is_idle.sum():,} settings of the sweep, first with {' and '.join(example)}"
 
 
-def _join_levels(levels: Sequence[Any], indices: NDArray[np.intp]) -> str:
+def _join_levels(levels: Sequence[Any], indices: Indices) -> str:
     """Return some levels of a factor as a list or a range; empty if they are too many.
 
     >>> _join_levels(range(10), np.array([1, 2])), _join_levels(range(10), np.arange(1, 9))

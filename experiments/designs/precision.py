@@ -25,6 +25,7 @@ import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from scipy.special import betaincinv, stdtrit
 
+from ...core.array_types import Flags, Values
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...models.records import Column
 from ..frames.bounds import clip_limits, has_declared_share
@@ -37,6 +38,8 @@ if TYPE_CHECKING:
     import pandas as pd
 
 __all__ = ["Precision", "intervals", "share_limits"]
+
+Integers = NDArray[np.int64]
 
 _ERROR: Final = 0.05
 _MOST: Final = 1_000
@@ -101,9 +104,7 @@ class Precision:
             found.append(min(2 * found[-1], self.most))
         return tuple(found)
 
-    def next(
-        self, runs: "pd.DataFrame", points: NDArray[np.int64], done: NDArray[np.int64]
-    ) -> NDArray[np.int64]:
+    def next(self, runs: "pd.DataFrame", points: Integers, done: Integers) -> Integers:
         """Return the number of replicates that each point needs.
 
         `points` has the point of each run, and `done` has the number of finished replicates at each point. A point that
@@ -114,12 +115,12 @@ class Precision:
         is_wide = np.logical_or.reduce([*self.wide(runs, points, len(done)).values()])
         # a round that was interrupted is first completed, because the intervals are valid after whole rounds
         place += is_wide & (rounds[place] <= done)
-        following: NDArray[np.int64] = rounds[np.minimum(place, len(rounds) - 1)]
+        following: Integers = rounds[np.minimum(place, len(rounds) - 1)]
         return np.maximum(following, done)
 
     def compute_intervals(
-        self, runs: "pd.DataFrame", outcome: str, points: NDArray[np.int64], size: int
-    ) -> list[tuple[NDArray[np.float64], NDArray[np.float64]]]:
+        self, runs: "pd.DataFrame", outcome: str, points: Integers, size: int
+    ) -> list[tuple[Values, Values]]:
         """Return the limits of an outcome's mean at each point, for the lower and for the upper end of its range."""
         ends = outcome_ends(runs, outcome)
         if ends[0].dtype.kind == "b" or not has_declared_share(runs, outcome):
@@ -128,13 +129,8 @@ class Precision:
         return [self._compute_share_limits(runs, outcome, end, points, size) for end in ends]
 
     def _compute_share_limits(
-        self,
-        runs: "pd.DataFrame",
-        outcome: str,
-        values: "pd.Series[Any]",
-        points: NDArray[np.int64],
-        size: int,
-    ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
+        self, runs: "pd.DataFrame", outcome: str, values: "pd.Series[Any]", points: Integers, size: int
+    ) -> tuple[Values, Values]:
         """Return the padded limits of a share, or exact ones at the points where it is a yes or no in all runs."""
         padded = intervals(values, points, size, len(self.rounds), SHARE)
         limits = clip_limits(np.array(padded), runs, outcome, points)
@@ -147,9 +143,7 @@ class Precision:
             )
         return limits[0], limits[1]
 
-    def wide(
-        self, runs: "pd.DataFrame", points: NDArray[np.int64], size: int
-    ) -> dict[str, NDArray[np.bool_]]:
+    def wide(self, runs: "pd.DataFrame", points: Integers, size: int) -> dict[str, Flags]:
         """Return for each outcome whether its interval at each point is too wide. Each end of a range has its own."""
         found = {}
         for outcome, width in self.widths.items():
@@ -164,9 +158,7 @@ class Precision:
             found[outcome] = ~np.all(narrow, axis=0)
         return found
 
-    def describe_uncertain_outcomes(
-        self, runs: "pd.DataFrame", points: NDArray[np.int64], size: int
-    ) -> list[str]:
+    def describe_uncertain_outcomes(self, runs: "pd.DataFrame", points: Integers, size: int) -> list[str]:
         """Return a line for each outcome that is still uncertain, or that some runs did not decide or finish."""
         lines = []
         for outcome, wide in self.wide(runs, points, size).items():
@@ -196,12 +188,8 @@ class Precision:
 
 
 def intervals(
-    values: "pd.Series[Any]",
-    points: NDArray[np.int64],
-    size: int,
-    rounds: int = 1,
-    padding: Padding | None = None,
-) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
+    values: "pd.Series[Any]", points: Integers, size: int, rounds: int = 1, padding: Padding | None = None
+) -> tuple[Values, Values]:
     """Return the lower and upper limits of the mean at each point.
 
     `values` and `points` have one entry for each run. Booleans have exact intervals for their share, and missing values
@@ -220,9 +208,7 @@ def intervals(
     return np.asarray(mean - half), np.asarray(mean + half)
 
 
-def share_limits(
-    successes: ArrayLike, trials: ArrayLike, error: float
-) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
+def share_limits(successes: ArrayLike, trials: ArrayLike, error: float) -> tuple[Values, Values]:
     """Return the lower and upper limits of shares, from Clopper and Pearson [1]_. Without trials, they are 0 and 1.
 
     The probability that a share lies outside its limits is at most `error`.

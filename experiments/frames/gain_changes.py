@@ -10,8 +10,8 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ...core.array_types import Flags, Indices
 from ...core.errors import InputError
 from ...models.agreement import AgreementModel
 from ...models.deals.base import DealingModel
@@ -150,7 +150,7 @@ def _list_count_factors(factors: Collection[str]) -> list[str]:
 
 def find_baselines(
     runs: "pd.DataFrame", texts: Sequence[str | None], factors: Collection[str], model: str
-) -> NDArray[np.intp]:
+) -> Indices:
     """Return the position of each run's baseline in the frame, or -1 if it has none with the same parties.
 
     `texts` has the stored gains of each run, or None. `model` is the address of the model. A run without traitors is
@@ -179,7 +179,7 @@ def find_baselines(
     return baselines
 
 
-def _mark_runs_without_traitors(runs: "pd.DataFrame", factors: Collection[str]) -> NDArray[np.bool_]:
+def _mark_runs_without_traitors(runs: "pd.DataFrame", factors: Collection[str]) -> Flags:
     """Mark the runs that have no traitors. For a failed run, only its factors can show this."""
     has_none = marks(runs["traitor_nodes"] == "")
     for factor in _list_count_factors(factors):
@@ -188,7 +188,7 @@ def _mark_runs_without_traitors(runs: "pd.DataFrame", factors: Collection[str]) 
 
 
 def _match_runs(
-    runs: "pd.DataFrame", factors: Sequence[str], is_candidate: NDArray[np.bool_], texts: Sequence[str | None]
+    runs: "pd.DataFrame", factors: Sequence[str], is_candidate: Flags, texts: Sequence[str | None]
 ) -> list[int | None]:
     """Return for each run the position of a candidate with the same seed and the same levels of some factors.
 
@@ -203,9 +203,7 @@ def _match_runs(
     return [candidate_of_key.get(key) for key in keys]
 
 
-def add_gain_changes(
-    runs: "pd.DataFrame", texts: Sequence[str | None], baselines: NDArray[np.intp]
-) -> "pd.DataFrame":
+def add_gain_changes(runs: "pd.DataFrame", texts: Sequence[str | None], baselines: Indices) -> "pd.DataFrame":
     """Return the runs with the changes as their last columns. A column that the runs already have stays as it is.
 
     `texts` has the stored gains of each run, and `baselines` is the result of `find_baselines`.

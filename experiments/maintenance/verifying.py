@@ -20,6 +20,7 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
+from ...core.array_types import Flags
 from ...core.errors import InputError
 from ...core.shell import format_shell_command
 from ...models.files import has_checksum
@@ -304,7 +305,7 @@ def faults(folder: Path, manifest: Manifest, layout: Layout) -> list[Fault]:
 
 
 def _check_journal(
-    folder: Path, number: int, layout: Layout, is_seen: NDArray[np.bool_]
+    folder: Path, number: int, layout: Layout, is_seen: Flags
 ) -> tuple[list[Fault], NDArray[np.int64]]:
     """Return the faults of a journal, and the numbers of the runs in its intact entries."""
     name = journal_file(number)
@@ -319,12 +320,7 @@ def _check_journal(
 
 
 def _check_shard(
-    folder: Path,
-    number: int,
-    names: Collection[str],
-    frames: Iterable[str],
-    layout: Layout,
-    is_seen: NDArray[np.bool_],
+    folder: Path, number: int, names: Collection[str], frames: Iterable[str], layout: Layout, is_seen: Flags
 ) -> tuple[list[Fault], NDArray[np.int64]]:
     """Return the faults of a shard, and the numbers of its runs. A damaged or incomplete shard counts as empty."""
     no_runs = np.empty(0, dtype=np.int64)
