@@ -275,37 +275,31 @@ def _log_lasting_repeats(repeat: Repeat) -> None:
 
 def _log_unchecked_runs_and_values(comparison: _Comparison) -> None:
     """Say which runs and values the check has left out."""
-    changing = {
-        *origins.list_names_without_full_checksum(comparison.manifest["identity"]),
-        *comparison.repeat.changed,
-    }
+    repeat = comparison.repeat
+    changing = {*origins.list_names_without_full_checksum(comparison.manifest["identity"]), *repeat.changed}
     unchecked = sorted(name for name in changing if not name.startswith(FILE))
-    if comparison.repeat.is_withheld:
+    if repeat.is_withheld:
         _LOG.warning(
             "accord repeated no runs of %s because %s; it has not checked whether you have changed %s or a file with "
             "a computed path, or whether runs depend on earlier ones; after such a change, use another folder",
             comparison.folder,
-            comparison.repeat.left_out,
-            shorten_text(", ".join(sorted({*unchecked, *comparison.repeat.lasting}))),
+            repeat.left_out,
+            shorten_text(", ".join(sorted({*unchecked, *repeat.lasting}))),
         )
         return
 
-    if comparison.repeat.left_out:
+    if repeat.left_out:
         _LOG.warning(
             "accord compared only the checksums of %s, and repeated no runs of %s because %s",
-            *(comparison.names, comparison.folder, comparison.repeat.left_out),
+            *(comparison.names, comparison.folder, repeat.left_out),
         )
-    elif (
-        comparison.repeat.has_run
-        and comparison.repeat.precedes_new_runs
-        and not comparison.repeat.covers_levels
-    ):
+    elif repeat.has_run and repeat.precedes_new_runs and not repeat.covers_levels:
         _LOG.warning(
             "accord could not repeat a run of each level in %s; if you have changed a file with a computed name, "
             "use another folder",
             comparison.folder,
         )
-    if unchecked and not comparison.repeat.confirms_all:
+    if unchecked and not repeat.confirms_all:
         _LOG.warning(
             "accord cannot see whether you have changed %s, because there is no stable checksum and repeats have "
             "not confirmed all runs of %s; if you have, use another folder",

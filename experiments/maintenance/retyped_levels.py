@@ -52,15 +52,16 @@ def check_levels_mean_the_same(folder: Path, plan: Plan, retry: Collection[str] 
     def build_scenario(point: int) -> Scenario:
         return plan.points.scenarios.get(int(places[point])) or plan.scenario(int(places[point]))
 
+    stored = StoredNetworks(folder, manifest, layout, build_scenario)
     if not plan.origin.is_restored and len(finished):
         points = np.unique(finished // layout.replicates)
         if "network" in ambiguous:
-            _refuse_retyped_networks(folder, manifest, layout, plan, places, points)
+            _refuse_retyped_networks(stored, plan, places, points)
         for factor in sorted(ambiguous - {"network"}):
             _warn_of_other_types(folder, manifest, layout, plan, places, factor, typed["typed"])
 
     is_complete = sum(status not in retry for status in statuses) >= plan.layout.wanted.sum()
-    _refuse_other_sizes(StoredNetworks(folder, manifest, layout, build_scenario), plan, is_complete)
+    _refuse_other_sizes(stored, plan, is_complete)
     is_resumed = plan.origin.is_restored and not is_complete
     if is_resumed and (doubt := describe_unknown_network(manifest, plan, finished)):
         warn_at_user_line(f"{folder}: {doubt}", SettingWarning)
@@ -101,20 +102,15 @@ def _refuse_other_sizes(stored: StoredNetworks, plan: Plan, is_complete: bool) -
 
 
 def _refuse_retyped_networks(
-    folder: Path,
-    manifest: Manifest,
-    layout: Layout,
-    plan: Plan,
-    places: NDArray[np.int64],
-    points: NDArray[np.int64],
+    stored: StoredNetworks, plan: Plan, places: NDArray[np.int64], points: NDArray[np.int64]
 ) -> None:
     """Refuse a folder if its typed networks give other scenarios. Their sizes can be equal, as for two tori."""
-    indices = layout.design.find_level_indices(points)["network"]
+    indices = stored.layout.design.find_level_indices(points)["network"]
     for point, index in zip(places[points].tolist(), indices.tolist(), strict=True):
         levels = plan.design.point(point)
-        before = restore_typed_level(manifest, "network", index)
+        before = restore_typed_level(stored.manifest, "network", index)
         now = format_as_typed(levels.get("network"))
-        if before == now or not is_network_known(manifest, index):
+        if before == now or not is_network_known(stored.manifest, index):
             continue
         try:
             earlier = vars(plan.model.Scenario(**{**levels, "network": before}))["network"]
@@ -122,8 +118,8 @@ def _refuse_retyped_networks(
             continue
         has_open_size = isinstance(earlier, Topology) and find_innermost_topology(earlier).size_parameters
         if has_open_size and earlier != vars(plan.scenario(point))["network"]:
-            reason = f"{folder} contains another sweep: network was {before} and is now {now}"
-            raise CannotContinueError(reason, ANOTHER_FOLDER, folder)
+            reason = f"{stored.folder} contains another sweep: network was {before} and is now {now}"
+            raise CannotContinueError(reason, ANOTHER_FOLDER, stored.folder)
 
 
 def _warn_of_other_types(

@@ -29,14 +29,12 @@ _LOG = logging.getLogger("accord")
 
 def keep_plan_of_earlier_version(folder: Path, plan: Plan) -> Plan:
     """Return the plan with the points, seeds and checksums with which an earlier version has begun it in a folder."""
-    for adapt_plan in (
-        _keep_earlier_attacks,
-        _keep_earlier_sizes,
-        _keep_earlier_seats,
-        _keep_earlier_points,
-        _keep_earlier_seeds,
-    ):
-        plan = adapt_plan(folder, plan)
+    plan = _keep_earlier_attacks(folder, plan)
+    plan = _keep_earlier_sizes(folder, plan)
+    plan = _keep_earlier_seats(folder, plan)
+    plan = _keep_earlier_points(folder, plan)
+    plan = _keep_earlier_seeds(folder, plan)
+
     for path in _list_begun_folders(folder, plan)[:1]:  # all parts of a sweep have the same checksums
         with suppress(InputError):  # a damaged manifest is reported when its folder is opened
             manifest, _ = read_manifest_and_layout(path)

@@ -422,15 +422,9 @@ def _pair_sweep_names(names_a: Collection[str], names_b: Collection[str]) -> lis
 
 def _describe_unmatched_sweep(name: str, sweep: Result, run_column: str) -> dict[str, Any]:
     """Return the row for a sweep whose runs only one question has. `run_column` is "run_a" or "run_b"."""
-    run_numbers = sweep.runs["run"]
-    count = len(run_numbers)
-    return {
-        SUBFOLDER: name,
-        "column": "run",
-        "runs": count,
-        "differing": count,
-        run_column: run_numbers.min(),
-    }
+    runs = sweep.runs["run"]
+    count = len(runs)
+    return {SUBFOLDER: name, "column": "run", "runs": count, "differing": count, run_column: runs.min()}
 
 
 def _combine_question_tables(rows: list[dict[str, Any]], tables: Sequence["pd.DataFrame"]) -> "pd.DataFrame":

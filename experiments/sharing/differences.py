@@ -203,9 +203,6 @@ def _compare_independent_means(
     error = (variance_a + variance_b) ** 0.5
     # the degrees of freedom, by the formula of Welch and Satterthwaite
     freedom = error**4 / (variance_a**2 / (sample_a["count"] - 1) + variance_b**2 / (sample_b["count"] - 1))
-    return table, _Estimate(
-        centre=sample_b["mean"] - sample_a["mean"],
-        error=error,
-        freedom=freedom,
-        is_padded=sample_a["is_padded"] | sample_b["is_padded"],
-    )
+    centre = sample_b["mean"] - sample_a["mean"]
+    is_padded = sample_a["is_padded"] | sample_b["is_padded"]
+    return table, _Estimate(centre, error, freedom, is_padded)
