@@ -337,9 +337,8 @@ def grid(
             if not are_equivalent_levels(other.value, level.value)
         )
         read[factor] = join_levels([*others, level])
-    return Design(
-        read, where=where, control=tuple(control or ()), named=select_factors_with_named_levels(factors)
-    )
+    named = select_factors_with_named_levels(factors)
+    return Design(read, where=where, control=tuple(control or ()), named=named)
 
 
 def _check_where_is_text(where: Any) -> None:
@@ -404,13 +403,8 @@ def paired(
 
     if control:
         read = _add_control_points(read, _read_control_levels(read, control))
-    return Design(
-        read,
-        side_by_side=True,
-        where=where,
-        control=tuple(control or ()),
-        named=select_factors_with_named_levels(factors),
-    )
+    named = select_factors_with_named_levels(factors)
+    return Design(read, side_by_side=True, where=where, control=tuple(control or ()), named=named)
 
 
 def _add_control_points(

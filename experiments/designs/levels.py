@@ -166,11 +166,8 @@ def _expand_range(factor: str, first: str, last: str, step: str | None = None) -
         raise InputError(
             f"{factor}: the range {first}..{last} must not decrease, and its step must be greater than 0"
         )
-    if (
-        step is None
-        and start != stop
-        and not all(number == number.to_integral_value() for number in (start, stop))
-    ):
+    has_whole_ends = all(number == number.to_integral_value() for number in (start, stop))
+    if step is None and start != stop and not has_whole_ends:
         raise InputError(
             f"{factor}={first}..{last} has no step; write {factor}=FIRST..LAST..STEP, such as "
             f"{factor}={first}..{last}..{float((stop - start) / 4):g}"

@@ -19,11 +19,8 @@ _MAX_SEEDS = 1_000_000
 
 def read_listed_seeds(seed: Any, replicates: int) -> tuple[int, ...]:
     """Return the seeds in a list, a range or an array; empty for a single value. Invalid seeds raise InputError."""
-    if (
-        isinstance(seed, str | bytes | Mapping)
-        or not isinstance(seed, Iterable)
-        or getattr(seed, "ndim", 1) == 0
-    ):
+    is_collection = isinstance(seed, Iterable) and not isinstance(seed, str | bytes | Mapping)
+    if not is_collection or getattr(seed, "ndim", 1) == 0:
         return ()
 
     given = f"seed={quote_value(seed)}"

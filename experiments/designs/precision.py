@@ -45,6 +45,7 @@ _ERROR: Final = 0.05
 _MOST: Final = 1_000
 _EQUAL: Final = 59  # if this many values are equal, fewer than 5 % of all runs differ, with 95 % confidence
 _ROUNDING: Final = 1e-12  # smaller relative deviations are rounding errors
+_GAP_EFFECTS: Final = {"unfinished": "its mean is a lower bound", "inconclusive": "its share is a range"}
 
 
 @dataclass(frozen=True)
@@ -174,11 +175,7 @@ class Precision:
             ]
             for gap, marks in gaps_of(runs, outcome).items():
                 if marks.any():
-                    effects = {
-                        "unfinished": "its mean is a lower bound",
-                        "inconclusive": "its share is a range",
-                    }
-                    effect = effects.get(gap, "its share leaves them out")
+                    effect = _GAP_EFFECTS.get(gap, "its share leaves them out")
                     is_too_short = marks & may_end_later(runs)
                     advice = "; use a greater max_steps" if is_too_short.any() else ""
                     lines.append(

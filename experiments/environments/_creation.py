@@ -33,11 +33,8 @@ def environment(
     InputError
         If PettingZoo is not installed, or the model or its parameters do not allow an environment.
     """
-    known = sorted(
-        module.name
-        for module in iter_modules([str(Path(__file__).parent)])
-        if not module.name.startswith("_")
-    )
+    modules = iter_modules([str(Path(__file__).parent)])
+    known = sorted(module.name for module in modules if not module.name.startswith("_"))
     if model not in known:
         raise InputError(f"model={quote_value(model)} has no environment; use {' or '.join(known)}")
     if seeds := sorted(parameters.keys() & {"rng", "seed", "replicate"}):

@@ -154,12 +154,8 @@ def _open_terminal_bar(name: str, total: int, done_before: int) -> Iterator[_Sho
         def show(counts: Mapping[str, int]) -> None:
             done = sum(counts.values())
             pace.record_progress(done)
-            progress.update(
-                task,
-                completed=done,
-                failures=_describe_failures(counts),
-                time_left=pace.describe_time_left(done),
-            )
+            time_left = pace.describe_time_left(done)
+            progress.update(task, completed=done, failures=_describe_failures(counts), time_left=time_left)
 
         yield show
 

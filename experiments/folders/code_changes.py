@@ -170,11 +170,8 @@ def _compare_checksums_and_repeat_runs(
 
     values = [name for name in origins.list_changed_names(identities, VALUE) if name not in repeat.changed]
     if repeat.difference and is_comparable:
-        edits += [
-            name
-            for name in origins.list_names_that_lost_a_checksum(recorded, identity)
-            if name not in repeat.changed
-        ]
+        lost = origins.list_names_that_lost_a_checksum(recorded, identity)
+        edits += [name for name in lost if name not in repeat.changed]
     return _Comparison(
         folder=folder,
         manifest=manifest,
@@ -192,11 +189,9 @@ def _refuse_unconfirmed_code_changes(comparison: _Comparison) -> None:
     """Refuse changed code or values, unless the repeats have confirmed all runs."""
     difference = comparison.repeat.difference
     # earlier versions left logs out of their checksums in another way
-    causes = (
-        [*comparison.values, *comparison.edits]
-        if comparison.is_comparable or difference
-        else comparison.edits
-    )
+    causes = comparison.edits
+    if comparison.is_comparable or difference:
+        causes = [*comparison.values, *comparison.edits]
     if not causes or comparison.repeat.confirms_all:
         return
 

@@ -124,11 +124,8 @@ class StoredNetworks:
         # a session gives all runs of a point the same scenario, so two different sizes are enough
         numbers = sizes["run"].to_numpy(dtype=np.int64)
         sizes = sizes.assign(session=session_of_run[numbers], point=numbers // self.layout.replicates)
-        sizes = (
-            sizes.drop_duplicates(["session", "point", "nodes", "edges"])
-            .groupby(["session", "point"])
-            .head(2)
-        )
+        distinct = sizes.drop_duplicates(["session", "point", "nodes", "edges"])
+        sizes = distinct.groupby(["session", "point"]).head(2)
         sample = sizes.iloc[:: len(sizes) // _MAX_CHECKED_RUNS + 1].astype(float)
         return [
             (int(number), int(nodes), None if np.isnan(edges) else int(edges), sessions[int(session)])

@@ -122,11 +122,8 @@ def verify(folder: Path | str) -> list[Fault]:
     has_question = is_question(folder)
     problems, has_runs = _verify_question(folder) if has_question else _verify_sweep(folder)
     if not problems and not has_runs:
-        remedy = (
-            "the call that made this folder"
-            if has_question
-            else format_shell_command("accord", "resume", folder)
-        )
+        resume = format_shell_command("accord", "resume", folder)
+        remedy = "the call that made this folder" if has_question else resume
         raise InputError(
             f"{folder} has no finished runs, so there is nothing to verify; compute them with {remedy}"
         )

@@ -320,13 +320,9 @@ def _explore_by_events(
     states = len(visited.numbers)
     # for a stopped search, the total is estimated from the numbers of states at each depth
     total_states = max(expected_states(visited.widths), states) if visited.stopped else states
+    decided = frozenset(judge.decisions)
     return Exploration(
-        answers,
-        states,
-        visited.stopped,
-        total_states,
-        frozenset(judge.decisions),
-        graph=lambda: event_graph(system, visited),
+        answers, states, visited.stopped, total_states, decided, graph=lambda: event_graph(system, visited)
     )
 
 
@@ -421,14 +417,10 @@ def _explore_by_rounds(model: Generals, properties: tuple[str, ...], budget: Bud
     party_decisions = (values for decisions in decisions_by_state.values() for values in decisions)
     decided = frozenset(value for values in party_decisions for value in values)
     rounds = None if graph.stopped else graph.expected_rounds()[start]
+    states = len(graph.phases)
+    total_states = inf if graph.stopped else states
     return Exploration(
-        answers,
-        len(graph.phases),
-        graph.stopped,
-        inf if graph.stopped else len(graph.phases),
-        decided,
-        rounds,
-        lambda: round_graph(graph),
+        answers, states, graph.stopped, total_states, decided, rounds, graph=lambda: round_graph(graph)
     )
 
 
@@ -473,13 +465,9 @@ def _explore_lock(lock: Lock, threads: int, properties: tuple[str, ...], budget:
     conditions = f"{threads} threads"
     if lock.counts:
         conditions += f"; each run ends after {TURNS} turns of a thread"
+    total_states = inf if lock_search.stopped else states
     return Exploration(
-        answers,
-        states,
-        lock_search.stopped,
-        inf if lock_search.stopped else states,
-        graph=lock_search.graph,
-        conditions=conditions,
+        answers, states, lock_search.stopped, total_states, graph=lock_search.graph, conditions=conditions
     )
 
 

@@ -145,11 +145,8 @@ def has_lost_control_seats(manifest: Manifest) -> bool:
     """Return whether the control runs of a folder lack the traitors that a conduct by name, role or column chose."""
     factors = manifest["identity"]["factors"]
     control = manifest["plan"].get("control", ())
-    if (
-        "control-seats" in manifest.get("corrections", ())
-        or "conduct" not in control
-        or {*SEATS} & {*control}
-    ):
+    is_corrected = "control-seats" in manifest.get("corrections", ())
+    if is_corrected or "conduct" not in control or {*SEATS} & {*control}:
         return False
 
     # the last level is the control

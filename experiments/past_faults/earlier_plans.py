@@ -124,11 +124,9 @@ def _keep_earlier_attacks(folder: Path, plan: Plan) -> Plan:
 
 def _keep_earlier_seats(folder: Path, plan: Plan) -> Plan:
     """Return the plan without factors for the traitors' seats if the control runs of its folder lack them."""
-    if (
-        plan.history.unseated is None
-        or not (folder / MANIFEST).exists()
-        or not has_lost_control_seats(read_manifest_and_layout(folder)[0])
-    ):
+    if plan.history.unseated is None or not (folder / MANIFEST).exists():
+        return plan
+    if not has_lost_control_seats(read_manifest_and_layout(folder)[0]):
         return plan
     return plan.with_checked_design(plan.history.unseated)
 

@@ -85,9 +85,8 @@ def check_same_corrections(
     warn_of_old_seeds(folder, layout, plan)
 
     remaining = [correction for correction in missing if correction.model != corrections.OWN_CODE]
-    if issubclass(plan.model, MesaModel) and all(
-        correction.model == corrections.MESA for correction in remaining
-    ):
+    concern_only_storage = all(correction.model == corrections.MESA for correction in remaining)
+    if issubclass(plan.model, MesaModel) and concern_only_storage:
         if remaining:
             _warn_of_collections_as_text(folder, layout, remaining)
         return
@@ -172,7 +171,8 @@ def _build_refusal(folder: Path, correction: Correction[Any]) -> CannotContinueE
 def _list_missing_corrections(manifest: Manifest, plan: Plan) -> list[Correction[Any]]:
     """Return the corrections of a plan's model and frames that the runs in a folder lack."""
     # collect the names and the groups under which a correction can list this model
-    if issubclass(plan.model, MesaModel):
+    is_mesa_model = issubclass(plan.model, MesaModel)
+    if is_mesa_model:
         models = [corrections.OWN_CODE, corrections.MESA]
     else:
         models = [corrections.OWN_CODE, get_public_name(plan.model), corrections.ANY, corrections.FILES]
@@ -184,9 +184,7 @@ def _list_missing_corrections(manifest: Manifest, plan: Plan) -> list[Correction
     if is_observed_twice:
         models.append(corrections.NESTED)
     parameters = {*plan.constants, *plan.design.levels}
-    if corrections.MESA in models and inspect_constructor(model_class).depends_on_default_scenario(
-        parameters
-    ):
+    if is_mesa_model and inspect_constructor(model_class).depends_on_default_scenario(parameters):
         models.append(corrections.DEFAULT_SCENARIO)
 
     included = manifest.get("corrections", ())

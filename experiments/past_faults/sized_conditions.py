@@ -32,11 +32,8 @@ __all__ = ["has_mislabelled_runs"]
 def has_mislabelled_runs(folder: Path, manifest: Manifest, layout: Layout) -> bool:
     """Return whether some runs of a folder certainly have the labels of other points."""
     included = manifest.get("corrections", ())
-    if (
-        "sized-conditions" in included
-        or layout.model not in models
-        or "network" not in str(layout.design.where)
-    ):
+    names_network = "network" in str(layout.design.where)
+    if "sized-conditions" in included or layout.model not in models or not names_network:
         return False
     with suppress(InputError):  # a shard is damaged, or a network has a name of an earlier version
         if manifest["identity"]["code"]["model"] is None and _has_shifted_runs(folder, manifest, layout):

@@ -212,12 +212,8 @@ def _describe_code(thing: type | FunctionType) -> list[Any]:
         stable_types = (*_PLAIN_TYPES, type, FunctionType)
         stable = {name: member for name, member in members.items() if isinstance(member, stable_types)}
         return [thing.__bases__, stable]
-    return [
-        thing.__code__,
-        thing.__defaults__,
-        thing.__kwdefaults__,
-        [*read_closure_variables(thing).values()],
-    ]
+    closure = [*read_closure_variables(thing).values()]
+    return [thing.__code__, thing.__defaults__, thing.__kwdefaults__, closure]
 
 
 def read_closure_variables(function: FunctionType) -> dict[str, Any]:

@@ -112,27 +112,18 @@ def _parts(value: Any) -> Any:
         return [kind, value.collect_given_parameters()]
     if kind is MethodType:
         return [value.__func__, value.__self__]
-    if (
-        callable(value)
-        and hasattr(value, "__wrapped__")
-        and not is_local_module(sys.modules[kind.__module__])
-    ):
+    is_wrapper = callable(value) and hasattr(value, "__wrapped__")
+    if is_wrapper and not is_local_module(sys.modules[kind.__module__]):
         return [value.__wrapped__]  # of a cached or compiled function
     if hasattr(kind, "itertuples"):  # each column of a data frame has its own type
         return [value.attrs, value.axes, *(column.to_numpy() for _, column in value.items())]
     if hasattr(kind, "__array__") and kind.__module__.partition(".")[0] in ("numpy", "pandas", "torch"):
         array = np.asarray(value.detach().cpu() if hasattr(kind, "detach") else value)
         is_raw = array.dtype.kind in "biufcmMSU"
-        labels = [
-            getattr(value, "axes", None) if hasattr(kind, "iloc") else None,
-            getattr(value, "_mask", None),
-        ]
-        return [
-            str(array.dtype),
-            array.shape,
-            sha256(array.tobytes()).digest() if is_raw else array.tolist(),
-            labels,
-        ]
+        axes = getattr(value, "axes", None) if hasattr(kind, "iloc") else None
+        labels = [axes, getattr(value, "_mask", None)]
+        content = sha256(array.tobytes()).digest() if is_raw else array.tolist()
+        return [str(array.dtype), array.shape, content, labels]
     if hasattr(kind, "tocoo"):  # a sparse matrix notes what it has found out about itself
         return [value.shape, value.tocoo().coords, value.tocoo().data]
     reduced = (
