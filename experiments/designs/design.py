@@ -22,13 +22,7 @@ from numpy.typing import ArrayLike, NDArray
 from ...core.errors import InputError, quote_value
 from ...models.networks.topologies import topologies
 from ...models.seeds import derive_seeds
-from .labelled_levels import (
-    Level,
-    adopt_label,
-    join_levels,
-    list_levels,
-    parse_levels,
-)
+from .labelled_levels import Level, adopt_label, join_levels, list_levels, parse_levels
 from .level_forms import PLAIN, are_equivalent_levels, level_to_key, level_to_label, levels_to_cells
 from .levels import check_levels_are_distinct, expand_levels, read_levels
 from .named_levels import NamedLevels, select_factors_with_named_levels
@@ -343,9 +337,8 @@ def grid(
             if not are_equivalent_levels(other.value, level.value)
         )
         read[factor] = join_levels([*others, level])
-    return Design(
-        read, where=where, control=tuple(control or ()), named=select_factors_with_named_levels(factors)
-    )
+    named = select_factors_with_named_levels(factors)
+    return Design(read, where=where, control=tuple(control or ()), named=named)
 
 
 def _check_where_is_text(where: Any) -> None:
@@ -410,13 +403,8 @@ def paired(
 
     if control:
         read = _add_control_points(read, _read_control_levels(read, control))
-    return Design(
-        read,
-        side_by_side=True,
-        where=where,
-        control=tuple(control or ()),
-        named=select_factors_with_named_levels(factors),
-    )
+    named = select_factors_with_named_levels(factors)
+    return Design(read, side_by_side=True, where=where, control=tuple(control or ()), named=named)
 
 
 def _add_control_points(

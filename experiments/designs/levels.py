@@ -11,18 +11,8 @@ import numpy as np
 
 from ...core.errors import InputError, quote_value, shorten_text
 from ...core.shell import format_shell_command
-from ...core.text_form import (
-    LONGEST_ADVICE,
-    is_path_parameter,
-    split_outside_brackets,
-    text_to_value,
-)
-from .level_forms import (
-    PLAIN,
-    group_indices_of_same_label,
-    level_to_key,
-    level_to_label,
-)
+from ...core.text_form import LONGEST_ADVICE, is_path_parameter, split_outside_brackets, text_to_value
+from .level_forms import PLAIN, group_indices_of_same_label, level_to_key, level_to_label
 
 __all__ = [
     "MOST_LEVELS",
@@ -176,11 +166,8 @@ def _expand_range(factor: str, first: str, last: str, step: str | None = None) -
         raise InputError(
             f"{factor}: the range {first}..{last} must not decrease, and its step must be greater than 0"
         )
-    if (
-        step is None
-        and start != stop
-        and not all(number == number.to_integral_value() for number in (start, stop))
-    ):
+    has_whole_ends = all(number == number.to_integral_value() for number in (start, stop))
+    if step is None and start != stop and not has_whole_ends:
         raise InputError(
             f"{factor}={first}..{last} has no step; write {factor}=FIRST..LAST..STEP, such as "
             f"{factor}={first}..{last}..{float((stop - start) / 4):g}"
