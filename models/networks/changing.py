@@ -11,8 +11,9 @@ from dataclasses import replace
 from typing import Annotated, ClassVar, NamedTuple
 
 import numpy as np
-from numpy.typing import ArrayLike, NDArray
+from numpy.typing import ArrayLike
 
+from ...core.array_types import Values
 from ...core.errors import InputError
 from ...core.parameters import get_public_name
 from .network import Network
@@ -71,7 +72,7 @@ class ChangingTopology(Topology):
             raise InputError(f"of={self.of}: its links already change; use a network with constant links")
         return replace(network, changes=self, name=str(self))
 
-    def checked(self, opinions: ArrayLike | None, nodes: int) -> NDArray[np.float64]:
+    def checked(self, opinions: ArrayLike | None, nodes: int) -> Values:
         """Return the opinions for `step`, (nodes,). Raise InputError unless there is one number for each node."""
         if opinions is None and not self.needs_opinions:
             return np.full(nodes, np.nan)
@@ -83,9 +84,7 @@ class ChangingTopology(Topology):
             "advanced(rng, opinions)"
         )
 
-    def foresee_links(
-        self, now: Network, whole: Network, low: NDArray[np.float64], high: NDArray[np.float64]
-    ) -> Outlook:
+    def foresee_links(self, now: Network, whole: Network, low: Values, high: Values) -> Outlook:
         """Return what is certain about later links if each opinion stays between `low` and `high`, (n,).
 
         By default, nothing is certain. A subclass can have other steps, so it must define this method again.
@@ -94,12 +93,7 @@ class ChangingTopology(Topology):
 
     @abstractmethod
     def step(
-        self,
-        now: Network,
-        whole: Network,
-        clock: int,
-        opinions: NDArray[np.float64],
-        rng: np.random.Generator,
+        self, now: Network, whole: Network, clock: int, opinions: Values, rng: np.random.Generator
     ) -> Network:
         """Return the network in a step.
 

@@ -4,6 +4,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import coo_array
 
+from ...core.array_types import Values
 from .sorting import sort, stable_order
 from .threads import in_blocks
 
@@ -29,13 +30,8 @@ def extremes(sources: NDArray[np.int64], targets: NDArray[np.int64]) -> tuple[in
 
 
 def merged_links(
-    n: int,
-    sources: NDArray[np.int64],
-    targets: NDArray[np.int64],
-    weights: NDArray[np.float64] | None,
-    *,
-    directed: bool,
-) -> tuple[NDArray[np.int32], NDArray[np.int32], NDArray[np.float64] | None]:
+    n: int, sources: NDArray[np.int64], targets: NDArray[np.int64], weights: Values | None, *, directed: bool
+) -> tuple[NDArray[np.int32], NDArray[np.int32], Values | None]:
     """Return the arrays `indptr`, `indices` and `edge_weights` of a network, in which parallel edges are merged.
 
     The weights of parallel edges are added. Both directions of an edge get exactly the same sum.
@@ -97,13 +93,8 @@ def merged_links(
 
 
 def simple_links(
-    n: int,
-    low: NDArray[np.integer],
-    high: NDArray[np.integer],
-    weights: NDArray[np.float64] | None,
-    *,
-    directed: bool,
-) -> tuple[NDArray[np.int32], NDArray[np.int32], NDArray[np.float64] | None]:
+    n: int, low: NDArray[np.integer], high: NDArray[np.integer], weights: Values | None, *, directed: bool
+) -> tuple[NDArray[np.int32], NDArray[np.int32], Values | None]:
     """Return the same arrays for edges that occur once. `Network.from_simple_edges` explains the parameters."""
     # The entries from the higher to the lower node come first. The conversion to CSR keeps the order of entries.
     # If the edges are sorted, the neighbours of each node are therefore ascending.

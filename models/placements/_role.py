@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from typing import ClassVar, Self
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ...core.array_types import Indices
 from ...core.errors import InputError
 from ..networks.network import Network
 from ._base import Placement
@@ -13,9 +13,7 @@ from ._base import Placement
 __all__ = ["RolePlacement", "draw_from_group"]
 
 
-def draw_from_group(
-    placement: Placement, nodes: NDArray[np.intp], traitors: int, rng: np.random.Generator
-) -> NDArray[np.intp]:
+def draw_from_group(placement: Placement, nodes: Indices, traitors: int, rng: np.random.Generator) -> Indices:
     """Return the first nodes of a group in a random order. Raise InputError if the group is too small."""
     if traitors > len(nodes):
         raise InputError(
@@ -41,14 +39,14 @@ class RolePlacement(Placement):
     def needs_roles(self) -> bool:
         return True
 
-    def draw_nodes(self, roles: Sequence[str], traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
+    def draw_nodes(self, roles: Sequence[str], traitors: int, rng: np.random.Generator) -> Indices:
         """Return the traitors' nodes, ascending, given the role of each node. Raise InputError if too few have it."""
         nodes = np.flatnonzero([role == self.role for role in roles])
         if not len(nodes):
             raise InputError(self._describe_missing_role())
         return np.sort(draw_from_group(self, nodes, traitors, rng))
 
-    def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
+    def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> Indices:
         """Return one random placement. Raise InputError before `with_roles`, because a network alone has no roles."""
         return self.draw_nodes(self._roles, traitors, rng)[None]
 

@@ -4,8 +4,8 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING, Any, TypeVar
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ...core.array_types import Indices
 from ..networks.network import Network
 from ..scenario import Scenario
 from ..seeds import Purpose
@@ -27,15 +27,13 @@ Harm = Callable[[_Model], tuple[float, ...]]
 
 def choose_traitor_nodes(
     model: _Model, network: Network, placement: Placement, count: int, measure_harm: Harm[_Model]
-) -> NDArray[np.intp]:
+) -> Indices:
     """Return the nodes of `count` traitors in the network of a model, ascending."""
     candidates = draw_candidates(model, network, placement, count)
     return np.sort(candidates[find_worst_placement(model, network, candidates, measure_harm)])
 
 
-def draw_candidates(
-    model: _Model, network: Network, placement: Placement, count: int
-) -> list[NDArray[np.intp]]:
+def draw_candidates(model: _Model, network: Network, placement: Placement, count: int) -> list[Indices]:
     """Return the sets of `count` nodes among which a placement chooses."""
     return list(placement.candidates(network, count, model.seed.stream(Purpose.PLACEMENT)))
 

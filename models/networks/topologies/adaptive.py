@@ -28,6 +28,7 @@ from numpy.typing import NDArray
 from pydantic import Field, NonNegativeFloat
 
 from ....agents.opinions.rules import within
+from ....core.array_types import Values
 from ....core.errors import InputError
 from ....core.fields import Proportion
 from ..changing import ChangingTopology, Outlook
@@ -66,9 +67,7 @@ class Adaptive(ChangingTopology):
             raise InputError(f"of={self.of}: new ties have no delays; use a network without delays")
         return network
 
-    def foresee_links(
-        self, now: Network, whole: Network, low: NDArray[np.float64], high: NDArray[np.float64]
-    ) -> Outlook:
+    def foresee_links(self, now: Network, whole: Network, low: Values, high: Values) -> Outlook:
         """Return that the present ties stay if none can be replaced. Otherwise, any tie can form."""
         # `Outlook(now, period=1)` says that all later steps have the present links, and `Outlook()` promises nothing.
         if self.p == 0:
@@ -82,12 +81,7 @@ class Adaptive(ChangingTopology):
         return Outlook(now, period=1) if stays.all() else Outlook()
 
     def step(
-        self,
-        now: Network,
-        whole: Network,
-        clock: int,
-        opinions: NDArray[np.float64],
-        rng: np.random.Generator,
+        self, now: Network, whole: Network, clock: int, opinions: Values, rng: np.random.Generator
     ) -> Network:
         """Return the network after some ties are replaced."""
         edge_sources, edge_targets, weights = now.edge_list

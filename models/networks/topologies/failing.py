@@ -18,9 +18,9 @@ Examples
 """
 
 import numpy as np
-from numpy.typing import NDArray
 from pydantic import Field
 
+from ....core.array_types import Values
 from ....core.fields import Proportion
 from ..changing import ChangingTopology, Outlook
 from ..network import Network
@@ -35,21 +35,14 @@ class Failing(ChangingTopology):
         0.1, title="Link failure probability per step", description="probability that a link fails in a step"
     )
 
-    def foresee_links(
-        self, now: Network, whole: Network, low: NDArray[np.float64], high: NDArray[np.float64]
-    ) -> Outlook:
+    def foresee_links(self, now: Network, whole: Network, low: Values, high: Values) -> Outlook:
         """Return that any link can work, unless all fail."""
         if self.p == 1:
             return Outlook(whole.with_links(np.zeros(whole.m, dtype=np.bool_)), period=1)
         return Outlook(whole, period=1 if self.p == 0 else None)
 
     def step(
-        self,
-        now: Network,
-        whole: Network,
-        clock: int,
-        opinions: NDArray[np.float64],
-        rng: np.random.Generator,
+        self, now: Network, whole: Network, clock: int, opinions: Values, rng: np.random.Generator
     ) -> Network:
         """Return the network without the failed links."""
         return whole.with_links(rng.random(whole.m) >= self.p)

@@ -19,9 +19,9 @@ Examples
 """
 
 import numpy as np
-from numpy.typing import NDArray
 from pydantic import Field
 
+from ....core.array_types import Values
 from ..changing import ChangingTopology, Outlook
 from ..network import Network
 
@@ -35,19 +35,12 @@ class Switching(ChangingTopology):
         2, ge=1, le=1_000_000, title="Number of alternating link groups", description="number of groups"
     )
 
-    def foresee_links(
-        self, now: Network, whole: Network, low: NDArray[np.float64], high: NDArray[np.float64]
-    ) -> Outlook:
+    def foresee_links(self, now: Network, whole: Network, low: Values, high: Values) -> Outlook:
         """Return that the links repeat when all groups have had their turn."""
         return Outlook(whole, period=self.parts)
 
     def step(
-        self,
-        now: Network,
-        whole: Network,
-        clock: int,
-        opinions: NDArray[np.float64],
-        rng: np.random.Generator,
+        self, now: Network, whole: Network, clock: int, opinions: Values, rng: np.random.Generator
     ) -> Network:
         """Return the network with the links of one group."""
         return whole.with_links(np.arange(whole.m) % self.parts == (clock - 1) % self.parts)
