@@ -103,10 +103,7 @@ HEARD: Final = Limit(
     "opinions on links (links x dimensions x placements)", "use fewer links, dimensions or draws", 10_000_000
 )
 SEARCHED: Final = Limit(
-    "opinions on links for a geometric median",
-    "use fewer links or dimensions, or rule=median",
-    500_000,
-    1e8,
+    "opinions on links for a geometric median", "use fewer links or dimensions, or rule=median", 500_000, 1e8
 )
 MET: Final = Limit(
     "opinions in the meetings of a step",

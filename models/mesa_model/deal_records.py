@@ -17,12 +17,12 @@ TOTALS = ("contracts", "price", "lies")  # the results of a model that deals
 RECORD = "_deals_of_accord"  # the attribute of a Mesa model with its rows of `DEAL_COLUMNS`
 DEAL_COLUMNS = {
     "step": Column("int64", "steps", "step of the model in which it called `bargain` or `clear`"),
-    **{side: Column("int64", "1", f"`unique_id` of the {side}") for side in ("buyer", "seller")},
-    "value": Column("float64", "money", "true value of the buyer"),
-    "cost": Column("float64", "money", "true cost of the seller"),
-    "price": Column("float64", "money", "agreed price; missing without an agreement"),
-    "ending": Column("str", "1", "agreed, breached, deadline or left"),
-    "liars": Column("str", "1", "who lied or broke the deal: buyer, seller, both or none"),
+    **{side: Column.of_integer(f"`unique_id` of the {side}") for side in ("buyer", "seller")},
+    "value": Column.of_money("true value of the buyer"),
+    "cost": Column.of_money("true cost of the seller"),
+    "price": Column.of_money("agreed price; missing without an agreement"),
+    "ending": Column.of_text("agreed, breached, deadline or left"),
+    "liars": Column.of_text("who lied or broke the deal: buyer, seller, both or none"),
 }
 
 

@@ -22,10 +22,7 @@ __all__ = ["from_adjacency", "from_networkx"]
 
 
 def from_networkx(
-    graph: "nx.Graph[Any]",
-    name: str | None,
-    weight: str | None,
-    directed: bool | None,
+    graph: "nx.Graph[Any]", name: str | None, weight: str | None, directed: bool | None
 ) -> dict[str, Any]:
     """Return the nodes and edges of a networkx graph."""
     name = name or graph.name or "network"

@@ -217,10 +217,7 @@ def _solver(matrix: csr_array) -> Callable[[NDArray[np.float64]], NDArray[np.flo
     from scipy.sparse.linalg import splu
 
     factors = splu(
-        matrix.tocsc(),
-        permc_spec="MMD_AT_PLUS_A",
-        diag_pivot_thresh=0.0,
-        options={"SymmetricMode": True},
+        matrix.tocsc(), permc_spec="MMD_AT_PLUS_A", diag_pivot_thresh=0.0, options={"SymmetricMode": True}
     )
     return factors.solve
 

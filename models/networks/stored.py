@@ -95,8 +95,7 @@ def find(text: str) -> Network | None:
         return None
     # A remembered network with this name comes first, then a file, and then a remembered network with another name.
     remembered = next(
-        (network for full_digest, network in _kept.items() if full_digest.startswith(digest_prefix)),
-        None,
+        (network for full_digest, network in _kept.items() if full_digest.startswith(digest_prefix)), None
     )
     if remembered is not None and remembered.name == name:
         return remembered

@@ -63,8 +63,8 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
     _network: Network
     _network_clock: int  # the step at which `_network` had the present links
     outcomes: ClassVar[dict[str, Column]] = {
-        "model_seed": Column(
-            "int64", "1", "seed of Mesa's generators; the network and the traitors follow `seed`"
+        "model_seed": Column.of_integer(
+            "seed of Mesa's generators; the network and the traitors follow `seed`"
         ),
         "nodes": DealingModel.shared_outcomes["nodes"],
         "edges": Column(
@@ -74,24 +74,19 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
             title="Number of links at the end",
         ),
         "traitor_nodes": DealingModel.shared_outcomes["traitor_nodes"],
-        "honest_gain": Column(
-            "float64",
-            "value",
-            "mean `gain` of the agents that were honest at the start",
-            title="Gain per honest agent",
+        "honest_gain": Column.of_value(
+            "mean `gain` of the agents that were honest at the start", title="Gain per honest agent"
         ),
-        "traitor_gain": Column(
-            "float64",
-            "value",
+        "traitor_gain": Column.of_value(
             "mean `gain` of the agents that were traitors at the start; missing without traitors",
             title="Gain per traitor",
         ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = MesaModel.party_outcomes | {
         "label": DealingModel.shared_party_outcomes["label"],
-        "traitor": Column("bool", "1", "whether the agent was a traitor at the start"),
-        "gain": Column(
-            "float64", "value", "`gain` of the agent; before the last step, it needs a reporter", title="Gain"
+        "traitor": Column.of_flag("whether the agent was a traitor at the start"),
+        "gain": Column.of_value(
+            "`gain` of the agent; before the last step, it needs a reporter", title="Gain"
         ),
     }
 

@@ -6,11 +6,8 @@ from itertools import islice
 from ...core.cautions import Caution, CautionKind
 from .column_types import TYPES_LEFT_OUT, count_type_rows
 from .decimals import currency_of, has_two_readings, is_amount, with_points
-from .decimals import is_number as is_number
 from .header import Known, format_row, further_headers, is_data, place_of_header
-from .separators import (
-    split,
-)
+from .separators import split
 from .sheet import BLOCK, LINE, SAMPLE, Sheet, count_line_breaks
 from .thousands import columns_with_thousands, could_have_thousands, has_names, without_points
 from .totals import MOST_TOTALS, could_be_total, totals
