@@ -7,7 +7,7 @@ random set of pair numbers, with one number for each edge.
 import numpy as np
 from numpy.typing import NDArray
 
-__all__ = ["arcs", "codes", "distinct", "free", "heard", "pairs"]
+__all__ = ["arcs", "codes", "decode", "distinct", "free", "heard", "pairs"]
 
 
 def distinct(rng: np.random.Generator, population: int, size: int) -> NDArray[np.int64]:
@@ -74,6 +74,12 @@ def codes(n: int, sources: NDArray[np.integer], targets: NDArray[np.integer]) ->
     numbers *= n
     numbers += np.maximum(sources, targets)
     return numbers
+
+
+def decode(n: int, numbers: NDArray[np.int64]) -> tuple[NDArray[np.int64], NDArray[np.int64]]:
+    """Return the lower and the higher ends of the edges that have these `codes`."""
+    low = numbers // n
+    return low, numbers - low * n
 
 
 def free(present: NDArray[np.int64], proposed: NDArray[np.int64]) -> NDArray[np.bool_]:

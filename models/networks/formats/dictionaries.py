@@ -4,10 +4,11 @@ By default, networkx writes such lists.
 """
 
 import re
+from dataclasses import replace
 from typing import Final
 
 from ...spreadsheets.sheet import Sheet
-from .edges import Edges
+from .edges import Edges, of_ids
 from .numbering import numbered
 
 __all__ = ["with_dictionaries"]
@@ -40,13 +41,6 @@ def with_dictionaries(sheet: Sheet) -> Edges:
         tails.append(match[2])
         lines.append(number)
     ids, labels = numbered(pd.Series(heads + tails, dtype=str))
-    return Edges(
-        file=sheet.file,
-        n=int(ids.max()) + 1,
-        sources=ids[0],
-        targets=ids[1],
-        labels=labels,
-        columns={name: column + [None] * (len(lines) - len(column)) for name, column in columns.items()},
-        notes=sheet.notes,
-        place=lambda edge: f"line {lines[edge]}",
-    )
+    edges = of_ids(sheet.file, ids, labels, lambda edge: f"line {lines[edge]}")
+    full_columns = {name: column + [None] * (len(lines) - len(column)) for name, column in columns.items()}
+    return replace(edges, columns=full_columns, notes=sheet.notes)

@@ -30,7 +30,7 @@ from ..phrases import MATRIX_WEIGHTS, arcs_as_edges, count
 from .columns import FRAME, Asked
 from .numbering import LazyNames
 
-__all__ = ["WEIGHTS", "Edges", "as_numbers", "has_numbers", "lists_both_ways", "of_matrix"]
+__all__ = ["WEIGHTS", "Edges", "as_numbers", "has_numbers", "lists_both_ways", "of_ids", "of_matrix"]
 
 WEIGHTS: Final = ("weight", "weights", "w", "value")
 _NON_FINITE: Final = ("nan", "inf", "-inf")
@@ -204,6 +204,14 @@ class Edges:
                 reason = _explain_wrong_weight(column, entry, numbers[edge])
             raise InputError(f"{self.file}, {self.place(edge)}: {reason}")
         return numbers
+
+
+def of_ids(
+    file: Path, ids: NDArray[np.int64], labels: Sequence[str] | None, place: Callable[[int], str]
+) -> Edges:
+    """Return edges without further data. `ids` has a row of sources and a row of targets, and contains all nodes."""
+    n = int(ids.max()) + 1 if labels is None else len(labels)
+    return Edges(file=file, n=n, sources=ids[0], targets=ids[1], labels=labels, place=place)
 
 
 def of_matrix(

@@ -15,7 +15,7 @@ from ..phrases import count
 from . import neighbours
 from .checks import doubled_names, explain_unfit_ends
 from .columns import FRAME, Columns, texts
-from .edges import WEIGHTS, Edges
+from .edges import WEIGHTS, Edges, of_ids
 from .ends import ends_of, find_traders
 from .further import further, only_ties
 from .header import LIST_OF_NODES, asks_for_names, known_ends, names_friends, names_two_ends
@@ -133,15 +133,7 @@ def _build_edges(
 
     if nominees is None:
         ids, labels = numbered_ends or _number_ends(columns, source, targets[0])
-        return Edges(
-            file=columns.file,
-            n=int(ids.max()) + 1,
-            sources=ids[0],
-            targets=ids[1],
-            labels=labels,
-            place=columns.place,
-            **edge_data,
-        )
+        return replace(of_ids(columns.file, ids, labels, columns.place), **edge_data)
 
     # Each link gets the data of its row. The entry "arcs" says which links are directed. It can be missing, one
     # value for all rows, or an array with one value for each row.

@@ -18,7 +18,7 @@ from . import neighbours
 from .checks import doubled_names
 from .columns import Asked, Columns
 from .dictionaries import with_dictionaries
-from .edges import Edges, of_matrix
+from .edges import Edges, of_ids, of_matrix
 from .header import known_ends, names_of_columns
 from .links import has_arcs, network_of
 from .matrix_gaps import warn_of_ids_as_weights
@@ -153,14 +153,6 @@ def _words(sheet: Sheet) -> Edges | None:
     found = numbered_lines(text, sheet.separator or " ")
     if found is None or found[1].has_any(OF_PROGRAMS):
         return None
-    (sources, targets), labels = found
-    return Edges(
-        file=sheet.file,
-        n=len(labels),
-        sources=sources,
-        targets=targets,
-        labels=labels,
-        arcs=has_arcs(sheet.comments),
-        notes=sheet.notes,
-        place=lambda edge: f"line {sheet.line(edge + skipped, 2)}",
-    )
+    ids, labels = found
+    edges = of_ids(sheet.file, ids, labels, lambda edge: f"line {sheet.line(edge + skipped, 2)}")
+    return replace(edges, arcs=has_arcs(sheet.comments), notes=sheet.notes)

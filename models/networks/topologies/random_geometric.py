@@ -23,7 +23,7 @@ import numpy as np
 from pydantic import Field, NonNegativeFloat
 
 from ..network import Network
-from ..sampling import codes
+from ..sampling import codes, decode
 from . import Connected, RandomTopology, Seed
 
 __all__ = ["RandomGeometric"]
@@ -60,7 +60,4 @@ class RandomGeometric(RandomTopology):
         positions = rng.random((self.n, 2))
         near = KDTree(positions).query_pairs(self.radius, output_type="ndarray")
         edges = np.sort(codes(self.n, *near.T))
-        low = edges // self.n
-        return Network.from_simple_edges(
-            self.n, low, edges - low * self.n, name=str(self), positions=positions
-        )
+        return Network.from_simple_edges(self.n, *decode(self.n, edges), name=str(self), positions=positions)

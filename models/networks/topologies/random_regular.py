@@ -30,7 +30,7 @@ from pydantic import Field, model_validator
 
 from ....core.errors import InputError
 from ..network import Network
-from ..sampling import codes, free, heard
+from ..sampling import codes, decode, free, heard
 from . import Connected, Directed, RandomTopology, Seed
 
 __all__ = ["RandomRegular"]
@@ -79,8 +79,7 @@ class RandomRegular(RandomTopology):
         else:
             every = codes(n, *np.triu_indices(n, 1))
             edges = np.setdiff1d(every, _regular(rng, n, n - 1 - d), assume_unique=True)
-        low = edges // n
-        return Network.from_simple_edges(n, low, edges - low * n, name=str(self))
+        return Network.from_simple_edges(n, *decode(n, edges), name=str(self))
 
 
 def _regular(rng: np.random.Generator, n: int, d: int) -> NDArray[np.int64]:

@@ -28,7 +28,7 @@ from pydantic import Field, model_validator
 from ....core.errors import InputError
 from ....core.fields import Proportion
 from ..network import Network
-from ..sampling import codes, distinct, pairs
+from ..sampling import codes, decode, distinct, pairs
 from . import Connected, RandomTopology, Seed
 
 __all__ = ["StochasticBlock"]
@@ -120,5 +120,4 @@ class StochasticBlock(RandomTopology):
             low, high = pairs(rows, drawn) if g == h else np.divmod(drawn, columns)
             blocks.append(codes(n, low + starts[g], high + starts[h]))
         edges = np.sort(np.concatenate(blocks))
-        low = edges // n
-        return Network.from_simple_edges(n, low, edges - low * n, name=str(self))
+        return Network.from_simple_edges(n, *decode(n, edges), name=str(self))

@@ -29,7 +29,7 @@ from pydantic import Field, model_validator
 from ....core.errors import InputError
 from ....core.fields import Proportion
 from ..network import Network
-from ..sampling import codes, free
+from ..sampling import codes, decode, free
 from . import Connected, RandomTopology, Seed
 
 __all__ = ["WattsStrogatz"]
@@ -88,8 +88,7 @@ class WattsStrogatz(RandomTopology):
         else:
             _rewire_together(rng, n, sources, targets, waiting)
         edges = np.sort(codes(n, sources, targets))
-        low = edges // n
-        return Network.from_simple_edges(n, low, edges - low * n, name=str(self))
+        return Network.from_simple_edges(n, *decode(n, edges), name=str(self))
 
 
 def _rewire_one_by_one(
