@@ -386,9 +386,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
     def format_party_names(self, nodes: Iterable[int]) -> str:
         """Return some parties as a text for a frame: their names, or their node ids if they have no names."""
         chosen = [*nodes]
-        return format_party_names(
-            chosen, {node: self.label(node) for node in chosen} if self.has_names else None
-        )
+        labels = {node: self.label(node) for node in chosen} if self.has_names else None
+        return format_party_names(chosen, labels)
 
     def neighbours(self, node: int) -> Sequence[int]:
         """Return the neighbours of a party. A party in a model without a network has no neighbours."""
@@ -511,11 +510,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
 
         judged = judgements_to_columns(verdict.properties, [verdict.judgements], labels)
         names = {"witnesses": cls.witness_column}
-        row = {
-            **{names.get(name, name): value for name, [value] in judged.items()},
-            "steps": steps,
-            **outcome,
-        }
+        verdict_columns = {names.get(name, name): value for name, [value] in judged.items()}
+        row = {**verdict_columns, "steps": steps, **outcome}
         return Record(row, step_columns, party_columns)
 
     @classmethod

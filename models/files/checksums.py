@@ -76,10 +76,8 @@ def as_recorded(content: bytes, sha256: str | None) -> bytes | None:
     # Try the content as it is, then with the line ends of Unix, and then with those of Windows.
     if hashlib.sha256(content).hexdigest() == sha256:
         return content
-    for form in line_end_forms(content):
-        if hashlib.sha256(form).hexdigest() == sha256:
-            return form
-    return None
+    forms = line_end_forms(content)
+    return next((form for form in forms if hashlib.sha256(form).hexdigest() == sha256), None)
 
 
 # The next two functions do not read `_key`. It only makes the cache miss if the file has changed.

@@ -183,9 +183,8 @@ class Collected:
             value_types = {*map(type, values.values())}
             if not any(issubclass(value_type, _MUTABLE_TYPES) for value_type in value_types):
                 column = values_to_column([*values.values()])
-                series_by_name[name] = pd.Series(
-                    column, pd.MultiIndex.from_tuples(values, names=_INDEX_NAMES)
-                )
+                index = pd.MultiIndex.from_tuples(values, names=_INDEX_NAMES)
+                series_by_name[name] = pd.Series(column, index)
         return series_by_name
 
     def steps(self) -> Columns:
@@ -303,9 +302,8 @@ class Collected:
         """Return the time of each moment, and the number of the moment that each time belongs to."""
         moment_times: list[float] = []
         moment_of_time = {}
-        for time in sorted(
-            {*self._step_end_times, *self.model_report_times, *self._list_agent_report_times()}
-        ):
+        times = {*self._step_end_times, *self.model_report_times, *self._list_agent_report_times()}
+        for time in sorted(times):
             if moment_times and time - moment_times[-1] < _TIME_TOLERANCE:
                 moment_times[-1] = time
             else:

@@ -80,7 +80,7 @@ def observed(
             collector = getattr(self, "datacollector", None)
             if collector is None:
                 collector = self.datacollector = mesa.DataCollector()
-            collected = len(next(iter(collector.model_vars.values()), ()))
+            collected = _count_collections(collector)
             self._collects_itself = bool(collected)
             # `self` has the reporters of the outer class if an observed model is observed again
             for name, report in Observed.reporters_from_outside.items():

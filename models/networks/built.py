@@ -95,11 +95,8 @@ def build(part: Any, rng: np.random.Generator, *, changing: bool = False) -> Any
     if getattr(given, "entries", inf) <= _MAX_UTILITIES and is_of_accord(type(part)):
         return given  # a small bargain from Python is ready, and its key would take a tenth of a run
     built = _draw_part(part, rng) if part.is_random else _build_fixed_part(Same(part))
-    if (
-        not changing
-        and isinstance(built, Network)
-        and (built.delays is not None or built.changes is not None)
-    ):
+    is_dynamic = isinstance(built, Network) and (built.delays is not None or built.changes is not None)
+    if is_dynamic and not changing:
         fix = f'network="{part.of}"' if hasattr(part, "of") else "a network with constant links"
         if get_public_name(type(part)) == "failing":
             fix += f', with channel="loss(p={part.p})" if the model has a channel; otherwise no link can fail'

@@ -106,12 +106,8 @@ def from_adjacency(matrix: Any, name: str, directed: bool) -> dict[str, Any]:
     square: Any = csr_array(entries, dtype=np.float64)
     square.sum_duplicates()
     least = square.data.min(initial=0.0)
-    _require_entries(
-        name,
-        square,
-        ~np.isfinite(square.data) | (square.data < 0),
-        f"; use finite numbers >= 0{reason_against(least)}",
-    )
+    is_invalid = ~np.isfinite(square.data) | (square.data < 0)
+    _require_entries(name, square, is_invalid, f"; use finite numbers >= 0{reason_against(least)}")
     if not directed:
         mirrored = (square - square.T).tocsr()
         largest = square.data.max(initial=0.0)

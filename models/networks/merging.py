@@ -17,11 +17,9 @@ def extremes(sources: NDArray[np.int64], targets: NDArray[np.int64]) -> tuple[in
     def find_extremes(block: slice) -> tuple[int, int, NDArray[np.int64]]:
         block_sources, block_targets = sources[block], targets[block]
         loops = int(block.start) + np.flatnonzero(block_sources == block_targets)
-        return (
-            min(int(block_sources.min()), int(block_targets.min())),
-            max(int(block_sources.max()), int(block_targets.max())),
-            loops,
-        )
+        least = min(int(block_sources.min()), int(block_targets.min()))
+        greatest = max(int(block_sources.max()), int(block_targets.max()))
+        return least, greatest, loops
 
     # `in_blocks` calls the function for consecutive slices of the arrays, and lists the results.
     by_block = in_blocks(find_extremes, len(sources)) or [(0, 0, np.zeros(0, dtype=np.int64))]

@@ -99,9 +99,8 @@ def with_names(network: Network, names: Sequence[str], source: str) -> Network:
     labels = spelled_like(network.labels or (), names)
     if network.labels is not None:
         _require_same(names, labels, source, network)
-    if (
-        isinstance(network, Everybody) and not network.attributes
-    ):  # every order of its nodes gives the same links
+    if isinstance(network, Everybody) and not network.attributes:
+        # Every order of its nodes gives the same links.
         return Everybody(network.n, network.name, names)
     if network.labels is None:
         return replace(network, labels=names)

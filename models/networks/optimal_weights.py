@@ -172,10 +172,8 @@ class _Program:
             X = target * self.Z - self.X - correction
             v = (target - linear_correction) / self.g - self.v
             change = cho_solve(factor, self.adjoint(X + self.X, v + self.v) - goal)
-            S, g = (
-                _SIGNS * self.laplacian(change[:-1]) + change[-1] * self.identity,
-                self.linear @ change[:-1],
-            )
+            S = _SIGNS * self.laplacian(change[:-1]) + change[-1] * self.identity
+            g = self.linear @ change[:-1]
             return change, S, g, X - _symmetric(self.X @ S @ self.Z), v - self.v / self.g * g
 
         _, S, g, X, v = towards(0.0, np.zeros_like(self.X), np.zeros_like(self.g))

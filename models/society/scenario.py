@@ -176,12 +176,8 @@ class SocietyScenario(DealingScenario):
     def list_notes_on_inputs(self, others: Sequence[Scenario] = ()) -> list[str]:
         notes = [*super().list_notes_on_inputs(others)]
         if self._is_weighted:
-            notes.append(
-                Note(
-                    "weights: meetings and imitate ignore them; your code can read given_network.adjacency",
-                    is_general=True,
-                )
-            )
+            text = "weights: meetings and imitate ignore them; your code can read given_network.adjacency"
+            notes.append(Note(text, is_general=True))
         return notes
 
 

@@ -59,9 +59,8 @@ def with_points(texts: Iterable[str], *, money: bool = True) -> list[str]:
     kept = currencies if not money or len({*currencies.values()}) > 1 else {}
     read = {}
     for text, (digits, signs, is_percentage) in parts.items():
-        is_doubtful = "," in digits or (
-            "." in digits and text in currencies
-        )  # few prices have three decimals
+        # Few prices have three decimals.
+        is_doubtful = "," in digits or ("." in digits and text in currencies)
         sign = signs if len(signs) < 2 else usual or ("" if is_doubtful else ".")
         if sign and text not in kept:
             number = digits.replace(".,".replace(sign, ""), "").replace(sign, ".")

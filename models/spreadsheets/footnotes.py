@@ -34,9 +34,8 @@ def footnotes(rows: Rows) -> tuple[int, tuple[str, ...]]:
         form = _MARKED if filled[start - 1] or _MARKED.match(" ".join(below[0])) else _SENTENCE
         if form.match(" ".join(below[0])) and not any(form.match(row[0]) for row in above[1:]):
             end = max(place for place in range(start) if filled[place]) + 1
-            return len(rows) - end, (
-                Caution(f"footnote left out: {format_row(below[0])}", CautionKind.OMITTED_DATA),
-            )
+            note = Caution(f"footnote left out: {format_row(below[0])}", CautionKind.OMITTED_DATA)
+            return len(rows) - end, (note,)
     last = max((place for place, row in enumerate(filled) if row), default=0)
     is_apart = last > 2 and not filled[last - 1] and len(filled[last]) < len(filled[last - 2])
     return 0, (

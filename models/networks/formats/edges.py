@@ -124,10 +124,8 @@ class Edges:
             if directed and not is_arc.all():
                 # Only some edges have a direction. Each of the others also gets an arc in the opposite direction.
                 is_two_way = ~is_arc
-                sources, targets = (
-                    np.concatenate([sources, targets[is_two_way]]),
-                    np.concatenate([targets, sources[is_two_way]]),
-                )
+                sources = np.concatenate([self.sources, self.targets[is_two_way]])
+                targets = np.concatenate([self.targets, self.sources[is_two_way]])
                 weights = None if weights is None else np.concatenate([weights, weights[is_two_way]])
                 notes.append(f"{count(int(is_two_way.sum()), 'undirected edge')} read as two arcs each")
         elif not directed and is_arc.any():

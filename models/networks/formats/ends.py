@@ -150,9 +150,7 @@ def _find_named_ends(columns: Columns, guess: tuple[int, int]) -> Ends:
 
     guessed_source, guessed_target = guess
     guessed_end = guessed_source if source is None else guessed_target
-    header_names_other_end = (
-        columns.header is not None and known_ends(columns.header) is not None and guessed_end in candidates
-    )
+    header_names_other_end = known_ends(columns.header or ()) is not None and guessed_end in candidates
     other_end = guessed_end if header_names_other_end else candidates[0]
     ends = (other_end, (*targets,)) if source is None else (source, (other_end,))
     if len(candidates) > 1 and not header_names_other_end:

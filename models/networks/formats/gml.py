@@ -96,9 +96,8 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
                 source, target = data.pop("source"), data.pop("target")
                 is_arc = arcs
                 if arcs and uses_arrowheads:
-                    source, target, is_arc = arrowheads.orient_line(
-                        source, target, find_heads_in_gml(graphics)
-                    )
+                    heads = find_heads_in_gml(graphics)
+                    source, target, is_arc = arrowheads.orient_line(source, target, heads)
                 records.edge(source, target, line, data, arc=is_arc)
             opened.pop()
             kind = opened[1] if len(opened) == 2 and opened[0] == "graph" else ""

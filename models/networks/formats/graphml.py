@@ -84,10 +84,9 @@ class _Reader:
                 line, "a hyperedge joins several nodes; replace it by edges between two nodes"
             )
         elif name == "Arrows" and self._uses_arrowheads and self._is_inside_edge():
-            self._has_arrowheads = (
-                attributes.get("source", "none") != "none",
-                attributes.get("target", "none") != "none",
-            )
+            at_source = attributes.get("source", "none") != "none"
+            at_target = attributes.get("target", "none") != "none"
+            self._has_arrowheads = at_source, at_target
         elif name == "data":
             self._latest_key = attributes
 

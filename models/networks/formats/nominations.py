@@ -69,13 +69,9 @@ def nominations(
     # All target cells, row by row. `texts` converts the entries of a column to names.
     cells = pd.concat([texts(table[target]) for target in targets]).sort_index(kind="stable")
     is_survey = len(targets) > 1 or names_friends(columns.name(targets[0]))
-    names, notes = names_in(
-        texts(table[source]),
-        cells,
-        columns.asked.nobody,
-        is_survey=is_survey,
-        has_header=bool(columns.header),
-    )
+    sources = texts(table[source])
+    has_header = bool(columns.header)
+    names, notes = names_in(sources, cells, columns.asked.nobody, is_survey=is_survey, has_header=has_header)
     if len(targets) == 1 and names.equals(cells):
         return None, notes
     return names, notes

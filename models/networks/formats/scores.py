@@ -36,13 +36,8 @@ def refuse_scores(columns: Columns, index: "pd.Index[Any] | None" = None) -> Non
     `index` is that of a data frame, which can name the rows although it is no column.
     """
     header = columns.header or ()
-    if (
-        columns.asked.ends
-        or columns.width < 3
-        or len(columns.table) < 3
-        or known_ends(header)
-        or find_traders(columns)
-    ):
+    is_small = columns.width < 3 or len(columns.table) < 3
+    if columns.asked.ends or is_small or known_ends(header) or find_traders(columns):
         return
     if any(is_time(name) or is_measure(name) or names_friends(name) for name in header):
         return

@@ -111,10 +111,8 @@ class Topology(Parameters, ABC):
                 values, parameters = (), wrapper.collect_given_parameters()
             if "n" in parameters and self._converts_n():
                 nodes = parameters.pop("n")
-                values, parameters = (
-                    (),
-                    with_nodes(type(self)(*values, **parameters), nodes).collect_given_parameters(),
-                )
+                resized = with_nodes(type(self)(*values, **parameters), nodes)
+                values, parameters = (), resized.collect_given_parameters()
             super().__init__(*values, **parameters)
 
     @classmethod

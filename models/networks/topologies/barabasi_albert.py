@@ -62,13 +62,9 @@ class BarabasiAlbert(RandomTopology):
         n, m = self.n, self.m
         star = np.arange(1, m + 1)
         targets = np.sort(_targets(rng, n, m), axis=1)
-        return Network.from_simple_edges(
-            n,
-            np.concatenate([np.zeros_like(star), targets.ravel()]),
-            np.concatenate([star, np.repeat(np.arange(m + 1, n), m)]),
-            name=str(self),
-            directed=self.directed,
-        )
+        older = np.concatenate([np.zeros_like(star), targets.ravel()])
+        newer = np.concatenate([star, np.repeat(np.arange(m + 1, n), m)])
+        return Network.from_simple_edges(n, older, newer, name=str(self), directed=self.directed)
 
 
 def _targets(rng: np.random.Generator, n: int, m: int) -> NDArray[np.int64]:

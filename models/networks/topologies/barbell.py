@@ -49,9 +49,6 @@ class Barbell(Topology):
         low, high = pairs(self.m1, np.arange(self.m1 * (self.m1 - 1) // 2))
         bridge = np.arange(self.m1 - 1, self.m1 + self.m2)
         other = self.m1 + self.m2
-        return Network.from_edges(
-            2 * self.m1 + self.m2,
-            np.concatenate([low, bridge, low + other]),
-            np.concatenate([high, bridge + 1, high + other]),
-            name=str(self),
-        )
+        sources = np.concatenate([low, bridge, low + other])
+        targets = np.concatenate([high, bridge + 1, high + other])
+        return Network.from_edges(2 * self.m1 + self.m2, sources, targets, name=str(self))

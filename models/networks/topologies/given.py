@@ -199,10 +199,8 @@ class Given(Topology):
         if not column_settings and directed is None:
             return settings  # the validator of the field `network` converts it
         other_settings = {name: value for name, value in settings.items() if name not in column_settings}
-        return {
-            **other_settings,
-            "network": _read_network(settings["network"], directed, _Reading(**column_settings)),
-        }
+        network = _read_network(settings["network"], directed, _Reading(**column_settings))
+        return {**other_settings, "network": network}
 
     @cached_property
     def linked(self) -> Network:

@@ -61,9 +61,6 @@ class Harary(Topology):
             chords, step = nodes[:-1], 1
         else:
             chords, step = nodes[: (self.n + 1) // 2] if self.k % 2 else nodes[:0], half
-        return Network.from_edges(
-            self.n,
-            np.concatenate([sources.ravel(), chords]),
-            np.concatenate([targets.ravel(), (chords + step) % self.n]),
-            name=str(self),
-        )
+        all_sources = np.concatenate([sources.ravel(), chords])
+        all_targets = np.concatenate([targets.ravel(), (chords + step) % self.n])
+        return Network.from_edges(self.n, all_sources, all_targets, name=str(self))
