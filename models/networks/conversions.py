@@ -22,10 +22,7 @@ __all__ = ["from_adjacency", "from_networkx"]
 
 
 def from_networkx(
-    graph: "nx.Graph[Any]",
-    name: str | None,
-    weight: str | None,
-    directed: bool | None,
+    graph: "nx.Graph[Any]", name: str | None, weight: str | None, directed: bool | None
 ) -> dict[str, Any]:
     """Return the nodes and edges of a networkx graph."""
     name = name or graph.name or "network"
@@ -109,12 +106,8 @@ def from_adjacency(matrix: Any, name: str, directed: bool) -> dict[str, Any]:
     square: Any = csr_array(entries, dtype=np.float64)
     square.sum_duplicates()
     least = square.data.min(initial=0.0)
-    _require_entries(
-        name,
-        square,
-        ~np.isfinite(square.data) | (square.data < 0),
-        f"; use finite numbers >= 0{reason_against(least)}",
-    )
+    is_invalid = ~np.isfinite(square.data) | (square.data < 0)
+    _require_entries(name, square, is_invalid, f"; use finite numbers >= 0{reason_against(least)}")
     if not directed:
         mirrored = (square - square.T).tocsr()
         largest = square.data.max(initial=0.0)

@@ -4,6 +4,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import coo_array
 
+from ...core.array_types import Values
 from .sorting import sort, stable_order
 from .threads import in_blocks
 
@@ -16,11 +17,9 @@ def extremes(sources: NDArray[np.int64], targets: NDArray[np.int64]) -> tuple[in
     def find_extremes(block: slice) -> tuple[int, int, NDArray[np.int64]]:
         block_sources, block_targets = sources[block], targets[block]
         loops = int(block.start) + np.flatnonzero(block_sources == block_targets)
-        return (
-            min(int(block_sources.min()), int(block_targets.min())),
-            max(int(block_sources.max()), int(block_targets.max())),
-            loops,
-        )
+        least = min(int(block_sources.min()), int(block_targets.min()))
+        greatest = max(int(block_sources.max()), int(block_targets.max()))
+        return least, greatest, loops
 
     # `in_blocks` calls the function for consecutive slices of the arrays, and lists the results.
     by_block = in_blocks(find_extremes, len(sources)) or [(0, 0, np.zeros(0, dtype=np.int64))]
@@ -29,13 +28,8 @@ def extremes(sources: NDArray[np.int64], targets: NDArray[np.int64]) -> tuple[in
 
 
 def merged_links(
-    n: int,
-    sources: NDArray[np.int64],
-    targets: NDArray[np.int64],
-    weights: NDArray[np.float64] | None,
-    *,
-    directed: bool,
-) -> tuple[NDArray[np.int32], NDArray[np.int32], NDArray[np.float64] | None]:
+    n: int, sources: NDArray[np.int64], targets: NDArray[np.int64], weights: Values | None, *, directed: bool
+) -> tuple[NDArray[np.int32], NDArray[np.int32], Values | None]:
     """Return the arrays `indptr`, `indices` and `edge_weights` of a network, in which parallel edges are merged.
 
     The weights of parallel edges are added. Both directions of an edge get exactly the same sum.
@@ -97,13 +91,8 @@ def merged_links(
 
 
 def simple_links(
-    n: int,
-    low: NDArray[np.integer],
-    high: NDArray[np.integer],
-    weights: NDArray[np.float64] | None,
-    *,
-    directed: bool,
-) -> tuple[NDArray[np.int32], NDArray[np.int32], NDArray[np.float64] | None]:
+    n: int, low: NDArray[np.integer], high: NDArray[np.integer], weights: Values | None, *, directed: bool
+) -> tuple[NDArray[np.int32], NDArray[np.int32], Values | None]:
     """Return the same arrays for edges that occur once. `Network.from_simple_edges` explains the parameters."""
     # The entries from the higher to the lower node come first. The conversion to CSR keeps the order of entries.
     # If the edges are sorted, the neighbours of each node are therefore ascending.
