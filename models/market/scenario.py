@@ -18,6 +18,7 @@ from ...agents.reputation.rules.accusers import Accusers
 from ...agents.reputation.rules.none import NoMemory
 from ...agents.trader import Buyer, Seller
 from ...core.by_party import PerParty
+from ...core.cautions import Caution
 from ...core.errors import InputError, shorten_text
 from ...core.fields import Proportion
 from ...core.loop_cache import Loops
@@ -34,7 +35,6 @@ from ..parties.joining import Join, WithParties
 from ..parties.tables import Parties, declare_parties_field
 from ..scenario import Grain
 from .acting import wrong_side
-from .belief_traders import generate_belief_cautions
 from .idle_conducts import count_listeners, hinders, idle_defences, largest_ring
 from .idle_settings import idle_settings
 from .institutions import Institution, institutions
@@ -44,23 +44,23 @@ from .interventions import Interventions
 from .minds import list_needed_loops
 from .network_cautions import network_cautions
 from .price_range import Spread, price_ranges, range_cautions, spreads
-from .sealed_zip import generate_sealed_zip_cautions
 from .session import does_conduct_fit_loops
 from .setup import everybody, seat_traders_and_name_nodes
 from .strategies import BY_NAME, BY_SHARE, Mix, OwnStrategies
 from .supply_demand import Schedules
-from .table_values import USE_VALUATION, generate_value_cautions
 from .ticks import permitted
+from .trader_cautions import generate_trader_cautions
 from .valuations import Valuation, valuations
 from .valuations._table import Tabulated
 from .valuations.shocks import Shocks
 from .valuations.smith import Smith
-from .zero_costs import generate_zero_cost_cautions
 
 __all__ = ["MarketScenario"]
 
 _DRAWS = 20
 _MOST_TICKS = 2.0**52  # limit for prices, because larger numbers of ticks would be rounded
+_VALUE_HINT = "give values and costs as valuation=TABLE, with the columns trader, side and value"
+_COLUMNS_WITH_VALUES = ("value", "valuation", "cost", "limit")
 
 
 class MarketScenario(DealingScenario, FittedScenario):
@@ -411,19 +411,26 @@ class MarketScenario(DealingScenario, FittedScenario):
             *super().cautions(),
             *network_cautions(self),
             *range_cautions(self),
-            *generate_zero_cost_cautions(self),
-            *generate_belief_cautions(self),
-            *generate_sealed_zip_cautions(self),
+            *generate_trader_cautions(self),
             *self._generate_table_cautions(),
         ]
 
     def _generate_table_cautions(self) -> Iterator[str]:
-        if self.table is not None and "valuation" not in self.model_fields_set:
-            yield from generate_value_cautions(self._unread([*self._joined().columns], ()))
+        """Yield a caution if the default valuation ignores a column of parties that seems to have values or costs."""
+        if self.table is None or "valuation" in self.model_fields_set:
+            return
+        unread = self._unread([*self._joined().columns], ())
+        ignored = [name for name in unread if name.lower().removesuffix("s") in _COLUMNS_WITH_VALUES]
+        if ignored:
+            yield Caution.decisive(
+                "valuation",
+                f"the market uses the default valuation, and ignores the column {ignored[0]} of parties; {_VALUE_HINT}",
+                plain="the traders have default values and costs, and not those in the data",
+            )
 
     def _advise_on_unread_columns(self) -> str:
         advice = super()._advise_on_unread_columns()
-        return advice if isinstance(self.valuation, Tabulated) else f"{advice}, but {USE_VALUATION}"
+        return advice if isinstance(self.valuation, Tabulated) else f"{advice}, but {_VALUE_HINT}"
 
     def count_planned_steps(self) -> dict[str, int]:
         """Return one step for each period."""

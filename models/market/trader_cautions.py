@@ -1,9 +1,4 @@
-"""The caution about ZIP sellers without costs. Their margin is a share of the cost, so they cannot learn a price.
-
-The caution appears if such units make up at least a tenth of the equilibrium quantity, and each ask can set a price.
-In the continuous double auction, it recommends `gjerstad-dickhaut`, which can learn whatever its cost. Elsewhere, it
-recommends `shaded`, whose margin is fixed, but does not vanish with the cost.
-"""
+"""The cautions about learning traders in markets for which they were not designed."""
 
 from __future__ import annotations
 
@@ -12,6 +7,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
+from ...agents.market.traders.gjerstad_dickhaut import GjerstadDickhaut
 from ...agents.market.traders.zip import Zip
 from ...core.by_party import PerParty
 from ...core.cautions import Caution
@@ -23,13 +19,26 @@ from .supply_demand import Schedules
 if TYPE_CHECKING:
     from .scenario import MarketScenario
 
-__all__ = ["generate_zero_cost_cautions"]
+__all__ = ["generate_trader_cautions"]
 
 _MIN_SHARE = 0.1  # of the units that trade in equilibrium
 
 
-def generate_zero_cost_cautions(scenario: MarketScenario) -> Iterator[Caution]:
-    """Yield a caution if the asks of ZIP sellers who cannot learn hold prices below the equilibrium."""
+def generate_trader_cautions(scenario: MarketScenario) -> Iterator[Caution]:
+    """Yield a caution for each reason why learning traders can fail in this market."""
+    yield from _generate_zero_cost_cautions(scenario)
+    yield from _generate_belief_cautions(scenario)
+    yield from _generate_sealed_zip_cautions(scenario)
+
+
+def _generate_zero_cost_cautions(scenario: MarketScenario) -> Iterator[Caution]:
+    """Yield a caution if the asks of ZIP sellers without costs hold prices below the equilibrium.
+
+    Their margin is a share of the cost, so they cannot learn a price. The caution appears if such units make up at
+    least a tenth of the equilibrium quantity, and each ask can set a price. In the continuous double auction, it
+    recommends `gjerstad-dickhaut`, which can learn whatever its cost. Elsewhere, it recommends `shaded`, whose margin
+    is fixed, but does not vanish with the cost.
+    """
     has_zip = any(isinstance(strategy, Zip) for strategy in scenario.used_strategies)
     if not (has_zip and _does_each_ask_set_a_price(scenario)):
         return
@@ -55,7 +64,7 @@ def _does_each_ask_set_a_price(scenario: MarketScenario) -> bool:
     """Return whether a low ask lowers its own deal's price. Otherwise, competing bids still raise that price."""
     rules = scenario.rules
     if type(rules) is CallAuction:
-        return rules.price_rule == "pairs" or (rules.price_rule is None and scenario.network is not None)
+        return rules.is_in_pairs(on_network=scenario.network is not None)
     return isinstance(rules, ContinuousDoubleAuction | PostedPrices)
 
 
@@ -86,3 +95,45 @@ def _estimate_zip_chances(scenario: MarketScenario, schedules: Schedules) -> lis
     chance = sum(share for strategy, share in shares if isinstance(strategy, Zip))
     sellers = schedules.labels[schedules.buyers :]
     return [float(isinstance(own[name], Zip)) if name in own else chance for name in sellers]
+
+
+def _generate_belief_cautions(scenario: MarketScenario) -> Iterator[Caution]:
+    """Yield a caution if Gjerstad-Dickhaut traders trade outside the continuous double auction.
+
+    These traders begin with cautious quotes, and concede when they see that quotes are rejected. Other institutions ask
+    each trader only a few times, and hide most quotes.
+    """
+    if isinstance(scenario.institution, ContinuousDoubleAuction):
+        return
+    if any(isinstance(strategy, GjerstadDickhaut) for strategy in scenario.assigned_strategies):
+        yield Caution.decisive(
+            "trader",
+            "gjerstad-dickhaut traders learn from the open quotes of a continuous double auction, and can miss most "
+            "trades in other institutions; use institution=continuous-double-auction, or the strategy shaded",
+            plain="Gjerstad-Dickhaut traders are designed for the continuous double auction, and can miss most "
+            "trades in other institutions",
+        )
+
+
+def _generate_sealed_zip_cautions(scenario: MarketScenario) -> Iterator[Caution]:
+    """Yield a caution if the margins of ZIP traders can end all trade in a call auction.
+
+    They hear only the deals. Each deal widens the margins of those who could have made it, until no bid meets an ask.
+    There is then nothing more to hear, so trade never resumes.
+    """
+    if type(scenario.institution).trade is not CallAuction.trade:
+        return
+    if scenario.held_periods == 1 or scenario.valuation.redraws:
+        return
+    if not all(isinstance(strategy, Zip) for strategy in scenario.assigned_strategies):
+        return
+
+    lowest_cost = scenario.valuation.build_example().supply[0]
+    if lowest_cost + scenario.tax > 0:  # a seller without costs never raises its ask
+        yield Caution.decisive(
+            "trader",
+            "zip traders do not learn from the rejected orders of a call auction, so their margins can grow until "
+            "trade stops for good; use institution=continuous-double-auction, or the strategy shaded",
+            plain="ZIP traders do not learn from rejected orders in a call auction, so their margins can grow until "
+            "trade stops",
+        )
