@@ -19,11 +19,11 @@ from functools import lru_cache
 from math import exp
 
 import numpy as np
-from numpy.typing import NDArray
+
+from ...core.array_types import Values
 
 __all__ = ["Beliefs", "Common", "Format", "Private"]
 
-Values = NDArray[np.float64]
 
 _STEPS = 2_000  # of the numerical solution for the highest signals
 _HALVINGS = 60  # enough for all digits of a float

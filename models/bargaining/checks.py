@@ -48,7 +48,7 @@ def check_scenario(scenario: "NegotiationScenario", seating: Seating) -> None:
     for kind in scenario.agent_classes:
         _check_pairs(scenario, kind.__name__, len(seating.meetings[0]))
     if scenario.capacity is not None or scenario.inventions:
-        _check_alternatives(scenario, seating, list(used.values()))
+        _check_alternatives(scenario, seating)
 
 
 def collect_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic]:
@@ -100,7 +100,7 @@ def _check_pairs(scenario: "NegotiationScenario", who: str, parties: int) -> Non
         raise InputError(f"{who} needs sessions of two parties, not {parties}; use a domain for two parties")
 
 
-def _check_alternatives(scenario: "NegotiationScenario", seating: Seating, used: list[Tactic]) -> None:
+def _check_alternatives(scenario: "NegotiationScenario", seating: Seating) -> None:
     """Check the parameters of sessions that depend on each other."""
     if scenario.inventions and scenario.rival_offers == "hidden":
         raise InputError(
@@ -109,32 +109,31 @@ def _check_alternatives(scenario: "NegotiationScenario", seating: Seating, used:
 
     capacity = scenario.capacity
     given = f"conduct={scenario.conduct}" if capacity is None else f"capacity={capacity!s:.60}"
-    for is_wrong, fault in (
-        (
-            not isinstance(scenario.procedure, AlternatingOffers),
-            f"needs alternating offers or deferred acceptance, but procedure={scenario.procedure}; omit procedure",
-        ),
-        (
-            len(seating.meetings[0]) > 2,
-            "needs sessions of two parties, but all parties share one session; use a network that is not complete",
-        ),
-        (
-            scenario.discounting != "all",
-            "needs discounting=all, because an outside option is a deal, too; omit discounting",
-        ),
-        (
-            any(isinstance(tactic, Equilibrium) for tactic in used),
-            "changes the game that the tactic equilibrium solves; use another tactic, such as time-dependent",
-        ),
-    ):
-        if is_wrong and not isinstance(scenario.procedure, DeferredAcceptance):
-            raise InputError(f"{given} {fault}")
+    if fault := _find_obstacle_to_alternatives(scenario, seating):
+        raise InputError(f"{given} {fault}")
 
     for name, value in getattr(capacity, "by_name", {}).items():
         if value < 0 or value != int(value):
             raise InputError(f"{given} gives {name} {value:g} deals; use whole numbers of at least 0")
     if capacity is not None and seating.roles is None:
         _check_equal_seats(scenario, given)
+
+
+def _find_obstacle_to_alternatives(scenario: "NegotiationScenario", seating: Seating) -> str:
+    """Return why the sessions cannot have outside options, with a fix; empty if they can."""
+    if isinstance(scenario.procedure, DeferredAcceptance):
+        return ""
+    if not isinstance(scenario.procedure, AlternatingOffers):
+        return f"needs alternating offers or deferred acceptance, but procedure={scenario.procedure}; omit procedure"
+    if len(seating.meetings[0]) > 2:
+        return "needs sessions of two parties, but all parties share one session; use a network that is not complete"
+    if scenario.discounting != "all":
+        return "needs discounting=all, because an outside option is a deal, too; omit discounting"
+    if any(isinstance(tactic, Equilibrium) for tactic in collect_tactics(scenario).values()):
+        return (
+            "changes the game that the tactic equilibrium solves; use another tactic, such as time-dependent"
+        )
+    return ""
 
 
 def suggest_roles(scenario: "NegotiationScenario") -> str:

@@ -1,6 +1,7 @@
 """The columns of the frames of the model `Negotiation`: their meanings and their values."""
 
 from collections.abc import Sequence
+from functools import partial
 from math import isnan, nan
 from statistics import fmean
 from typing import TYPE_CHECKING, Any
@@ -39,6 +40,8 @@ __all__ = [
 
 _NASH_GAIN = "the gain in the Nash solutions if no party lies, whatever the procedure, tactics and discount"
 
+_declare_sessions = partial(Column, "int64", "sessions")
+
 OUTCOMES: dict[str, Column] = {
     **DealingModel.shared_outcomes,
     "honest_due": Column.of_value(
@@ -49,15 +52,10 @@ OUTCOMES: dict[str, Column] = {
         f"benchmark of `traitor_gain`: {_NASH_GAIN}; missing without traitors, or if a capacity binds",
         title="Nash benchmark per traitor",
     ),
-    "tables": Column(
-        "int64",
-        "sessions",
-        "number of bargaining sessions, without those that were outbid",
-        title="Number of sessions",
+    "tables": _declare_sessions(
+        "number of bargaining sessions, without those that were outbid", title="Number of sessions"
     ),
-    "outbid": Column(
-        "int64",
-        "sessions",
+    "outbid": _declare_sessions(
         "sessions that ended because a party had signed with others as many deals as it can; means over sessions "
         "leave them out",
         title="Number of outbid sessions",
@@ -85,11 +83,8 @@ OUTCOMES: dict[str, Column] = {
     "outcome_count": Column(
         "int64", "outcomes", "number of possible outcomes", title="Number of possible outcomes"
     ),
-    "deals": Column(
-        "int64",
-        "sessions",
-        "sessions that ended with a deal that no party broke",
-        title="Number of deals kept",
+    "deals": _declare_sessions(
+        "sessions that ended with a deal that no party broke", title="Number of deals kept"
     ),
     "ended": Column.of_text(
         "endings of the sessions: agreed, breached (a party broke the deal), deadline, left (a party left), broken "
@@ -129,7 +124,7 @@ STEP_OUTCOMES: dict[str, Column] = {
         "sessions and parties",
         title="Gap between demanded and offered utility",
     ),
-    "open": Column("int64", "sessions", "sessions that are still open", title="Number of open sessions"),
+    "open": _declare_sessions("sessions that are still open", title="Number of open sessions"),
 }
 
 PARTY_OUTCOMES: dict[str, Column] = {
@@ -160,6 +155,8 @@ def run_columns(
     counted = [table for table in tables if table.ending is not Ending.OUTBID]
     gains = model.gains()
     first_role = min(roles, default=0)
+    first_role_gains = [gains[node] for node, role in enumerate(roles) if role == first_role]
+    other_roles_gains = [gains[node] for node, role in enumerate(roles) if role != first_role]
 
     standings = [solve_bargain(table.bargain) for table in counted]
     endings = {"open" if table.deal is None else table.deal.ending.value for table in tables}
@@ -173,12 +170,8 @@ def run_columns(
         "tables": len(counted),
         "outbid": len(tables) - len(counted),
         "total_gain": float(gains.sum()),
-        "first_role_gain": _average_known(
-            [gains[node] for node, role in enumerate(roles) if role == first_role]
-        ),
-        "other_roles_gain": _average_known(
-            [gains[node] for node, role in enumerate(roles) if role != first_role]
-        ),
+        "first_role_gain": _average_known(first_role_gains),
+        "other_roles_gain": _average_known(other_roles_gains),
         "first_party_gain": _average_known([split[0] for split in splits]),
         "other_parties_gain": _average_known([fmean(split[1:]) for split in splits]),
         "outcome_count": tables[0].space.size,

@@ -15,6 +15,7 @@ from .history import RecordedSession
 __all__ = ["GAINED", "POINTS", "Standing", "measure_session", "solve_bargain"]
 
 POINTS = ("nash", "kalai_smorodinsky", "egalitarian", "utilitarian")
+_SOLUTION_NAMES = ("Nash", "Kalai-Smorodinsky", "egalitarian", "utilitarian")
 _DISTANCES = tuple(f"{name}_distance" for name in POINTS)
 
 GAINED = {
@@ -57,16 +58,11 @@ GAINED = {
         title="Distance from the Pareto frontier",
     ),
     **{
-        f"{name}_distance": Column.of_utility(
+        name: Column.of_utility(
             f"mean distance of the deals from the {solution} solution; missing if there is no deal or no solution",
             title=f"Distance from the {solution} solution",
         )
-        for name, solution in (
-            ("nash", "Nash"),
-            ("kalai_smorodinsky", "Kalai-Smorodinsky"),
-            ("egalitarian", "egalitarian"),
-            ("utilitarian", "utilitarian"),
-        )
+        for name, solution in zip(_DISTANCES, _SOLUTION_NAMES, strict=True)
     },
 }
 """The columns of a run. Each column is the mean, over all sessions, of one value that `measure_session` returns."""
@@ -127,45 +123,33 @@ def measure_session(table: RecordedSession) -> dict[str, float]:
     Utilities are discounted for each round before the end. Without a deal, they are the utilities of no deal.
     Efficiency and distances are computed from undiscounted utilities, and are NaN without a deal.
     """
-    payoffs = table.payoffs()
-    no_deal = table.no_deal()
-    distances = dict.fromkeys(("frontier_distance", *_DISTANCES), nan)
+    measures = _measure_payoffs(table) | dict.fromkeys(("efficiency", "frontier_distance", *_DISTANCES), nan)
     if table.agreed is None:
-        return {
-            **_measure_payoffs(payoffs, no_deal, table.bargain),
-            "nash_product": 0.0,
-            "efficiency": nan,
-            "share": nan,
-            **distances,
-        }
+        return measures | {"nash_product": 0.0, "share": nan}
 
     theory = solve_bargain(table.bargain)
     utilities = table.agreed_utilities()
     # the same numbers as from `np.linalg.norm`, whose checks take longer than these short sums
-    distances["frontier_distance"] = sqrt(np.square(theory.frontier - utilities).sum(axis=1).min())
+    measures["frontier_distance"] = sqrt(np.square(theory.frontier - utilities).sum(axis=1).min())
     for name, point in zip(_DISTANCES, theory.points, strict=True):
         if point is not None:
             difference = utilities - point
-            distances[name] = sqrt(difference.dot(difference))
+            measures[name] = sqrt(difference.dot(difference))
 
     utilitarian = theory.points[-1]
     best = 0.0 if utilitarian is None else float(utilitarian.sum())
-    return {
-        **_measure_payoffs(payoffs, no_deal, table.bargain),
-        "efficiency": float(utilities.sum()) / best if best > 0 else nan,
-        **distances,
-    }
+    measures["efficiency"] = float(utilities.sum()) / best if best > 0 else nan
+    return measures
 
 
-def _measure_payoffs(
-    payoffs: NDArray[np.float64], no_deal: NDArray[np.float64], bargain: Bargain
-) -> dict[str, float]:
-    """Return the measures that depend on the discounted utilities `payoffs` and on the utilities of no deal."""
-    gains = payoffs - no_deal
+def _measure_payoffs(table: RecordedSession) -> dict[str, float]:
+    """Return the measures that depend on the discounted utilities and on the utilities of no deal."""
+    payoffs = table.payoffs()
+    gains = payoffs - table.no_deal()
     total = float(gains.sum())
 
     advantages = []
-    for gain, profile in zip(gains.tolist(), bargain.profiles, strict=True):
+    for gain, profile in zip(gains.tolist(), table.bargain.profiles, strict=True):
         best_gain = profile.best - profile.reservation
         advantages.append(gain / best_gain if gain and best_gain > 0 else 0.0)
     first, *others = advantages

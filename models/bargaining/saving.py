@@ -14,19 +14,18 @@ from typing import NamedTuple
 from xml.sax.saxutils import quoteattr
 
 import numpy as np
-from numpy.typing import NDArray
 
 from ...agents.bargaining.outcomes import Categorical, Continuous, Integer, Issue, Space, Value
 from ...agents.bargaining.preferences._base import along
 from ...agents.bargaining.preferences.quasi_linear import QuasiLinear
 from ...agents.bargaining.profile import Profile
+from ...core.array_types import Values
 from ...core.errors import InputError
 from ...core.files_in_use import FileInUseError, write_text_file
 from ..files.safe_names import file_name
 
 __all__ = ["save"]
 
-Values = NDArray[np.float64]
 
 _NUMBERS = 100_000  # maximum for each party, so that accord can read the file again
 _ROUNDING = 1e-9

@@ -1,6 +1,6 @@
 """The parameters of the model `Negotiation`, and its warnings. `checks.py` checks that they fit together."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
 
@@ -277,14 +277,12 @@ class NegotiationScenario(DealingScenario):
         of_domain = self.domain.cautions()
         sentences = [*super().cautions(), *of_domain, *list_split_cautions(self), *sealed_cautions(self)]
         if self._replaced_rivals not in (None, self.tactic) and "rivals" in self.model_fields_set:
-            sentences.append(
-                Finding(
-                    f"rivals={self._replaced_rivals} does not play, because all parties use tactic if they have a "
-                    "capacity and no roles; omit rivals, or add roles, or use tactics={NAME: TACTIC} for single "
-                    "parties",
-                    plain="all parties use the same tactic, so the rivals' stated tactic has no effect",
-                )
+            sentence = Finding(
+                f"rivals={self._replaced_rivals} does not play, because all parties use tactic if they have a "
+                "capacity and no roles; omit rivals, or add roles, or use tactics={NAME: TACTIC} for single parties",
+                plain="all parties use the same tactic, so the rivals' stated tactic has no effect",
             )
+            sentences.append(sentence)
         return sentences
 
     def switched_rules(self) -> dict[str, bool]:
@@ -365,55 +363,48 @@ class NegotiationScenario(DealingScenario):
 
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct that cannot act, and for tactics that the procedure does not use."""
-        sentences = super().idle_settings()
+        return [*super().idle_settings(), *self._generate_idle_settings()]
+
+    def _generate_idle_settings(self) -> Iterator[str]:
         seating = Seating(self)
         if isinstance(self.procedure, DeferredAcceptance):
-            sentences += self.procedure.idle_settings(self, seating)
+            yield from self.procedure.idle_settings(self, seating)
         elif self.rival_offers != "hidden" and self.capacity is None and not self.inventions:
             fix = "capacity=1"
             if seating.roles is None and self.domain.role_names:
                 fix += f" with roles, such as {suggest_roles(self)}"
-            sentences.append(
-                Caution.idle(
-                    "rival_offers",
-                    f"rival_offers={self.rival_offers} has no effect, "
-                    f"because a party that can sign all its deals has no rival offers; use {fix}",
-                    plain="a party that can sign all its deals has no rival offers, so disclosing them has no effect",
-                )
+            yield Caution.idle(
+                "rival_offers",
+                f"rival_offers={self.rival_offers} has no effect, "
+                f"because a party that can sign all its deals has no rival offers; use {fix}",
+                plain="a party that can sign all its deals has no rival offers, so disclosing them has no effect",
             )
 
         can_be_unclear = self.roles is None and self.domain.role_names and self.has_known_nodes
-        if (
-            can_be_unclear
-            and seating.roles is None
-            and (unclear := unclear_roles(seating.network, self.domain))
-        ):
-            sentences.append(unclear)
+        lacks_roles = can_be_unclear and seating.roles is None
+        if lacks_roles and (unclear := unclear_roles(seating.network, self.domain)):
+            yield unclear
 
         if type(self.procedure) is SealedOffers and len(seating.whole.space.shape) > 1:
-            sentences.append(
-                Finding(
-                    f"tactics and conducts have no effect, because procedure={self.procedure} ends without a deal if "
-                    "there are several issues; use domain=trade with tactic=chatterjee-samuelson and "
-                    "rivals=chatterjee-samuelson, or procedure=alternating-offers",
-                    plain="sealed offers never lead to a deal on several issues, whatever the tactics and conducts",
-                )
+            yield Finding(
+                f"tactics and conducts have no effect, because procedure={self.procedure} ends without a deal if "
+                "there are several issues; use domain=trade with tactic=chatterjee-samuelson and "
+                "rivals=chatterjee-samuelson, or procedure=alternating-offers",
+                plain="sealed offers never lead to a deal on several issues, whatever the tactics and conducts",
             )
-        if type(self.procedure) is SingleText:
-            sentences += [
-                Caution.idle(
+        if type(self.procedure) is not SingleText:
+            return
+        for name in sorted(list_changed_parameters(self) & {"tactic", "rivals"}):
+            tactic = getattr(self, name)
+            # `stubborn` is the usual name for a party that accepts no loss
+            if not isinstance(tactic, PerParty | StubbornTactic) and type(tactic).approves is Tactic.approves:
+                yield Caution.idle(
                     name,
-                    f"{name}={getattr(self, name)} has no effect, because parties only vote with "
+                    f"{name}={tactic} has no effect, because parties only vote with "
                     f"procedure={self.procedure}; use {name}=annealing, or procedure=alternating-offers",
                     plain="parties only vote on a single negotiating text, so their tactic for making offers has no "
                     "effect there",
                 )
-                for name in sorted(list_changed_parameters(self) & {"tactic", "rivals"})
-                # `stubborn` is the usual name for a party that accepts no loss
-                if not isinstance(getattr(self, name), PerParty | StubbornTactic)
-                and type(getattr(self, name)).approves is Tactic.approves
-            ]
-        return sentences
 
     def hinders(self, conduct: Conduct) -> str:
         """Return why a single conduct cannot act, with a fix; empty if it can act."""

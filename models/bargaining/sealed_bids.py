@@ -56,11 +56,8 @@ def sealed_cautions(scenario: "NegotiationScenario") -> list[str]:
 
 
 def _list_bidders(scenario: "NegotiationScenario") -> list[ChatterjeeSamuelson]:
-    used = [
-        *getattr(scenario.tactic, "by_node", [scenario.tactic]),
-        scenario.rivals,
-        *scenario.tactics.joined,
-    ]
+    first_tactics = getattr(scenario.tactic, "by_node", [scenario.tactic])
+    used = [*first_tactics, scenario.rivals, *scenario.tactics.joined]
     return [tactic for tactic in used if isinstance(tactic, ChatterjeeSamuelson)]
 
 

@@ -133,11 +133,9 @@ class DealingScenario(PartyScenario):
         if not has_own_code(self.conduct):
             sentences += self._describe_idle_parameters()
         elif not self.conduct.lies:
+            reason = "its property lies is False; derive it from Conduct"
             sentences.append(
-                Caution.idle(
-                    "conduct",
-                    f"conduct={self.conduct} has no effect, because its property lies is False; derive it from Conduct",
-                )
+                Caution.idle("conduct", f"conduct={self.conduct} has no effect, because {reason}")
             )
         return sentences
 

@@ -9,11 +9,11 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 import numpy as np
-from numpy.typing import ArrayLike, NDArray
+from numpy.typing import ArrayLike
+
+from ...core.array_types import Values
 
 __all__ = ["Outcome", "clarke"]
-
-Values = NDArray[np.float64]
 
 
 class Outcome(NamedTuple):

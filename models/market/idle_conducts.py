@@ -52,7 +52,7 @@ def hinders(scenario: MarketScenario, conduct: Conduct) -> str:
         return "it repeats the first quote, as an honest trader does here; use conduct=extreme, or give it a value"
     if isinstance(conduct, Breach) and conduct.drain and _has_quota(scenario):
         return ""  # it avoids deals, even if it never breaks one
-    if isinstance(conduct, Breach | Slander) and conduct.start > min(scenario.periods, scenario.max_steps):
+    if isinstance(conduct, Breach | Slander) and conduct.start > scenario.held_periods:
         return "the run ends before the period `start`; lower it, or add periods"
     if (
         isinstance(conduct, Breach)
@@ -140,9 +140,8 @@ def idle_defences(scenario: MarketScenario) -> Iterator[str]:
             "gang has no effect if traitors choose no partners and nobody remembers; add a reputation, or omit gang",
         )
     remembers = scenario.remembers or scenario.agent_classes
-    if not remembers and any(
-        isinstance(conduct, Breach) and conduct.rename is not None for conduct in singles
-    ):
+    renames = any(isinstance(conduct, Breach) and conduct.rename is not None for conduct in singles)
+    if renames and not remembers:
         yield Caution.idle(
             "rename",
             f"rename has no effect if traders remember nothing; use reputation=own{network}, or omit rename",

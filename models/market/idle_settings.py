@@ -22,14 +22,11 @@ __all__ = ["idle_settings"]
 def idle_settings(scenario: MarketScenario) -> Iterator[str]:
     """Yield one sentence for each setting of a `MarketScenario` that has no effect, with a fix."""
     if not scenario.institution.counts_shouts and scenario.shouts != scenario.default_of("shouts"):
-        yield (
-            Caution.idle(
-                "shouts",
-                "shouts has no effect outside the continuous double auction, "
-                "because other institutions ask all traders for their prices; omit shouts, "
-                "or use institution=continuous-double-auction",
-                plain="the limit on bids and asks has no effect outside the continuous double auction",
-            )
+        yield Caution.idle(
+            "shouts",
+            "shouts has no effect outside the continuous double auction, because other institutions ask all traders "
+            "for their prices; omit shouts, or use institution=continuous-double-auction",
+            plain="the limit on bids and asks has no effect outside the continuous double auction",
         )
     has_mix, has_tolerance = bool(scenario.mix.shares), scenario.tolerance != scenario.default_of("tolerance")
     if scenario.mix_side != "both" and not has_mix:
@@ -38,7 +35,7 @@ def idle_settings(scenario: MarketScenario) -> Iterator[str]:
             "mix_side has no effect without a mix; give one, such as mix={zip: 0.5}, or omit mix_side",
             plain="without a mix of strategies, the choice of the mixed side has no effect",
         )
-    later, valuation = range(2, min(scenario.periods, scenario.max_steps) + 1), scenario.valuation
+    later, valuation = range(2, scenario.held_periods + 1), scenario.valuation
     if valuation.redraws and not any(valuation.redrawn(period, UNUSED) for period in later):
         yield Caution.idle(
             "redraw",
@@ -50,13 +47,11 @@ def idle_settings(scenario: MarketScenario) -> Iterator[str]:
         return  # a random valuation costs time
     schedules = scenario.valuation.build_example()
     if has_tolerance and _has_one_price(scenario, schedules):
-        yield (
-            Caution.idle(
-                "tolerance",
-                "tolerance has no effect if a period has only one price, "
-                "as in a call auction or with a single unit; omit tolerance",
-                plain="the tolerance for differences between prices has no effect if a period has only one price",
-            )
+        yield Caution.idle(
+            "tolerance",
+            "tolerance has no effect if a period has only one price, "
+            "as in a call auction or with a single unit; omit tolerance",
+            plain="the tolerance for differences between prices has no effect if a period has only one price",
         )
     widest = schedules.stages[-1]
     # 0 is the usual first level of a sweep, even if prices begin higher
@@ -81,7 +76,7 @@ def _has_one_price(scenario: MarketScenario, schedules: Schedules) -> bool:
     if type(auction).trade is CallAuction.trade and scenario.network is None:
         assert hasattr(auction, "price_rule")  # the method `trade` of a call auction reads it
         return bool(auction.price_rule != "pairs")
-    last = schedules.at(min(scenario.periods, scenario.max_steps))
+    last = schedules.at(scenario.held_periods)
     return min(len(last.demand), len(last.supply)) == 1
 
 
@@ -112,24 +107,20 @@ def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[str]
             plain="a share in the mix of strategies is so small that no trader has this strategy",
         )
     if scenario.sellers is not None and scenario.sellers not in sellers:
-        yield (
-            Caution.idle(
-                "sellers",
-                "sellers has no effect, because mix or traders gives all sellers other strategies; omit sellers, use "
-                "mix_side=buyers, or name fewer traders",
-                plain="where other strategies replace it for all sellers, the sellers' stated strategy has no effect",
-            )
+        yield Caution.idle(
+            "sellers",
+            "sellers has no effect, because mix or traders gives all sellers other strategies; omit sellers, use "
+            "mix_side=buyers, or name fewer traders",
+            plain="where other strategies replace it for all sellers, the sellers' stated strategy has no effect",
         )
     if scenario.trader == traders.choose(scenario.default_of("trader")):
         return
     if scenario.trader not in (buyers + sellers if scenario.sellers is None else buyers):
-        yield (
-            Caution.idle(
-                "trader",
-                "trader has no effect, because mix or traders gives all its traders other strategies; "
-                "omit trader, lower the shares, or name fewer traders",
-                plain="where other strategies replace it for all traders, the stated strategy has no effect",
-            )
+        yield Caution.idle(
+            "trader",
+            "trader has no effect, because mix or traders gives all its traders other strategies; "
+            "omit trader, lower the shares, or name fewer traders",
+            plain="where other strategies replace it for all traders, the stated strategy has no effect",
         )
     elif scenario.mix_side == "both" and scenario.sellers is None:
         for side, other, count, strategies, name in (
@@ -137,13 +128,11 @@ def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[str]
             ("seller", "buyers", schedules.sellers, sellers, labels[-1]),
         ):
             if count == 1 and name not in own and scenario.trader not in strategies:
-                yield (
-                    Caution.idle(
-                        "mix",
-                        f"mix replaces the strategy of the only {side}, so trader has no effect on it; use "
-                        f"mix_side={other}, or give the {side} its strategy in traders",
-                        plain=f"the only {side} has a strategy from the mix, and not the stated one",
-                    )
+                yield Caution.idle(
+                    "mix",
+                    f"mix replaces the strategy of the only {side}, so trader has no effect on it; use "
+                    f"mix_side={other}, or give the {side} its strategy in traders",
+                    plain=f"the only {side} has a strategy from the mix, and not the stated one",
                 )
 
 

@@ -22,16 +22,14 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 import numpy as np
-from numpy.typing import NDArray
 
 from ...agents.market.traders import ROUNDING
+from ...core.array_types import Values
 from ...core.errors import InputError
 from .supply_demand import Equilibrium, Schedules, crossings, dues, equilibrium
 from .ticks import digits, padded, permitted
 
 __all__ = ["Interventions", "Regulated"]
-
-Values = NDArray[np.float64]
 
 
 class Regulated(NamedTuple):

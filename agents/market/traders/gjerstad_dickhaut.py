@@ -36,15 +36,14 @@ from functools import cached_property
 from typing import Any
 
 import numpy as np
-from numpy.typing import NDArray
 from pydantic import Field
 
+from ....core.array_types import Values
 from ....core.compiled import callable_in_loops
 from . import Asked, Form, Mind, Seats, Shout, Trader, compiled_hear, compiled_quote, in_ticks, whole
 
 __all__ = ["GjerstadDickhaut"]
 
-Values = NDArray[np.float64]
 
 _POINTS = np.linspace(0, 1, 9)  # positions from one quoted price to the next at which the belief is computed
 

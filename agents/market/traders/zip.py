@@ -39,9 +39,9 @@ array([72., 55.])
 from typing import Any
 
 import numpy as np
-from numpy.typing import NDArray
 from pydantic import Field, NonNegativeFloat, model_validator
 
+from ....core.array_types import Values
 from ....core.compiled import callable_in_loops, choose
 from ....core.errors import InputError
 from ..stream import skip, uniform
@@ -49,7 +49,6 @@ from . import ROUNDING, Asked, Form, Mind, Seats, Shout, Trader, compiled_hear, 
 
 __all__ = ["Zip"]
 
-Values = NDArray[np.float64]
 
 # the rows of the memory, which has a column for each party
 _SIGN = 0  # -1 for buyers, 1 for sellers

@@ -34,20 +34,19 @@ Examples
 import math
 
 import numpy as np
-from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
 from ....agents.bargaining import solutions
 from ....agents.bargaining.outcomes import MOST_OUTCOMES, Integer, Space
 from ....agents.bargaining.preferences.additive import Additive
 from ....agents.bargaining.profile import Profile
+from ....core.array_types import Values
 from ....core.errors import InputError
 from ..bargain import Bargain
 from . import Discount, Domain, Reservation, one_each
 
 __all__ = ["Random"]
 
-Floats = NDArray[np.float64]
 
 _TOLERANCE = 1e-3
 _DRAWS = 100  # maximum number of draws until one allows the given opposition
@@ -122,7 +121,7 @@ class Random(Domain):
             [Integer(name=f"issue {number}", low=1, high=self.levels) for number in range(1, self.issues + 1)]
         )
 
-    def _opposed(self, space: Space, weights: Floats, values: Floats) -> list[Floats] | None:
+    def _opposed(self, space: Space, weights: Values, values: Values) -> list[Values] | None:
         """Return each party's utilities, (outcomes,), with the given opposition; None if this draw cannot have it."""
         if self.opposition is None:
             return _utilities(space, weights, values, math.pi / 4)
@@ -138,7 +137,7 @@ class Random(Domain):
         return None
 
 
-def _utilities(space: Space, weights: Floats, values: Floats, angle: float) -> list[Floats] | None:
+def _utilities(space: Space, weights: Values, values: Values, angle: float) -> list[Values] | None:
     """Return each party's utilities, (outcomes,), at an angle; None if a party would value all outcomes equally.
 
     Parameters
@@ -160,7 +159,7 @@ def _utilities(space: Space, weights: Floats, values: Floats, angle: float) -> l
     ]
 
 
-def _rescale_issues(values: Floats) -> tuple[Floats, Floats]:
+def _rescale_issues(values: Values) -> tuple[Values, Values]:
     """Rescale the values of each issue, (..., levels), to 0..1. Return them and their previous ranges, (...)."""
     low, ranges = values.min(axis=-1, keepdims=True), np.ptp(values, axis=-1)
     return (values - low) / np.where(ranges > 0, ranges, 1.0)[..., None], ranges

@@ -1,9 +1,13 @@
 """The columns of a legislature's results."""
 
+from functools import partial
+
 from ...deals.frame import deal_outcomes
 from ...records import PARTY_POSITION, Column
 
 __all__ = ["DEALS", "PARTIES", "RUNS", "STEPS"]
+
+_declare_dollars = partial(Column, "float64", "dollars")
 
 RUNS = {
     "nodes": Column("int64", "members", "number of members"),
@@ -18,14 +22,12 @@ RUNS = {
     ),
     "proposer": Column.of_number("node of the member whose proposal passed; missing if no proposal passed"),
     "proposer_label": Column.of_text("name of this member; empty if no proposal passed"),
-    "proposer_share": Column(
-        "float64", "dollars", "share of the member whose proposal passed; missing if no proposal passed"
+    "proposer_share": _declare_dollars(
+        "share of the member whose proposal passed; missing if no proposal passed"
     ),
-    "partner_share": Column(
-        "float64",
-        "dollars",
+    "partner_share": _declare_dollars(
         "mean share of the members whose votes the proposer bought; missing if it bought no votes, or if no "
-        "proposal passed",
+        "proposal passed"
     ),
     "coalition": Column(
         "float64",
@@ -38,10 +40,8 @@ RUNS = {
         "votes for the proposal that passed, including the proposer's vote; missing if no proposal passed",
     ),
     "gini": Column.of_number("Gini coefficient of the shares; missing if no proposal passed"),
-    "welfare": Column(
-        "float64",
-        "dollars",
-        "sum of the shares, discounted to the first round; 0 if the dollar was not divided",
+    "welfare": _declare_dollars(
+        "sum of the shares, discounted to the first round; 0 if the dollar was not divided"
     ),
 }
 STEPS = {
@@ -51,24 +51,18 @@ STEPS = {
         "number of votes that the latest proposal lacked to pass; the quota before the first proposal",
     ),
     "votes": Column("int64", "votes", "votes for the latest proposal; 0 before the first proposal"),
-    "proposer_share": Column(
-        "float64",
-        "dollars",
-        "share that the latest proposer proposed for itself; missing before the first proposal",
+    "proposer_share": _declare_dollars(
+        "share that the latest proposer proposed for itself; missing before the first proposal"
     ),
 }
 PARTIES = {
     "party": PARTY_POSITION,
     "label": Column.of_text("name of the node"),
-    "share": Column(
-        "float64", "dollars", "share of the member in the latest proposal; 0 before the first proposal"
-    ),
+    "share": _declare_dollars("share of the member in the latest proposal; 0 before the first proposal"),
     "vote": Column.of_flag("whether the member voted for the latest proposal"),
     "weight": Column("int64", "votes", "number of votes that the member has"),
-    "expected_share": Column(
-        "float64",
-        "dollars",
-        "share that the member expects before the first round, if all play the equilibrium",
+    "expected_share": _declare_dollars(
+        "share that the member expects before the first round, if all play the equilibrium"
     ),
 }
 DEALS = {
