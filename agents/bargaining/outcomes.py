@@ -211,9 +211,8 @@ class Continuous(Issue):
             )
         if not math.isfinite(self.high - self.low):
             raise InputError(
-                f"issue {quote_value(self.name)}: "
-                f"the interval from low={self.low:g} to high={self.high:g} is too wide to "
-                "calculate with; use numbers closer to 0"
+                f"issue {quote_value(self.name)}: the interval from low={self.low:g} to high={self.high:g} is too "
+                "wide to calculate with; use numbers closer to 0"
             )
         return self
 

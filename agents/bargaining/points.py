@@ -94,10 +94,8 @@ def value_points(space: Space, profile: Profile) -> list[NDArray[np.float64]] | 
     worst = space.levels(space.size - 1 - int(profile.utilities[::-1].argmin()))  # the same for all lots
     # the utilities if only one issue differs from the worst outcome
     along = [np.moveaxis(table, axis, -1)[worst[:axis] + worst[axis + 1 :]] for axis in range(table.ndim)]
-    parts = [
-        along[0],
-        *(utilities - table[worst] for utilities in along[1:]),
-    ]  # the first part has the constant
+    # the first part has the constant
+    parts = [along[0], *(utilities - table[worst] for utilities in along[1:])]
     summed = parts[0]
     for part in parts[1:]:
         summed = np.add.outer(summed, part)

@@ -131,9 +131,8 @@ class Meter:
         earlier_names = [hide_key(model.removesuffix(":latest")) for model in earlier_models]
         if hide_key(reported.removesuffix(":latest")) not in earlier_names:
             raise HaltError(
-                f"the server now answers for {label(request)} with {quote_value(reported)}, "
-                "but earlier answers came from "
-                f"{quote_value(earlier_models[0])}; serve that model again, or use a new folder"
+                f"the server now answers for {label(request)} with {quote_value(reported)}, but earlier answers "
+                f"came from {quote_value(earlier_models[0])}; serve that model again, or use a new folder"
             )
 
     def may_be_limit(self, request: Mapping[str, Any], tokens: int) -> bool:

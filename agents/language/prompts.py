@@ -70,8 +70,7 @@ def prompts_of(choice: str) -> Prompts:
         if not file.is_file() or file.stat().st_size > _MAX_FILE_BYTES:
             raise InputError(
                 f"prompts={quote_value(choice)} is neither a set nor a file of at most 1 MiB; "
-                "use first, second, third, "
-                "or the path of a TOML file"
+                "use first, second, third, or the path of a TOML file"
             )
         prompts = _parse_custom_prompts(file.read_bytes(), shorten_text(choice))
     except OSError as error:

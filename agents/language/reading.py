@@ -6,9 +6,8 @@ from typing import Any
 
 __all__ = ["as_quotation", "replace_lone_surrogates", "split_answer"]
 
-_THOUGHT = re.compile(
-    r"\s*(?:<think(?:ing)?>|\[THINK\])?(.*?)(?:</think(?:ing)?>|\[/THINK\])(.*)", re.DOTALL
-)  # some chat templates write the opening tag themselves
+# some chat templates write the opening tag themselves
+_THOUGHT = re.compile(r"\s*(?:<think(?:ing)?>|\[THINK\])?(.*?)(?:</think(?:ing)?>|\[/THINK\])(.*)", re.DOTALL)
 _UNFINISHED = re.compile(r"\s*(?:<think(?:ing)?>|\[THINK\])(.*)", re.DOTALL)
 _FENCE = re.compile(r"```(?:json)?(.*)```", re.DOTALL | re.IGNORECASE)
 _OPENING = re.compile(r'(?:\[\s*)?\{\s*"')  # a list of objects is one value, and no valid answer

@@ -39,9 +39,8 @@ def generate_claim_cautions(model: "Negotiation") -> Iterator[Caution]:
         return
     if _has_weak_bluff(model):
         yield _WEAK_BLUFF
-    if domain.reads_limits and _has_missed_partner(
-        model
-    ):  # random limits have no order that could bias a mean
+    # random limits have no order that could bias a mean
+    if domain.reads_limits and _has_missed_partner(model):
         yield _MISSED_PARTNER
 
 
@@ -73,9 +72,8 @@ def _has_missed_partner(model: "Negotiation") -> bool:
     for table, seat in _generate_seats(model, Ring):
         claim = table.profiles[seat]
         joint_gains = withdrawn if claim.reservation >= claim.best else active
-        joint_gains[table.nodes[seat]].append(
-            table.bargain.utilities[0].sum()
-        )  # it is the same at all prices
+        # the joint gain is the same at all prices
+        joint_gains[table.nodes[seat]].append(table.bargain.utilities[0].sum())
 
     rounding = max(profile.rounding for profile in model.tables[0].profiles)
     return any(max(withdrawn[node], default=0) > max(0, *gains) + rounding for node, gains in active.items())

@@ -305,8 +305,7 @@ def _read_evaluations(
     for value in (value for value in values if value not in given):
         element.wrong(
             f"the value {quote_value(value)} of the issue {quote_value(issue.name)} has no evaluation; "
-            "add an <item> with a "
-            "number as evaluation=..."
+            "add an <item> with a number as evaluation=..."
         )
     return np.array([given[value] for value in values])
 
@@ -314,11 +313,8 @@ def _read_evaluations(
 def _finite(element: Element, name: str) -> float | None:
     """Return the number in an attribute; None if it has no number. A text that could mean a number is refused."""
     text = element.attributes.get(name, "")
-    if is_missing(text) or text.strip().lower() in (
-        "none",
-        "-inf",
-        "-infinity",
-    ):  # NegMAS has no reservation value
+    # NegMAS writes these words if there is no reservation value
+    if is_missing(text) or text.strip().lower() in ("none", "-inf", "-infinity"):
         return None
     with suppress(ValueError):
         if isfinite(number := float(text)):

@@ -109,8 +109,7 @@ def _profile(content: Mapping[str, Any], name: str, listed: Mapping[str, Any], s
     if _LINEAR not in content:
         raise InputError(
             f"profiles of the kind {quote_value(next(iter(content), ''))} are not supported; "
-            f"use a {_LINEAR}, or write the "
-            "preferences in a .toml file"
+            f"use a {_LINEAR}, or write the preferences in a .toml file"
         )
     given = content[_LINEAR]
     if _part(_part(given, "domain"), "issuesValues") != listed:
@@ -133,9 +132,8 @@ def _profile(content: Mapping[str, Any], name: str, listed: Mapping[str, Any], s
 
 def _worth(issue: Issue, given: Mapping[str, Any]) -> NDArray[np.float64]:
     """Return the utility of each value of an issue, (levels,)."""
-    form = next(
-        iter(given.values()), None
-    )  # versions of GeniusWeb have different names for the kinds of utilities
+    # versions of GeniusWeb have different names for the kinds of utilities
+    form = next(iter(given.values()), None)
     if isinstance(issue, Categorical):
         listed = _part(form, "valueUtilities")
         return np.array([_number(str(value), listed.get(str(value))) for value in issue.values])

@@ -24,15 +24,7 @@ from ..networks.routes import is_complete
 from ..parties.gaps import listed
 from .domains import Domain
 
-__all__ = [
-    "GivenRoles",
-    "RoleAttribute",
-    "Roles",
-    "assign_roles",
-    "names_of",
-    "seats_of",
-    "unclear_roles",
-]
+__all__ = ["GivenRoles", "RoleAttribute", "Roles", "assign_roles", "names_of", "seats_of", "unclear_roles"]
 
 _OTHERS = "*"
 _FORMS = "write attribute(name=COLUMN), or {NAME: ROLE, '*': ROLE}"
@@ -134,9 +126,8 @@ def assign_roles(roles: Roles, network: Network, domain: Domain) -> list[int] | 
     for label, role in zip(network.node_labels, found, strict=True):
         if role not in place:
             raise InputError(
-                f"roles={roles!s:.80} gives {label} the role {quote_value(role)}, "
-                f"but domain={domain} has no such party; "
-                f"use one of {listed(list(place), 10)}"
+                f"roles={roles!s:.80} gives {label} the role {quote_value(role)}, but domain={domain} has no such "
+                f"party; use one of {listed(list(place), 10)}"
             )
     return [place[role] for role in found]
 

@@ -123,9 +123,8 @@ class Seating:
         if self.roles:
             return [names[role] for role in self.roles]
 
-        has_fixed_seats = (
-            self.network.n == 2 and self._scenario.capacity is None
-        )  # a capacity draws the seats
+        # a capacity draws the seats
+        has_fixed_seats = self.network.n == 2 and self._scenario.capacity is None
         return list(names[:2]) if has_fixed_seats else []
 
     @property

@@ -256,9 +256,8 @@ class Table(RecordedSession):
         for seat, tactic in enumerate(self.tactics):
             if tactic.follows_session and self.deal is not None:
                 _, outcome, number, ending = self.deal
-                view = self._build_view(
-                    seat, number, 0.0
-                )  # a random number would be missing in other sessions
+                # a random number would be missing in other sessions
+                view = self._build_view(seat, number, 0.0)
                 result = SessionResult(view.partners, ending, outcome, number, float(self.gains()[seat]))
                 self._prepare_tactic(seat, view).end_session(result)
 
@@ -280,9 +279,8 @@ class Table(RecordedSession):
 
         if isinstance(act, bool) or not isinstance(act, int | np.integer) or not 0 <= act < self.space.size:
             raise InputError(
-                f"act={quote_value(act)} is not a move; "
-                "use Answer.ACCEPT, Answer.LEAVE or the number of an outcome, from 0 "
-                f"to {self.space.size - 1}"
+                f"act={quote_value(act)} is not a move; use Answer.ACCEPT, Answer.LEAVE or the number of an outcome, "
+                f"from 0 to {self.space.size - 1}"
             )
         return int(act)
 

@@ -45,13 +45,7 @@ class ActingSession(Session):
     stake: Callable[[int, int], float]
 
     def __init__(
-        self,
-        stage: "DealStage[Market]",
-        network: Network,
-        *,
-        traders: list[Any],
-        types: Any,
-        **settings: Any,
+        self, stage: "DealStage[Market]", network: Network, *, traders: list[Any], types: Any, **settings: Any
     ) -> None:
         self.stage = stage
 

@@ -108,9 +108,7 @@ class Community:
         opposite = () if session.public else session.opposite
         self._honest_partners = [[*filterfalse(self._gang.__contains__, nodes)] for nodes in opposite]
 
-        self._deposit_ticks = (
-            round(rule.deposit / session.tick) if isinstance(rule, Accusers) else 0
-        )  # of a deposit
+        self._deposit_ticks = round(rule.deposit / session.tick) if isinstance(rule, Accusers) else 0
         self._deposit = session.accounts.amount(self._deposit_ticks)
         self._forfeit: str = rule.forfeit if isinstance(rule, Accusers) else "ban"
         self._forget = rule.forget if isinstance(rule, Accusers) else None

@@ -204,11 +204,7 @@ class LocalBook:
     """
 
     def __init__(
-        self,
-        buys: Sequence[bool],
-        tell: Callable[[int, float], Mapping[int, float]],
-        *,
-        clear: bool = False,
+        self, buys: Sequence[bool], tell: Callable[[int, float], Mapping[int, float]], *, clear: bool = False
     ) -> None:
         self._buys = list(buys)
         self._tell = tell

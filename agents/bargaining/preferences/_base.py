@@ -85,6 +85,5 @@ def levels_worth(worth: tuple[float, ...], axis: int, space: Space) -> NDArray[n
     ends = ", or two values, for the first and the last level" if issue.is_ordered and levels > 1 else ""
     raise InputError(
         f"issue {quote_value(issue.name)} has {levels} levels, but the number of values is {len(worth)}; "
-        "give one value for "
-        f"each level{ends}"
+        f"give one value for each level{ends}"
     )

@@ -78,9 +78,8 @@ class Negmas(Tactic):
         place, _, name = self.agent.rpartition(":")
         if place not in ("", *self.homes) and not self._is_allowed():
             raise InputError(
-                f"{shorten_text(self.agent)} is code that accord has not imported; "
-                "if you trust it, import it yourself, "
-                "or name it in a factor of the sweep or on the command line"
+                f"{shorten_text(self.agent)} is code that accord has not imported; if you trust it, import it "
+                "yourself, or name it in a factor of the sweep or on the command line"
             )
         with optional("negmas", "the tactic negmas needs NegMAS", "league"):
             base, java = (

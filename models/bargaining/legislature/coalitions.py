@@ -87,9 +87,8 @@ def _matches(
     order = np.argsort(-other_votes, kind="stable")
     lowest = np.minimum.accumulate(other_costs[order])
     cheapest = np.maximum.accumulate(np.where(other_costs[order] == lowest, np.arange(len(order)), 0))
-    last = (
-        np.searchsorted(-other_votes[order], votes - quota, side="right") - 1
-    )  # the last set with enough votes
+    # the last set with enough votes
+    last = np.searchsorted(-other_votes[order], votes - quota, side="right") - 1
     return np.where(last < 0, np.inf, costs + lowest[last]), order[cheapest[last]]
 
 

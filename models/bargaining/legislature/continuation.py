@@ -141,9 +141,8 @@ class Continuation:
         n = self.network.n
         weights: NDArray[np.float64] = np.ones(n)
         if self.recognition != "random":
-            rounds = (
-                np.arange(n) - self.proposers(number)[0]
-            ) % n  # number of rounds until each member proposes
+            # number of rounds until each member proposes
+            rounds = (np.arange(n) - self.proposers(number)[0]) % n
             # True if the votes that the proposer needs cost nothing
             free = self.quota < n or self.recognition == "fixed"
             weights = np.where(rounds == 0, 1.0, 0.0 if free else self.discount**rounds)

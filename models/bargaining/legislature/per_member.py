@@ -49,8 +49,7 @@ class PerMember(Parameters):
             return _InOrder(**{str(node): _number(value) for node, value in enumerate(choice)})
         raise InputError(
             f"{quote_value(choice)} must have a number for each member; "
-            f"write '[2, 1, 1]' or '{{ann: 2, bob: 1}}', with the "
-            "quotes in a sweep"
+            f"write '[2, 1, 1]' or '{{ann: 2, bob: 1}}', with the quotes in a sweep"
         )
 
     @property

@@ -66,8 +66,7 @@ def scale_of(weights: Sequence[float]) -> int:
         if decimals > _DECIMALS:
             raise InputError(
                 f"the weight {quote_value(weight)} has more than {_DECIMALS} decimals; "
-                "round the weights, or give whole "
-                "numbers, such as numbers of shares"
+                "round the weights, or give whole numbers, such as numbers of shares"
             )
         most = max(most, decimals)
     return int(10**most)

@@ -88,8 +88,7 @@ class Tabulated(FromTable, Valuation):
             if absent:
                 raise InputError(
                     f"{table.file}: {quote_value(absent[0])} has no unit in period {period}; "
-                    "give each trader at least one "
-                    "line in each period of the table"
+                    "give each trader at least one line in each period of the table"
                 )
             values, costs = (tuple(tuple(units[trader]) for trader in side) for side in (buyers, sellers))
             most = max(most, *map(max, units.values()))

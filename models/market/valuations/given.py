@@ -34,9 +34,8 @@ def _schedules(given: Any) -> Schedules:
             f"the market {given} was made in Python and cannot be restored from its label; pass the `Schedules` itself"
         )
     raise InputError(
-        f"{quote_value(given)} is not a market; "
-        "give a name such as 'smith', the path of a file, or Schedules(values=..., "
-        "costs=..., low=..., high=...)"
+        f"{quote_value(given)} is not a market; give a name such as 'smith', the path of a file, or "
+        "Schedules(values=..., costs=..., low=..., high=...)"
     )
 
 
