@@ -28,9 +28,8 @@ def shown(issue: Issue, level: int) -> Value:
     if not isinstance(issue, Continuous):
         return value
     short = float(f"{value:.12g}")
-    is_same = issue.low <= short <= issue.high and abs(short - float(value)) < 1e-10 * (
-        issue.high - issue.low
-    )
+    tolerance = 1e-10 * (issue.high - issue.low)
+    is_same = issue.low <= short <= issue.high and abs(short - float(value)) < tolerance
     return short if is_same else value
 
 
@@ -74,11 +73,7 @@ def points_text(space: Space, profile: Profile, whose: str = "Your", *, is_short
     lines = [f"{whose} points for a deal are the sum of the points of its values:"]
     for issue, points in zip(space.issues, parts, strict=True):
         is_range = isinstance(issue, Integer | Continuous) and len(points) > _FEW
-        if (
-            is_short
-            and is_range
-            and np.ptp(points - np.linspace(points[0], points[-1], len(points))) <= 100 * profile.rounding
-        ):
+        if is_short and is_range and _is_straight_line(points, profile.rounding):
             first, last = (
                 f"{_json(shown(issue, level))} -> {points[level]:g}" for level in (0, len(points) - 1)
             )
@@ -86,6 +81,10 @@ def points_text(space: Space, profile: Profile, whose: str = "Your", *, is_short
         else:
             lines += _by_value(issue, points, profile.rounding)
     return "\n".join(lines)
+
+
+def _is_straight_line(points: NDArray[np.float64], rounding: float) -> bool:
+    return bool(np.ptp(points - np.linspace(points[0], points[-1], len(points))) <= 100 * rounding)
 
 
 def value_points(space: Space, profile: Profile) -> list[NDArray[np.float64]] | None:

@@ -125,13 +125,9 @@ class Question:
     def schema(self) -> dict[str, Any]:
         """The JSON schema of the valid answers."""
         offer = object_schema({issue.name: _values(issue) for issue in self.view.space.issues})
-        return object_schema(
-            {
-                "move": {"type": "string", "enum": self.moves},
-                "offer": {"anyOf": [offer, {"type": "null"}]},
-                "text": {"type": "string"},
-            }
-        )
+        move = {"type": "string", "enum": self.moves}
+        offer_or_null = {"anyOf": [offer, {"type": "null"}]}
+        return object_schema({"move": move, "offer": offer_or_null, "text": {"type": "string"}})
 
     def check(self, answer: Any) -> tuple[Act, str]:
         """Return the move and the text of an answer. A move can be valid and yet bad for the party.
@@ -207,10 +203,8 @@ class Question:
         if self._transcript.discounts_no_deal:
             points, which = profile.reservation, "with or without a deal"
         else:  # the view has the reservation value that applies to undiscounted utilities
-            points, which = (
-                profile.reservation * profile.discount**self.view.round,
-                "for a deal, but not those without one,",
-            )
+            points = profile.reservation * profile.discount**self.view.round
+            which = "for a deal, but not those without one,"
         return (
             f"Without a deal, {who_gets} {points:g} points. With each round after the first, the points that "
             f"{who_gets} {which} are multiplied by {profile.discount:g}. All points are shown without this factor."

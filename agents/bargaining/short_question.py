@@ -204,9 +204,8 @@ class ShortQuestion(Question):
         text = move.text[:_LONGEST]
         if len(move.text) > _LONGEST:
             text += "..."
-        return f"Round {move.round + 1}: {who} {did}" + (
-            f" and said {as_quotation(text)}" if text and self.talk else ""
-        )
+        said = f" and said {as_quotation(text)}" if text and self.talk else ""
+        return f"Round {move.round + 1}: {who} {did}{said}"
 
 
 def _values(issue: Issue) -> dict[str, Any]:

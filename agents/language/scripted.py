@@ -38,7 +38,8 @@ def any_valid(request: Mapping[str, Any]) -> str:
     >>> any_valid({"response_format": {"json_schema": {"schema": schema}}})
     '{"price": 7}'
     """
-    return json.dumps(_draw_instance(_get_schema(request), _seed_generator(request)))
+    schema = request.get("response_format", {}).get("json_schema", {}).get("schema", {})
+    return json.dumps(_draw_instance(schema, _seed_generator(request)))
 
 
 def conceding(request: Mapping[str, Any]) -> str:
@@ -137,10 +138,6 @@ def _interpolate_points(points_at_ends: Mapping[str, float], step: float) -> dic
         value = low + share * (high - low)
         points[f"{value:.12g}"] = low_worth + share * (high_worth - low_worth)
     return points
-
-
-def _get_schema(request: Mapping[str, Any]) -> Any:
-    return request.get("response_format", {}).get("json_schema", {}).get("schema", {})
 
 
 def _seed_generator(request: Mapping[str, Any]) -> random.Random:

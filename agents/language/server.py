@@ -258,9 +258,8 @@ class Server:
                 # `reply.length` is the number of bytes that the server has announced, but that were not read.
                 if reply.length and len(content) <= _MAX_REPLY_BYTES:
                     return _Reply(INTERRUPTED, "the reply is incomplete")
-                return _Reply(
-                    reply.status, content.decode(errors="replace"), reply.headers["Retry-After"] or ""
-                )
+                retry_after = reply.headers["Retry-After"] or ""
+                return _Reply(reply.status, content.decode(errors="replace"), retry_after)
         except (OSError, ValueError, http.client.HTTPException) as error:
             reason = getattr(error, "reason", error)
             if isinstance(reason, TimeoutError):

@@ -79,10 +79,8 @@ def read(domain: Path, profiles: Sequence[Path], *, levels: int, rounds: int | N
     elements = list(_issue_elements(template))
     if not elements:
         template.wrong("the file has no <issue>; the first file must be the domain")
-    issues = [
-        _issue(name, element)
-        for name, element in zip(distinct([child.text("name") for child in elements]), elements, strict=True)
-    ]
+    issue_names = distinct([element.text("name") for element in elements])
+    issues = list(map(_issue, issue_names, elements))
     try:
         space = Space(issues).gridded(levels).require_room()
     except InputError as error:
@@ -175,9 +173,7 @@ def _nonlinear(root: Element, keys: list[str], space: Space) -> NDArray[np.float
         other.wrong(f"<{other.tag:.40}> is not supported in a <ufun>; use <hyperRectangle>, or a TOML file")
     cuboids: list[tuple[float, list[tuple[int, int] | None]]] = []
     for rectangle in functions[0].direct("hyperRectangle"):
-        value = rectangle.number("utility") * (
-            rectangle.number("weight") if "weight" in rectangle.attributes else 1
-        )
+        value = rectangle.number("utility") * rectangle.number("weight", default=1)
         excluded = rectangle.direct("EXCLUDES")
         inside = _levels(excluded or rectangle.direct("INCLUDES"), keys, space)
         if excluded:
@@ -250,9 +246,7 @@ def _evaluations(issue: Issue, element: Element) -> NDArray[np.float64]:
         element.wrong(f"the issue {quote_value(issue.name)} has no <evaluator>; add an <evaluator>")
     kind, numbers = evaluator.attributes.get("ftype", "linear").lower(), issue.quantities
     if kind == "linear" and "slope" in evaluator.attributes:
-        numbers = numbers - (
-            element.number("lowerbound") if "lowerbound" in element.attributes else numbers[0]
-        )
+        numbers = numbers - element.number("lowerbound", default=numbers[0])
         return np.clip(evaluator.number("offset") + evaluator.number("slope") * numbers, 0, 1)
     if kind == "linear":
         return np.clip(evaluator.number("parameter0") + evaluator.number("parameter1") * numbers, 0, 1)

@@ -64,8 +64,10 @@ class Element:
             self.wrong(f"<{self.tag:.40}> has no {name}; write {name}=...")
         return self.attributes[name]
 
-    def number(self, name: str) -> float:
-        """Return the value of an attribute as a finite number."""
+    def number(self, name: str, default: float | None = None) -> float:
+        """Return the value of an attribute as a finite number. Without a default, the attribute is required."""
+        if default is not None and name not in self.attributes:
+            return default
         text = self.text(name)
         try:
             number = float(text)

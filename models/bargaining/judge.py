@@ -98,11 +98,8 @@ def _judge_agreement(account: Account) -> Judgement:
 
     witnesses = tuple(dict.fromkeys(node for deal in failed for node in deal.parties))
     endings = ", ".join(dict.fromkeys(deal.ending.value for deal in failed))
-    return Judgement(
-        Status.INCONCLUSIVE,
-        witnesses=witnesses,
-        reason=f"a session ended without a kept deal ({endings}), but a deal is not guaranteed",
-    )
+    reason = f"a session ended without a kept deal ({endings}), but a deal is not guaranteed"
+    return Judgement(Status.INCONCLUSIVE, witnesses=witnesses, reason=reason)
 
 
 def _date_deal(table: Table) -> int:
@@ -115,9 +112,8 @@ def _judge_validity(account: Account) -> Judgement:
     agreed = [(table, table.agreed) for table in account.tables if table.agreed is not None]
     for table, outcome in sorted(agreed, key=lambda pair: _date_deal(pair[0])):
         if not 0 <= outcome < table.space.size:
-            return Judgement(
-                Status.VIOLATED, _date_deal(table), table.nodes, f"there is no outcome {outcome}"
-            )
+            reason = f"there is no outcome {outcome}"
+            return Judgement(Status.VIOLATED, _date_deal(table), table.nodes, reason)
 
         for seat, node in enumerate(table.nodes):
             profile = table.in_round(table.bargain.profiles[seat], table.latest)

@@ -95,9 +95,8 @@ class Seating:
     def network(self) -> Network:
         """The network with the names of the parties."""
         scenario = self._scenario
-        network = build_undirected_network(
-            scenario.topology, self._choose_stream(scenario.network, Purpose.NETWORK)
-        )
+        rng = self._choose_stream(scenario.network, Purpose.NETWORK)
+        network = build_undirected_network(scenario.topology, rng)
         if network.attributes and scenario.roles is None and is_complete(network):
             # the parties of one session must keep the attributes of the nodes with their ids
             network = name_nodes_by_id(network, scenario.network, self._domain.party_names)
@@ -131,11 +130,9 @@ class Seating:
     def _has_own_limits(self) -> bool:
         """Whether each node has its own value or cost in the domain `trade`."""
         domain = self._domain
-        return (
-            isinstance(domain, Trade)
-            and self.roles is not None
-            and (domain.reads_limits or self.network.n > 2)
-        )
+        if not isinstance(domain, Trade) or self.roles is None:
+            return False
+        return domain.reads_limits or self.network.n > 2
 
     @cached_property
     def whole(self) -> Bargain:

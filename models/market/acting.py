@@ -153,9 +153,8 @@ class ActingSession(Session):
         # The agents hear of the deal first, because settlement moves on to their next units.
         for node, partner in ((buyer, seller), (seller, buyer)):
             for agent in self._remembering[node]:
-                self.stage.call(
-                    agent, type(agent).remember_deal, self._describe_deal(node, partner, price, broken)
-                )
+                deal = self._describe_deal(node, partner, price, broken)
+                self.stage.call(agent, type(agent).remember_deal, deal)
         super()._settle_deal(buyer, seller, price, at, broken)
 
         if self.public:

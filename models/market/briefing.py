@@ -89,11 +89,8 @@ class MarketBriefing:
             return ""
         if isinstance(book, dict):
             asks = [prices[party] for seller, prices in book.items() if seller != party and party in prices]
-            best = {
-                "Lowest ask that you can meet" if buys else "Lowest ask of another seller": min(
-                    asks, default=inf
-                )
-            }
+            name = "Lowest ask that you can meet" if buys else "Lowest ask of another seller"
+            best = {name: min(asks, default=inf)}
         else:
             best = book.seen_by(party)
         return " ".join(
@@ -127,8 +124,8 @@ class MarketBriefing:
             "A buyer gains the value of a unit minus its price. A seller gains the price minus the cost of the unit.",
             "A unit that is not traded gains nothing. In each period, traders have all their units again.",
             "Only you know your values or costs.",
+            self.pricing,
         ]
-        sentences.append(self.pricing)
         if not session.public:
             partners = ", ".join(map(str, session.reach[party])) or "none"
             sentences.append(f"You can deal with these traders: {partners}.")

@@ -139,9 +139,8 @@ class Community:
     @property
     def banned(self) -> set[int]:
         """The nodes that are banned now: by the record, or by at least one honest listener."""
-        return self._find_tallied_bans() | {
-            node for node, name in enumerate(self.names) if name in self._shunned
-        }
+        shunned = {node for node, name in enumerate(self.names) if name in self._shunned}
+        return self._find_tallied_bans() | shunned
 
     def _find_tallied_bans(self) -> set[int]:
         banned = set()

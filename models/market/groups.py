@@ -32,10 +32,8 @@ def means(values: Values, counts: Counts) -> Values:
 
 def spreads(values: Values, counts: Counts) -> Values:
     """Return the difference between the highest and the lowest value of each group; 0 for an empty group."""
-    highest, lowest = (
-        _reduce_groups(choice, first, values, counts)
-        for choice, first in ((np.maximum, -np.inf), (np.minimum, np.inf))
-    )
+    highest = _reduce_groups(np.maximum, -np.inf, values, counts)
+    lowest = _reduce_groups(np.minimum, np.inf, values, counts)
     found: Values = np.subtract(highest, lowest, out=np.zeros(len(counts)), where=counts > 0)
     return found
 

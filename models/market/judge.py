@@ -331,9 +331,8 @@ def _judge_agreement(
         return Judgement(Status.INCONCLUSIVE, reason="the last period had no honoured deals", vacuous=True)
     if spread <= tolerance * abs(mean) * (1 + _EQUAL):
         return Judgement(Status.HELD, clock, vacuous=vacuous)
-    return Judgement(
-        Status.INCONCLUSIVE, reason=f"prices differ by {spread:g}; a common price is not guaranteed"
-    )
+    reason = f"prices differ by {spread:g}; a common price is not guaranteed"
+    return Judgement(Status.INCONCLUSIVE, reason=reason)
 
 
 @lru_cache(maxsize=1_000)  # many runs of a batch have equal judgements
@@ -345,12 +344,8 @@ def _judge_clearing(
         return Judgement(Status.INCONCLUSIVE, reason="the market is still open", vacuous=vacuous)
     if not left:
         return Judgement(Status.HELD, clock, vacuous=vacuous)
-    return Judgement(
-        Status.INCONCLUSIVE,
-        None,
-        left,
-        "these traders could still gain from a deal; clearing is not guaranteed",
-    )
+    reason = "these traders could still gain from a deal; clearing is not guaranteed"
+    return Judgement(Status.INCONCLUSIVE, witnesses=left, reason=reason)
 
 
 def _judge_validity(account: Account) -> Judgement:
@@ -464,9 +459,8 @@ def _judge_payments(account: Account) -> Judgement:
     session = account.session
     for period, buyer, _, price in session.payments:
         if price > 0 and buyer not in account.traitors:
-            return _judge_loss(
-                account, period, buyer, f"the buyer paid {price * session.tick:g} and got no unit"
-            )
+            reason = f"the buyer paid {price * session.tick:g} and got no unit"
+            return _judge_loss(account, period, buyer, reason)
     return _NOT_TESTED
 
 

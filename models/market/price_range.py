@@ -196,7 +196,6 @@ def _has_slow_zip_traders(scenario: MarketScenario) -> bool:
 def _is_on_grid(scenario: MarketScenario) -> bool:
     """Return whether all values and costs are multiples of the tick."""
     stages = scenario.valuation.build_example().stages
-    ticks = (
-        np.concatenate([side for stage in stages for side in (stage.demand, stage.supply)]) / scenario.tick
-    )
+    worths = np.concatenate([side for stage in stages for side in (stage.demand, stage.supply)])
+    ticks = worths / scenario.tick
     return bool(np.abs(ticks - ticks.round()).max() < ROUNDING)

@@ -338,9 +338,8 @@ class MarketScenario(DealingScenario, FittedScenario):
         schedules = build(self.valuation, rng)
         if self.topology is None:
             return self.build_all_to_all_network(schedules), schedules.sides(np.arange(schedules.n))
-        network, seats = seat_traders_and_name_nodes(
-            build_undirected_network(self.topology, rng), schedules, self, rng
-        )
+        network = build_undirected_network(self.topology, rng)
+        network, seats = seat_traders_and_name_nodes(network, schedules, self, rng)
         return network, schedules.sides(np.argsort(seats))
 
     def _read_attributes(self) -> Iterator[tuple[str, str]]:
@@ -556,11 +555,9 @@ class MarketScenario(DealingScenario, FittedScenario):
         if self.topology is None:
             self.check_parties_fit_network(self.build_all_to_all_network(schedules))
         elif not self.topology.is_random:
-            self.check_parties_fit_network(
-                seat_traders_and_name_nodes(
-                    build_undirected_network(self.topology, rng), schedules, self, rng
-                )[0]
-            )
+            network = build_undirected_network(self.topology, rng)
+            network, _ = seat_traders_and_name_nodes(network, schedules, self, rng)
+            self.check_parties_fit_network(network)
 
     def _check_draws(self) -> None:
         """Raise InputError if several draws all fail. The draws of a user's valuation can differ in their traders."""

@@ -407,12 +407,8 @@ class Session(BackOffice):
 
     def deal_all(self, matches: Iterable[Match]) -> None:
         """Make a `deal` for each buyer, seller and price in ticks. Both traders have quoted the price."""
-        if (
-            self.can_fail
-            or self.population.listen
-            or self.population.take_reports
-            or self.reach is not self.opposite
-        ):
+        is_observed = self.population.listen or self.population.take_reports
+        if self.can_fail or is_observed or self.reach is not self.opposite:
             for buyer, seller, price in matches:
                 self.deal(buyer, seller, price, makers=(buyer, seller))
         else:

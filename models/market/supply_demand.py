@@ -338,10 +338,8 @@ def crossings(
     gainful = (gains > 0).sum(axis=1)
     # At an equilibrium price, the last unit with a gain is worth trading, and the next unit is not.
     lows, highs = np.full((len(demand), 1), low), np.full((len(demand), 1), high)
-    values, costs = (
-        np.concatenate((highs, demand, lows), axis=1),
-        np.concatenate((lows, supply, highs), axis=1),
-    )
+    values = np.concatenate((highs, demand, lows), axis=1)
+    costs = np.concatenate((lows, supply, highs), axis=1)
     last = np.arange(len(demand)), gainful
     following = np.arange(len(demand)), gainful + 1
     return (

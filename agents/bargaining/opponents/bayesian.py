@@ -116,12 +116,8 @@ class _Belief:
     def expected(self) -> list[Floats]:
         """For each issue, the expected value of each level, multiplied by the expected weight."""
         weights = self._weight_beliefs @ self._weights
-        return [
-            weight * (belief @ shapes)
-            for weight, belief, shapes in zip(
-                weights / weights.sum(), self._shape_beliefs, self._shapes, strict=True
-            )
-        ]
+        issues = zip(weights / weights.sum(), self._shape_beliefs, self._shapes, strict=True)
+        return [weight * (belief @ shapes) for weight, belief, shapes in issues]
 
 
 def _compute_posterior(prior: Floats, error: Floats, sigma: float) -> Floats:

@@ -68,11 +68,9 @@ class ChatterjeeSamuelson(Tactic):
         """
         profile = view.profile
         price = self._price(profile, PriceScale(view.space.issues[0]))
-        return (
-            price
-            if profile.utilities[price] >= profile.reservation
-            else int(profile.above(profile.reservation))
-        )
+        if profile.utilities[price] >= profile.reservation:
+            return price
+        return int(profile.above(profile.reservation))
 
     def _price(self, profile: Profile, scale: PriceScale) -> int:
         k = self.weight

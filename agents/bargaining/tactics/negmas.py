@@ -82,10 +82,8 @@ class Negmas(Tactic):
                 "yourself, or name it in a factor of the sweep or on the command line"
             )
         with optional("negmas", "the tactic negmas needs NegMAS", "league"):
-            base, java = (
-                resolve_name("negmas.gb:GBNegotiator"),
-                resolve_name("negmas.genius:GeniusNegotiator"),
-            )
+            base = resolve_name("negmas.gb:GBNegotiator")
+            java = resolve_name("negmas.genius:GeniusNegotiator")
             homes = [vars(import_module(home)) for home in self.homes]
 
         def fits(kind: Any) -> bool:

@@ -64,13 +64,8 @@ class Choices(ABC):
         chosen = self._chosen
 
         named = []
-        for party, buys, limit, luck in zip(
-            asked.parties.tolist(),
-            asked.buys.tolist(),
-            asked.limits.tolist(),
-            asked.luck.tolist(),
-            strict=True,
-        ):
+        columns = asked.parties.tolist(), asked.buys.tolist(), asked.limits.tolist(), asked.luck.tolist()
+        for party, buys, limit, luck in zip(*columns, strict=True):
             if not (limit >= low if buys else limit <= high):  # no unit is left, or each price is a loss
                 named.append(nan)
                 continue

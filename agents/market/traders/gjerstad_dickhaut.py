@@ -87,21 +87,16 @@ class _Beliefs:
         self._shared = seats.public
 
     def prices(self, asked: Asked) -> Values:
-        named = [
-            self._memories[party].best(limit, buys)
-            for party, limit, buys in zip(
-                asked.parties.tolist(), asked.limits.tolist(), asked.buys.tolist(), strict=True
-            )
-        ]
+        requests = zip(asked.parties.tolist(), asked.limits.tolist(), asked.buys.tolist(), strict=True)
+        named = [self._memories[party].best(limit, buys) for party, limit, buys in requests]
         return whole(np.array(named), asked)
 
     def hear(self, shout: Shout) -> None:
         if self._shared:
             self._memories[0].note(shout.party, shout.bid, float(shout.price), shout.taken)
             return
-        for hearer, price in zip(
-            shout.hearers, np.broadcast_to(shout.price, len(shout.hearers)), strict=True
-        ):
+        prices = np.broadcast_to(shout.price, len(shout.hearers))
+        for hearer, price in zip(shout.hearers, prices, strict=True):
             self._memories[hearer].note(shout.party, shout.bid, float(price), shout.taken)
 
     def period_begins(self, period: int) -> None:

@@ -53,6 +53,5 @@ class Example(Domain):
             Profile(utility(self.space), 0.0, discount, name)
             for (name, utility), discount in zip(self.utilities.items(), discounts, strict=True)
         ]
-        return with_reservation(
-            Bargain(self.space, profiles, str(self)), self.reservation, self.reservation_of
-        )
+        bargain = Bargain(self.space, profiles, str(self))
+        return with_reservation(bargain, self.reservation, self.reservation_of)

@@ -207,11 +207,9 @@ class Trade(Domain):
             drawn[k] if given is None else given for k, given in enumerate((self.value, self.cost))
         )
         discount = one_each("discount", self.discount, 2)
-        profiles = [
-            _profile(space, "buyer", value, discount[0]),
-            _profile(space, "seller", cost, discount[1]),
-        ]
-        return Bargain(space, profiles, str(self))
+        buyer = _profile(space, "buyer", value, discount[0])
+        seller = _profile(space, "seller", cost, discount[1])
+        return Bargain(space, [buyer, seller], str(self))
 
     def for_nodes(self, roles: Sequence[int], rng: np.random.Generator) -> list[Profile]:
         """Return the profile of each node, given its role: 0 for a buyer and 1 for a seller."""

@@ -132,9 +132,8 @@ class Continuation:
         bought = self.purchase(proposer, self.after(number))
         if bought is None:
             return np.arange(0)
-        return np.sort(
-            np.concatenate((bought.certain, rng.choice(bought.alike, bought.drawn, replace=False)))
-        )
+        drawn = rng.choice(bought.alike, bought.drawn, replace=False)
+        return np.sort(np.concatenate((bought.certain, drawn)))
 
     def _stationary(self, number: int) -> NDArray[np.float64]:
         """Return each member's expected share at the start of a round, for a complete network without a deadline."""

@@ -201,9 +201,8 @@ def _without_each(game: Game) -> list[NDArray[np.int64]]:
         if weights.sum() - weights[member] >= game.quota:
             proposer = likeliest[likeliest != member][0]
             others = ~np.isin(np.arange(len(weights)), (member, proposer))
-            rows.append(
-                _row(game, proposer, without_surplus(weights, game.quota - weights[proposer], others))
-            )
+            partners = without_surplus(weights, game.quota - weights[proposer], others)
+            rows.append(_row(game, proposer, partners))
     return rows
 
 

@@ -121,10 +121,8 @@ def _agreement(account: Account) -> Judgement:
     if account.passed is not None:
         return Judgement(Status.HELD, len(proposals))
     if proposals and account.in_equilibrium and is_complete(account.continuation.network):
-        against = tuple(np.flatnonzero(~proposals[0].votes).tolist())
-        return Judgement(
-            Status.VIOLATED, 1, against, "the first proposal failed, but it would pass in equilibrium"
-        )
+        reason = "the first proposal failed, but it would pass in equilibrium"
+        return _report_violation(1, ~proposals[0].votes, reason)
     reason = (
         "no proposal has passed yet"
         if account.ending is None
@@ -147,9 +145,7 @@ def _validity(account: Account) -> Judgement:
         witnesses, reason = shares > 0, f"the shares sum to {shares.sum():g}"
     else:
         return Judgement(Status.HELD)
-    return Judgement(
-        Status.VIOLATED, len(account.proposals), tuple(np.flatnonzero(witnesses).tolist()), reason
-    )
+    return _report_violation(len(account.proposals), witnesses, reason)
 
 
 def _rationality(account: Account) -> Judgement:
@@ -158,9 +154,7 @@ def _rationality(account: Account) -> Judgement:
         worse = proposal.votes & (proposal.shares < hoped - _ROUNDING)
         if worse.any():
             reason = "a member voted for a share below its continuation value"
-            return Judgement(
-                Status.VIOLATED, proposal.round + 1, tuple(np.flatnonzero(worse).tolist()), reason
-            )
+            return _report_violation(proposal.round + 1, worse, reason)
     return Judgement(Status.HELD, vacuous=not account.proposals)
 
 
@@ -169,3 +163,7 @@ def _termination(account: Account) -> Judgement:
         return Judgement(Status.HELD, len(account.proposals))
     reason = "the negotiation has not ended yet"
     return Judgement(Status.INCONCLUSIVE, reason=reason, vacuous=not account.proposals)
+
+
+def _report_violation(step: int, is_witness: NDArray[np.bool_], reason: str) -> Judgement:
+    return Judgement(Status.VIOLATED, step, tuple(np.flatnonzero(is_witness).tolist()), reason)

@@ -88,9 +88,8 @@ class DeferredAcceptance(Stepwise):
         """Close all sessions of a `Negotiation` together, and return them."""
         self.check_market(model.scenario, model.seating)  # a random network can lack two sides in some runs
         tables: Sequence[Table] = model.tables
-        self._match_parties(
-            tables, model.scenario.list_deal_capacities(model.network), draw_lots(model.seed, len(tables))
-        )
+        capacities = model.scenario.list_deal_capacities(model.network)
+        self._match_parties(tables, capacities, draw_lots(model.seed, len(tables)))
         return tables
 
     def _match_parties(

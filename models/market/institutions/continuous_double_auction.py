@@ -57,14 +57,12 @@ class ContinuousDoubleAuction(Institution):
 
     @property
     def wording(self) -> str:
+        effect = (
+            "A deal cancels the standing bids and asks." if self.clear else "Other bids and asks then remain."
+        )
         return (
             "Traders name bids and asks in random order, for one unit at a time. If a bid reaches the lowest standing "
-            "ask, or an ask reaches the highest standing bid, there is a deal at the standing price. "
-            + (
-                "A deal cancels the standing bids and asks."
-                if self.clear
-                else "Other bids and asks then remain."
-            )
+            f"ask, or an ask reaches the highest standing bid, there is a deal at the standing price. {effect}"
         )
 
     @property
