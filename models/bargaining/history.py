@@ -33,8 +33,7 @@ HISTORY = {
         title="Own utility of the latest offer",
     ),
     "conceded": Column.of_utility(
-        "utility that the party's latest offer gives to the next party in the session; missing before its first "
-        "offer",
+        "utility that the party's latest offer gives to the next party in the session; missing before its first offer",
         title="Utility offered to the opponent",
     ),
     "outside": Column.of_utility(

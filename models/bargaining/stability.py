@@ -51,10 +51,9 @@ _ENDS = {"stable_low": "lower", "stable_high": "higher"}
 REALISED = Column.of_number(
     "undiscounted gains of all sessions as a share of their greatest possible gains; a session without a deal, or with "
     "a broken one, gains nothing; with a capacity, the greatest gains are those of the best choice of partners; "
-    "gains that the price grid prevents do not count as possible; "
-    "its mean over runs gives small and large stakes the same weight, unlike that of `total_gain`; "
-    "missing if no gain is possible, if a session is still open, or if a capacity binds among more than "
-    f"{_MOST_SESSIONS:,} sessions that do not form two sides",
+    "gains that the price grid prevents do not count as possible; its mean over runs gives small and large stakes the "
+    "same weight, unlike that of `total_gain`; missing if no gain is possible, if a session is still open, or if a "
+    f"capacity binds among more than {_MOST_SESSIONS:,} sessions that do not form two sides",
     title="Share of possible gains realised",
 )
 PARTY_RANGE = {name: Column.of_value(f"the party's {end} {_RANGE}") for name, end in _ENDS.items()}

@@ -53,8 +53,7 @@ CHANGES = {
         title="Change in gain per honest party",
     ),
     "traitor_change": Column.of_value(
-        f"mean change of the traitors' own gains, against the run without traitors; {_MISSING}, "
-        "and without traitors",
+        f"mean change of the traitors' own gains, against the run without traitors; {_MISSING}, and without traitors",
         title="Change in gain per traitor",
     ),
 }
