@@ -142,7 +142,10 @@ class Numbers:
         numbers = answer.get(self.name)
         if not isinstance(numbers, list) or len(numbers) != self.count:
             raise ValueError(f'"{self.name}" must be a list of the length {self.count}')
-        return [nan if entry is None and self.optional else self._read_number(entry) for entry in numbers]
+        return [self._read_entry(entry) for entry in numbers]
+
+    def _read_entry(self, entry: Any) -> float:
+        return nan if entry is None and self.optional else self._read_number(entry)
 
     def _read_number(self, number: Any) -> float:
         if type(number) not in (int, float) or not abs(number) < 1e100:  # NaN fails this comparison, too
