@@ -132,18 +132,16 @@ class Continuation:
         bought = self.purchase(proposer, self.after(number))
         if bought is None:
             return np.arange(0)
-        return np.sort(
-            np.concatenate((bought.certain, rng.choice(bought.alike, bought.drawn, replace=False)))
-        )
+        drawn = rng.choice(bought.alike, bought.drawn, replace=False)
+        return np.sort(np.concatenate((bought.certain, drawn)))
 
     def _stationary(self, number: int) -> NDArray[np.float64]:
         """Return each member's expected share at the start of a round, for a complete network without a deadline."""
         n = self.network.n
         weights: NDArray[np.float64] = np.ones(n)
         if self.recognition != "random":
-            rounds = (
-                np.arange(n) - self.proposers(number)[0]
-            ) % n  # number of rounds until each member proposes
+            # number of rounds until each member proposes
+            rounds = (np.arange(n) - self.proposers(number)[0]) % n
             # True if the votes that the proposer needs cost nothing
             free = self.quota < n or self.recognition == "fixed"
             weights = np.where(rounds == 0, 1.0, 0.0 if free else self.discount**rounds)
