@@ -11,11 +11,10 @@ References
 """
 
 import numpy as np
-from numpy.typing import NDArray
+
+from ...core.array_types import Values
 
 __all__ = ["marginal_rates", "utilities", "walras_allocation", "walras_price"]
-
-Values = NDArray[np.float64]
 
 
 def utilities(holdings: Values, exponents: Values) -> Values:

@@ -17,6 +17,7 @@ from typing import Self
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
+from ...core.array_types import Flags
 from ...core.errors import InputError, quote_value
 
 __all__ = ["Accounts", "Asset", "Result", "Transfers", "transfers"]
@@ -204,9 +205,7 @@ class Accounts:
         self.numbers += np.bincount(payer, minlength=n)
         return True
 
-    def _settle_one_by_one(
-        self, batch: Transfers, signed: NDArray[np.bool_], linked: NDArray[np.bool_]
-    ) -> NDArray[np.int8]:
+    def _settle_one_by_one(self, batch: Transfers, signed: Flags, linked: Flags) -> NDArray[np.int8]:
         """Execute transfers one by one, and return the `Result` of each. `settle` explains the arguments."""
         balances = self.balances.tolist()
         next_numbers = self.numbers.tolist()

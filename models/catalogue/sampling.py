@@ -29,6 +29,7 @@ from pydantic import Field, model_validator
 
 from ...agents.negotiator import Negotiator
 from ...agents.traitor import Traitor
+from ...core.array_types import Flags, Indices, Values
 from ...core.errors import InputError
 from ...core.fields import Proportion
 from ..agreement import AgreementModel
@@ -194,7 +195,7 @@ class Sampling(AgreementModel[SamplingScenario]):
         self._holds_one = np.zeros(n, dtype=np.bool_)
         self._holds_one[liars:] = self.seed.stream(Purpose.INITIAL).permutation(starts_with_one)
 
-        self.traitors: NDArray[np.intp] = np.arange(liars)
+        self.traitors: Indices = np.arange(liars)
         self._mean_lie = np.nan  # the mean answer of the liars in the last round; NaN if they were silent
         self.decided = np.zeros(n, dtype=np.bool_)
         self._initial_opinions = self._holds_one.copy()
@@ -246,9 +247,7 @@ class Sampling(AgreementModel[SamplingScenario]):
         ones_told = zeros * ones_told_to_zeros + ones * ones_told_to_ones
         self._mean_lie = ones_told / ((zeros + ones) * liars)
 
-    def _compute_chances(
-        self, ones: int, zeros: int, lies: list[tuple[int, int]]
-    ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
+    def _compute_chances(self, ones: int, zeros: int, lies: list[tuple[int, int]]) -> tuple[Values, Values]:
         """Return the chances of a success for 1, and those for 0. Their index is the opinion of the asking voter."""
         chances_for_one, chances_for_zero = np.zeros(2), np.zeros(2)
         for opinion, (false_ones, false_zeros) in enumerate(lies):
@@ -297,9 +296,7 @@ class Sampling(AgreementModel[SamplingScenario]):
             false_ones = liars if ones < zeros else 0
         return [(false_ones, liars - false_ones)] * 2
 
-    def _update_voters(
-        self, for_one: NDArray[np.bool_], for_zero: NDArray[np.bool_], active: NDArray[np.bool_]
-    ) -> None:
+    def _update_voters(self, for_one: Flags, for_zero: Flags, active: Flags) -> None:
         """Update opinions and counters after a round, and let voters decide.
 
         `for_one` and `for_zero` mark the voters with a success for this opinion. `active` marks those that asked.
@@ -333,12 +330,12 @@ class Sampling(AgreementModel[SamplingScenario]):
         return min(share, 1 - share), float(self.decided[honest].mean())
 
     @property
-    def opinions(self) -> NDArray[np.float64]:
+    def opinions(self) -> Values:
         """The current opinion of each voter, (n,)."""
         return self._holds_one.astype(float)
 
     @property
-    def mean_quotes(self) -> NDArray[np.float64]:
+    def mean_quotes(self) -> Values:
         """The mean answer of all liars in the last round, for each voter, (n,); NaN means silence."""
         return np.full(len(self._holds_one), self._mean_lie)
 
@@ -413,7 +410,7 @@ class Sampling(AgreementModel[SamplingScenario]):
 
 
 @lru_cache(maxsize=4096)
-def _chances(others: int, k: int, alpha: int, block: int = 0) -> NDArray[np.float64]:
+def _chances(others: int, k: int, alpha: int, block: int = 0) -> Values:
     """Return the chance of a success for an opinion, by the number of other voters that answer with it.
 
     The result has at most `_BLOCK` entries. The first one is for ``block * _BLOCK`` voters.

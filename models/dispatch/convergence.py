@@ -3,16 +3,15 @@
 from math import inf, log
 
 import numpy as np
-from numpy.typing import NDArray
 from scipy.linalg import eigvalsh
 
+from ...core.array_types import Values
 from .economic_dispatch import optimum
 from .supply import MEMORY, Supply
 from .units import Units
 
 __all__ = ["LARGEST", "expected_rounds", "feedback_limit", "growth"]
 
-Values = NDArray[np.float64]
 
 LARGEST = 500
 """The number of units for which `growth` takes about a second."""

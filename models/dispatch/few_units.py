@@ -8,7 +8,6 @@ last bit, because they add the same numbers in the same order.
 from collections import deque
 
 import numpy as np
-from numpy.typing import NDArray
 from scipy.sparse import csr_array
 
 from ...agents.conducts import Conduct
@@ -16,12 +15,12 @@ from ...agents.conducts.drift import Drift
 from ...agents.conducts.random import Random
 from ...agents.opinions.rules import Rule
 from ...agents.opinions.rules.linear import Linear
+from ...core.array_types import Values
 from ..deals.quotes import Quotes
 from .units import Units
 
 __all__ = ["FewUnits"]
 
-Values = NDArray[np.float64]
 _Row = list[tuple[int, float]]  # pairs of an index and a weight
 _UnitData = tuple[int, _Row, list[int], _Row, list[float]]  # see `FewUnits.__init__`
 

@@ -4,15 +4,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ...core.array_types import Flags, Indices, Values
 from ..verdict import Judgement, Kind, Property, Status
 from .economic_dispatch import Optimum
 from .units import Units
 
 __all__ = ["PROPERTIES", "Account", "judge"]
 
-Values = NDArray[np.float64]
 
 # Each property has a name, a kind, a statement, and the condition under which a run puts it to the test. If this
 # condition is false, the property holds trivially, and its judgement is called vacuous.
@@ -85,8 +84,8 @@ class Account:
     best: Optimum
     prices: Sequence[Values]
     powers: Sequence[Values]
-    kept: NDArray[np.bool_]
-    honest: NDArray[np.intp]
+    kept: Flags
+    honest: Indices
     tolerance: float
     at_rest: bool
     earlier: Sequence[Units] = ()
@@ -105,7 +104,7 @@ class Account:
         """Return the judgement that a property holds now. `vacuous` is true if the property also held at the start."""
         return Judgement(Status.HELD, len(self.prices) - 1, vacuous=vacuous)
 
-    def broken(self, witnesses: NDArray[np.bool_], reason: str) -> Judgement:
+    def broken(self, witnesses: Flags, reason: str) -> Judgement:
         """Return the judgement that a property does not hold now: a violation only if prices have stopped changing."""
         if not self.at_rest:
             return Judgement(

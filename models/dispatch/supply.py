@@ -11,13 +11,12 @@ equals the reference. The penalty is then 0, and the power is the most profitabl
 """
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ...core.array_types import Values
 from .units import Units
 
 __all__ = ["MEMORY", "Supply"]
 
-Values = NDArray[np.float64]
 
 MEMORY = 0.05
 """The share of the way to the scheduled power that a reference moves in each round."""

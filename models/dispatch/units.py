@@ -10,13 +10,12 @@ from pathlib import PurePath
 from typing import NamedTuple, Self
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ...core.array_types import Values
 from ...core.errors import InputError
 
 __all__ = ["Curve", "Units"]
 
-Values = NDArray[np.float64]
 
 _NO_UNIT = "there is no unit; give a, b, c, low and high of at least one unit"
 _ROUNDING = 1e-9

@@ -6,6 +6,7 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
+from ...core.array_types import Flags, Indices, Values
 from ..deals.deal import Deal, Ending
 
 __all__ = ["Deals", "Round"]
@@ -19,9 +20,9 @@ class Round(NamedTuple):
     """
 
     parties: NDArray[np.int32]
-    shares: NDArray[np.float64]
-    periods: NDArray[np.intp]
-    kept: NDArray[np.bool_]
+    shares: Values
+    periods: Indices
+    kept: Flags
 
 
 class Deals:
@@ -45,13 +46,7 @@ class Deals:
             kept = np.array([deal.ending is Ending.AGREED for deal in signed])
             self.add(parties, shares, periods, kept)
 
-    def add(
-        self,
-        parties: NDArray[np.intp],
-        shares: NDArray[np.float64],
-        periods: NDArray[np.intp],
-        kept: NDArray[np.bool_],
-    ) -> None:
+    def add(self, parties: Indices, shares: Values, periods: Indices, kept: Flags) -> None:
         """Add the deals of a round. The parameters are the fields of `Round`."""
         self._rounds.append(Round(parties.astype(np.int32), shares, periods, kept))
 

@@ -30,17 +30,16 @@ References
 from fractions import Fraction
 
 import numpy as np
-from numpy.typing import NDArray
 from scipy.sparse import coo_array, csr_array, diags_array, eye_array
 from scipy.sparse.csgraph import breadth_first_order, maximum_flow, reverse_cuthill_mckee
 from scipy.sparse.linalg import cg, spsolve
 
+from ...core.array_types import Flags, Indices, Values
 from ...core.errors import InputError
 from .links import Links
 
 __all__ = ["equilibrium", "limit_shares"]
 
-Values = NDArray[np.float64]
 _HALVINGS = 60  # maximum number of halvings of a Newton step; smaller steps would be lost in rounding
 _DIRECT = 2e10  # greatest number of operations for which a direct solver is used
 
@@ -162,7 +161,7 @@ def limit_shares(links: Links) -> tuple[Fraction, ...]:
     return tuple(shares)
 
 
-def _scarcest(links: Links, left: NDArray[np.bool_]) -> tuple[NDArray[np.intp], NDArray[np.intp]]:
+def _scarcest(links: Links, left: Flags) -> tuple[Indices, Indices]:
     """Return the largest set of remaining nodes with the lowest shortage ratio, and the neighbours of this set.
 
     Both arrays are empty if no set has fewer neighbours than members.
@@ -181,9 +180,7 @@ def _scarcest(links: Links, left: NDArray[np.bool_]) -> tuple[NDArray[np.intp], 
         shortage = ratio
 
 
-def _cheapest(
-    ends: tuple[NDArray[np.intp], NDArray[np.intp]], n: int, price: Fraction
-) -> tuple[NDArray[np.intp], NDArray[np.intp]]:
+def _cheapest(ends: tuple[Indices, Indices], n: int, price: Fraction) -> tuple[Indices, Indices]:
     """Return the largest set that minimises |partners| - price |set|, and its partners.
 
     The partners of a set are its neighbours. A minimum cut of a flow network finds the set. Each node occurs twice in

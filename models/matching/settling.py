@@ -12,14 +12,12 @@ Alternatives and the number of rounds equal those of rounds with all parties, to
 """
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ...core.array_types import Values
 from .links import Links
 from .offers import offer
 
 __all__ = ["settled"]
-
-Values = NDArray[np.float64]
 
 
 def settled(

@@ -164,12 +164,7 @@ def _pick_speakers(
 
 
 def _pick_neighbours(
-    lists: Links,
-    row: Indices,
-    luck: Values,
-    *,
-    but: Indices | None = None,
-    also_itself: bool = False,
+    lists: Links, row: Indices, luck: Values, *, but: Indices | None = None, also_itself: bool = False
 ) -> tuple[Indices, Flags]:
     """Return a random neighbour of each row, and whether there is none.
 

@@ -202,12 +202,7 @@ class RandomContacts:
         return self._rule(mine, others, weights, **more)[:size].reshape(own.shape)
 
     def _push_mass(
-        self,
-        before: Values,
-        meetings: Meetings,
-        lies: Indices | None,
-        quotes: Values,
-        is_lie: Flags,
+        self, before: Values, meetings: Meetings, lies: Indices | None, quotes: Values, is_lie: Flags
     ) -> Values:
         """Return the opinions after all parties sent half of their mass to themselves and half to another party."""
         mass = np.ones_like(before) if self.mass is None else self.mass

@@ -43,12 +43,7 @@ class Replacements:
     """
 
     def __init__(
-        self,
-        layout: Layout,
-        traitors: Sequence[Indices],
-        honest: Flags,
-        *,
-        has_chains: bool = False,
+        self, layout: Layout, traitors: Sequence[Indices], honest: Flags, *, has_chains: bool = False
     ) -> None:
         self._layout = layout
         run, speaker, listener, self.turn = _list_traitor_links(

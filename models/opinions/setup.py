@@ -6,8 +6,8 @@ from functools import lru_cache
 from typing import TYPE_CHECKING
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ...core.array_types import Indices, Values
 from ..networks.built import Same, build, check_enough_honest_parties
 from ..networks.network import Network
 from ..networks.routes import is_complete
@@ -47,8 +47,8 @@ class Setting:
 
     network: Network
     matrix: Weights
-    opinions: NDArray[np.float64]
-    traitors: NDArray[np.intp]
+    opinions: Values
+    traitors: Indices
     luck: np.random.Generator
     chance: np.random.Generator | None = None
     links: np.random.Generator | None = None
@@ -104,9 +104,7 @@ def draw_initial_settings(scenario: "AveragingScenario", seed: Seed) -> list[Set
     ]
 
 
-def change_links(
-    settings: Sequence[Setting], opinions: NDArray[np.float64], *, joined: bool
-) -> list[Setting]:
+def change_links(settings: Sequence[Setting], opinions: Values, *, joined: bool) -> list[Setting]:
     """Return the settings with the links and the weights of the next step. `opinions` has the shape (n, R).
 
     If the runs are `joined`, they are the coordinates of vectors, and all have the links of the first one.

@@ -3,19 +3,17 @@
 from functools import cached_property
 
 import numpy as np
-from numpy.typing import NDArray
 from scipy.sparse import csr_array, csr_matrix
 
 from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Coordinates, Rule
+from ...core.array_types import Indices, Values
 from ..deals.quotes import Quotes, average_quotes
 from ..networks.network import Network
 from ..opinions.padding import NeighbourTable, Padding
 from .private_losses import PrivateLosses
 
 __all__ = ["Exchange"]
-
-Values = NDArray[np.float64]
 
 
 class Exchange:
@@ -54,7 +52,7 @@ class Exchange:
         network: Network,
         matrix: csr_array,
         rule: Rule,
-        traitors: NDArray[np.intp],
+        traitors: Indices,
         conduct: Conduct,
         luck: np.random.Generator,
         padding: Padding | None = None,

@@ -3,15 +3,14 @@
 from dataclasses import dataclass
 
 import numpy as np
-from numpy.typing import NDArray
 from scipy.optimize import nnls
 
+from ...core.array_types import Indices, Values
 from ..opinions.rounding import advise_on_rounding
 from ..verdict import Judgement, Kind, Property, Status
 
 __all__ = ["PROPERTIES", "Account", "judge"]
 
-Values = NDArray[np.float64]
 
 PROPERTIES = (
     Property(
@@ -79,7 +78,7 @@ class Account:
     tolerance: float
     first: Values
     last: Values
-    nodes: NDArray[np.intp]
+    nodes: Indices
     optimum: Values
     gradients: Values
     curvature: float

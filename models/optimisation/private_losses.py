@@ -8,17 +8,16 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 import numpy as np
-from numpy.typing import NDArray
 from scipy.optimize import minimize, root
 from scipy.sparse import csr_array
 
 from ...agents.optimisation.losses import Loss
+from ...core.array_types import Flags, Values
 from ...core.errors import InputError
 from .data_sets import Samples
 
 __all__ = ["Optimum", "PrivateLosses"]
 
-Values = NDArray[np.float64]
 
 _FLAT = 1e-10  # smallest curvature at a unique minimum, as a share of the greatest
 _APART = 0.01  # distance between two minima, as a share of their size
@@ -135,7 +134,7 @@ class PrivateLosses:
                 break
         return points
 
-    def of(self, parties: NDArray[np.bool_]) -> "PrivateLosses":
+    def of(self, parties: Flags) -> "PrivateLosses":
         """Return the losses of some parties, which get the numbers 0, 1 and so on. The losses stay the same."""
         features, targets, owners = self.samples
         kept = parties[owners]

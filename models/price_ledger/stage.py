@@ -5,11 +5,11 @@ from math import isnan
 from typing import Any
 
 import numpy as np
-from numpy.typing import NDArray
 
 from ...agents.messages.machine import is_value
 from ...agents.party.base import Party
 from ...agents.party.parts import Agents
+from ...core.array_types import Values
 from ...core.errors import InputError, quote_value
 from ..dissemination.lies import Question
 from ..dissemination.own_servers.stage import ServerStage
@@ -36,7 +36,7 @@ class LedgerStage(ServerStage):
     def __init__(self, model: LedgerModel) -> None:
         scenario = model.scenario
         super().__init__(model, scenario.mechanism, scenario.traitors, warns=model.issues_warnings)
-        self.opinions: NDArray[np.float64] | None = None
+        self.opinions: Values | None = None
         for agent in (*self.followers.values(), *self.liars.values()):
             vars(agent)["is_witness"] = agent.node in model.witness_nodes
         if not self.classes or len(self.quoting) < len(self.liars):
@@ -53,9 +53,7 @@ class LedgerStage(ServerStage):
     def agent(self, node: int) -> Party | None:
         return self.negotiators.get(node) or super().agent(node)
 
-    def ask_traitors(
-        self, questions: Iterable[Question], opinions: NDArray[np.float64]
-    ) -> list[float | None]:
+    def ask_traitors(self, questions: Iterable[Question], opinions: Values) -> list[float | None]:
         """Return the quotes of the user's traitors for each question and deal; None means silence."""
         try:
             return self._collect_quotes(questions, list(opinions.T))
@@ -67,7 +65,7 @@ class LedgerStage(ServerStage):
             self.opinions = None
 
     def _collect_quotes(
-        self, questions: Iterable[Question], opinions_by_deal: list[NDArray[np.float64]]
+        self, questions: Iterable[Question], opinions_by_deal: list[Values]
     ) -> list[float | None]:
         """Do the work of `Stage.quote` with one turn for all deals, because a turn takes longer than a usual quote."""
         parties = self.model._agent_of_node

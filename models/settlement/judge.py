@@ -4,14 +4,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ...core.array_types import Indices, Values
 from ..market.supply_demand import Equilibrium
 from ..verdict import Judgement, Kind, Property, Status
 
 __all__ = ["PROPERTIES", "Account", "Violation", "judge"]
 
-Values = NDArray[np.float64]
 Violation = tuple[int, tuple[int, ...], str]
 """The period, the traders that are the reason for the violation, and an explanation."""
 
@@ -116,7 +115,7 @@ class Account:
     """
 
     prices: Sequence[Values]
-    honest: NDArray[np.intp]
+    honest: Indices
     equilibrium: Equilibrium
     tolerance: float
     running: bool

@@ -24,17 +24,16 @@ References
 from collections.abc import Collection, Sequence
 
 import numpy as np
-from numpy.typing import NDArray
 
 from ...agents.opinions.resilient import ResilientRule
 from ...agents.opinions.rules import Rule
+from ...core.array_types import Flags, Values
 from ..deals.quotes import average_quotes
 from ..opinions.padding import NeighbourTable, Padding
 from .forwarding import Forwarding
 
 __all__ = ["ROUNDS", "PriceSearch", "ignored", "tolerated"]
 
-Values = NDArray[np.float64]
 
 ROUNDS = 4  # rounds of averaging in a period
 
@@ -73,7 +72,7 @@ class PriceSearch:
 
     def __init__(
         self,
-        buys: NDArray[np.bool_],
+        buys: Flags,
         ends: tuple[float, float],
         rule: Rule,
         forwarding: Forwarding,
@@ -150,7 +149,7 @@ class PriceSearch:
             self.sent += messages_per_pair * len(self.prices) * self._forwarding.copies
 
     @property
-    def _is_honest(self) -> NDArray[np.bool_]:
+    def _is_honest(self) -> Flags:
         """Whether each trader tells the truth in its messages, (n,)."""
         return self._forwarding.camp >= 0
 

@@ -11,6 +11,7 @@ import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from pydantic import Field
 
+from ....core.array_types import Flags, Values
 from ....core.parameters import Parameters
 from ....core.signatures import read_signature
 
@@ -104,15 +105,7 @@ class Rule(Parameters, ABC):
     ranks_opinions: ClassVar[bool] = False
 
     @abstractmethod
-    def __call__(
-        self,
-        own: NDArray[np.float64],
-        heard: NDArray[np.float64],
-        weights: NDArray[np.float64],
-        /,
-        *args: Any,
-        **more: Any,
-    ) -> NDArray[np.float64]:
+    def __call__(self, own: Values, heard: Values, weights: Values, /, *args: Any, **more: Any) -> Values:
         """Return the next opinions.
 
         Parameters
@@ -161,14 +154,14 @@ class Rule(Parameters, ABC):
         """Number of outliers on each side that cannot draw a party out of the range of the remaining opinions."""
         return 0
 
-    def heeds_distance(self, distances: NDArray[np.float64], nodes: ArrayLike) -> NDArray[np.bool_]:
+    def heeds_distance(self, distances: Values, nodes: ArrayLike) -> Flags:
         """Return whether opinions at these distances can move the parties at these nodes; by default, all can.
 
         A party that ignores two distances must also ignore all distances between them.
         """
         return np.ones(distances.shape, dtype=np.bool_)
 
-    def on_complete_network(self, opinions: NDArray[np.float64]) -> NDArray[np.float64] | None:
+    def on_complete_network(self, opinions: Values) -> Values | None:
         """Return the next opinions of honest parties that all hear each other, (n,); None by default.
 
         The opinions are in ascending order. Override this method if there is a faster way than comparing all pairs of
@@ -266,7 +259,7 @@ def within(epsilon: float) -> float:
     return epsilon * (1 + 1e-12)
 
 
-def speaking_traitors(f: int, heard: NDArray[np.float64], weights: ArrayLike) -> NDArray[np.int64]:
+def speaking_traitors(f: int, heard: Values, weights: ArrayLike) -> NDArray[np.int64]:
     """Return how many of a party's neighbours can still lie if f are traitors, and some of them say nothing.
 
     >>> int(speaking_traitors(2, np.array([0.1, np.nan, 0.3, np.nan]), [0.2, 0.2, 0.2, 0]))

@@ -31,9 +31,10 @@ Examples
 from typing import ClassVar
 
 import numpy as np
-from numpy.typing import ArrayLike, NDArray
+from numpy.typing import ArrayLike
 from pydantic import Field
 
+from ....core.array_types import Values
 from ....core.fields import Proportion
 from . import Contact, Coordinates, Rule
 
@@ -70,9 +71,7 @@ class Galam(Rule):
         """Number of neighbours that a party meets."""
         return self.r - 1
 
-    def __call__(
-        self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike, *, luck: ArrayLike
-    ) -> NDArray[np.float64]:
+    def __call__(self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike, *, luck: ArrayLike) -> Values:
         """Return the opinions of the majorities. Neighbours that say nothing are not counted."""
         own = np.asarray(own, dtype=float)
         # NaN sorts last
@@ -82,5 +81,5 @@ class Galam(Rule):
         # with two opinions, the majority is the median; an even group without a majority has two different middles
         low = np.take_along_axis(opinions, ((count - 1) // 2)[None], axis=0)[0]
         high = np.take_along_axis(opinions, (count // 2)[None], axis=0)[0]
-        winner: NDArray[np.float64] = np.where(np.asarray(luck) < self.bias, high, low)
+        winner: Values = np.where(np.asarray(luck) < self.bias, high, low)
         return winner

@@ -23,9 +23,10 @@ Examples
 from typing import ClassVar
 
 import numpy as np
-from numpy.typing import ArrayLike, NDArray
+from numpy.typing import ArrayLike
 from pydantic import Field
 
+from ....core.array_types import Values
 from ....core.fields import Proportion
 from . import Contact, Coordinates, Rule, meetings_per_step
 
@@ -58,9 +59,7 @@ class QVoter(Rule):
         """Number of neighbours that a party hears."""
         return self.q
 
-    def __call__(
-        self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike, *, luck: ArrayLike
-    ) -> NDArray[np.float64]:
+    def __call__(self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike, *, luck: ArrayLike) -> Values:
         """Return the next opinions. Neighbours that sent nothing do not count as agreement."""
         opinions = np.asarray(heard, dtype=float)
         convinced = np.all(opinions == opinions[0], axis=0) | (np.asarray(luck) < self.epsilon)

@@ -2,15 +2,10 @@
 
 from abc import ABC, abstractmethod
 
-import numpy as np
-from numpy.typing import NDArray
-
+from ....core.array_types import Values
 from ....core.parameters import Parameters
 
 __all__ = ["Loss"]
-
-
-Values = NDArray[np.float64]
 
 
 class Loss(Parameters, ABC):

@@ -19,15 +19,13 @@ array([0.125, 2.5  ])
 """
 
 import numpy as np
-from numpy.typing import NDArray
 from pydantic import Field, PositiveFloat
 from scipy.special import huber
 
+from ....core.array_types import Values
 from . import Loss
 
 __all__ = ["Huber"]
-
-Values = NDArray[np.float64]
 
 
 class Huber(Loss):

@@ -22,15 +22,14 @@ array([0.6931, 0.6931])
 """
 
 import numpy as np
-from numpy.typing import NDArray
 from scipy.optimize import linprog
 from scipy.special import expit
 
+from ....core.array_types import Values
 from . import Loss
 
 __all__ = ["Logistic"]
 
-Values = NDArray[np.float64]
 
 _ROUNDING = 1e-7
 

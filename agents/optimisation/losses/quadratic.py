@@ -13,13 +13,11 @@ array([2.])
 """
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ....core.array_types import Values
 from . import Loss
 
 __all__ = ["Quadratic"]
-
-Values = NDArray[np.float64]
 
 
 class Quadratic(Loss):

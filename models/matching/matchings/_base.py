@@ -5,16 +5,13 @@ from collections.abc import Callable
 from typing import ClassVar, NamedTuple
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ....core.array_types import Indices, Values
 from ....core.parameters import Parameters
 from ..links import Links
 
 __all__ = ["Institution", "Play", "Signed", "Tell", "Theory"]
 
-
-Values = NDArray[np.float64]
-Nodes = NDArray[np.intp]
 
 Tell = Callable[[Values], Values]
 """A function that takes the honest statements of the links' sources, (2m,), and returns their actual statements.
@@ -36,9 +33,9 @@ class Signed(NamedTuple):
         Period in which each deal was signed, (k,), from 0, ascending. A round can have several periods.
     """
 
-    links: Nodes
+    links: Indices
     shares: Values
-    periods: Nodes
+    periods: Indices
 
 
 class Theory(NamedTuple):

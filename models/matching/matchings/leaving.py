@@ -31,16 +31,15 @@ Examples
 from typing import ClassVar
 
 import numpy as np
-from numpy.typing import NDArray
 from pydantic import Field
 
+from ....core.array_types import Values
 from ..balanced import balanced, offers, pairs
 from ..links import Links
 from . import Institution, Play, Signed, Tell, Theory
 
 __all__ = ["Leaving"]
 
-Values = NDArray[np.float64]
 _FAR = 1000  # assumed distance from the fixed point in long chains, as a multiple of the last change
 
 

@@ -25,16 +25,15 @@ Examples
 from typing import ClassVar
 
 import numpy as np
-from numpy.typing import NDArray
 from pydantic import Field
 
+from ....core.array_types import Values
 from ..links import Links
 from ..manea import equilibrium
 from . import Institution, Play, Signed, Tell, Theory
 
 __all__ = ["Replacement"]
 
-Values = NDArray[np.float64]
 _ROUNDING = 1e-9  # tolerance, as a share of the greatest value of a deal
 
 

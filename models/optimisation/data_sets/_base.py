@@ -4,16 +4,13 @@ from abc import ABC, abstractmethod
 from typing import ClassVar, NamedTuple
 
 import numpy as np
-from numpy.typing import NDArray
 
+from ....core.array_types import Indices, Values
 from ....core.errors import InputError
 from ....core.parameters import Parameters
 from ...networks.network import Network
 
 __all__ = ["DataSet", "Samples"]
-
-
-Values = NDArray[np.float64]
 
 
 class Samples(NamedTuple):
@@ -30,11 +27,11 @@ class Samples(NamedTuple):
 
     features: Values
     targets: Values
-    owners: NDArray[np.intp]
+    owners: Indices
 
     @classmethod
     def of(
-        cls, features: Values, targets: Values, network: Network, owners: NDArray[np.intp] | None = None
+        cls, features: Values, targets: Values, network: Network, owners: Indices | None = None
     ) -> "Samples":
         """Return samples with a first feature of 1.
 
