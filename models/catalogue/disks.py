@@ -124,9 +124,7 @@ class Disks(StoreModel[DisksScenario]):
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column(
-            "int64",
-            "writes",
-            "largest minus smallest number of writes on the honest servers",
+            "int64", "writes", "largest minus smallest number of writes on the honest servers"
         ),
         **StoreModel.step_outcomes,
     }

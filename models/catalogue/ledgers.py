@@ -406,7 +406,4 @@ class Ledgers(AgreementModel[LedgersScenario]):
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the shard of each node, at the current step."""
-        return {
-            **self.build_identity_columns(self.network.n, self.traitors),
-            "shard": self.places.copy(),
-        }
+        return {**self.build_identity_columns(self.network.n, self.traitors), "shard": self.places.copy()}

@@ -68,8 +68,7 @@ class TreatyScenario(MessageScenario, FittedScenario):
     liars: ClassVar[int] = 0  # the number of faulty clients; a treaty has no clients
 
     protocol: Annotated[Protocol, *protocols.choice] = protocols.option(
-        "ratification",
-        "protocol by which countries vote; its parameters define how many votes a deal needs",
+        "ratification", "protocol by which countries vote; its parameters define how many votes a deal needs"
     )
     domain: Annotated[Domain, *domains.choice] = domains.option(
         "random(parties=4, reservation=0.4)",

@@ -240,9 +240,7 @@ class Terms:
         for nodes, holdings, handed_over in zip(ends, held, (moved, -moved), strict=True):
             with_traitor = np.flatnonzero(self.lies[nodes])
             is_better_off = self.rule.better(
-                holdings[:, with_traitor],
-                self._true_odds[nodes[with_traitor]],
-                handed_over[:, with_traitor],
+                holdings[:, with_traitor], self._true_odds[nodes[with_traitor]], handed_over[:, with_traitor]
             )
             moved[:, with_traitor[~is_better_off]] = 0
 

@@ -204,7 +204,5 @@ def _judge_termination(account: Account) -> Judgement:
         has_links = account.links.m > 0
         return Judgement(Status.HELD, account.clock, vacuous=not has_links)
     return Judgement(
-        Status.INCONCLUSIVE,
-        reason="the bargaining has not ended yet",
-        vacuous=not account.clock,
+        Status.INCONCLUSIVE, reason="the bargaining has not ended yet", vacuous=not account.clock
     )

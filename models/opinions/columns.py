@@ -30,7 +30,7 @@ def sd_column(opinions: str) -> Column:
     meaning = (
         f"standard deviation of the {opinions}, with the divisor n - 1 for n opinions; 0 for a single one"
     )
-    return Column("float64", "opinion", meaning, title=f"Standard deviation of {opinions}")
+    return Column.of_opinion(meaning, title=f"Standard deviation of {opinions}")
 
 
 def sd(disagreement: Any, n: int) -> Any:
@@ -51,14 +51,14 @@ def _declare_mean_and_range(time: str, *, can_be_bit: bool) -> dict[str, Column]
 
 def _declare_disagreement(time: str) -> Column:
     meaning = f"Euclidean norm of the {time} honest opinions' deviations from their mean"
-    return Column("float64", "opinion", meaning, title=f"{time.capitalize()} disagreement (Euclidean norm)")
+    return Column.of_opinion(meaning, title=f"{time.capitalize()} disagreement (Euclidean norm)")
 
 
 OUTCOMES: dict[str, Column] = {
-    "nodes": Column("int64", "parties", "parties in the network", title="Number of parties"),
+    "nodes": Column.of_parties("parties in the network", title="Number of parties"),
     "edges": Column("int64", "edges", "links in the network", title="Number of links"),
-    "messages": Column(
-        "int64", "messages", "opinions that honest parties sent or received", title="Number of messages"
+    "messages": Column.of_messages(
+        "opinions that honest parties sent or received", title="Number of messages"
     ),
     "bytes": Column(
         "int64",
@@ -79,9 +79,7 @@ OUTCOMES: dict[str, Column] = {
     "final_disagreement": _declare_disagreement("final"),
     "initial_sd": sd_column("initial honest opinions"),
     "final_sd": sd_column("final honest opinions"),
-    "mean_error": Column(
-        "float64",
-        "opinion",
+    "mean_error": Column.of_opinion(
         "largest distance between the mean of the honest opinions and its initial value, over all steps",
         title="Largest drift of the honest mean",
     ),
@@ -119,14 +117,12 @@ def outcome(
 
 
 STEP_OUTCOMES: dict[str, Column] = {
-    "disagreement": Column(
-        "float64",
-        "opinion",
+    "disagreement": Column.of_opinion(
         "Euclidean norm of the honest opinions' deviations from their mean",
         title="Disagreement (Euclidean norm)",
     ),
-    "range": Column("float64", "opinion", "range of the honest opinions", title="Range of honest opinions"),
-    "mean": Column("float64", "opinion", "mean of the honest opinions", title="Mean honest opinion"),
+    "range": Column.of_opinion("range of the honest opinions", title="Range of honest opinions"),
+    "mean": Column.of_opinion("mean of the honest opinions", title="Mean honest opinion"),
     "sd": sd_column("honest opinions"),
 }
 
@@ -143,10 +139,10 @@ def step_columns(history: Values) -> dict[str, NDArray[Any]]:
 
 PARTY_OUTCOMES: dict[str, Column] = {
     "party": PARTY_POSITION,
-    "label": Column("str", "1", "the node's name"),
-    "role": Column("str", "1", "negotiator or traitor"),
-    "opinion": Column(
-        "float64", "opinion", "the party's own opinion; a traitor can quote other opinions", title="Opinion"
+    "label": Column.of_text("the node's name"),
+    "role": Column.of_text("negotiator or traitor"),
+    "opinion": Column.of_opinion(
+        "the party's own opinion; a traitor can quote other opinions", title="Opinion"
     ),
 }
 

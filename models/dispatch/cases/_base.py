@@ -13,8 +13,7 @@ __all__ = ["Case", "Quadratic"]
 
 
 Quadratic = Annotated[
-    bool,
-    Field(description="whether the nearest quadratic costs replace piecewise linear costs"),
+    bool, Field(description="whether the nearest quadratic costs replace piecewise linear costs")
 ]
 
 
