@@ -39,7 +39,7 @@ from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
 from ..placements import Placement, placements
 from ..placements._search import choose_traitor_nodes
-from ..records import PARTY_POSITION, Column
+from ..records import PARTY_POSITION, Column, rows_to_step_columns
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
 
@@ -345,13 +345,8 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement, mean and standard deviation."""
-        disagreement, mean = np.array(self._steps).T
-        return {
-            "step": np.arange(self.clock + 1),
-            "disagreement": disagreement,
-            "mean": mean,
-            "sd": sd(disagreement, self.network.n),
-        }
+        rows = [(norm, mean, sd(norm, self.network.n)) for norm, mean in self._steps]
+        return rows_to_step_columns(rows, BiasedAveraging.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the opinion and the bias of each party, at the current step."""

@@ -35,7 +35,7 @@ from ..parties.joining import Join
 from ..parties.row_order import is_reordering
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
-from ..records import Column
+from ..records import Column, rows_to_step_columns
 from ..seeds import Purpose
 from ..treaties.abatement import Abatement, Indifferent
 from ..treaties.membership import PROPERTIES, judge
@@ -351,17 +351,12 @@ class Coalition(AgreementModel[CoalitionScenario]):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return the number of countries that want to move, and the members, abatement and welfare in each step."""
-        history = self.memberships
-        movers = [len(self._movers_by_membership[members]) for members in history]
-        abatement = [float(sum(self.game.abatements(members))) for members in history]
-        welfare = [float(sum(self.game.payoffs(members))) for members in history]
-        return {
-            "step": np.arange(self.clock + 1),
-            "disagreement": np.array(movers, dtype=np.float64),
-            "members": np.array([len(members) for members in history], dtype=np.int64),
-            "abatement": np.array(abatement),
-            "welfare": np.array(welfare),
-        }
+        rows = []
+        for members in self.memberships:
+            abatement = float(sum(self.game.abatements(members)))
+            welfare = float(sum(self.game.payoffs(members)))
+            rows.append((len(self._movers_by_membership[members]), len(members), abatement, welfare))
+        return rows_to_step_columns(rows, Coalition.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return each country's choice and payoff now, and its payoffs without and with full cooperation."""

@@ -27,7 +27,7 @@ from ..declarations import Alternative
 from ..messages.assumptions import MessageAssumptions, describe_first_node
 from ..parties.numbering import declare_shuffling
 from ..parties.robustness import TRAITORS_AT_HUBS, declare_lies
-from ..records import Column
+from ..records import Column, by_column
 from ..stores.base import StoreModel
 from ..stores.ledgers.judge import PROPERTIES, Account, judge
 from ..stores.ledgers.scenario import ServersScenario
@@ -157,18 +157,9 @@ class Servers(StoreModel[ServersScenario]):
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `operations` or `leaders`."""
         if frame == "leaders":
-            return self._build_leader_columns()
+            rows = [(time, server, self.label(server), reign) for time, server, reign in self.simulation.led]
+            return by_column(rows, Servers.frame_outcomes["leaders"])
         return {**super().frame_columns(frame), "place": self._find_places_in_ledger()}
-
-    def _build_leader_columns(self) -> dict[str, NDArray[Any]]:
-        times, nodes, reigns = np.array(self.simulation.led, dtype=float).reshape(-1, 3).T
-        servers = nodes.astype(int)
-        return {
-            "time": times,
-            "server": servers,
-            "label": np.array([self.label(server) for server in servers.tolist()], dtype=object),
-            "reign": reigns.astype(int),
-        }
 
     def _find_places_in_ledger(self) -> NDArray[np.float64]:
         """Return the index of each operation in the longest ledger of an honest server; NaN if it is not there."""
