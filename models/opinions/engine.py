@@ -41,7 +41,6 @@ from ...core.parameters import has_own_code
 from ..networks.routes import is_complete
 from .all_neighbours import AllNeighbours
 from .averages import Averages
-from .extras import collect_extras, draw_luck
 from .layout import Layout
 from .odds import Odds
 from .padding import Padding
@@ -238,9 +237,10 @@ class Opinions:
             return self._averages.step(before, said)
 
         if self._neighbours is not None:
-            extras = collect_extras(self._needs, self._layout, self._openings, earlier)
+            extras = self._collect_extras(earlier)
             if "luck" in self._needs:
-                extras["luck"] = draw_luck(self._layout, self._generators)
+                luck = [generator.random(self._layout.n) for generator in self._generators]  # by run
+                extras["luck"] = self._layout.state(np.stack(luck, axis=1))
             return self._neighbours.step(before, said, extras, is_compiled=self._is_compiled)
 
         assert self._contacts is not None
@@ -384,10 +384,24 @@ class Opinions:
         self._states = None
         self.quotes = self.honest_quotes = np.full(len(self.runs), np.nan)
 
+    def _collect_extras(self, earlier: Values) -> dict[str, Values]:
+        """Return those of the further arguments `first`, `previous` and `node` that the rule needs.
+
+        They are arranged like the state. `earlier` is the state one step before the present one.
+        """
+        layout = self._layout
+        extras: dict[str, Values] = {}
+        if "first" in self._needs:
+            extras["first"] = layout.state(self._openings)
+        if "previous" in self._needs:
+            extras["previous"] = earlier
+        if "node" in self._needs:
+            extras["node"] = layout.state(np.tile(np.arange(layout.n)[:, None], layout.runs))
+        return extras
+
     def _collect_flat_extras(self, earlier: Values) -> dict[str, Values]:
         """Return the further arguments of the rule, with one entry for each party."""
-        extras = collect_extras(self._needs, self._layout, self._openings, earlier)
-        return {name: values.reshape(-1) for name, values in extras.items()}
+        return {name: values.reshape(-1) for name, values in self._collect_extras(earlier).items()}
 
     def _build_view(self, clock: int) -> View:
         """Return what the traitors know when they choose their quotes, with one entry for each quote."""
