@@ -234,9 +234,8 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
         sizes = np.zeros(self.network.n)
         sizes[self._nodes] = scenario.bias
         self.bias: Values = sizes
-        self._initial = scenario.initial.opinions(self.network, self.seed.stream(Purpose.INITIAL)).astype(
-            float
-        )
+        initial_rng = self.seed.stream(Purpose.INITIAL)
+        self._initial = scenario.initial.opinions(self.network, initial_rng).astype(float)
         self._state: State = self.controller.start(self._initial)
         self._steps = [self._measured()]
         self._still = 0  # number of the last steps in which the deviations did not change
@@ -275,9 +274,8 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
             return True
 
         earlier, mean = (mean for _, mean in self._steps[-2:])
-        if (
-            isinstance(self.controller, AverageEstimator) and scenario.kind == "constant"
-        ):  # the mean has a limit
+        # with this controller and this bias, the mean has a limit
+        if isinstance(self.controller, AverageEstimator) and scenario.kind == "constant":
             return abs(mean - earlier) <= _REST * scenario.tolerance
         return abs(mean - float(self._initial.mean())) > scenario.tolerance
 

@@ -188,9 +188,8 @@ class CoalitionScenario(PartyScenario):
         listed = max(map(len, self.numbers)) if self.names is None else len(self.names)
         if self.countries is not None:
             return self.countries
-        return (
-            listed if listed > 1 else _DEFAULT_COUNTRIES
-        )  # one number for all countries does not count them
+        # one number for all countries does not count them
+        return listed if listed > 1 else _DEFAULT_COUNTRIES
 
     def game(self) -> Abatement:
         """Return the game that the countries play."""

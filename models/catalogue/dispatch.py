@@ -296,10 +296,9 @@ class Dispatch(DealingModel[DispatchScenario]):
 
     def _build_shortcut(self) -> FewUnits | None:
         """Return a faster form of the remaining rounds; None if there is none."""
-        fits = self.course[0].units.is_quadratic and FewUnits.fits(
-            self.claimed, self._rule, self.scenario.conduct, self._quotes, self._matrix
-        )
-        if not fits:
+        if not self.course[0].units.is_quadratic:
+            return None
+        if not FewUnits.fits(self.claimed, self._rule, self.scenario.conduct, self._quotes, self._matrix):
             return None
         return FewUnits(
             self.claimed,

@@ -340,10 +340,8 @@ class Generals(MessageModel[GeneralsScenario]):
         progress = simulation.done, len(self._traitors)
         if progress != self._progress:  # otherwise, the honest decisions are the same as after the last step
             self._progress = progress
-            values = []
-            for node, decisions in enumerate(simulation.decisions):
-                if decisions and node not in self._traitors:
-                    values.append(decisions[0].value)
+            by_node = enumerate(simulation.decisions)
+            values = [made[0].value for node, made in by_node if made and node not in self._traitors]
             self._spread = max(values, default=0.0) - min(values, default=0.0)
             self._decided = len(values)
 
@@ -368,13 +366,9 @@ class Generals(MessageModel[GeneralsScenario]):
         simulation = self.simulation
         machine = simulation.machines[traitor]
         state = simulation.states[traitor]
-        if (
-            simulation.decisions[traitor]
-            or not is_safety_required_of_traitors(self.scenario)
-            or not machine.is_truthful
-        ):
+        if simulation.decisions[traitor] or not is_safety_required_of_traitors(self.scenario):
             return False
-        return state is None or not machine.is_stopped(state)
+        return machine.is_truthful and (state is None or not machine.is_stopped(state))
 
     def harm(self) -> tuple[int, ...]:
         """Return the number of violated properties, whether the run stalled, and the number of undecided parties."""
@@ -449,11 +443,9 @@ class Generals(MessageModel[GeneralsScenario]):
 
         If the batch has no result for this run, or if the run exceeds a limit, nothing changes.
         """
-        if (
-            result is None
-            or self._exceeds_step_limit(len(result.steps))
-            or self._exceeds_event_limit(result.events)
-        ):
+        if result is None:
+            return
+        if self._exceeds_step_limit(len(result.steps)) or self._exceeds_event_limit(result.events):
             return
 
         self.__dict__["simulation"] = result

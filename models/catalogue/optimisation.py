@@ -381,20 +381,19 @@ class Optimisation(AgreementModel[OptimisationScenario]):
     def judge(self) -> list[Judgement]:
         last = self.estimates[self._is_honest]
         gradients, curvature = self._honest_losses.scale_gradients(last.mean(axis=0))
-        return judge(
-            Account(
-                steps=self.clock,
-                end=self._end,
-                tolerance=self.scenario.tolerance,
-                first=self._first[self._is_honest],
-                last=last,
-                nodes=np.flatnonzero(self._is_honest),
-                optimum=self.best.coefficients,
-                gradients=gradients,
-                curvature=curvature,
-                lied=self._exchange.lied,
-            )
+        account = Account(
+            steps=self.clock,
+            end=self._end,
+            tolerance=self.scenario.tolerance,
+            first=self._first[self._is_honest],
+            last=last,
+            nodes=np.flatnonzero(self._is_honest),
+            optimum=self.best.coefficients,
+            gradients=gradients,
+            curvature=curvature,
+            lied=self._exchange.lied,
         )
+        return judge(account)
 
     def cautions_of_run(self) -> tuple[str, ...]:
         return self._padding.cautions

@@ -485,29 +485,28 @@ class Settlement(DealingModel[SettlementScenario]):
 
     def judge(self) -> list[Judgement]:
         clearing = self.clearing
-        return judge(
-            Account(
-                prices=self._prices,
-                honest=self.honest,
-                equilibrium=self.equilibrium,
-                tolerance=self._tolerance,
-                running=self.running,
-                settled=clearing.settled,
-                repeated=clearing.repeated,
-                lies=self.lies.told,
-                imbalances=self._imbalances,
-                lying_units=self._lying_units,
-                unbounded=self._why_unbounded,
-                # the next lists have the violations of conservation, uniqueness and atomicity
-                created=clearing.created,
-                doubled=clearing.doubled,
-                halved=clearing.halved,
-                undone=clearing.undone,
-                believed=self.lies.believed,
-                missing=clearing.missing,
-                unguaranteed=self.committee.servers.unguaranteed,
-            )
+        account = Account(
+            prices=self._prices,
+            honest=self.honest,
+            equilibrium=self.equilibrium,
+            tolerance=self._tolerance,
+            running=self.running,
+            settled=clearing.settled,
+            repeated=clearing.repeated,
+            lies=self.lies.told,
+            imbalances=self._imbalances,
+            lying_units=self._lying_units,
+            unbounded=self._why_unbounded,
+            # the next lists have the violations of conservation, uniqueness and atomicity
+            created=clearing.created,
+            doubled=clearing.doubled,
+            halved=clearing.halved,
+            undone=clearing.undone,
+            believed=self.lies.believed,
+            missing=clearing.missing,
+            unguaranteed=self.committee.servers.unguaranteed,
         )
+        return judge(account)
 
     # Columns ------------------------------------------------------------------------------------
 

@@ -47,11 +47,8 @@ class ShardsScenario(Scenario):
     max_steps: int = Field(100, ge=1, le=10_000_000, description="number of epochs")
 
     def traitors_by_kind(self) -> list[Traitors]:
-        return (
-            [Traitors("traitor", "a double spend in each shard that has too many of them")]
-            if self.traitors
-            else []
-        )
+        conduct = "a double spend in each shard that has too many of them"
+        return [Traitors("traitor", conduct)] if self.traitors else []
 
     def limited_sizes(self) -> Sizes:
         return {PARTIES: self.nodes}
@@ -196,16 +193,13 @@ class Shards(AgreementModel[ShardsScenario]):
 
     def judge(self) -> list[Judgement]:
         safe = Judgement(Status.HELD, vacuous=not self.scenario.traitors)
+        agreement = safe if self._broken is None else Judgement(Status.VIOLATED, *self._broken)
+        validity = safe if self._forged is None else Judgement(Status.VIOLATED, *self._forged)
         first = next((step for step, (_, throughput) in enumerate(self._steps) if throughput > 0), None)
-        return [
-            *(
-                safe if found is None else Judgement(Status.VIOLATED, *found)
-                for found in (self._broken, self._forged)
-            ),
-            Judgement(Status.HELD, first)
-            if first is not None
-            else Judgement(Status.INCONCLUSIVE, reason="no safe shard has processed a transaction"),
-        ]
+        termination = Judgement(Status.HELD, first)
+        if first is None:
+            termination = Judgement(Status.INCONCLUSIVE, reason="no safe shard has processed a transaction")
+        return [agreement, validity, termination]
 
     # Columns ------------------------------------------------------------------------------------
 

@@ -265,25 +265,22 @@ class Swarm(AgreementModel[SwarmScenario]):
         honest = wanted[self._honest]
         # Each traitor sees the same least, greatest and mean velocity of the honest robots.
         traitors = len(self.traitors)
-        honest_low = np.tile(honest.min(axis=0), traitors)
-        honest_high = np.tile(honest.max(axis=0), traitors)
         honest_mean = np.tile(honest.mean(axis=0), traitors)
         luck = self._luck.random(len(own)) if self.scenario.conduct.needs_luck else np.zeros(len(own))
-        quotes = self.scenario.conduct.quote(
-            View(
-                step=self.clock,
-                own=own,
-                opening=self._opening,
-                listener=honest_mean,  # a robot has no single listener, so the mean stands for it
-                low=np.full(len(own), -speed),
-                high=np.full(len(own), speed),
-                honest_low=honest_low,
-                honest_high=honest_high,
-                honest_mean=honest_mean,
-                turn=np.zeros(len(own)),  # the position of this listener among all, so always the first
-                luck=luck,
-            )
+        view = View(
+            step=self.clock,
+            own=own,
+            opening=self._opening,
+            listener=honest_mean,  # a robot has no single listener, so the mean stands for it
+            low=np.full(len(own), -speed),
+            high=np.full(len(own), speed),
+            honest_low=np.tile(honest.min(axis=0), traitors),
+            honest_high=np.tile(honest.max(axis=0), traitors),
+            honest_mean=honest_mean,
+            turn=np.zeros(len(own)),  # the position of this listener among all, so always the first
+            luck=luck,
         )
+        quotes = self.scenario.conduct.quote(view)
         velocities: Values = np.nan_to_num(quotes, nan=0.0).reshape(-1, 2)  # NaN is silence
         return velocities
 
@@ -343,23 +340,22 @@ class Swarm(AgreementModel[SwarmScenario]):
 
     def judge(self) -> list[Judgement]:
         nearest, step, pair = self._nearest
-        return judge(
-            Account(
-                steps=self.clock,
-                running=self.running,
-                tolerance=self.scenario.tolerance,
-                first=self._initial_goal_vectors,
-                last=self._compute_goal_vectors(),
-                nodes=np.arange(len(self.traitors), len(self.positions)),
-                at_rest=self._at_rest,
-                groups=int(self._find_honest_groups().max()) + 1,
-                clearance=self.scenario.clearance,
-                nearest=nearest,
-                nearest_step=step,
-                nearest_pair=pair,
-                together_since=min(self._last_step_apart + 1, self.clock),
-            )
+        account = Account(
+            steps=self.clock,
+            running=self.running,
+            tolerance=self.scenario.tolerance,
+            first=self._initial_goal_vectors,
+            last=self._compute_goal_vectors(),
+            nodes=np.arange(len(self.traitors), len(self.positions)),
+            at_rest=self._at_rest,
+            groups=int(self._find_honest_groups().max()) + 1,
+            clearance=self.scenario.clearance,
+            nearest=nearest,
+            nearest_step=step,
+            nearest_pair=pair,
+            together_since=min(self._last_step_apart + 1, self.clock),
         )
+        return judge(account)
 
     # Columns ------------------------------------------------------------------------------------
 

@@ -208,17 +208,13 @@ class TwoGenerals(AgreementModel[TwoGeneralsScenario]):
             early = Judgement(Status.INCONCLUSIVE, reason="the time of the attack has not come")
             return [early] * len(self.properties)
         attacks, clock = self.attacks, self.clock
-        alone = tuple(np.flatnonzero(attacks).tolist()) if attacks.sum() == 1 else ()
-        stays = tuple(np.flatnonzero(~attacks).tolist()) if self._complete else ()
-        return [
-            Judgement(Status.VIOLATED, clock, alone)
-            if alone
-            else Judgement(Status.HELD, vacuous=not attacks.any()),
-            Judgement(Status.VIOLATED, clock, stays)
-            if stays
-            else Judgement(Status.HELD, vacuous=not self._complete),
-            Judgement(Status.HELD, clock),
-        ]
+        agreement = Judgement(Status.HELD, vacuous=not attacks.any())
+        if attacks.sum() == 1:
+            agreement = Judgement(Status.VIOLATED, clock, tuple(np.flatnonzero(attacks).tolist()))
+        validity = Judgement(Status.HELD, vacuous=not self._complete)
+        if self._complete and not attacks.all():
+            validity = Judgement(Status.VIOLATED, clock, tuple(np.flatnonzero(~attacks).tolist()))
+        return [agreement, validity, Judgement(Status.HELD, clock)]
 
     # Columns ------------------------------------------------------------------------------------
 

@@ -106,12 +106,8 @@ def _scale(file: Path, text: str, statement: re.Match[str], found: dict[str, Tab
     scaled = _SCALED.fullmatch(value)
     factor = float(scaled[3]) if scaled and scaled[1] == part in ("(:,[PD,QD])", "(:,PD)", "(:,3)") else 0.0
     if not factor or "bus" not in found or found["bus"].shape[1] <= _DEMAND:
-        raise _fault(
-            file,
-            text,
-            statement.start(),
-            f"the file calculates {statement[1]} by a formula; save the result, in MATLAB with savecase",
-        )
+        message = f"the file calculates {statement[1]} by a formula; save the result, in MATLAB with savecase"
+        raise _fault(file, text, statement.start(), message)
     found["bus"][:, _DEMAND] *= factor if scaled and scaled[2] == "*" else 1 / factor
 
 
@@ -123,16 +119,11 @@ def _table(file: Path, text: str, start: int, end: int, language: _Language, wid
         try:
             numbers = [float(number) for number in row.replace(",", " ").replace("[", " ").split()[:width]]
         except ValueError:
-            raise _fault(
-                file, text, position, f"{quote_value(row.strip())} are not numbers; write numbers only"
-            ) from None
+            message = f"{quote_value(row.strip())} are not numbers; write numbers only"
+            raise _fault(file, text, position, message) from None
         if numbers and rows and len(numbers) != len(rows[0]):
-            raise _fault(
-                file,
-                text,
-                position,
-                f"the row has {len(numbers)} numbers, and the first row {len(rows[0])}; add zeros",
-            )
+            message = f"the row has {len(numbers)} numbers, and the first row {len(rows[0])}; add zeros"
+            raise _fault(file, text, position, message)
         if numbers:
             rows.append(numbers)
         position += len(row) + 1
@@ -185,12 +176,9 @@ def _cost(
             f"{where}: gencost has the model {cost[_MODEL]:g}; use 1 (piecewise linear) or 2 (polynomial)"
         )
     count, is_piecewise = cost[_COUNT], cost[_MODEL] == _PIECEWISE
-    numbers = cost[_FIRST : _FIRST + int(count) * (1 + is_piecewise)] if 0 < count < len(cost) else cost[:0]
-    if (
-        len(numbers) < count * (1 + is_piecewise)
-        or len(numbers) < 1 + 3 * is_piecewise
-        or not np.isfinite(cost).all()
-    ):
+    per_term, least = (2, 4) if is_piecewise else (1, 1)  # a curve has two or more points of two numbers
+    numbers = cost[_FIRST : _FIRST + int(count) * per_term] if 0 < count < len(cost) else cost[:0]
+    if len(numbers) < count * per_term or len(numbers) < least or not np.isfinite(cost).all():
         raise InputError(
             f"{where}: gencost names {count:g} coefficients or points, but has others; correct the row"
         )

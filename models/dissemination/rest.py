@@ -72,9 +72,8 @@ class Rest:
         # unlike a decision, a median or an entry of the user's `Mechanism` can change, for example after a late lie
         is_own_mechanism = has_own_code(task.mechanism) and not isinstance(task.mechanism, Agents)
         can_revise = is_own_mechanism or isinstance(task.mechanism, SignedMedian)
-        has_late_events = task.mechanism.settles is False or not all(
-            map(has_no_plan_for_later_rounds, singles)
-        )
+        can_conducts_surprise = not all(map(has_no_plan_for_later_rounds, singles))
+        has_late_events = task.mechanism.settles is False or can_conducts_surprise
         self._may_revise_later = can_revise and has_late_events
         self._records_once = not (can_revise or task.mechanism.converges)
 
@@ -90,9 +89,8 @@ class Rest:
         periods = [getattr(stage, "every", None) or 0 for stage in task.channel.joined]
         # a periodic partition opens in this time
         self._patience = task.patience + round_up_to_rounds(max(periods))
-        self._channel_recovers_at = task.first_honest_round + round_up_to_rounds(
-            _find_channel_recovery_time(task)
-        )
+        recovery_time = _find_channel_recovery_time(task)
+        self._channel_recovers_at = task.first_honest_round + round_up_to_rounds(recovery_time)
 
     def can_silence_leave_entries_missing(self) -> bool:
         """Return whether entries are missing, and a silence in the coming round could end the run without a wait."""
@@ -125,9 +123,7 @@ class Rest:
 
         if history.clock <= max(task.first_honest_round, self._last_crash + 1):
             return None
-        ending = (
-            self._find_ending_of_opinions() if task.mechanism.converges else self._find_ending_of_records()
-        )
+        ending = self._find_ending_of_opinions() if self._converges else self._find_ending_of_records()
         return None if ending is None else self._postpone_ending_for_lies(ending)
 
     def _postpone_ending_for_lies(self, ending: Ending) -> Ending | None:

@@ -74,14 +74,11 @@ class ExchangeScenario(DealingScenario):
         sentences = super().idle_settings()
         if self.exchange.priced or self.tolerance == self.default_of("tolerance"):
             return sentences
-        return [
-            *sentences,
-            Caution.idle(
-                "tolerance",
-                "tolerance has no effect if parties exchange money, because they have no prices to agree on; omit "
-                "tolerance, or use exchange=barter",
-            ),
-        ]
+        sentence = (
+            "tolerance has no effect if parties exchange money, because they have no prices to agree on; omit "
+            "tolerance, or use exchange=barter"
+        )
+        return [*sentences, Caution.idle("tolerance", sentence)]
 
     @model_validator(mode="after")
     def _suits_the_rule(self) -> "ExchangeScenario":
@@ -115,11 +112,8 @@ class ExchangeScenario(DealingScenario):
 
     def hinders(self, conduct: Conduct) -> str:
         """Return why a single conduct cannot act, with a fix; empty if it can act."""
-        if (
-            not self.exchange.priced
-            and not isinstance(conduct, Silent | Crash)
-            and not conduct.defines("honours")
-        ):
+        needs_prices = not isinstance(conduct, Silent | Crash) and not conduct.defines("honours")
+        if needs_prices and not self.exchange.priced:
             return (
                 f"parties claim and quote nothing with exchange={self.exchange}; use conduct=breach, or "
                 "conduct=silent"

@@ -160,13 +160,9 @@ class Batch:
 
     def choose_stride(self, most: float = inf) -> int:
         """Return how many steps to make at once, but at most `most`. The results do not depend on this number."""
-        most = int(
-            min(
-                1 + self.clock // _PAST_STEPS_PER_LEAP_STEP,
-                _MAX_OPINIONS_PER_LEAP // self.opinions.step_size,
-                most,
-            )
-        )
+        limit_by_age = 1 + self.clock // _PAST_STEPS_PER_LEAP_STEP
+        limit_by_size = _MAX_OPINIONS_PER_LEAP // self.opinions.step_size
+        most = int(min(limit_by_age, limit_by_size, most))
         if most < 2 or not self.opinions.can_leap:
             return 1
         return max(min(most, self.limit - self.clock), 1)
@@ -338,9 +334,8 @@ class Batch:
         for place, reason in reasons.items():
             run, column = self._unfinished[place], self._columns[place]
             self._reasons[run] = reason
-            self._final_opinions[run] = self.opinions.get_opinions_after(
-                int(last_steps[place]), column
-            ).copy()
+            opinions = self.opinions.get_opinions_after(int(last_steps[place]), column)
+            self._final_opinions[run] = opinions.copy()
 
         remaining = np.delete(np.arange(len(self._unfinished)), list(reasons))
         self._unfinished = self._unfinished[remaining]

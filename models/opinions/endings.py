@@ -60,13 +60,7 @@ class Endings:
     _changing_lies: ChangingLies | None = None
 
     def __init__(
-        self,
-        engine: Opinions,
-        rule: Rule,
-        conduct: Conduct,
-        tolerance: float,
-        *,
-        may_be_disturbed: bool = False,
+        self, engine: Opinions, rule: Rule, conduct: Conduct, tolerance: float, *, may_be_disturbed: bool
     ) -> None:
         self._engine = engine
         self._rule = rule

@@ -130,12 +130,11 @@ class Layout:
         """The delay of each link in steps, in the order of `heard`; None if no network has delays."""
         if all(network.delays is None for network in self.networks):
             return None
-        return np.concatenate(
-            [
-                np.zeros(len(network.indices), dtype=np.intp) if network.delays is None else network.delays
-                for network in self.networks
-            ]
-        )
+        by_network = [
+            np.zeros(len(network.indices), dtype=np.intp) if network.delays is None else network.delays
+            for network in self.networks
+        ]
+        return np.concatenate(by_network)
 
     @cached_property
     def _arcs(self) -> Indices:

@@ -124,17 +124,16 @@ class Neighbourhoods:
             if len(nodes) == 1:  # numpy sums a single column in a different order, so add a copy of it
                 hearers, silent, edge = nodes.repeat(2), silent.repeat(2, axis=1), edge.repeat(2, axis=1)
             slot_of_lie = self.link[heard_here] - indptr[listener[heard_here]]
-            buckets.append(
-                Bucket(
-                    nodes=nodes,
-                    hearers=hearers,
-                    neighbours=np.where(silent, hearers, self.indices[edge]),
-                    silent=silent,
-                    weights=np.where(silent, 0.0, self.weights[edge])[..., None],
-                    lies=heard_here,
-                    places=(slot_of_lie, row, self.column[heard_here]),
-                )
+            bucket = Bucket(
+                nodes=nodes,
+                hearers=hearers,
+                neighbours=np.where(silent, hearers, self.indices[edge]),
+                silent=silent,
+                weights=np.where(silent, 0.0, self.weights[edge])[..., None],
+                lies=heard_here,
+                places=(slot_of_lie, row, self.column[heard_here]),
             )
+            buckets.append(bucket)
         return buckets
 
 

@@ -109,7 +109,6 @@ class NeighbourTable:
         after = groups.apply_rule(self._rule, own, heard[self._entries], weights[self._entries], {})
         if len(self._isolated):
             alone = own[self._isolated].reshape(len(self._isolated), -1)
-            after[self._isolated] = update_without_neighbours(self._rule, self._rule, alone).reshape(
-                -1, *own.shape[1:]
-            )
+            moved = update_without_neighbours(self._rule, self._rule, alone)
+            after[self._isolated] = moved.reshape(-1, *own.shape[1:])
         return after

@@ -146,13 +146,8 @@ class RandomContacts:
         rule = self._rule
         is_single = rule.contact in (Contact.PAIR, Contact.ONE) and rule.partners == 1 and not rule.needs()
         is_short = self._layout.is_unlisted or len(self._layout.heard[1]) < 2**31
-        return (
-            self._odds is None
-            and is_single
-            and is_short
-            and type(rule).form_for_one_party() is not None
-            and not len(self._keys)
-        )
+        has_form = type(rule).form_for_one_party() is not None
+        return self._odds is None and is_single and is_short and has_form and not len(self._keys)
 
     @cached_property
     def _short_links(self) -> tuple[NDArray[np.int32], NDArray[np.int32]]:
@@ -222,9 +217,8 @@ class RandomContacts:
             sent[late] = 0
 
         self.mass = mass / 2 + np.bincount(listeners, sent, minlength=before.size)
-        moved = np.bincount(listeners, sent * difference, minlength=before.size).astype(
-            np.float64, copy=False
-        )
+        pulls = np.bincount(listeners, sent * difference, minlength=before.size)
+        moved = pulls.astype(np.float64, copy=False)
         if transit is not None:
             arrived, sums = (layout.state(values).ravel() for values in transit.deliver_mass())
             self.mass += arrived

@@ -77,9 +77,8 @@ class Exchange:
     def _weights(self) -> Values:
         """The weight of each neighbour, (d, n), in the order of `Quotes.neighbours`."""
         silent = self._quotes.silent
-        return np.where(
-            silent, 0.0, self._given[np.where(silent, 0, self._starts + np.arange(len(silent))[:, None])]
-        )
+        links = np.where(silent, 0, self._starts + np.arange(len(silent))[:, None])
+        return np.where(silent, 0.0, self._given[links])
 
     def mean(self, vectors: Values, place: int = 0) -> Values:
         """Let all parties send a vector to their neighbours, and return what each party computes by the rule.
@@ -100,9 +99,8 @@ class Exchange:
     def stated(self, own: Values) -> Values:
         """Return the first coefficients `own`, (n,), with the mean of its latest quotes for each party that lies."""
         speakers = self._quotes.lies.speakers
-        return average_quotes(
-            own, speakers, np.full(len(speakers), np.nan) if self._stated is None else self._stated
-        )
+        quotes = np.full(len(speakers), np.nan) if self._stated is None else self._stated
+        return average_quotes(own, speakers, quotes)
 
     def _heard(self, values: Values, opening: Values) -> Values:
         """Return the values of one coefficient that the parties hear, (d, n)."""

@@ -54,20 +54,14 @@ class Draft(NamedTuple):
 
     def without(self, payers: Collection[int]) -> "Draft":
         """Return the draft without the transfers of some payers. Only the other halves of their deals are left."""
-        return self.only(
-            [place for place, payer in enumerate(self.transfers[:, 0].tolist()) if payer not in payers]
-        )
+        kept = [place for place, payer in enumerate(self.transfers[:, 0].tolist()) if payer not in payers]
+        return self.only(kept)
 
     def only(self, kept: Sequence[int]) -> "Draft":
         """Return the draft with only some of its transfers, given their indices in ascending order."""
         at = {place: index for index, place in enumerate(kept)}
         # if the transfer before is missing, nothing is left to which a transfer is linked
-        linked = [bool(self.linked[place]) and place - 1 in at for place in kept]
+        linked = np.array([bool(self.linked[place]) and place - 1 in at for place in kept], dtype=np.bool_)
         places = [at[place] if place in at and place + 1 in at else -1 for place in self.places.tolist()]
         statements = tuple([self.statements[place] for place in kept])
-        return Draft(
-            self.transfers[kept],
-            np.array(linked, dtype=np.bool_),
-            statements,
-            np.array(places, dtype=np.int64),
-        )
+        return Draft(self.transfers[kept], linked, statements, np.array(places, dtype=np.int64))

@@ -97,9 +97,8 @@ class PriceSearch:
         self._bids = np.empty((0, len(buys)))
         self.contradictions: dict[int, tuple[int, float, float]] = {}
         self.misquoting: set[int] = set()
-        self._excluded: frozenset[int] | None = (
-            None  # the traders excluded in the last `run`; None before the first
-        )
+        # the traders excluded in the last `run`; None before the first
+        self._excluded: frozenset[int] | None = None
         self.rounds = 1
         # the latest price that each trader heard from each liar, (liar, listener)
         self._liar_prices = np.full((len(forwarding.liars), len(buys)), np.nan)

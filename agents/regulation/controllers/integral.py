@@ -48,9 +48,8 @@ class Integral(Controller):
         """Return the next opinions and sums."""
         opinions, sums = state
         difference = laplacian @ (opinions + error)
-        return opinions - self.gain("proportional") * difference - self.gain(
-            "integral"
-        ) * sums, sums + difference
+        moved = opinions - self.gain("proportional") * difference - self.gain("integral") * sums
+        return moved, sums + difference
 
     def mode(self, eigenvalue: float) -> Sequence[Sequence[float]]:
         """Return a matrix for the opinion and the sum."""

@@ -45,9 +45,8 @@ class Coverage(Behaviour):
         cell_sizes = np.bincount(owners, minlength=n + 1)[:n, np.newaxis]
         sum_x = np.bincount(owners, weights=grid[:, 0], minlength=n + 1)[:n]
         sum_y = np.bincount(owners, weights=grid[:, 1], minlength=n + 1)[:n]
-        centroids = np.column_stack([sum_x, sum_y]) / np.maximum(
-            cell_sizes, 1
-        )  # an empty cell has the size 0
+        # an empty cell has the size 0
+        centroids = np.column_stack([sum_x, sum_y]) / np.maximum(cell_sizes, 1)
         return np.where(cell_sizes > 0, centroids - scene.positions, 0.0)
 
     def common(self, scene: Scene) -> Values:
