@@ -176,7 +176,8 @@ def _cost(
             f"{where}: gencost has the model {cost[_MODEL]:g}; use 1 (piecewise linear) or 2 (polynomial)"
         )
     count, is_piecewise = cost[_COUNT], cost[_MODEL] == _PIECEWISE
-    per_term, least = (2, 4) if is_piecewise else (1, 1)  # a curve has two or more points of two numbers
+    per_term = 2 if is_piecewise else 1  # a point has two numbers
+    least = 4 if is_piecewise else 1
     numbers = cost[_FIRST : _FIRST + int(count) * per_term] if 0 < count < len(cost) else cost[:0]
     if len(numbers) < count * per_term or len(numbers) < least or not np.isfinite(cost).all():
         raise InputError(

@@ -130,7 +130,7 @@ class Layout:
         """The delay of each link in steps, in the order of `heard`; None if no network has delays."""
         if all(network.delays is None for network in self.networks):
             return None
-        by_network = [
+        by_network: list[NDArray[Any]] = [
             np.zeros(len(network.indices), dtype=np.intp) if network.delays is None else network.delays
             for network in self.networks
         ]
