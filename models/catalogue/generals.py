@@ -340,8 +340,10 @@ class Generals(MessageModel[GeneralsScenario]):
         progress = simulation.done, len(self._traitors)
         if progress != self._progress:  # otherwise, the honest decisions are the same as after the last step
             self._progress = progress
-            by_node = enumerate(simulation.decisions)
-            values = [made[0].value for node, made in by_node if made and node not in self._traitors]
+            values = []
+            for node, decisions in enumerate(simulation.decisions):
+                if decisions and node not in self._traitors:
+                    values.append(decisions[0].value)
             self._spread = max(values, default=0.0) - min(values, default=0.0)
             self._decided = len(values)
 
