@@ -39,7 +39,7 @@ from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
 from ..placements import Placement, placements
 from ..placements._search import choose_traitor_nodes
-from ..records import PARTY_POSITION, Column
+from ..records import PARTY_POSITION, Column, rows_to_step_columns
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
 
@@ -234,9 +234,8 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
         sizes = np.zeros(self.network.n)
         sizes[self._nodes] = scenario.bias
         self.bias: Values = sizes
-        self._initial = scenario.initial.opinions(self.network, self.seed.stream(Purpose.INITIAL)).astype(
-            float
-        )
+        initial_rng = self.seed.stream(Purpose.INITIAL)
+        self._initial = scenario.initial.opinions(self.network, initial_rng).astype(float)
         self._state: State = self.controller.start(self._initial)
         self._steps = [self._measured()]
         self._still = 0  # number of the last steps in which the deviations did not change
@@ -275,9 +274,8 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
             return True
 
         earlier, mean = (mean for _, mean in self._steps[-2:])
-        if (
-            isinstance(self.controller, AverageEstimator) and scenario.kind == "constant"
-        ):  # the mean has a limit
+        # with this controller and this bias, the mean has a limit
+        if isinstance(self.controller, AverageEstimator) and scenario.kind == "constant":
             return abs(mean - earlier) <= _REST * scenario.tolerance
         return abs(mean - float(self._initial.mean())) > scenario.tolerance
 
@@ -345,13 +343,8 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement, mean and standard deviation."""
-        disagreement, mean = np.array(self._steps).T
-        return {
-            "step": np.arange(self.clock + 1),
-            "disagreement": disagreement,
-            "mean": mean,
-            "sd": sd(disagreement, self.network.n),
-        }
+        rows = [(norm, mean, sd(norm, self.network.n)) for norm, mean in self._steps]
+        return rows_to_step_columns(rows, BiasedAveraging.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the opinion and the bias of each party, at the current step."""

@@ -3,19 +3,17 @@
 from functools import cached_property
 
 import numpy as np
-from numpy.typing import NDArray
 from scipy.sparse import csr_array, csr_matrix
 
 from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Coordinates, Rule
+from ...core.array_types import Indices, Values
 from ..deals.quotes import Quotes, average_quotes
 from ..networks.network import Network
 from ..opinions.padding import NeighbourTable, Padding
 from .private_losses import PrivateLosses
 
 __all__ = ["Exchange"]
-
-Values = NDArray[np.float64]
 
 
 class Exchange:
@@ -54,7 +52,7 @@ class Exchange:
         network: Network,
         matrix: csr_array,
         rule: Rule,
-        traitors: NDArray[np.intp],
+        traitors: Indices,
         conduct: Conduct,
         luck: np.random.Generator,
         padding: Padding | None = None,
@@ -79,9 +77,8 @@ class Exchange:
     def _weights(self) -> Values:
         """The weight of each neighbour, (d, n), in the order of `Quotes.neighbours`."""
         silent = self._quotes.silent
-        return np.where(
-            silent, 0.0, self._given[np.where(silent, 0, self._starts + np.arange(len(silent))[:, None])]
-        )
+        links = np.where(silent, 0, self._starts + np.arange(len(silent))[:, None])
+        return np.where(silent, 0.0, self._given[links])
 
     def mean(self, vectors: Values, place: int = 0) -> Values:
         """Let all parties send a vector to their neighbours, and return what each party computes by the rule.
@@ -102,9 +99,8 @@ class Exchange:
     def stated(self, own: Values) -> Values:
         """Return the first coefficients `own`, (n,), with the mean of its latest quotes for each party that lies."""
         speakers = self._quotes.lies.speakers
-        return average_quotes(
-            own, speakers, np.full(len(speakers), np.nan) if self._stated is None else self._stated
-        )
+        quotes = np.full(len(speakers), np.nan) if self._stated is None else self._stated
+        return average_quotes(own, speakers, quotes)
 
     def _heard(self, values: Values, opening: Values) -> Values:
         """Return the values of one coefficient that the parties hear, (d, n)."""
