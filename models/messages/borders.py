@@ -4,7 +4,7 @@ from abc import ABC
 from collections.abc import Iterator
 from itertools import count
 
-import numpy as np
+from numpy.random import Generator
 from pydantic import Field, NonNegativeFloat, model_validator
 
 from ...agents.messages.machine import Message
@@ -84,13 +84,7 @@ class Border(Channel, ABC):
         return heals if now < heals else None
 
     def route(
-        self,
-        rng: np.random.Generator,
-        now: float,
-        sender: int,
-        recipient: int,
-        message: Message,
-        arrivals: Arrivals,
+        self, rng: Generator, now: float, sender: int, recipient: int, message: Message, arrivals: Arrivals
     ) -> Arrivals:
         """Hold or lose messages that would cross the border while it exists."""
         heals = self._heals(now)

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from functools import cached_property
 from typing import Any, ClassVar
 
-import numpy as np
+from numpy.random import Generator
 from pydantic import Field
 
 from ....agents.messages.machine import Message
@@ -31,13 +31,7 @@ class Channel(Parameters, ABC):
 
     @abstractmethod
     def route(
-        self,
-        rng: np.random.Generator,
-        now: float,
-        sender: int,
-        recipient: int,
-        message: Message,
-        arrivals: Arrivals,
+        self, rng: Generator, now: float, sender: int, recipient: int, message: Message, arrivals: Arrivals
     ) -> Arrivals:
         """Return the times at which the message arrives. An empty tuple means that it is lost.
 
@@ -117,13 +111,7 @@ class Row(Channel):
         return not any(stage.delays for stage in self.stages)
 
     def route(
-        self,
-        rng: np.random.Generator,
-        now: float,
-        sender: int,
-        recipient: int,
-        message: Message,
-        arrivals: Arrivals,
+        self, rng: Generator, now: float, sender: int, recipient: int, message: Message, arrivals: Arrivals
     ) -> Arrivals:
         """Apply the channels from left to right."""
         if self.needs_pace:

@@ -11,7 +11,7 @@ References
 
 from typing import ClassVar
 
-import numpy as np
+from numpy.random import Generator
 from pydantic import Field, NonNegativeFloat
 
 from ....agents.messages.machine import Message
@@ -30,13 +30,7 @@ class Constant(Channel):
     )
 
     def route(
-        self,
-        rng: np.random.Generator,
-        now: float,
-        sender: int,
-        recipient: int,
-        message: Message,
-        arrivals: Arrivals,
+        self, rng: Generator, now: float, sender: int, recipient: int, message: Message, arrivals: Arrivals
     ) -> Arrivals:
         return tuple([arrival + self.delay for arrival in arrivals])
 

@@ -13,7 +13,7 @@ References
 from math import inf
 from typing import ClassVar
 
-import numpy as np
+from numpy.random import Generator
 from pydantic import Field, PositiveFloat
 
 from ....agents.messages.machine import Message
@@ -30,13 +30,7 @@ class Exponential(Channel):
     mean: PositiveFloat = Field(1.0, title="Mean delay (rounds)", description="mean delay, in rounds")
 
     def route(
-        self,
-        rng: np.random.Generator,
-        now: float,
-        sender: int,
-        recipient: int,
-        message: Message,
-        arrivals: Arrivals,
+        self, rng: Generator, now: float, sender: int, recipient: int, message: Message, arrivals: Arrivals
     ) -> Arrivals:
         """Add an independent random delay to each arrival."""
         return tuple([arrival + self.mean * rng.standard_exponential() for arrival in arrivals])

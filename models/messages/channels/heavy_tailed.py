@@ -15,7 +15,7 @@ References
 from math import inf
 from typing import ClassVar
 
-import numpy as np
+from numpy.random import Generator
 from pydantic import Field, PositiveFloat
 
 from ....agents.messages.machine import Message
@@ -43,13 +43,7 @@ class HeavyTailed(Channel):
     )
 
     def route(
-        self,
-        rng: np.random.Generator,
-        now: float,
-        sender: int,
-        recipient: int,
-        message: Message,
-        arrivals: Arrivals,
+        self, rng: Generator, now: float, sender: int, recipient: int, message: Message, arrivals: Arrivals
     ) -> Arrivals:
         """Add an independent random delay to each arrival."""
         return tuple([arrival + self.scale * rng.pareto(self.alpha) for arrival in arrivals])

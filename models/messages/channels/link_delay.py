@@ -20,7 +20,7 @@ References
 from math import inf
 from typing import Any, ClassVar, Self
 
-import numpy as np
+from numpy.random import Generator
 from pydantic import Field, PositiveFloat, model_validator
 
 from ....agents.messages.machine import Message
@@ -91,13 +91,7 @@ class LinkDelay(Channel):
         return weight / self.per_round
 
     def route(
-        self,
-        rng: np.random.Generator,
-        now: float,
-        sender: int,
-        recipient: int,
-        message: Message,
-        arrivals: Arrivals,
+        self, rng: Generator, now: float, sender: int, recipient: int, message: Message, arrivals: Arrivals
     ) -> Arrivals:
         """Add the delay of the link to each arrival."""
         delay = self.find_delay(sender, recipient)

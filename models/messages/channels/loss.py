@@ -11,7 +11,7 @@ References
        2nd ed., Springer 2011, doi:10.1007/978-3-642-15260-3, section 2.4 (fair-loss links).
 """
 
-import numpy as np
+from numpy.random import Generator
 from pydantic import Field
 
 from ....agents.messages.machine import Message
@@ -29,13 +29,7 @@ class Loss(Channel):
     )
 
     def route(
-        self,
-        rng: np.random.Generator,
-        now: float,
-        sender: int,
-        recipient: int,
-        message: Message,
-        arrivals: Arrivals,
+        self, rng: Generator, now: float, sender: int, recipient: int, message: Message, arrivals: Arrivals
     ) -> Arrivals:
         """Drop some arrivals."""
         return tuple([arrival for arrival in arrivals if rng.random() >= self.p])

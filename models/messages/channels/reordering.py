@@ -11,7 +11,7 @@ References
        Transactions on Networking 7 (1999) 789-798, doi:10.1109/90.811445.
 """
 
-import numpy as np
+from numpy.random import Generator
 from pydantic import Field, NonNegativeFloat
 
 from ....agents.messages.machine import Message
@@ -34,13 +34,7 @@ class Reordering(Channel):
     )
 
     def route(
-        self,
-        rng: np.random.Generator,
-        now: float,
-        sender: int,
-        recipient: int,
-        message: Message,
-        arrivals: Arrivals,
+        self, rng: Generator, now: float, sender: int, recipient: int, message: Message, arrivals: Arrivals
     ) -> Arrivals:
         """Add an extra delay to some arrivals."""
         return tuple(

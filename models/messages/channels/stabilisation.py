@@ -14,7 +14,7 @@ References
        (1988) 288-323, doi:10.1145/42282.42283.
 """
 
-import numpy as np
+from numpy.random import Generator
 from pydantic import Field, NonNegativeFloat
 
 from ....agents.messages.machine import Message
@@ -36,13 +36,7 @@ class Stabilisation(Channel):
     )
 
     def route(
-        self,
-        rng: np.random.Generator,
-        now: float,
-        sender: int,
-        recipient: int,
-        message: Message,
-        arrivals: Arrivals,
+        self, rng: Generator, now: float, sender: int, recipient: int, message: Message, arrivals: Arrivals
     ) -> Arrivals:
         """Deliver late and lost messages at the latest permitted time."""
         latest = max(now, self.at) + self.bound

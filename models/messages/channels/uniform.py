@@ -12,7 +12,7 @@ References
 
 from typing import Any, ClassVar
 
-import numpy as np
+from numpy.random import Generator
 from pydantic import Field, NonNegativeFloat, model_validator
 
 from ....agents.messages.machine import Message
@@ -43,13 +43,7 @@ class Uniform(Channel):
         return self
 
     def route(
-        self,
-        rng: np.random.Generator,
-        now: float,
-        sender: int,
-        recipient: int,
-        message: Message,
-        arrivals: Arrivals,
+        self, rng: Generator, now: float, sender: int, recipient: int, message: Message, arrivals: Arrivals
     ) -> Arrivals:
         """Add an independent random delay to each arrival."""
         return tuple([self.delayed(arrival, rng.random()) for arrival in arrivals])
