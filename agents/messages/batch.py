@@ -23,9 +23,8 @@ __all__ = ["Batch", "Playable"]
 Numbers = NDArray[np.int64]
 Values = NDArray[np.float64]
 
-_COPY_MARK_BYTES = (
-    9  # bytes added to a message that only one copy receives: one for the kind, 8 for the copy's number
-)
+# bytes added to a message that only one copy receives: one for the kind, 8 for the copy's number
+_COPY_MARK_BYTES = 9
 
 
 class Batch:

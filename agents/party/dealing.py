@@ -22,16 +22,7 @@ from ..bargaining.outcomes import Continuous
 from ..bargaining.view import View
 from .acting import Acting
 
-__all__ = [
-    "HOOKS",
-    "KnownDeal",
-    "MarketTurn",
-    "TableTurn",
-    "call",
-    "hooks",
-    "sold",
-    "unnamed_methods",
-]
+__all__ = ["HOOKS", "KnownDeal", "MarketTurn", "TableTurn", "call", "hooks", "sold", "unnamed_methods"]
 
 HOOKS = ("name_price", "answer_offer", "deals_with", "honours", "remember_deal")
 

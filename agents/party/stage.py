@@ -79,12 +79,7 @@ class Stage(Generic[Model_co]):
     """
 
     def __init__(
-        self,
-        model: Model_co,
-        honest: object,
-        f: int,
-        names: ReservedNames,
-        shown: NetworkModel | None = None,
+        self, model: Model_co, honest: object, f: int, names: ReservedNames, shown: NetworkModel | None = None
     ) -> None:
         self.model = model
         self._shown = shown or model

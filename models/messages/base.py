@@ -43,12 +43,7 @@ from ..seeds import UNUSED, Purpose
 from ..verdict import Kind
 from .assumptions import MessageAssumptions
 from .channels.constant import Constant
-from .guarantees import (
-    is_safety_required_of_traitors,
-    uncovered,
-    unguaranteed,
-    untimely,
-)
+from .guarantees import is_safety_required_of_traitors, uncovered, unguaranteed, untimely
 from .judge import Account
 from .outcome_cautions import list_attack_cautions, list_quorum_cautions, list_tolerance_cautions
 from .scenario import USUAL_EVENTS, MessageScenario, find_limit_factor
@@ -84,10 +79,7 @@ COVERED = Column.of_flag(
 )
 UNCOVERED = Column.of_text("reason why the run is outside the proven bounds; empty if it is within")
 EVENTS = Column(
-    "int64",
-    "events",
-    "events of the run: starts, arrivals of messages and timers",
-    title="Number of events",
+    "int64", "events", "events of the run: starts, arrivals of messages and timers", title="Number of events"
 )
 ACCUSATIONS = Column.of_integer(
     "number of times that an honest party accused another party of lying", title="Number of accusations"

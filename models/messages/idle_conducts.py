@@ -79,12 +79,10 @@ def idle_clients(scenario: MessageScenario) -> Iterator[str]:
     for single in scenario.client_conduct.singles:
         yield from misread("client_conduct", single, scenario)
         if type(single) in _TWINS and single is scenario.client_conduct:
-            yield (
-                Caution.idle(
-                    "client_conduct",
-                    f"client_conduct={single} has no effect, "
-                    "because both copies of a client send the same commands; use client_conduct=forging",
-                )
+            yield Caution.idle(
+                "client_conduct",
+                f"client_conduct={single} has no effect, "
+                "because both copies of a client send the same commands; use client_conduct=forging",
             )
 
 
@@ -119,12 +117,10 @@ def describe_crash_order(scenario: MessageScenario) -> Iterator[str]:
 def misread(field: str, conduct: Conduct, scenario: MessageScenario) -> Iterator[str]:
     """Yield a sentence if a parameter of a conduct names a lie that no message can contain."""
     if (type(conduct) is Equivocating or type(conduct) is Random) and conduct.reach:
-        yield (
-            Caution.idle(
-                field,
-                f"{field}={conduct}: reach has no effect, because a lie in a message is 0, 1 or the input of a party; "
-                "remove reach",
-            )
+        yield Caution.idle(
+            field,
+            f"{field}={conduct}: reach has no effect, because a lie in a message is 0, 1 or the input of a party; "
+            "remove reach",
         )
     if type(conduct) is Stubborn and isinstance(conduct.value, float) and conduct.value not in (0, 1):
         value, inputs = conduct.value, list[float]()
@@ -133,14 +129,12 @@ def misread(field: str, conduct: Conduct, scenario: MessageScenario) -> Iterator
             inputs += setup.draw_inputs(scenario, setup.draw_network(scenario, Seed(0)), Seed(0))
         if value not in inputs:
             nearest = min(sorted({0, 1, *inputs}), key=lambda candidate: abs(candidate - value))
-            yield (
-                Caution.idle(
-                    field,
-                    f"{field}={conduct} does not say {value:g}, because a lie in a message is 0, 1 or the input of a "
-                    f"party; the traitor says the nearest of these, such as {nearest:g}; use one of them as value",
-                    plain="stubborn traitors do not send their stated value, but the nearest of 0, 1 and the "
-                    "parties' inputs",
-                )
+            yield Caution.idle(
+                field,
+                f"{field}={conduct} does not say {value:g}, because a lie in a message is 0, 1 or the input of a "
+                f"party; the traitor says the nearest of these, such as {nearest:g}; use one of them as value",
+                plain="stubborn traitors do not send their stated value, but the nearest of 0, 1 and the "
+                "parties' inputs",
             )
 
 

@@ -17,12 +17,7 @@ from .run_settings import number_settings, read_parameter
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = [
-    "list_attack_cautions",
-    "list_quorum_cautions",
-    "list_sender_cautions",
-    "list_tolerance_cautions",
-]
+__all__ = ["list_attack_cautions", "list_quorum_cautions", "list_sender_cautions", "list_tolerance_cautions"]
 
 
 def list_attack_cautions(

@@ -30,12 +30,7 @@ from .delay_cautions import (
     has_link_delays,
     warn_of_timeouts,
 )
-from .guarantees import (
-    effective_traitors,
-    may_lie,
-    recovers_fully,
-    unguaranteed,
-)
+from .guarantees import effective_traitors, may_lie, recovers_fully, unguaranteed
 from .idle_conducts import describe_broken_collusion, describe_crash_order, idle_traitors
 from .schedulers import Scheduler, schedulers
 from .setup import MessageSetup

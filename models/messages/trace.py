@@ -82,8 +82,7 @@ class Schedule:
         if not _has_scheduler(run):
             raise InputError(
                 f"{get_public_name(type(model))} has no schedule, because no scheduler orders its events; "
-                "use a model such as "
-                "generals or servers"
+                "use a model such as generals or servers"
             )
 
         if run.simulation.trace is None:

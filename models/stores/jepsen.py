@@ -95,9 +95,8 @@ class _Processes:
 
     def __init__(self, spare: int) -> None:
         self._spare = spare
-        self._of: dict[
-            int, dict[int, float]
-        ] = {}  # for each client: its processes, and the ends of their commands
+        # for each client: its processes, and the ends of their commands
+        self._of: dict[int, dict[int, float]] = {}
 
     def new(self) -> int:
         """Return the number of a new process."""

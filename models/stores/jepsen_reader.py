@@ -88,12 +88,7 @@ def _parse_log_line(line: str) -> dict[str, Any]:
     if event is None:
         raise ValueError(f"{quote_value(line)} is not an event")
     values = read_edn(event[4]) if event[2] in ("invoke", "ok") else []
-    return {
-        "process": event[1],
-        "type": event[2],
-        "f": event[3],
-        "value": next(iter(values), None),
-    }
+    return {"process": event[1], "type": event[2], "f": event[3], "value": next(iter(values), None)}
 
 
 def operations(events: Sequence[Any], *, keyed: bool = False) -> list[Operation]:
@@ -150,8 +145,7 @@ def operations(events: Sequence[Any], *, keyed: bool = False) -> list[Operation]
         if event["f"] != first.f:
             raise InputError(
                 f"event {number}: f={quote_value(event['f'])}, "
-                f"but event {first.number} invoked {quote_value(first.f)}; use the "
-                "same f"
+                f"but event {first.number} invoked {quote_value(first.f)}; use the same f"
             )
         if kind != "fail":
             last = _step(number, event, keyed) if kind == "ok" else None
