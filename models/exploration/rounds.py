@@ -393,17 +393,11 @@ class RoundGraph:
         If parties are `alike`, the state that is reached can have the parties of `target` in another order.
         """
         for options in self._list_choices(state):
-            for coins, reached in self._list_coin_results(options):
+            # Try each result of the coin flips of all parties.
+            for results in product(*(option.results for option in options)):
+                reached = self._rewind_to_first_round([result.party for result in results])
                 if self._sort_if_alike(reached) == target:
-                    yield options, coins, reached
-
-    def _list_coin_results(
-        self, options: tuple[_Option, ...]
-    ) -> Iterator[tuple[list[tuple[Coin, ...]], Parties]]:
-        """Return the coins of each party and the next state, for each result of the coin flips."""
-        for results in product(*(option.results for option in options)):
-            parties = [result.party for result in results]
-            yield [result.coins for result in results], self._rewind_to_first_round(parties)
+                    yield options, [result.coins for result in results], reached
 
     def _find_stalling_states(self) -> set[Parties]:
         """Return the states from which the adversary can prevent that all parties decide, whatever the coins show."""

@@ -522,16 +522,9 @@ class System:
                 # The interrupted broadcast reaches any proper subset of its recipients.
                 for size in range(len(effect.to)):
                     for recipients in combinations(effect.to, size):
-                        completed_effects = (*earlier_effects, Send(recipients, effect.message))
+                        completed = (*earlier_effects, Send(recipients, effect.message))
                         crash = self._encode_change(
-                            node,
-                            own,
-                            after,
-                            crash_and_event_bits,
-                            completed_effects,
-                            now,
-                            slot,
-                            reaction.coins,
+                            node, own, after, crash_and_event_bits, completed, now, slot, reaction.coins
                         )
                         distinct.setdefault((crash.flipped, crash.sent), crash)
         return list(distinct.values())

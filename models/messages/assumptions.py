@@ -4,10 +4,7 @@ from collections.abc import Collection, Sequence
 
 from ...agents.messages.base import Problem
 from ..declarations import Assumptions
-from ..networks.built import build
-from ..networks.routes import is_complete
 from ..placements.spare_witnesses import SpareWitnesses
-from ..seeds import UNUSED
 from .guarantees import may_lie
 from .scenario import MessageScenario
 
@@ -72,6 +69,4 @@ def describe_first_node(scenario: MessageScenario) -> str:
 def _uses_relay(scenario: MessageScenario, unknown: Collection[str]) -> bool:
     if "protocol" in unknown and scenario.has_implied_relay:
         return False  # the protocol may be a class of agents, which has no relay by default
-    if not scenario.relay:
-        return False
-    return scenario.network.is_random or not is_complete(build(scenario.topology, UNUSED))
+    return bool(scenario.relay) and scenario._may_lack_links()

@@ -251,10 +251,7 @@ def _is_too_late(conduct: Stale | Crash, scenario: MessageScenario) -> bool:
         if event.sender != TIMER and event.time > begin:
             return False
         # the conduct's timer comes after the messages of the same time, but before other timers
-        if (
-            event.sender == TIMER
-            and event.time >= begin
-            and any(isinstance(effect, changed) for effect in effects)
-        ):
+        is_later_timer = event.sender == TIMER and event.time >= begin
+        if is_later_timer and any(isinstance(effect, changed) for effect in effects):
             return False
     return True

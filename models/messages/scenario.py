@@ -189,23 +189,18 @@ class MessageScenario(PartyScenario):
     def list_notes_on_inputs(self, others: Sequence[AnyScenario] = ()) -> list[str]:
         """Return the notes on the parameters, including a relay that accord chose."""
         notes = super().list_notes_on_inputs(others)
-        if self.has_implied_relay:
-            notes.append(
-                Note(
-                    "the protocol assumes a complete network, so parties relay messages where links are missing "
-                    "(relay=True); each hop is a message, which can make a run ten times as long",
-                    is_general=True,
-                )
+        if not self.has_implied_relay:
+            return notes
+        texts = [
+            "the protocol assumes a complete network, so parties relay messages where links are missing "
+            "(relay=True); each hop is a message, which can make a run ten times as long"
+        ]
+        if may_lie(self):
+            texts.append(
+                "this protocol has no signatures, so its relay needs 2f + 1 disjoint routes to tolerate "
+                "f traitors, even if they only crash"
             )
-            if may_lie(self):
-                notes.append(
-                    Note(
-                        "this protocol has no signatures, so its relay needs 2f + 1 disjoint routes to tolerate "
-                        "f traitors, even if they only crash",
-                        is_general=True,
-                    )
-                )
-        return notes
+        return [*notes, *(Note(text, is_general=True) for text in texts)]
 
     @model_validator(mode="after")
     def _fits(self) -> "MessageScenario":

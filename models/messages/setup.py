@@ -137,10 +137,8 @@ class MessageSetup:
     def unrelayed(self, seat: Seat) -> Machine:
         """Return the machine of an honest party, which assumes that it can send to all others."""
         if self.stage is not None and seat.node in self.stage.followers:
-            machine: Machine = Stepping(seat, self.stage)
-        else:
-            machine = self.scenario.protocol.machine(seat)
-        return machine
+            return Stepping(seat, self.stage)
+        return self.scenario.protocol.machine(seat)
 
     def _build_relay(self, machine: Machine) -> Relay:
         assert self.routes is not None
@@ -207,17 +205,17 @@ class MessageSetup:
         The copies together behave like the party.
         """
         everybody = range(self.network.n)
-        copies: dict[int, tuple[HonestCopy, ...]] = {
-            node: (HonestCopy(self.inputs[node], frozenset(everybody) - {node}, frozenset({node})),)
+        copies: list[tuple[HonestCopy, ...]] = [
+            (HonestCopy(self.inputs[node], frozenset(everybody) - {node}, frozenset({node})),)
             for node in everybody
-        }
+        ]
 
         for node in self.traitors:
             traitor_copies = self.puppet(node, self.traitors).honest_copies()
             if traitor_copies is None:
                 return None
             copies[node] = traitor_copies
-        return [copies[node] for node in everybody]
+        return copies
 
 
 def _simplify_number(value: float) -> Value:

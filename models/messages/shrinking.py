@@ -17,7 +17,7 @@ References
 """
 
 from collections.abc import Callable, Hashable, Sequence
-from typing import TYPE_CHECKING, TypeGuard, TypeVar
+from typing import TYPE_CHECKING, TypeVar
 
 from ...core.calls import count_as_one_call
 from ...core.errors import InputError, UnknownNameError, quote_value
@@ -25,7 +25,7 @@ from ...core.parameters import get_public_name
 from ..agreement import AgreementModel
 from ..placements.given import Given
 from .simulation import Choice, Coin
-from .trace import Schedule
+from .trace import Schedule, has_scheduler
 
 if TYPE_CHECKING:
     from .base import MessageModel
@@ -66,7 +66,7 @@ def shrink(
     if model.running:
         raise InputError("the run has not ended, so its verdict is not final; call the model's run() first")
     whole = Schedule.of(model).choices
-    assert _sends_messages(model)  # other models have no schedule
+    assert has_scheduler(model)  # other models have no schedule
     verdict = model.verdict
     if violated is not None and violated not in verdict:
         raise UnknownNameError("property", violated, verdict)
@@ -144,10 +144,6 @@ def _minimised_by(
 
     minimised(list(dict.fromkeys(map(group, items))), of_groups)
     return items
-
-
-def _sends_messages(model: AgreementModel) -> TypeGuard["MessageModel"]:
-    return hasattr(model, "simulation")
 
 
 class _Run:

@@ -33,12 +33,13 @@ from .simulation import DIGITS, START, TIMER, Choice, Coin, Simulation
 if TYPE_CHECKING:
     from .base import MessageModel
 
-__all__ = ["Happening", "Promise", "Schedule", "Script", "spelled"]
+__all__ = ["Happening", "Promise", "Schedule", "Script", "has_scheduler", "spelled"]
 
 M = TypeVar("M", bound=AgreementModel)
 
 
-def _has_scheduler(model: object) -> TypeGuard[MessageModel]:
+def has_scheduler(model: object) -> TypeGuard[MessageModel]:
+    """Return whether a scheduler orders the events of a model."""
     return hasattr(model, "simulation")
 
 
@@ -79,7 +80,7 @@ class Schedule:
             If the model has no scheduler.
         """
         run: object = model
-        if not _has_scheduler(run):
+        if not has_scheduler(run):
             raise InputError(
                 f"{get_public_name(type(model))} has no schedule, because no scheduler orders its events; "
                 "use a model such as generals or servers"

@@ -158,11 +158,8 @@ def _list_broadcast_cautions(cases: "pd.DataFrame") -> list[Caution]:
 def _list_commit_cautions(cases: "pd.DataFrame", *, is_alone: bool) -> list[Caution]:
     """Advise random votes, unless the runs have them. Other problems need equal inputs, and thus their own sweep."""
     has_random_votes = _read_share_of_ones(cases).eq(0.5).groupby(cases["setting"]).transform("any")
-    fix = (
-        'initial="bits(p=0.5)"'
-        if is_alone
-        else "a separate sweep of the commit protocol with the default inputs"
-    )
+    separate_sweep = "a separate sweep of the commit protocol with the default inputs"
+    fix = 'initial="bits(p=0.5)"' if is_alone else separate_sweep
     return _describe_untested_successes(
         "of a commit", cases["vacuous"] & ~has_random_votes, "a fault permits an abort", fix, "commit"
     )
@@ -184,11 +181,9 @@ def _advise_honest_sender(cases: "pd.DataFrame") -> str:
     drawn = set(cases.loc[cases["drawn"], "placement"])
     if not drawn or cases["placement"].eq("around").any():  # "weak-spots" has runs with an honest sender
         return ""
-    return (
-        'placement="spare-witnesses"'
-        if "random" in drawn
-        else f'placement="spare-witnesses(of={min(drawn)})"'
-    )
+    if "random" in drawn:
+        return 'placement="spare-witnesses"'
+    return f'placement="spare-witnesses(of={min(drawn)})"'
 
 
 def _describe_untested_successes(

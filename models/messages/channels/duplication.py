@@ -34,13 +34,10 @@ class Duplication(Channel):
         self, rng: Generator, now: float, sender: int, recipient: int, message: Message, arrivals: Arrivals
     ) -> Arrivals:
         """Duplicate some arrivals."""
-        return tuple(
-            [
-                arrival
-                for original in arrivals
-                for arrival in (original,) * (2 if rng.random() < self.p else 1)
-            ]
-        )
+        copies: list[float] = []
+        for arrival in arrivals:
+            copies += [arrival, arrival] if rng.random() < self.p else [arrival]
+        return tuple(copies)
 
     @property
     def repeats(self) -> bool:

@@ -37,12 +37,10 @@ class Reordering(Channel):
         self, rng: Generator, now: float, sender: int, recipient: int, message: Message, arrivals: Arrivals
     ) -> Arrivals:
         """Add an extra delay to some arrivals."""
-        return tuple(
-            [
-                arrival + self.extra * rng.random() if rng.random() < self.p else arrival
-                for arrival in arrivals
-            ]
-        )
+        delayed = [
+            arrival + self.extra * rng.random() if rng.random() < self.p else arrival for arrival in arrivals
+        ]
+        return tuple(delayed)
 
     def worst(self, before: float) -> float:
         """Return the previous greatest delay plus the largest extra delay."""
