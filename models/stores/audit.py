@@ -71,14 +71,12 @@ class Audit:
     @cached_property
     def way(self) -> list[bytes]:
         """The hashes computed from leaf and path, leaf first; empty if leaf or path does not fit the tree."""
-        found = self._found
-        return found[0] if found else []
+        return self._found[0] if self._found else []
 
     @cached_property
     def lefts(self) -> list[bool]:
         """For each hash of the path, whether it is a left sibling."""
-        found = self._found
-        return found[1] if found else []
+        return self._found[1] if self._found else []
 
     @property
     def computed(self) -> bytes | None:

@@ -70,10 +70,8 @@ def in_rounds(finding: Finding, account: Account) -> Finding:
     """Convert the step of a finding from an event number to the round of this event."""
     if finding.step is None:
         return finding
-    return replace(
-        finding,
-        step=next(ceil(time) for time, event, _ in account.returned.values() if event == finding.step),
-    )
+    time = next(time for time, event, _ in account.returned.values() if event == finding.step)
+    return replace(finding, step=ceil(time))
 
 
 def describe_entry(entry: Hashable, name_client: Callable[[int], str] = "node {}".format) -> str:

@@ -244,23 +244,14 @@ class _Register:
             self._from[operation.client, operation.invoked].append(operation)
             self._until[operation.client, operation.returned].append(operation)
         self._invoked = [operation.invoked for operation in self.writes]
-        done = sorted(
-            (operation.returned, operation.invoked)
-            for operation in self.writes
-            if operation.returned is not None
-        )
+        done = sorted((write.returned, write.invoked) for write in self.writes if write.returned is not None)
         self._returned = [returned for returned, _ in done]
         self._newest = [-inf, *accumulate((invoked for _, invoked in done), max)]
-        reads = [
-            operation
-            for operation in operations
-            if operation.access is Access.READ and operation.returned is not None
-        ]
-        self.reads = (
-            reads if overlapping else [operation for operation in reads if not self.overlaps(operation)]
-        )
-        latest = [operation for operation in self.reads if operation.invoked == self.reads[-1].invoked]
-        self.last_reads = [operation for operation in self.reads if not any(map(operation.precedes, latest))]
+        all_reads = [operation for operation in operations if operation.access is Access.READ]
+        reads = [read for read in all_reads if read.returned is not None]
+        self.reads = reads if overlapping else [read for read in reads if not self.overlaps(read)]
+        latest = [read for read in self.reads if read.invoked == self.reads[-1].invoked]
+        self.last_reads = [read for read in self.reads if not any(map(read.precedes, latest))]
 
     def explains(self, read: Operation) -> bool:
         """Return whether a read returned the last written value, or the value of a write that overlapped the read."""
@@ -274,9 +265,8 @@ class _Register:
 
     def overlaps(self, read: Operation) -> bool:
         """Return whether any write overlaps a read."""
-        before = bisect_left(self._returned, read.invoked) + len(
-            self._until.get((read.client, read.invoked), ())
-        )
+        before = bisect_left(self._returned, read.invoked)
+        before += len(self._until.get((read.client, read.invoked), ()))
         after = len(self.writes) - bisect_right(self._invoked, read.returned)  # type: ignore[type-var]
         after += len(self._from.get((read.client, read.returned), ()))
         return before + after < len(self.writes)
