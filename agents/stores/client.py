@@ -6,6 +6,7 @@ accepts only one command of a client at a time, a command that is due waits for 
 """
 
 from abc import abstractmethod
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
@@ -23,9 +24,9 @@ from ..messages.machine import (
     Value,
     is_value,
 )
-from .command import Command
+from .command import Command, Store
 
-__all__ = ["DUE", "NOT_ASKED", "Caller", "Client", "Elsewhere", "Reply", "Request"]
+__all__ = ["DUE", "NOT_ASKED", "Caller", "Client", "Elsewhere", "Reply", "Request", "drop_executed"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +46,16 @@ class Request(Message):
         if self.about is None:
             return self
         return Request(self.command._replace(value=value), self.signature)
+
+
+def drop_executed(requests: Iterable[Request], store: Store) -> tuple[Request, ...]:
+    """Return the requests whose commands the store has not executed yet."""
+    waiting = [
+        request
+        for request in requests
+        if request.command.number > store.answered(store.session(request.command))[0]
+    ]
+    return tuple(waiting)
 
 
 @dataclass(frozen=True, slots=True)

@@ -155,10 +155,6 @@ class Owner(Caller):
     compared: Hashing
     patience: float
 
-    @property
-    def _servers(self) -> int:
-        return self.seat.servers
-
     def fresh(self) -> _State:
         """Return the state of an owner with a blank disk, before the first request."""
         blank = Disk.blank(self.seat.size, BLANK, self.hashing)
@@ -169,10 +165,10 @@ class Owner(Caller):
         command, attempt, version = self.seat.commands[state.turn], state.attempt, state.version
         message: Message
         if state.done is None:
-            to: tuple[int, ...] = ((state.turn + attempt) % self._servers,)
+            to: tuple[int, ...] = ((state.turn + attempt) % self.seat.servers,)
             message = Fetch(state.turn, version, command.key)
         else:
-            to = tuple([node for node in range(self._servers) if not state.done >> node & 1])
+            to = tuple([node for node in range(self.seat.servers) if not state.done >> node & 1])
             signature = self.seat.keys.sign(self.seat.node, (version, command))
             message = Write(version, command, signature)
         return state, (*before, Send(to, message), Timer((state.turn, attempt), self.patience))
@@ -183,7 +179,7 @@ class Owner(Caller):
 
     def receive(self, state: _State, sender: int, message: Message) -> Step:
         """Check a claim, or count a confirmation of the write."""
-        if sender >= self._servers or state.attempt == NOT_ASKED:
+        if sender >= self.seat.servers or state.attempt == NOT_ASKED:
             return state, ()
         if isinstance(message, Claim) and state.done is None and message.number == state.turn:
             return self._claimed(state, sender, message)
@@ -206,8 +202,8 @@ class Owner(Caller):
         if not believed:
             if not old:
                 effects.append(Accuse(sender, f"false claim about block {command.key}"))
-            everybody = state.attempt - state.since + 1 == self._servers
-            if sender != (state.turn + state.attempt) % self._servers or everybody:
+            everybody = state.attempt - state.since + 1 == self.seat.servers
+            if sender != (state.turn + state.attempt) % self.seat.servers or everybody:
                 return state, effects
             return self.asked(state._replace(attempt=state.attempt + 1), *effects)
         if command.value is None:
@@ -230,6 +226,6 @@ class Owner(Caller):
         if version < state.version:
             return state, ()
         done = (state.done or 0) | 1 << sender
-        if done.bit_count() < self._servers - self.seat.f:
+        if done.bit_count() < self.seat.servers - self.seat.f:
             return state._replace(done=done), ()
         return self.answered(state._replace(since=0, done=None), self.seat.commands[state.turn].value)

@@ -24,7 +24,7 @@ from ...messages.machine import (
     Timer,
     is_count,
 )
-from ..client import Reply, Request
+from ..client import Reply, Request, drop_executed
 from ..command import empty_store
 from .blocks import (
     CERTAIN,
@@ -193,9 +193,8 @@ class Validator(Machine):
         if view > state.proposed and state.pending and self._get_leader(view) == self.seat.node:
             return self._propose_block(state, effects, view, None)
 
-        for view in sorted(
-            {new_view.view for _, new_view in state.entries if new_view.view > state.proposed}
-        ):
+        wanted = {new_view.view for _, new_view in state.entries if new_view.view > state.proposed}
+        for view in sorted(wanted):
             # a message counts only if this server knows a certificate that is at least as late as the sender's
             content = ("new-view", view)
             signatures = [
@@ -321,13 +320,7 @@ class Validator(Machine):
                 effects += (Commit(length, command), Send((client,), Reply(number, result)))
                 length += 1
 
-        pending = tuple(
-            [
-                request
-                for request in state.pending
-                if request.command.number > store.answered(store.session(request.command))[0]
-            ]
-        )
+        pending = drop_executed(state.pending, store)
         return state._replace(length=length, store=store, pending=pending), effects
 
     # Blocks -------------------------------------------------------------------------------------------------
@@ -393,12 +386,10 @@ class Validator(Machine):
         return self.seat.keys.join(signatures, content, self.quorum, self.servers)
 
     def _is_joint(self, signature: Any, content: Any) -> bool:
-        if not isinstance(signature, Joint) or (signature.least, signature.among) != (
-            self.quorum,
-            self.servers,
-        ):
+        if not isinstance(signature, Joint):
             return False
-        return self.seat.keys.verify(signature, content)
+        is_of_quorum = signature.least == self.quorum and signature.among == self.servers
+        return is_of_quorum and self.seat.keys.verify(signature, content)
 
     def _is_certified(self, state: State, certificate: Any) -> bool:
         if certificate in (state.high, CERTAIN):

@@ -166,12 +166,7 @@ class Notary:
 
     def is_signed(self, signature: Any, signer: int, *content: Any) -> bool:
         """Return whether a value is the signer's valid signature of the content."""
-        return (
-            isinstance(signature, Signature)
-            and type(signature.signer) is int
-            and signature.signer == signer
-            and self.seat.keys.verify(signature, content)
-        )
+        return self._is_signature_of(signer, signature, content)
 
     def is_quorum(self, signatures: Any, least: int, *content: Any) -> bool:
         """Return whether at least `least` different servers have signed the content, and all signatures are valid."""
@@ -207,11 +202,7 @@ class Notary:
 
     def is_batch(self, batch: Any) -> bool:
         """Return whether a value is a valid batch, and is not too large."""
-        return (
-            isinstance(batch, tuple)
-            and len(batch) <= self.batch
-            and all(self._is_command(command) for command in batch)
-        )
+        return isinstance(batch, tuple) and len(batch) <= self.batch and all(map(self._is_command, batch))
 
     def is_stable(self, stable: Any) -> bool:
         """Return whether a value proves that a checkpoint is stable."""
@@ -225,11 +216,7 @@ class Notary:
 
     def is_change(self, change: Any) -> bool:
         """Return whether a value is a valid view change with valid certificates."""
-        if (
-            not isinstance(change, ViewChange)
-            or not is_count(change.view)
-            or not _signers((change.signature,))
-        ):
+        if not (isinstance(change, ViewChange) and is_count(change.view) and _signers((change.signature,))):
             return False
         stable, prepared, signer = change.stable, change.prepared, change.signature.signer
         if not (signer < self.servers and self.is_stable(stable) and isinstance(prepared, tuple)):
@@ -302,11 +289,14 @@ class Notary:
         )
 
     def _is_asked(self, command: Command, signature: Any) -> bool:
+        return self._is_signature_of(command.client, signature, command)
+
+    def _is_signature_of(self, signer: int, signature: Any, content: Any) -> bool:
         return (
             isinstance(signature, Signature)
             and type(signature.signer) is int
-            and signature.signer == command.client
-            and self.seat.keys.verify(signature, command)
+            and signature.signer == signer
+            and self.seat.keys.verify(signature, content)
         )
 
     def _is_command(self, command: Any) -> bool:
@@ -320,12 +310,5 @@ class Notary:
 
 def _signers(signatures: Iterable[Any]) -> list[int]:
     """Return the different signers. Values that are not signatures are ignored."""
-    signers: list[int] = []
-    for signature in signatures:
-        if (
-            isinstance(signature, Signature)
-            and is_count(signature.signer)
-            and signature.signer not in signers
-        ):
-            signers.append(signature.signer)
-    return signers
+    signers = [signature.signer for signature in signatures if isinstance(signature, Signature)]
+    return list(dict.fromkeys(filter(is_count, signers)))

@@ -13,7 +13,7 @@ from ...messages.keys import Signature
 # the effect `Commit` needs another name, because this module also has a message `Commit`
 from ...messages.machine import Commit as Enter
 from ...messages.machine import Effect, Machine, Message, Seat, Send, Step, is_count
-from ..client import Reply, Request
+from ..client import Reply, Request, drop_executed
 from ..command import Command
 from .certificates import Batch, Checkpoint, Commit, Notary, Prepare, Prepared, PrePrepare, digest
 from .slots import Slot, State, voted
@@ -151,15 +151,9 @@ class Phases(Machine):
 
         if early:
             return state.with_early(number, slot, sender, message), ()
-        slot = Slot(
-            view,
-            slot.proposal,
-            name,
-            slot.prepares | 1 << sender,
-            (*slot.signatures, signature),
-            slot.commits,
-            slot.proof,
-        )
+        prepares = slot.prepares | 1 << sender
+        signatures = (*slot.signatures, signature)
+        slot = Slot(view, slot.proposal, name, prepares, signatures, slot.commits, slot.proof)
         return self._commit_if_prepared(state, number, slot)
 
     def _commit_if_prepared(self, state: State, number: int, slot: Slot) -> Step:
@@ -242,15 +236,6 @@ class Phases(Machine):
                 checkpoints = voted(checkpoints, mine)
                 effects.append(Send(self.seat.other_servers, mine))
 
-        awaited = state.awaited
-        if awaited:
-            awaited = tuple(
-                [
-                    request
-                    for request in awaited
-                    if request.command.number > store.answered(store.session(request.command))[0]
-                ]
-            )
         return state._replace(
             executed=executed,
             digest=name,
@@ -258,6 +243,6 @@ class Phases(Machine):
             entries=entries,
             store=store,
             checkpoints=checkpoints,
-            awaited=awaited,
+            awaited=drop_executed(state.awaited, store),
             doubled=0,
         ), effects

@@ -264,10 +264,8 @@ class Replica(Phases):
             return self._leave_view(state, later[0])
 
         # a server that wants a later view has left all earlier views, so it counts here too
-        if (
-            state.active
-            or len([change for change in state.changes if change.view >= state.view]) < self.notary.change
-        ):
+        wanting = [change for change in state.changes if change.view >= state.view]
+        if state.active or len(wanting) < self.notary.change:
             return state, ()
 
         here = tuple(change for change in state.changes if change.view == state.view)

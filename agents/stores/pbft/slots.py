@@ -84,13 +84,11 @@ class State(NamedTuple):
 
         The message replaces an earlier message of the same kind from the same sender.
         """
-        early = tuple(
-            [
-                (node, stored)
-                for node, stored in slot.early
-                if node != sender or type(stored) is not type(message)
-            ]
-        )
+        early = [
+            (node, stored)
+            for node, stored in slot.early
+            if node != sender or type(stored) is not type(message)
+        ]
         return self.with_slot(number, slot._replace(early=(*early, (sender, message))))
 
     def settled(self, quorum: int) -> "State":

@@ -132,15 +132,9 @@ class HotStuff(Protocol):
         servers = seat.servers
         if seat.node >= servers:
             return Client(seat, patience=2 * self.patience, matching=seat.f + 1, signed=True, broadcast=True)
+        quorum = self.count_quorum(servers, seat.f)
         return Validator(
-            seat,
-            servers,
-            self.count_quorum(servers, seat.f),
-            self.chain,
-            self.locking,
-            self.tenure,
-            self.batch,
-            self.patience,
+            seat, servers, quorum, self.chain, self.locking, self.tenure, self.batch, self.patience
         )
 
     def alphabet(self, seat: Seat, values: tuple[Value, ...]) -> tuple[Message, ...]:

@@ -176,16 +176,11 @@ class PBFT(Protocol):
 
     def _notary(self, seat: Seat, servers: int) -> Notary:
         quorum = (servers + seat.f) // 2 + 1
-        return Notary(
-            seat,
-            servers,
-            self.prepare or quorum,
-            self.count_quorum(servers, seat.f),
-            self.change or quorum,
-            2 * self.checkpoint,
-            self.batch,
-            self.keep,
-        )
+        prepare = self.prepare or quorum
+        commit = self.count_quorum(servers, seat.f)
+        change = self.change or quorum
+        window = 2 * self.checkpoint
+        return Notary(seat, servers, prepare, commit, change, window, self.batch, self.keep)
 
     def alphabet(self, seat: Seat, values: tuple[Value, ...]) -> tuple[Message, ...]:
         """Return messages about the first sequence numbers and views, except those that the keys cannot sign."""
