@@ -303,9 +303,8 @@ class Relay(Machine):
 
         routes = len(self.routes.between[origin, packet.target])
         if self.liars and 2 * brought.bit_count() <= routes:
-            return _replace_inbox(
-                state, origin, inbox._replace(open=(*others, (number, message, brought)))
-            ), ()
+            inbox = inbox._replace(open=(*others, (number, message, brought)))
+            return _replace_inbox(state, origin, inbox), ()
         state = _replace_inbox(state, origin, _accept_message(inbox, number, others))
         return self._route_effects(state, self.machine.receive(state.inner, origin, message))
 

@@ -126,30 +126,24 @@ class Twins(Puppet):
         All copies hear the other messages.
         """
         sides, message = self._find_hearers(sender, message)
-        return self._merge_steps(
-            [
-                copy.receive(state[side], sender, message) if side in sides else (state[side], ())
-                for side, copy in enumerate(self.copies)
-            ]
-        )
+        steps = [
+            copy.receive(state[side], sender, message) if side in sides else (state[side], ())
+            for side, copy in enumerate(self.copies)
+        ]
+        return self._merge_steps(steps)
 
     def timeout(self, state: tuple[State, ...], name: Any) -> Step:
         """Pass an expired timer to the copy that set it, or to all copies if it was set before they existed."""
         if not isinstance(name, _Of):
-            return self._merge_steps(
-                [copy.timeout(copy_state, name) for copy, copy_state in zip(self.copies, state, strict=True)]
-            )
+            steps = [copy.timeout(state[side], name) for side, copy in enumerate(self.copies)]
+            return self._merge_steps(steps)
         return self._update_copy(state, name.side, self.copies[name.side].timeout(state[name.side], name.key))
 
     def flip(self, state: tuple[State, ...], key: Any, value: object) -> Step:
         """Pass the result of a coin flip to the copy that asked for it, or to all copies if no copy did."""
         if not isinstance(key, _Of):
-            return self._merge_steps(
-                [
-                    copy.flip(copy_state, key, value)
-                    for copy, copy_state in zip(self.copies, state, strict=True)
-                ]
-            )
+            steps = [copy.flip(state[side], key, value) for side, copy in enumerate(self.copies)]
+            return self._merge_steps(steps)
         return self._update_copy(state, key.side, self.copies[key.side].flip(state[key.side], key.key, value))
 
     def honest_copies(self) -> tuple[HonestCopy, ...] | None:

@@ -87,11 +87,9 @@ class Approximate(Protocol):
     def unsuited(self, inputs: Sequence[Value]) -> str:
         """Return the reason if the inputs are farther apart than `spread`; otherwise an empty text."""
         apart = max(inputs) - min(inputs)
-        return (
-            f"it is set up for spread={self.spread:g}, and the inputs are {apart:g} apart"
-            if apart > self.spread * (1 + _ROUNDING)
-            else ""
-        )
+        if apart > self.spread * (1 + _ROUNDING):
+            return f"it is set up for spread={self.spread:g}, and the inputs are {apart:g} apart"
+        return ""
 
     def proven(self, n: int, f: int) -> Mapping[str, range]:
         return {"trim": exactly(f), "rounds": at_least(self.but(rounds=None)._rounds(Seat(0, n, f)))}

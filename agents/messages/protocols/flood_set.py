@@ -25,7 +25,6 @@ Examples
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import ClassVar
 
 import numpy as np
@@ -64,7 +63,6 @@ class FloodSet(Protocol):
         return tuple(Said(r, value) for r in range(1, (self.rounds or seat.f + 1) + 1) for value in values)
 
 
-@dataclass(frozen=True)
 class _Machine(Lockstep):
     # memory: the smallest value that the party knows
 

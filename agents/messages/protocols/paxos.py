@@ -95,10 +95,10 @@ class Paxos(Protocol):
     def unproven(self, n: int, f: int) -> str:
         """Return why safety is not proven if quorums of the two phases may not intersect; otherwise an empty text."""
         one, two = self._quorums(n)
+        if one + two > n:
+            return ""
         return (
-            ""
-            if one + two > n
-            else f"proven for quorums that intersect; {one} and {two} of {n} parties may have no party in common"
+            f"proven for quorums that intersect; {one} and {two} of {n} parties may have no party in common"
         )
 
     def _quorums(self, n: int) -> tuple[int, int]:

@@ -172,15 +172,14 @@ class _Machine(Machine):
         if isinstance(message, _Vote):
             return self._counted(state, message) if seat.node == 0 and state.ratified is None else (state, ())
         ratified = state.ratified
-        if not isinstance(message, _Certificate) or (
-            ratified is not None and message.value == ratified.value
-        ):
+        if not isinstance(message, _Certificate):
             return state, ()
-        if not message.is_genuine(seat.keys, seat.n, self.quorum):
+        is_known = ratified is not None and message.value == ratified.value
+        if is_known or not message.is_genuine(seat.keys, seat.n, self.quorum):
             return state, ()
-        return (
-            self._ratified(state, message) if ratified is None else self._compared(state, ratified, message)
-        )
+        if ratified is None:
+            return self._ratified(state, message)
+        return self._compared(state, ratified, message)
 
     def _counted(self, state: _State, vote: _Vote) -> Step:
         """Count a vote for this party's proposal.
