@@ -57,18 +57,26 @@ class Call(NamedTuple):
 def build_operation_columns(calls: Sequence[Call], request_times: Sequence[float]) -> dict[str, NDArray[Any]]:
     """Return the columns of the frame `operations`, with one row for each call."""
     commands = [call.command for call in calls]
+    clients = [command.client for command in commands]
+    numbers = [command.number for command in commands]
+    keys = [command.key for command in commands]
+    values = [command.value for command in commands]
+    accesses = [call.access for call in calls]
     request_events = [call.invocation.event if call.invocation else np.nan for call in calls]
+
     answer_times = [call.response.time if call.response else np.nan for call in calls]
     answer_events = [call.response.event if call.response else np.nan for call in calls]
+    results = [call.read_value for call in calls]
+
     return {
-        "client": np.array([command.client for command in commands], dtype=np.int64),
-        "number": np.array([command.number for command in commands], dtype=np.int64),
-        "access": np.array([call.access for call in calls], dtype=object),
-        "key": np.array([command.key for command in commands], dtype=np.int64),
-        "value": np.array([command.value for command in commands], dtype=float),
+        "client": np.array(clients, dtype=np.int64),
+        "number": np.array(numbers, dtype=np.int64),
+        "access": np.array(accesses, dtype=object),
+        "key": np.array(keys, dtype=np.int64),
+        "value": np.array(values, dtype=float),
         "requested": np.array(request_times, dtype=float),
         "answered": np.array(answer_times, dtype=float),
-        "result": np.array([call.read_value for call in calls], dtype=float),
+        "result": np.array(results, dtype=float),
         "request_event": np.array(request_events, dtype=float),
         "answer_event": np.array(answer_events, dtype=float),
     }
