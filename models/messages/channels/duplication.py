@@ -11,7 +11,7 @@ References
        2nd ed., Springer 2011, doi:10.1007/978-3-642-15260-3, section 2.4 (links).
 """
 
-import numpy as np
+from numpy.random import Generator
 from pydantic import Field
 
 from ....agents.messages.machine import Message
@@ -31,22 +31,13 @@ class Duplication(Channel):
     )
 
     def route(
-        self,
-        rng: np.random.Generator,
-        now: float,
-        sender: int,
-        recipient: int,
-        message: Message,
-        arrivals: Arrivals,
+        self, rng: Generator, now: float, sender: int, recipient: int, message: Message, arrivals: Arrivals
     ) -> Arrivals:
         """Duplicate some arrivals."""
-        return tuple(
-            [
-                arrival
-                for original in arrivals
-                for arrival in (original,) * (2 if rng.random() < self.p else 1)
-            ]
-        )
+        copies: list[float] = []
+        for arrival in arrivals:
+            copies += [arrival, arrival] if rng.random() < self.p else [arrival]
+        return tuple(copies)
 
     @property
     def repeats(self) -> bool:
