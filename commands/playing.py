@@ -50,7 +50,7 @@ def play(
     accord replay results/game-1 0
     """
     from accord.agents.bargaining.turns import played_by
-    from accord.analysis.browser.game import has_person
+    from accord.agents.language.speaker import find_language_model_parts
     from accord.analysis.reports.game_results import describe_results
     from accord.analysis.subjects.model_types import has_tables
     from accord.experiments import sweep
@@ -61,7 +61,10 @@ def play(
     levels = single_levels_of(settings, more)
     # If a Mesa model takes any keyword argument, the user's settings become its parameters.
     model_class = add_open_parameters(load_model(model), levels)
-    if not has_person(model_class.Scenario(**levels)):
+    # accord treats a person as a language model that needs no server
+    speakers = find_language_model_parts(model_class.Scenario(**levels))
+    has_person = any(not speaker.needs_server for speaker in speakers)
+    if not has_person:
         raise InputError("no party is a person; use accord play negotiation tactic=person, or rivals=person")
 
     candidates = (Path("results") / f"game-{number}" for number in count(1))

@@ -126,6 +126,8 @@ class Playback:
         self.lock = RLock()
         self.seen = 0
         self.last: int | None = None
+        self.is_between = False
+        self.trail = Trail()
 
         self._restart()
         if self.is_secret:

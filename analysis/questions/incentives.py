@@ -183,7 +183,7 @@ def incentives(
     stages = Stages(space, seed, folder, workers, time_limit, record=("parties",))
     if folder is not None:
         claim(folder, {"question": "incentives"})
-    cautions = warn_of_settings(space)
+    setting_cautions = warn_of_settings(space)
     with resumable("search", folder), notes_once():
         known, tried = _score_strategies(stages, space.defaults, "catalogue", replicates)[0], []
         for name, strategies in stages.batches(budget, "incentives", progress):
@@ -213,8 +213,18 @@ def incentives(
     )
     is_gang = is_gang and any(map(lie["conduct"].defines, ("honours", "accuses")))
     checked = pd.Series(best).drop("strategy")
-    beyond = space.beyond(strategy)
-    return Incentives(checked, curve, equilibria, lies, check, sweep, beyond, is_gang, replies, cautions)
+    return Incentives(
+        checked,
+        curve,
+        equilibria,
+        lies,
+        check,
+        sweep,
+        space.beyond(strategy),
+        is_gang,
+        replies,
+        setting_cautions=setting_cautions,
+    )
 
 
 def _with_deals(model: type[AgreementModel], factors: Mapping[str, Any]) -> type[AgreementModel]:

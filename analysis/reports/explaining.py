@@ -26,8 +26,19 @@ from ...core.printing import escape_unprintable_text
 from ...core.shell import format_shell_command
 from ...core.standard_attacks import SHORTHANDS, is_shorthand
 from ...core.text_form import has_address_colon
-from . import catalogue_entries
-from .catalogue_entries import CORE_MODELS, KINDS, Matches, is_kind, list_names, load_catalogue, parse_kind
+from .catalogue_entries import (
+    CORE_MODELS,
+    KINDS,
+    MODEL_SPECIFIC_KINDS,
+    Matches,
+    find_entries,
+    is_kind,
+    list_accepting_models,
+    list_names,
+    load_catalogue,
+    parse_kind,
+    suggest_names,
+)
 from .entry_texts import explain_entry, explain_own_class
 
 __all__ = ["Text", "catalogue", "show"]
@@ -137,8 +148,8 @@ def _summarise_entries(kind: str) -> Iterator[str]:
     for name in list_names(kind):
         size = f"{_describe_study_size(name):>12}  " if kind == "study" else ""
         yield f"{name:<{width}}  {size}{summary(entries.modules, name)}"
-        if kind in catalogue_entries.MODEL_SPECIFIC_KINDS:
-            yield f"{'':<{width}}  models: {', '.join(catalogue_entries.list_accepting_models(kind, name))}"
+        if kind in MODEL_SPECIFIC_KINDS:
+            yield f"{'':<{width}}  models: {', '.join(list_accepting_models(kind, name))}"
 
 
 def _describe_study_size(name: str) -> str:
@@ -200,7 +211,7 @@ def _explain_name_of_kind(kind: str, name: str) -> str:
             return str(file_entry.summary)
         return str(file_entry.build().summary)  # this entry reads its file only when it is built
 
-    matches = catalogue_entries.find_entries([kind], name)
+    matches = find_entries([kind], name)
     if matches.entries:
         return _explain_matches(matches)
     raise InputError(
@@ -215,7 +226,7 @@ def _explain_name_of_any_kind(name: str) -> str:
     if is_kind(name):
         return _explain_kind(name)
 
-    matches = catalogue_entries.find_entries(KINDS, name)
+    matches = find_entries(KINDS, name)
     for factor, word in SHORTHANDS.items():
         if find_similar_names(name, [word], cutoff=0.9):
             related = f"\n\nRelated entries\n{_explain_matches(matches)}" if matches.entries else ""
@@ -252,7 +263,7 @@ def _format_hint(kinds: Iterable[str], name: str) -> str:
     if terms := find_terms(name):
         return "".join(f"in the model {term.model}, {term.advice}; " for term in terms)
 
-    similar = catalogue_entries.suggest_names(kinds, name)
+    similar = suggest_names(kinds, name)
     if len(similar) > 1:
         return f"the closest names are {', '.join(similar)}; "
     return f"the closest name is {similar[0]}; " if similar else ""

@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import pandas as pd
 
@@ -22,9 +22,6 @@ from ..figures import figures
 from ..labels import heading
 from ..measures import measures
 from ..runs.level_names import find_level_names, name_levels_in_table, name_text_columns
-from ..runs.scenarios import described
-from ..runs.setting_columns import find_model_class, list_settings
-from ..runs.spelling import spell_out_texts
 from ..statistics import by_factor
 from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_captions
@@ -36,6 +33,7 @@ from .choices import find_choices
 from .column_words import attach_words
 from .escaping import escape_markdown, format_code_block
 from .exhibits import SavedFigure, SavedTable, save_figure, save_table
+from .full_labels import FullLabels, find_full_labels
 from .latex.notes import remove_advice, split_sentences
 from .latex.short_note import Rank, fit_note, rank_settings
 from .line_kinds import Heading
@@ -48,8 +46,6 @@ BUG = "because of a bug"
 
 _SAMPLE_FIGURE_CAPTION = "Each grey dot is a point of the sample, and blue dots are the means of the table."
 _MAX_ANSWER_LENGTH = 1_000  # in characters
-
-_FullLabels = dict[str, dict[Any, Any]]  # for each parameter of the model, the full label of each short one
 
 
 class Failure(NamedTuple):
@@ -123,7 +119,7 @@ def compute_sections(result: Result, study: Study, folder: Path, workers: int) -
         for name in names:
             with suppress(Exception):  # its section shows the error
                 catalogue[name]
-    full_labels = _find_full_labels(result) if study.measures else {}
+    full_labels = find_full_labels(result) if study.measures else None
     assumptions = _state_assumptions(result) if study.measures else []
 
     # figures take longest, so they come first
@@ -149,7 +145,7 @@ def _state_assumptions(result: Result) -> list[str]:
 
 
 def _write_measure(
-    result: Result, name: str, folder: Path, full_labels: _FullLabels, assumptions: Sequence[str] = ()
+    result: Result, name: str, folder: Path, full_labels: FullLabels | None, assumptions: Sequence[str] = ()
 ) -> MeasureSection:
     """Compute a measure, and write its table.
 
@@ -164,7 +160,7 @@ def _write_measure(
         level_names = find_level_names(result)
         with watch_padding() as padding:  # records whether an interval is widened, for the caption
             table = measure.of(result, named=False)
-        labelled_table = _apply_full_labels(table, full_labels) if full_labels else table
+        labelled_table = table if full_labels is None else full_labels.apply_to(table)
 
         answer = ""
         if measure.has_words:  # it can state its conclusion in a sentence
@@ -199,37 +195,6 @@ def _write_measure(
         digest, caption, folder, name, complete=csv_table, assumptions=assumptions, cautions=cautions
     )
     return MeasureSection(name, table, saved, figure, answer, contradictions, padding.note)
-
-
-def _find_full_labels(result: Result) -> _FullLabels:
-    """Return labels of levels that show every varied parameter; empty if the recorded labels lack nothing.
-
-    The runs record a network or a rule without its default parameters. A table would thus compare "harary(k=2, n=12)"
-    with "harary(n=12)". The full label of the latter is "harary(k=3, n=12)".
-    """
-    runs = described(result.runs)  # with a column for every parameter
-    model_class = find_model_class(runs)
-    by_parameter = {}
-    for parameter in list_settings(model_class, runs.columns):
-        labels = spell_out_texts(model_class, parameter, runs[parameter].unique())
-        by_parameter[parameter] = {short: full for short, full in labels.items() if full != short}
-    return by_parameter if any(by_parameter.values()) else {}
-
-
-def _apply_full_labels(table: pd.DataFrame, by_parameter: _FullLabels) -> pd.DataFrame:
-    """Return a table with the full labels. A column that is not a parameter can have the labels of any of them.
-
-    >>> labels = {"network": {"harary(n=12)": "harary(k=3, n=12)"}}
-    >>> _apply_full_labels(pd.DataFrame({"best": ["harary(n=12)", "karate"]}), labels)["best"].tolist()
-    ['harary(k=3, n=12)', 'karate']
-    """
-    all_labels = {short: full for labels in by_parameter.values() for short, full in labels.items()}
-    table = table.copy()
-    for column in table.columns:
-        if not pd.api.types.is_numeric_dtype(table[column]):
-            labels = by_parameter.get(column, all_labels)
-            table[column] = [labels.get(value, value) for value in table[column]]
-    return table
 
 
 def _condense_sample(

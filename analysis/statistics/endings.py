@@ -29,11 +29,24 @@ import pandas as pd
 
 from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import is_of_accord
-from ...experiments.frames import outcomes
 from ...experiments.frames.bounds import find_bounds, find_declaration, has_declared_share, mark_bounded_runs
 from ...experiments.frames.column_owners import is_column_of_accord
 from ...experiments.frames.gain_changes import list_changes, mark_unchanged_runs
-from ...experiments.frames.outcomes import find_quantity, is_cut, is_ok, is_property, marks
+from ...experiments.frames.outcomes import (
+    NO_OUTCOMES,
+    decide_properties,
+    decide_quantity,
+    find_quantity,
+    has_lists,
+    has_verdicts,
+    is_cut,
+    is_ok,
+    is_property,
+    is_unfinished,
+    issues,
+    marks,
+    with_failed_negotiations,
+)
 from ...experiments.frames.padding import SHARE, Padding
 from ...experiments.frames.proven_zeros import mark_proven_zeros
 from ...experiments.frames.summary_names import GAPS
@@ -158,7 +171,7 @@ def judge_properties(runs: pd.DataFrame, *properties: str, fails: Marks | None =
     [1.0, 0.0, nan, nan]
     """
     require_rows_and_columns(runs, properties, "a share")
-    values, gaps = outcomes.decide_properties(runs, properties, fails)
+    values, gaps = decide_properties(runs, properties, fails)
     return Outcome(values, is_share=True, gaps=gaps, bounds=(0, 1))
 
 
@@ -178,7 +191,7 @@ def read_outcome(runs: pd.DataFrame, name: str, *, keep_stored_verdicts: bool = 
     may_depend_on_agreement = name in ("agreement", "agreement_held") or name in quantities
     if may_depend_on_agreement and not keep_stored_verdicts:
         # no protocol guarantees a deal, so ending without one is stored as inconclusive; here it counts as "no"
-        runs = outcomes.with_failed_negotiations(runs)
+        runs = with_failed_negotiations(runs)
 
     if name in runs.columns:
         # a stored quantity is derived again, because its column does not say why a value is missing
@@ -190,7 +203,7 @@ def read_outcome(runs: pd.DataFrame, name: str, *, keep_stored_verdicts: bool = 
 
     # results of a negotiation between a buyer and a seller, such as "price", get their columns only on demand
     runs = add_needed_trade_names(runs, [name])
-    if issue_column := outcomes.issues(list(runs.columns)).get(name):
+    if issue_column := issues(list(runs.columns)).get(name):
         return read_outcome(runs, issue_column)
     if name in runs.columns:  # it has just been added
         return _read_column(runs, name)
@@ -228,7 +241,7 @@ def mark_ends_without_agreement(runs: pd.DataFrame, name: str) -> Marks:
     """
     if name not in _TIMES_TO_AGREEMENT or name not in runs.columns or not is_property(runs, "agreement"):
         return pd.Series(False, index=runs.index)
-    has_disagreed = marks(outcomes.with_failed_negotiations(runs)["agreement"] == "violated")
+    has_disagreed = marks(with_failed_negotiations(runs)["agreement"] == "violated")
     return (has_disagreed | _mark_stalled_runs(runs, name)) & runs[name].notna() & ~is_cut(runs)
 
 
@@ -242,14 +255,14 @@ def _mark_stalled_runs(runs: pd.DataFrame, name: str) -> Marks:
     if kinds.get("agreement") != Kind.SAFETY or "termination" not in runs.columns:
         return pd.Series(False, index=runs.index)
     has_stalled = runs["termination"].isin(["violated", "inconclusive"])
-    unfinished = outcomes.is_unfinished(runs, name)
+    unfinished = is_unfinished(runs, name)
     return has_stalled if unfinished is None else has_stalled & ~unfinished
 
 
 def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
     """Return a stored column as a property, a duration, a share or a plain number."""
     column = runs[name]
-    if not pd.api.types.is_numeric_dtype(column) and outcomes.has_verdicts(column):
+    if not pd.api.types.is_numeric_dtype(column) and has_verdicts(column):
         outcome = judge_properties(runs, name)
         # `has_verdicts` also accepts a user's column with only None, whose values are simply missing
         if column.count() == 0 and not is_property(runs, name):
@@ -259,12 +272,12 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
     try:
         values = as_floats(column).where(is_ok(runs))
     except (TypeError, ValueError):
-        kind = "lists" if outcomes.has_lists(column) else "strings"
+        kind = "lists" if has_lists(column) else "strings"
         raise InputError(
             f"{name} contains {kind}, which have no mean; use one of {', '.join(_list_result_names(runs))}"
         ) from None
 
-    unfinished = outcomes.is_unfinished(runs, name)
+    unfinished = is_unfinished(runs, name)
     if unfinished is not None:  # the column is a duration
         return Outcome(values, is_share=False, gaps={"unfinished": unfinished}, bounds=(0, None))
 
@@ -305,7 +318,7 @@ def _read_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome
         fails = quantity.fails(runs) if quantity.fails else None
         return judge_properties(runs, *quantity.properties, fails=fails)
 
-    values, undecided_gaps = outcomes.decide_quantity(runs, quantity)  # gaps "untested" and "inconclusive"
+    values, undecided_gaps = decide_quantity(runs, quantity)  # gaps "untested" and "inconclusive"
     is_missing = values.isna() & is_ok(runs)
     if quantity.is_duration:
         return Outcome(values, gaps={"unfinished": is_missing | is_cut(runs)}, bounds=(0, None))
@@ -345,8 +358,7 @@ def _is_recorded_result(runs: pd.DataFrame, name: str) -> bool:
     """Return whether a column is a property or a number that the runs have recorded as a result."""
     if is_property(runs, name):
         return True
-    # the computing time and numbers such as `seed` are not results
-    if name in ("seconds", *outcomes.NO_OUTCOMES):
+    if name in ("seconds", *NO_OUTCOMES):  # the computing time and numbers such as `seed` are not results
         return False
     if find_quantity(runs, name) is not None:  # derived from other columns, as `agreement_held` is
         return False

@@ -11,7 +11,6 @@ vary the traitors' conduct only in the runs that have traitors. Such a factor is
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from functools import partial
 from typing import Any
 
 import pandas as pd
@@ -65,15 +64,33 @@ def summarise_result(
     columns: Sequence[str | Sequence[str]] = (),
     against: Mapping[str, Any] | None = None,
     versus: Mapping[str, Any] | None = None,
-    *,
-    for_frame: bool = False,
 ) -> pd.DataFrame:
     """Return the summary of the results in `columns`, or of the model's main results if there are none.
 
-    The table's `attrs` can have a `note` for readers, and the levels of the baselines `against` and `versus`. With
-    `for_frame`, the main results include the gains that other results replace for readers. The note ignores these.
+    The table's `attrs` can have a `note` for readers, and the levels of the baselines `against` and `versus`.
     """
-    requested = list_column_names(columns)
+    return _build_summary(result, list_column_names(columns), against, versus, for_frame=False)
+
+
+def summarise_for_frame(
+    result: Result,
+    columns: Sequence[str | Sequence[str]] = (),
+    against: Mapping[str, Any] | None = None,
+    versus: Mapping[str, Any] | None = None,
+) -> pd.DataFrame:
+    """Return the table of `summarise_result`, by default also with the gains that other results replace for readers."""
+    return _build_summary(result, list_column_names(columns), against, versus, for_frame=True)
+
+
+def _build_summary(
+    result: Result,
+    requested: Sequence[str],
+    against: Mapping[str, Any] | None,
+    versus: Mapping[str, Any] | None,
+    *,
+    for_frame: bool,
+) -> pd.DataFrame:
+    """Return the summary of the requested results or of the headlines, with a note on those that readers see."""
     require_rows_and_columns(result.runs, (), "a summary")
     shown = Headlines(tuple(requested)) if requested else find_frame_headlines(result, against)
     names = list_summary_columns(result) if for_frame and not requested else shown.names
@@ -103,10 +120,6 @@ def summarise_result(
     if any(notes):
         table.attrs["note"] = " ".join(filter(None, notes))
     return table
-
-
-summarise_for_frame = partial(summarise_result, for_frame=True)
-"""Return the table of `summarise_result`, by default also with the gains that other results replace for readers."""
 
 
 def _read_outcomes(result: Result, runs: pd.DataFrame, names: Sequence[str]) -> dict[str, Outcome]:

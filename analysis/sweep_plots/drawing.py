@@ -1,6 +1,7 @@
 """Drawing: fill the panels of a picture with marks, and add its labels, its note and its legend."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from logging import getLogger
 from math import ceil
 from typing import TYPE_CHECKING, Any, cast
@@ -52,31 +53,7 @@ def draw_picture(
     """Draw a picture on the user's Axes, or else on a new grid of panels. Either gets the attribute `caption`."""
     with style():
         look = choose_look(picture, options, ax)
-        frames = {y: _tabulate_points(picture, y, look) for y in picture.estimates}
-        note = _join_notes(picture)
-        first = next(iter(frames))
-        x_label = str(name_time(picture.result.runs) if look.along is None else look.along.heading)
-        y_label = str(picture.estimates[first].title) if len(frames) == 1 else ""
-        key_title = "" if look.hue is None else str(look.hue.heading)
-
-        if ax is None:
-            drawn: Any = _build_grid(picture, look, frames, width, options)
-            key = _fill_grid(drawn, picture, look, frames)
-            drawn.finish(x_label, y_label, note, _choose_entries(key, look.hue, options), key_title)
-            add_cautions(drawn.figure, cautions)
-            marks.drop_crowded_annotations(drawn.figure.axes)
-        else:
-            drawn = ax
-            formulas = formulas_in(ax)
-            key = _fill_given_axes(ax, picture, look, first, frames[first])
-            ax.set(xlabel=x_label, ylabel=y_label)
-            if note:
-                ax.set_title(note, loc="left", fontsize=font_size(SMALL))
-            if entries := _choose_entries(key, look.hue, options):
-                ax.legend(entries.values(), entries.keys(), title=key_title, columnspacing=1, borderpad=0)
-            keep_as_text(ax, but=formulas)
-            add_cautions(ax, cautions)
-
+        drawn = _draw_panels(picture, look, cautions, ax=ax, width=width, options=options)
     if ax is not None:
         fit_axes(ax)
         marks.drop_crowded_annotations([ax])
@@ -84,13 +61,45 @@ def draw_picture(
     return cast("FacetGrid | Axes", drawn)
 
 
-def _fill_given_axes(ax: "Axes", picture: Picture, look: Look, y: str, frame: pd.DataFrame) -> dict[str, Any]:
-    """Draw all rows on the user's Axes as `_fill_panel` does. Warn if this moves the levels of earlier marks."""
+def _draw_panels(
+    picture: Picture,
+    look: Look,
+    cautions: Sequence[str],
+    *,
+    ax: "Axes | None",
+    width: float | None,
+    options: Mapping[str, Any],
+) -> Any:
+    frames = {y: _tabulate_points(picture, y, look) for y in picture.estimates}
+    note = _join_notes(picture)
+    first = next(iter(frames))
+    x_label = str(name_time(picture.result.runs) if look.along is None else look.along.heading)
+    y_label = str(picture.estimates[first].title) if len(frames) == 1 else ""
+    key_title = "" if look.hue is None else str(look.hue.heading)
+
+    if ax is None:
+        grid = _build_grid(picture, look, frames, width, options)
+        with _close_after_refusal(grid):
+            key = _fill_grid(grid, picture, look, frames)
+        grid.finish(x_label, y_label, note, _choose_entries(key, look.hue, options), key_title)
+        add_cautions(grid.figure, cautions)
+        marks.drop_crowded_annotations(grid.figure.axes)
+        return grid
+
+    formulas = formulas_in(ax)
+    all_rows = np.ones(len(frames[first]), dtype=bool)
     earlier_names = _locate_named_levels(ax)
-    key = _fill_panel(ax, picture, look, y, frame, np.ones(len(frame), dtype=bool))
+    key = _fill_panel(ax, picture, look, first, frames[first], all_rows)
     if not earlier_names <= _locate_named_levels(ax):
         getLogger(__name__).warning(_MOVED_LEVELS)
-    return key
+    ax.set(xlabel=x_label, ylabel=y_label)
+    if note:
+        ax.set_title(note, loc="left", fontsize=font_size(SMALL))
+    if entries := _choose_entries(key, look.hue, options):
+        ax.legend(entries.values(), entries.keys(), title=key_title, columnspacing=1, borderpad=0)
+    keep_as_text(ax, but=formulas)
+    add_cautions(ax, cautions)
+    return ax
 
 
 def _locate_named_levels(ax: "Axes") -> set[tuple[str, float]]:
@@ -129,20 +138,26 @@ def _build_grid(
     return Panels(data, factors, width, options, look.along, rows_first=roles.rows_first)
 
 
+@contextmanager
+def _close_after_refusal(grid: Panels) -> Iterator[None]:
+    """Close the figure if this block raises InputError. A notebook would otherwise show its empty panels."""
+    try:
+        yield
+    except InputError:
+        plt.close(grid.figure)
+        raise
+
+
 def _fill_grid(
     grid: Panels, picture: Picture, look: Look, frames: Mapping[str, pd.DataFrame]
 ) -> dict[str, Any]:
     """Draw each result in its panels, and return the mark of each group by its label."""
     key: dict[str, Any] = {}
-    try:
-        for y, frame in frames.items():
-            for ax, rows in grid.parts(frame):
-                is_of_other_result = len(frames) > 1 and not rows.any()
-                if not is_of_other_result:
-                    key |= _fill_panel(ax, picture, look, y, frame, rows)
-    except InputError:
-        plt.close(grid.figure)  # a notebook would otherwise show its empty panels
-        raise
+    for y, frame in frames.items():
+        for ax, rows in grid.parts(frame):
+            is_of_other_result = len(frames) > 1 and not rows.any()
+            if not is_of_other_result:
+                key |= _fill_panel(ax, picture, look, y, frame, rows)
     return key
 
 

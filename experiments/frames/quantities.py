@@ -1,10 +1,9 @@
 """Quantities that combine several columns of a run. Those that are headline results become columns of the runs."""
 
-import shlex
 from collections.abc import Callable, Collection
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-import numpy as np
+from .final_error import compute_final_error
 
 if TYPE_CHECKING:
     from pandas import DataFrame, Series
@@ -16,9 +15,6 @@ JUDGED = ("agreement", "validity", "integrity", "termination")
 
 UNRESERVED = frozenset({"served_share", "succeeded", "final_error"})
 """The quantities that give way to a user's reporter with the same name."""
-
-
-_DEFAULT_TOLERANCE = 1e-6  # of the opinion models; runs have the column only if the user has set it
 
 
 class Quantity(NamedTuple):
@@ -131,28 +127,6 @@ def _compute_served_share(runs: "DataFrame") -> "Series[float]":
     return share.mask(is_unsafe, 0.0)
 
 
-def _compute_final_error(runs: "DataFrame") -> "Series[float]":
-    """Return the root mean square distance of the final honest opinions from their initial mean."""
-    has_means = {"initial_mean", "final_mean"} <= {*runs.columns}  # vectors store only the distance
-    shift = runs["final_mean"] - runs["initial_mean"] if has_means else runs["shift"]
-
-    placements = runs["traitor_nodes"]
-    counts = {names: _count_names(names) for names in placements.dropna().unique()}
-    honest = runs["nodes"].astype(float) - placements.map(counts).astype(float).fillna(0)
-    spread = runs["final_disagreement"].astype(float) / honest**0.5
-
-    error: Any = np.hypot(shift.astype(float), spread)
-    tolerance = runs["tolerance"].astype(float) if "tolerance" in runs.columns else _DEFAULT_TOLERANCE
-    rounded: Series[float] = error.mask(error <= tolerance, 0.0)
-    return rounded
-
-
-def _count_names(names: str) -> int:
-    """Return the number of parties in a list of names. `shlex` is slow, so it reads only the lists with quotes."""
-    has_quotes = "'" in names or '"' in names
-    return len(shlex.split(names) if has_quotes else names.split())
-
-
 COMBINED: dict[str, Quantity] = {
     "served_share": Quantity(
         "Commands served within the limit",
@@ -175,7 +149,7 @@ COMBINED: dict[str, Quantity] = {
     "final_error": Quantity(
         "Distance from the honest mean",
         ("final_disagreement", "nodes", "traitor_nodes", "average"),
-        _compute_final_error,
+        compute_final_error,
         is_share=False,
         is_distance=True,
         meaning="root mean square distance of the final honest opinions from their initial mean; it is positive even "

@@ -22,25 +22,22 @@ from ...models.records import Column, Detail
 from ...models.shares import SHARE
 from ..executors.packet import is_hidden_column
 from ..folders.file_names import FRAMES
-from ..folders.layout import Layout
-from ..folders.manifest import has_means
-from ..folders.manifest_keys import Manifest
 from ..folders.open_folder import OpenFolder, PickledState
-from ..folders.shards import find_undeclared_columns, read_frame, read_run_numbers_and_statuses
+from ..folders.shards import (
+    find_undeclared_columns,
+    read_frame,
+    read_run_numbers_and_statuses,
+)
 from ..folders.stored_cautions import read_run_cautions
 from ..maintenance.verifying import report_lost_runs, report_stray_shard_files
 from ..user_code.loading import find_known_model
 from .bounds import declare_shares
 from .column_owners import note_inherited_columns
-from .derived import add_derived_columns, list_derived_quantities
+from .completing import complete_runs_frame, needs_legacy_witnesses_column
 from .gain_changes import add_gain_changes, describe_changes, find_baselines, has_gain_changes
 from .honest_means import append_honest_means, list_stored_names
 from .mesa_tables import unpack_tables
-from .outcomes import fill_idle_runs
 from .populations import Populations
-from .proven_zeros import LEDGER_MODEL, note_ledger_code
-from .quantities import UNRESERVED
-from .rivals import fill_played_rivals
 from .truth_values import convert_truth_columns
 from .unanswered import has_llm_negotiation_columns
 
@@ -93,7 +90,7 @@ class StoredFrames(OpenFolder):
             runs = self._read_frame("runs")
         else:
             runs, hidden = self._read_stored_frame("runs")
-            runs = _complete_runs_frame(runs, self.manifest, self._layout)
+            runs = complete_runs_frame(runs, self.manifest, self._layout)
             runs = append_honest_means(self._append_gain_changes(runs, hidden), hidden)
             self._note_populations(runs, hidden)
             report_stray_shard_files(self.folder)
@@ -152,7 +149,7 @@ class StoredFrames(OpenFolder):
     @property
     def _has_witnesses_alias(self) -> bool:
         """Whether `runs` repeats `affected` under its released name, which no factor or result needs."""
-        return _needs_legacy_witnesses_column(self._layout)
+        return needs_legacy_witnesses_column(self._layout)
 
     @cached_property
     def steps(self) -> "pd.DataFrame":
@@ -293,27 +290,3 @@ class StoredFrames(OpenFolder):
 
 def _rank_status(status: str) -> tuple[bool, str]:
     return status != "ok", status
-
-
-def _complete_runs_frame(runs: "pd.DataFrame", manifest: Manifest, layout: Layout) -> "pd.DataFrame":
-    """Return the stored frame of runs as users see it."""
-    runs = fill_idle_runs(runs, has_means=has_means(manifest))
-    runs = fill_played_rivals(runs, layout.replicates)
-
-    model_class = find_known_model(layout.model)
-    headlines = manifest["plan"].get("headlines", ()) if model_class is None else model_class.headlines
-    reported = UNRESERVED.intersection(layout.columns.get("parties", ()))
-    headlines = [name for name in headlines if name not in reported]
-    runs = add_derived_columns(runs, list_derived_quantities(layout.columns["runs"], headlines))
-
-    if _needs_legacy_witnesses_column(layout) and "affected" in runs and "witnesses" not in runs:
-        runs["witnesses"] = runs["affected"]
-    if layout.model == LEDGER_MODEL:
-        note_ledger_code(runs, manifest["identity"]["code"])
-    return runs
-
-
-def _needs_legacy_witnesses_column(layout: Layout) -> bool:
-    """Return whether the frame of runs repeats `affected` under its released name, which no factor or result needs."""
-    columns = layout.columns["runs"]
-    return "affected" in columns and "witnesses" not in (*columns, *layout.design.levels)

@@ -29,9 +29,19 @@ from ..folders.manifest import read_manifest_and_layout
 from ..folders.manifest_keys import Manifest
 from ..folders.refusal import CannotContinueError
 from ..folders.shards import read_run_numbers_and_statuses, read_shards
-from . import corrections
 from .affected_runs import has_ignored_entries
-from .corrections import CORRECTIONS, Correction, has_lost_control_seats
+from .corrections import (
+    ANY,
+    CORRECTIONS,
+    DEFAULT_SCENARIO,
+    FILES,
+    MESA,
+    NESTED,
+    OWN_CODE,
+    SOCIETY,
+    Correction,
+    has_lost_control_seats,
+)
 from .inner_settings import has_wrong_inner_settings
 from .inputs import are_read_differently
 from .old_seeds import warn_of_old_seeds
@@ -84,9 +94,8 @@ def check_same_corrections(
     _check_corrections_of_user_code(folder, manifest, layout, plan, overwrite=overwrite)
     warn_of_old_seeds(folder, layout, plan)
 
-    remaining = [correction for correction in missing if correction.model != corrections.OWN_CODE]
-    concern_only_storage = all(correction.model == corrections.MESA for correction in remaining)
-    if issubclass(plan.model, MesaModel) and concern_only_storage:
+    remaining = [correction for correction in missing if correction.model != OWN_CODE]
+    if issubclass(plan.model, MesaModel) and all(correction.model == MESA for correction in remaining):
         if remaining:
             _warn_of_collections_as_text(folder, layout, remaining)
         return
@@ -115,26 +124,26 @@ def _check_corrections_of_user_code(
         raise _build_refusal(folder, CORRECTIONS[min(needed)])
 
 
-def _warn_of_collections_as_text(folder: Path, layout: Layout, missing: list[Correction[Any]]) -> None:
+def _warn_of_collections_as_text(folder: Path, layout: Layout, corrections: list[Correction[Any]]) -> None:
     if columns := collections_in(folder, layout):
         _LOG.warning(
             "%s has runs from before a correction of accord, which stored %s as text; only in new runs, %s; to "
             "compute all runs again, repeat the sweep with another folder",
             folder,
             ", ".join(columns),
-            "; ".join(correction.meaning for correction in missing),
+            "; ".join(correction.meaning for correction in corrections),
         )
 
 
 def _check_corrections_of_model(
-    folder: Path, layout: Layout, plan: Plan, missing: list[Correction[Any]]
+    folder: Path, layout: Layout, plan: Plan, corrections: list[Correction[Any]]
 ) -> None:
     """Raise InputError if one of the corrections concerns a scenario of the sweep, and may affect its stored runs."""
     scenarios = list(scenarios_of(plan))
-    for correction in missing:
-        if correction.model == corrections.MESA:  # it changed only how values are stored
+    for correction in corrections:
+        if correction.model == MESA:  # it changed only how values are stored
             continue
-        if correction.model == corrections.ANY:  # it changed how the inputs of all models are read
+        if correction.model == ANY:  # it changed how the inputs of all models are read
             is_affected = are_read_differently(folder, layout, plan)
         else:
             is_concerned = any(map(correction.concerns, scenarios))
@@ -171,21 +180,20 @@ def _build_refusal(folder: Path, correction: Correction[Any]) -> CannotContinueE
 def _list_missing_corrections(manifest: Manifest, plan: Plan) -> list[Correction[Any]]:
     """Return the corrections of a plan's model and frames that the runs in a folder lack."""
     # collect the names and the groups under which a correction can list this model
-    is_mesa_model = issubclass(plan.model, MesaModel)
-    if is_mesa_model:
-        models = [corrections.OWN_CODE, corrections.MESA]
+    if issubclass(plan.model, MesaModel):
+        models = [OWN_CODE, MESA]
     else:
-        models = [corrections.OWN_CODE, get_public_name(plan.model), corrections.ANY, corrections.FILES]
+        models = [OWN_CODE, get_public_name(plan.model), ANY, FILES]
     if issubclass(plan.model, SocietyRun):
-        models.append(corrections.SOCIETY)
+        models.append(SOCIETY)
     model_class: type = getattr(plan.model, "mesa_class", plan.model)
     # accord adds this method to each class that it observes, so here it observes both a class and one of its bases
     is_observed_twice = sum("stop_from_outside" in vars(base) for base in model_class.__mro__) > 1
     if is_observed_twice:
-        models.append(corrections.NESTED)
+        models.append(NESTED)
     parameters = {*plan.constants, *plan.design.levels}
-    if is_mesa_model and inspect_constructor(model_class).depends_on_default_scenario(parameters):
-        models.append(corrections.DEFAULT_SCENARIO)
+    if MESA in models and inspect_constructor(model_class).depends_on_default_scenario(parameters):
+        models.append(DEFAULT_SCENARIO)
 
     included = manifest.get("corrections", ())
     lacking = [correction for name, correction in CORRECTIONS.items() if name not in included]

@@ -9,7 +9,6 @@ If runs change a value that accord cannot restore, they are repeated only if the
 from collections.abc import Collection, Iterator
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
-from numbers import Real
 from pathlib import Path
 from time import perf_counter
 from typing import Literal
@@ -20,8 +19,6 @@ from numpy.typing import NDArray
 from ...core.errors import InputError, shorten_text
 from ...core.generator_states import STATE_COLUMNS
 from ...core.side_effects import SideEffectError
-from ...models.declarations import TRAITOR_COUNTS
-from ...models.shares import SHARE
 from ..designs.design import Design
 from ..designs.plan import Plan
 from ..executors.block import isolate_repeat
@@ -35,6 +32,7 @@ from ..folders.shard_tables import Tables, tables_of
 from ..folders.shards import read_run_numbers_and_statuses, read_table
 from .origins import FILE, INCOMPLETE, VALUE, list_names_without_full_checksum
 from .provenance import fingerprint_accord_code
+from .repeat_order import count_levels, cover_levels
 from .table_differences import find_difference
 
 __all__ = ["Repeat", "chosen_runs", "find_unrestorable_values", "guard_runs", "repeat_stored_runs"]
@@ -150,8 +148,8 @@ def repeat_stored_runs(
         )
 
     points = places[kept // layout.replicates]
-    repeated_levels = _count_levels(plan.design, np.array([*runs]) // plan.replicates)
-    found.covers_levels = repeated_levels == _count_levels(plan.design, points[points >= 0])
+    repeated_levels = count_levels(plan.design, np.array([*runs]) // plan.replicates)
+    found.covers_levels = repeated_levels == count_levels(plan.design, points[points >= 0])
     return found
 
 
@@ -246,47 +244,12 @@ def _choose_places(
     if len(candidates) <= _MOST // 5 and seconds[candidates].sum() <= budget:
         return [*candidates]
 
-    queue = candidates[_cover_levels(design, points[candidates])]
+    queue = candidates[cover_levels(design, points[candidates])]
     if len(queue) > _MOST // 5:  # in a sample, each point has its own levels
         queue = queue[np.unique(np.linspace(0, len(queue) - 1, few).round().astype(int))]
     queue = np.append(queue, candidates[0])  # the first run reveals a state that carries over between runs
     in_time = queue[seconds[queue].cumsum() <= budget]
     return sorted({queue[0], *in_time})
-
-
-def _cover_levels(design: Design, points: Numbers) -> NDArray[np.intp]:
-    """Return positions in `points` that include each of their levels, beginning with the most traitors.
-
-    Time is short, so the settings that are most likely to reveal a change come first.
-    Runs without traitors come last, because they leave out the part of the user's code that lies.
-    """
-    design = design.merge_equal_levels()
-    order = np.argsort(_rate_treachery(design, points), kind="stable")[::-1]
-    ranks = {0}
-    for indices in design.find_level_indices(points[order]).values():
-        _, first_ranks = np.unique(indices, return_index=True)
-        ranks.update(first_ranks.tolist())
-    return order[sorted(ranks)]
-
-
-def _count_levels(design: Design, points: Numbers) -> int:
-    """Return the number of different levels at some points, summed over the factors."""
-    indices_by_factor = design.merge_equal_levels().find_level_indices(points)
-    return sum(len(np.unique(indices)) for indices in indices_by_factor.values())
-
-
-def _rate_treachery(design: Design, points: Numbers) -> NDArray[np.float64]:
-    """Return a number for each point that grows with its traitors. An honest conduct ranks below all others."""
-    indices = design.find_level_indices(points)
-    ratings = np.zeros(len(points))
-    for factor in indices.keys() & {SHARE, *TRAITOR_COUNTS.values()}:
-        amounts = [float(level) if isinstance(level, Real) else 0.0 for level in design.levels[factor]]
-        ratings += np.array(amounts)[indices[factor]]
-
-    if "conduct" in indices:
-        is_honest = np.array([str(level) == "honest" for level in design.levels["conduct"]])
-        ratings[is_honest[indices["conduct"]]] -= ratings.max() + 1
-    return ratings
 
 
 def _list_ignored_columns(manifest: Manifest, layout: Layout, *, follows_edit: bool) -> set[str]:

@@ -1,12 +1,8 @@
 """Traitors in negotiations: their false reservation values and false bids.
 
-A traitor is a dishonest party, and its conduct defines how it lies. The traitor claims a profile, which may be false.
-Some conducts also change the traitor's bids: they choose the utility that the traitor asks for, and the traitor offers
-an outcome that is worth at least this utility.
-
-A traitor usually claims a false reservation value, and keeps its utilities. In the domain `trade`, `misreport` claims a
-false value or cost instead, which shifts all utilities. The two kinds of claim accept the same prices, but they differ
-under discounting, so `bluff` and `shill` then claim a false value or cost, too.
+A traitor is a dishonest party, and its conduct defines how it lies. The traitor claims a profile, which may be false;
+see `claims.py`. Some conducts also change the traitor's bids: they choose the utility that the traitor asks for, and
+the traitor offers an outcome that is worth at least this utility.
 
 A false claim is never caught. A traitor is caught only if it defaults on a deal, cites an unsigned offer, or has a
 conduct that can be silent and leaves without an offer. With `single-text`, only the conduct `silent` counts as silence,
@@ -14,7 +10,6 @@ and only if the session has no deal.
 """
 
 from collections.abc import Collection, Sequence
-from dataclasses import replace
 from itertools import chain
 
 import numpy as np
@@ -24,16 +19,12 @@ from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.fair import Fair
 from ...agents.bargaining.view import Act, Answer, SessionResult, View
-from ...agents.conducts import Claims, Conduct
+from ...agents.conducts import Conduct
 from ...agents.conducts import View as Quoting
 from ...agents.conducts._crashes import changes_quotes, crashes_after, resolve_crash
-from ...agents.conducts.bluff import Bluff
-from ...agents.conducts.misreport import Misreport
-from ...agents.conducts.ring import Ring
-from ...agents.conducts.shill import Shill
 from ...core.fields import Proportion
+from .claims import claim_profiles
 from .domains import Domain
-from .domains.trade import Trade
 
 __all__ = ["Lying", "apply_lies"]
 
@@ -65,7 +56,7 @@ def apply_lies(
     # A false price would change the questions to a speaker, and so make its recorded answers useless.
     has_speakers = any(tactic.speaks for tactic in chain(*tactics))
     true = [profiles[session][seat] for session, seat in places]
-    lies = _claim_profiles(conduct, true, domain, bluffs_as_prices=is_discounted and not has_speakers)
+    lies = claim_profiles(conduct, true, domain, bluffs_as_prices=is_discounted and not has_speakers)
 
     claimed = [list(session) for session in profiles]
     for (session, seat), profile in zip(places, lies, strict=True):
@@ -84,62 +75,6 @@ def apply_lies(
                 honest = honest.overruled()
             played[session][seat] = Lying(honest=honest, accept=honest.accept, conduct=conduct, turn=turn)
     return played, claimed
-
-
-def _claim_profiles(
-    conduct: Conduct, true: list[Profile], domain: Domain | None, *, bluffs_as_prices: bool
-) -> list[Profile]:
-    """Return the profiles that traitors claim. Each part of a conduct changes the claims of the part before it."""
-    has_unequal_limits = isinstance(domain, Trade) and (domain.is_random or domain.reads_limits)
-    claimed = true
-    for single in conduct.singles:
-        # A user's subclass of `Bluff` or `Shill` was written for reservation values.
-        claims_price = isinstance(single, Misreport) or (bluffs_as_prices and type(single) in (Bluff, Shill))
-        if isinstance(domain, Trade) and claims_price:
-            claimed = _claim_limits(single, domain, claimed)
-        elif isinstance(single, Ring) and type(single).claim is Ring.claim and has_unequal_limits:
-            claimed = _withdraw_weak_members(single, claimed)
-        elif single.defines("claim"):
-            claimed = _claim_reservations(single, true, claimed)
-    return claimed
-
-
-def _withdraw_weak_members(ring: Ring, profiles: list[Profile]) -> list[Profile]:
-    """Let only the buyers and sellers with the greatest possible gains bargain. The others demand their best price."""
-    gains = np.array([profile.best - profile.reservation for profile in profiles])
-    active = set(np.argsort(-gains, kind="stable")[: ring.active].tolist())
-    return [
-        profile if member in active else replace(profile, reservation=max(profile.best, 0.0))
-        for member, profile in enumerate(profiles)
-    ]
-
-
-def _claim_reservations(conduct: Conduct, true: list[Profile], profiles: list[Profile]) -> list[Profile]:
-    """Return the profiles with the reservation values that a conduct claims. `true` has the profiles without lies."""
-    reservations = [profile.reservation for profile in true]
-    least_utilities = [profile.utilities.min() for profile in profiles]
-    greatest_utilities = [profile.best for profile in profiles]
-    claims = Claims(
-        truth=np.array([profile.reservation for profile in profiles]),
-        buys=np.zeros(len(profiles), dtype=np.bool_),
-        low=np.minimum(least_utilities, reservations),
-        high=np.maximum(greatest_utilities, reservations),
-    )
-    claimed = zip(profiles, conduct.claim(claims).tolist(), strict=True)
-    return [replace(profile, reservation=reservation) for profile, reservation in claimed]
-
-
-def _claim_limits(conduct: Conduct, trade: Trade, profiles: list[Profile]) -> list[Profile]:
-    """Return the profiles of buyers and sellers with the values and costs that a conduct claims."""
-    limits = np.array([trade.limit(profile) for profile in profiles])
-    claims = Claims(
-        truth=limits,
-        buys=np.array([profile.name == "buyer" for profile in profiles], dtype=np.bool_),
-        low=np.minimum(limits, trade.ends[0]),
-        high=np.maximum(limits, trade.ends[1]),
-    )
-    claimed = zip(profiles, conduct.claim(claims).tolist(), strict=True)
-    return [trade.with_limit(profile, limit) for profile, limit in claimed]
 
 
 class Lying(Tactic):

@@ -48,13 +48,11 @@ from .session import Discounting
 from .split_cautions import list_split_cautions
 from .tactics import OwnTactics
 from .tactics import choice as own_tactics
+from .used_limits import ROLE_OF_LIMIT, replace_unused_limits
 
 __all__ = ["NegotiationScenario"]
 
 # Since Python 3.14, annotations are evaluated after the class body, in which the field `tactics` hides the catalogue.
-_ROLE_OF_LIMIT = {"domain.value": 0, "domain.cost": 1}
-"""The role that needs each parameter of a trade: 0 is the buyer, and 1 the seller."""
-
 _TacticChoice = Annotated[Tactic, *tactics.choice]
 
 
@@ -163,7 +161,7 @@ class NegotiationScenario(DealingScenario):
         return seating.network, seating.node_roles
 
     def _is_limit(self, field: str) -> bool:
-        return field in _ROLE_OF_LIMIT and isinstance(self.domain, Trade)
+        return field in ROLE_OF_LIMIT and isinstance(self.domain, Trade)
 
     def _allows_gaps(self, field: str) -> bool:
         """Also allow empty values and costs here, because only `_list_node_entries` knows which ones are needed."""
@@ -177,7 +175,7 @@ class NegotiationScenario(DealingScenario):
             return entries
 
         if roles := assign_roles(self.roles, network, self.domain):
-            entries = _replace_unused_limits(entries, roles, _ROLE_OF_LIMIT[name])
+            entries = replace_unused_limits(entries, roles, ROLE_OF_LIMIT[name])
         if self.table is not None and self.table.roster.column(part.attribute):
             check_answers(network.node_labels, entries, part.attribute, self.table.roster.name)
         return entries
@@ -487,19 +485,3 @@ class NegotiationScenario(DealingScenario):
 def _count_sessions(seating: Seating) -> NDArray[np.intp]:
     """Return the number of sessions of each party, (n,)."""
     return np.bincount(np.ravel(seating.seats).astype(np.intp), minlength=seating.network.n)
-
-
-def _replace_unused_limits(entries: Sequence[Any], roles: Sequence[int], role: int) -> Sequence[Any]:
-    """Return the entry of each node, with a copy of a used entry for the nodes that have another role.
-
-    The cells of these nodes can then be empty, and cannot widen the price range. None stands for an empty cell.
-
-    >>> _replace_unused_limits([80, None, 62, 5000], roles=[0, 1, 0, 1], role=0)
-    [80, 80, 62, 80]
-    """
-    pairs = list(zip(entries, roles, strict=True))
-    of_role = [entry for entry, own_role in pairs if own_role == role]
-    used = [entry for entry in of_role if entry is not None]
-    if not used:
-        return entries
-    return [entry if own_role == role else used[0] for entry, own_role in pairs]

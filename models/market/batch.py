@@ -107,6 +107,16 @@ class Runs:
         ]
 
 
+class _CompiledTraders(NamedTuple):
+    """The strategies of both sides, with their memories and random numbers. The first axis of each array is the run."""
+
+    buying: Form
+    selling: Form
+    buyer_memories: Values
+    seller_memories: Values
+    coins: NDArray[np.uint64]
+
+
 class _Tape(NamedTuple):
     """What the compiled loop has recorded."""
 
@@ -228,13 +238,12 @@ def _hold_auctions(
     if traders is None:
         return None
 
-    buyers, sellers, coins = traders
     buying, selling = scenario.sides
     rules = loops.Rules(
-        quote_bid=buyers.quote,
-        hear_bid=buyers.hear,
-        quote_ask=sellers.quote,
-        hear_ask=sellers.hear,
+        quote_bid=traders.buying.quote,
+        hear_bid=traders.buying.hear,
+        quote_ask=traders.selling.quote,
+        hear_ask=traders.selling.hear,
         is_shared=buying == selling,
         learns=buying.learns or selling.learns,
         clear=cast("ContinuousDoubleAuction", scenario.institution).clear,
@@ -247,7 +256,9 @@ def _hold_auctions(
 
     turns = _start_streams(seeds, Purpose.SCHEDULE, 1)
     deals = np.empty((len(seeds), scenario.held_periods, most_deals, loops.DEAL_FIELDS))
-    counts = loops.markets(rules, buyers.memory, sellers.memory, claims, turns, coins, deals)
+    counts = loops.markets(
+        rules, traders.buyer_memories, traders.seller_memories, claims, turns, traders.coins, deals
+    )
     shout_counts, deal_counts = np.moveaxis(counts, -1, 0)
     return _Tape(deals, deal_counts, shout_counts)
 
@@ -330,11 +341,8 @@ def _start_streams(seeds: Sequence[Seed], purpose: Purpose, most: int) -> NDArra
 
 def _compile_traders(
     sides: tuple[Trader, Trader], seats: Seats, seeds: Sequence[Seed]
-) -> tuple[Form, Form, NDArray[np.uint64]] | None:
-    """Return the buyers, the sellers and their random numbers; None if the compiled loop cannot run their strategies.
-
-    The first axis of the memories and of the random numbers is the run.
-    """
+) -> _CompiledTraders | None:
+    """Return the traders at the start of each run; None if the compiled loop cannot run their strategies."""
     buying, selling = sides
     draws_at_a_time = 2 * seats.n if buying.learns or selling.learns else 1  # see `Form.hear`
 
@@ -356,9 +364,13 @@ def _compile_traders(
         coins.append(read(rng, draws_at_a_time))
 
     buyer_forms, seller_forms = zip(*forms, strict=True)
-    buyers = buyer_forms[0]._replace(memory=np.stack([form.memory for form in buyer_forms]))
-    sellers = seller_forms[0]._replace(memory=np.stack([form.memory for form in seller_forms]))
-    return buyers, sellers, np.asarray(coins)
+    return _CompiledTraders(
+        buying=buyer_forms[0],
+        selling=seller_forms[0],
+        buyer_memories=np.stack([form.memory for form in buyer_forms]),
+        seller_memories=np.stack([form.memory for form in seller_forms]),
+        coins=np.asarray(coins),
+    )
 
 
 class _Deals:

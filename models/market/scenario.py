@@ -18,7 +18,6 @@ from ...agents.reputation.rules.accusers import Accusers
 from ...agents.reputation.rules.none import NoMemory
 from ...agents.trader import Buyer, Seller
 from ...core.by_party import PerParty
-from ...core.cautions import Caution
 from ...core.errors import InputError, shorten_text
 from ...core.fields import Proportion
 from ...core.loop_cache import Loops
@@ -48,6 +47,7 @@ from .session import does_conduct_fit_loops
 from .setup import everybody, seat_traders_and_name_nodes
 from .strategies import BY_NAME, BY_SHARE, Mix, OwnStrategies
 from .supply_demand import Schedules
+from .table_values import USE_VALUATION, generate_value_cautions
 from .ticks import permitted
 from .trader_cautions import generate_trader_cautions
 from .valuations import Valuation, valuations
@@ -59,8 +59,6 @@ __all__ = ["MarketScenario"]
 
 _DRAWS = 20
 _MOST_TICKS = 2.0**52  # limit for prices, because larger numbers of ticks would be rounded
-_VALUE_HINT = "give values and costs as valuation=TABLE, with the columns trader, side and value"
-_COLUMNS_WITH_VALUES = ("value", "valuation", "cost", "limit")
 
 
 class MarketScenario(DealingScenario, FittedScenario):
@@ -415,21 +413,12 @@ class MarketScenario(DealingScenario, FittedScenario):
         ]
 
     def _generate_table_cautions(self) -> Iterator[str]:
-        """Yield a caution if the default valuation ignores a column of parties that seems to have values or costs."""
-        if self.table is None or "valuation" in self.model_fields_set:
-            return
-        unread = self._unread([*self._joined().columns], ())
-        ignored = [name for name in unread if name.lower().removesuffix("s") in _COLUMNS_WITH_VALUES]
-        if ignored:
-            yield Caution.decisive(
-                "valuation",
-                f"the market uses the default valuation, and ignores the column {ignored[0]} of parties; {_VALUE_HINT}",
-                plain="the traders have default values and costs, and not those in the data",
-            )
+        if self.table is not None and "valuation" not in self.model_fields_set:
+            yield from generate_value_cautions(self._unread([*self._joined().columns], ()))
 
     def _advise_on_unread_columns(self) -> str:
         advice = super()._advise_on_unread_columns()
-        return advice if isinstance(self.valuation, Tabulated) else f"{advice}, but {_VALUE_HINT}"
+        return advice if isinstance(self.valuation, Tabulated) else f"{advice}, but {USE_VALUATION}"
 
     def count_planned_steps(self) -> dict[str, int]:
         """Return one step for each period."""

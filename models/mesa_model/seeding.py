@@ -13,24 +13,21 @@ from contextvars import ContextVar
 from functools import cache, wraps
 from hashlib import sha256
 from numbers import Integral
-from random import Random, SystemRandom
-from threading import RLock
+from random import Random
 from typing import Any
 
 import mesa
 import numpy as np
-from numpy.random import bit_generator
 
 from ...core.context_variables import set_in_block
 from ...core.generator_states import reaches_block
 from ..mesa_bridge.versions import MesaScenario
+from .unseeded import UnseededGenerators
 
 __all__ = ["Seeding"]
 
 _ACTIVE: ContextVar["Seeding | None"] = ContextVar("seeding", default=None)
 _OFFERED = "seed_of_accord"  # an attribute of the model, which may call its constructor again during the run
-_WATCHING = RLock()  # only one thread watches for unseeded generators at a time
-_watchers: list["UnseededGenerators"] = []
 
 
 class Seeding:
@@ -181,72 +178,3 @@ def _compute_checksum(value: Any) -> int:
 def _began_with(generator: Random, seed: int) -> bool:
     """Return whether a generator is near the start of a seed's numbers. `Random` does not remember its seed."""
     return reaches_block([Random(seed)], generator.getstate()[1][:-1])  # noqa: S311
-
-
-class UnseededGenerators:
-    """The generators that were created without a seed inside `watch`.
-
-    The state of `Random()` looks like that of `Random(seed + 1)`. accord therefore watches how generators get their
-    seeds while a user's constructor runs. Their numbers stay the same.
-    """
-
-    def __init__(self) -> None:
-        self._plain: dict[int, Random] = {}  # by id; the reference prevents that an id is used again
-        self._entropies: set[int] = set()  # the seeds that NumPy has taken from the operating system
-
-    def __contains__(self, generator: Any) -> bool:
-        if isinstance(generator, np.random.RandomState):
-            bits = generator._bit_generator
-        elif isinstance(generator, np.random.Generator):
-            bits = generator.bit_generator
-        else:
-            return isinstance(generator, SystemRandom) or id(generator) in self._plain
-
-        entropy = getattr(bits.seed_seq, "entropy", None)
-        return isinstance(entropy, int) and entropy in self._entropies
-
-    @contextmanager
-    def watch(self) -> Iterator[None]:
-        """Note the unseeded generators that the block creates, unless another thread is already watching."""
-        if not _WATCHING.acquire(blocking=False):
-            yield
-            return
-        _wrap_seeding()
-        _watchers.append(self)
-        try:
-            yield
-        finally:
-            _watchers.pop()
-            _WATCHING.release()
-
-
-@cache
-def _wrap_seeding() -> None:
-    """Wrap the functions for good. Python 3.13 and later stop optimising a class after about a thousand changes."""
-    set_seed = Random.seed
-    set_state = Random.setstate
-    draw_entropy = vars(bit_generator)["randbits"]
-
-    @wraps(set_seed)
-    def note_seed(self: Random, a: Any = None, version: int = 2) -> None:
-        for watcher in _watchers:
-            watcher._plain.pop(id(self), None)
-            if a is None:
-                watcher._plain[id(self)] = self
-        set_seed(self, a, version)
-
-    @wraps(set_state)
-    def note_state(self: Random, state: Any) -> None:  # a copy begins as an unseeded generator
-        for watcher in _watchers:
-            watcher._plain.pop(id(self), None)
-        set_state(self, state)
-
-    def note_entropy(bits: int) -> int:
-        entropy: int = draw_entropy(bits)
-        for watcher in _watchers:
-            watcher._entropies.add(entropy)
-        return entropy
-
-    for name, wrapper in {"seed": note_seed, "setstate": note_state}.items():
-        setattr(Random, name, wrapper)
-    vars(bit_generator)["randbits"] = note_entropy

@@ -16,7 +16,7 @@ from accord.experiments.designs.design import grid
 from accord.experiments.executors import block
 from accord.experiments.user_code import repeats
 from accord.experiments.user_code.joined_files import find_joined_files
-from accord.experiments.user_code.repeats import _cover_levels
+from accord.experiments.user_code.repeat_order import cover_levels
 
 from ...latex_texts import read_comments, read_note, read_rows
 
@@ -94,7 +94,7 @@ def test_the_most_traitors_are_repeated_first_within_the_limits(clock, seconds, 
 
 def test_an_honest_control_is_not_repeated_first():
     design = grid({"traitors": [3, 1], "conduct": ["bluff", "honest"]})
-    assert _cover_levels(design, np.arange(4)).tolist() == [0, 2, 1]
+    assert cover_levels(design, np.arange(4)).tolist() == [0, 2, 1]
 
 
 def test_an_edit_that_changes_a_repeat_is_refused():

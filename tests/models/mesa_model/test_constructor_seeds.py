@@ -11,7 +11,7 @@ import pytest
 from accord.agents import SettingWarning
 from accord.analysis.reports.report import write_report
 from accord.experiments import Result, Study
-from accord.models.mesa_model.seeding import UnseededGenerators
+from accord.models.mesa_model.unseeded import UnseededGenerators
 
 ACTIONS = {
     "numpy": lambda model, seed: np.random.seed(42),

@@ -1,0 +1,35 @@
+"""The final error of an opinion model, which follows from the stored mean and disagreement."""
+
+import shlex
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+
+if TYPE_CHECKING:
+    from pandas import DataFrame, Series
+
+__all__ = ["compute_final_error"]
+
+_DEFAULT_TOLERANCE = 1e-6  # of the opinion models; runs have the column only if the user has set it
+
+
+def compute_final_error(runs: "DataFrame") -> "Series[float]":
+    """Return the root mean square distance of the final honest opinions from their initial mean."""
+    has_means = {"initial_mean", "final_mean"} <= {*runs.columns}  # vectors store only the distance
+    shift = runs["final_mean"] - runs["initial_mean"] if has_means else runs["shift"]
+
+    placements = runs["traitor_nodes"]
+    counts = {names: _count_names(names) for names in placements.dropna().unique()}
+    honest = runs["nodes"].astype(float) - placements.map(counts).astype(float).fillna(0)
+    spread = runs["final_disagreement"].astype(float) / honest**0.5
+
+    error: Any = np.hypot(shift.astype(float), spread)
+    tolerance = runs["tolerance"].astype(float) if "tolerance" in runs.columns else _DEFAULT_TOLERANCE
+    rounded: Series[float] = error.mask(error <= tolerance, 0.0)
+    return rounded
+
+
+def _count_names(names: str) -> int:
+    """Return the number of parties in a list of names. `shlex` is slow, so it reads only the lists with quotes."""
+    has_quotes = "'" in names or '"' in names
+    return len(shlex.split(names) if has_quotes else names.split())

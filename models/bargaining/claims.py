@@ -1,0 +1,77 @@
+"""The profiles that traitors claim in a negotiation.
+
+A traitor usually claims a false reservation value, and keeps its utilities. In the domain `trade`, `misreport` claims a
+false value or cost instead, which shifts all utilities. The two kinds of claim accept the same prices, but they differ
+under discounting, so `bluff` and `shill` then claim a false value or cost, too.
+"""
+
+from dataclasses import replace
+
+import numpy as np
+
+from ...agents.bargaining.profile import Profile
+from ...agents.conducts import Claims, Conduct
+from ...agents.conducts.bluff import Bluff
+from ...agents.conducts.misreport import Misreport
+from ...agents.conducts.ring import Ring
+from ...agents.conducts.shill import Shill
+from .domains import Domain
+from .domains.trade import Trade
+
+__all__ = ["claim_profiles"]
+
+
+def claim_profiles(
+    conduct: Conduct, true: list[Profile], domain: Domain | None, *, bluffs_as_prices: bool
+) -> list[Profile]:
+    """Return the profiles that traitors claim. Each part of a conduct changes the claims of the part before it."""
+    has_unequal_limits = isinstance(domain, Trade) and (domain.is_random or domain.reads_limits)
+    claimed = true
+    for single in conduct.singles:
+        # A user's subclass of `Bluff` or `Shill` was written for reservation values.
+        claims_price = isinstance(single, Misreport) or (bluffs_as_prices and type(single) in (Bluff, Shill))
+        if isinstance(domain, Trade) and claims_price:
+            claimed = _claim_limits(single, domain, claimed)
+        elif isinstance(single, Ring) and type(single).claim is Ring.claim and has_unequal_limits:
+            claimed = _withdraw_weak_members(single, claimed)
+        elif single.defines("claim"):
+            claimed = _claim_reservations(single, true, claimed)
+    return claimed
+
+
+def _withdraw_weak_members(ring: Ring, profiles: list[Profile]) -> list[Profile]:
+    """Let only the buyers and sellers with the greatest possible gains bargain. The others demand their best price."""
+    gains = np.array([profile.best - profile.reservation for profile in profiles])
+    active = set(np.argsort(-gains, kind="stable")[: ring.active].tolist())
+    return [
+        profile if member in active else replace(profile, reservation=max(profile.best, 0.0))
+        for member, profile in enumerate(profiles)
+    ]
+
+
+def _claim_reservations(conduct: Conduct, true: list[Profile], profiles: list[Profile]) -> list[Profile]:
+    """Return the profiles with the reservation values that a conduct claims. `true` has the profiles without lies."""
+    reservations = [profile.reservation for profile in true]
+    least_utilities = [profile.utilities.min() for profile in profiles]
+    greatest_utilities = [profile.best for profile in profiles]
+    claims = Claims(
+        truth=np.array([profile.reservation for profile in profiles]),
+        buys=np.zeros(len(profiles), dtype=np.bool_),
+        low=np.minimum(least_utilities, reservations),
+        high=np.maximum(greatest_utilities, reservations),
+    )
+    claimed = zip(profiles, conduct.claim(claims).tolist(), strict=True)
+    return [replace(profile, reservation=reservation) for profile, reservation in claimed]
+
+
+def _claim_limits(conduct: Conduct, trade: Trade, profiles: list[Profile]) -> list[Profile]:
+    """Return the profiles of buyers and sellers with the values and costs that a conduct claims."""
+    limits = np.array([trade.limit(profile) for profile in profiles])
+    claims = Claims(
+        truth=limits,
+        buys=np.array([profile.name == "buyer" for profile in profiles], dtype=np.bool_),
+        low=np.minimum(limits, trade.ends[0]),
+        high=np.maximum(limits, trade.ends[1]),
+    )
+    claimed = zip(profiles, conduct.claim(claims).tolist(), strict=True)
+    return [trade.with_limit(profile, limit) for profile, limit in claimed]
