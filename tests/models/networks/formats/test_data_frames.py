@@ -36,3 +36,9 @@ def test_only_data_frames_have_columns():
 @pytest.mark.parametrize("as_frame", [False, True])
 def test_a_short_list_with_weights_is_no_matrix(links, as_frame):
     assert links("a,b,weight,z|1,2,5,0|1,3,4,1|3,4,4,0", as_frame=as_frame)[0] == "1-2:5 1-3:4 3-4:4"
+
+
+def test_a_row_of_units_counts_as_omitted_data():
+    frame = pd.DataFrame({"source": [None, *"abc"], "target": [None, *"bca"], "weight": ["EUR", 2, 3, 4]})
+    note = network(frame).notes[0]
+    assert (note, note.kind) == ("1 further header row left out", "omitted-data")
