@@ -203,8 +203,9 @@ def _condense_sample(
     """Return the means by factor and their figure. Randomly sampled settings are too many to show one by one."""
     # the level of the control runs is the last one of its factor
     control = {factor: result.factors[factor][-1] for factor in result.design.control}
+    table = by_factor.drop_counts(table)
     means = by_factor.summarise_by_factor(table, control)
-    page = main_effects.draw(table, control)
+    page = main_effects.draw(table, control, result)
     file = folder / "figures" / f"{name}-by-factor"
     return means, save_figure(page, f"{heading(name)} by factor", _SAMPLE_FIGURE_CAPTION, file)
 

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 import pandas as pd
-from pandas.api.types import is_numeric_dtype
+from pandas.api.types import is_integer_dtype, is_numeric_dtype
 
 from ...core.errors import InputError
 from ...core.text_form import parse_text_form
@@ -29,6 +29,7 @@ __all__ = [
     "MAX_LISTED_LEVELS",
     "are_many_numbers",
     "assign_ranges",
+    "drop_counts",
     "has_sampled_design",
     "list_drawn_factors",
     "should_show_by_factor",
@@ -90,7 +91,12 @@ def should_show_by_factor(result: "Result", table: pd.DataFrame) -> bool:
     if _count_continuous_zipped_factors(result) == 0:
         return False
     is_long_summary = "runs" in table.columns and len(table) > MAX_LISTED_LEVELS
-    return is_long_summary and bool(list_quantities(table))
+    return is_long_summary and bool(list_quantities(drop_counts(table)))
+
+
+def drop_counts(table: pd.DataFrame) -> pd.DataFrame:
+    """Return the table of a measure without its counts. A point that was drawn twice would distort their means."""
+    return table.drop(columns=[name for name in list_quantities(table) if is_integer_dtype(table[name])])
 
 
 def _count_continuous_zipped_factors(result: "Result") -> int:

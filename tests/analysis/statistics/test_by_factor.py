@@ -6,6 +6,7 @@ import pandas as pd
 import pytest
 from accord import Study, sweep
 from accord.analysis.figures import figures
+from accord.analysis.reports import sections
 from accord.analysis.reports.odd import write_odd
 from accord.analysis.reports.report import write_report
 from accord.analysis.statistics.by_factor import summarise_by_factor
@@ -66,6 +67,32 @@ def test_the_report_lists_a_few_paired_points_in_order(tmp_path: Path) -> None:
     text = write_report(result, Study(name="mine", question="Who?", model="averaging"), tmp_path).read_text()
     assert "the levels below, matched in order" in text
     assert "| network | `ring`, `karate`, `ring` |\n| traitors | `2`, `0`, `1` |\n| max_steps | `1` |" in text
+
+
+@pytest.mark.usefixtures("blank_figures")
+def test_the_report_of_a_sample_draws_a_share_in_words_and_averages_no_counts(
+    tmp_path: Path, monkeypatch
+) -> None:
+    pages = []
+    save_figure = sections.save_figure
+
+    def keep_page(page, *arguments):
+        pages.append(page)
+        return save_figure(page, *arguments)
+
+    monkeypatch.setattr(sections, "save_figure", keep_page)
+    factors = {"tactic": ["time-dependent", "micro"], "deadline": "5..60"}
+    result = sweep("negotiation", factors, design="sobol", points=64, record=(), workers=1)
+    study = Study(name="mine", question="Who?", model="negotiation", measures=("bargaining",))
+    text = write_report(result, study, tmp_path).read_text()
+
+    assert pd.read_csv(tmp_path / "tables" / "bargaining.csv")["deals"].max() > 1  # points occur twice
+    header = next(line for line in text.splitlines() if line.startswith("| Factor | Levels | Points"))
+    assert "| Agreed |" in header
+    assert "deals" not in header.lower()
+    (page,) = pages
+    assert {ax.get_xlabel() for ax in page.axes} == {"First party's tactic", "Deadline (rounds)"}
+    assert max(page.axes[0].lines[0].get_ydata()) == 1
 
 
 def test_a_page_has_a_limited_number_of_panels() -> None:
