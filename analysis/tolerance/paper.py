@@ -79,6 +79,7 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
             *describe_networks(result),
             *remove_advice(assumptions),
             exact_criterion,
+            scope[0],
             *glossary,
             *compare_with_proofs(rows),
         ],

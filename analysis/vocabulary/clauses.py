@@ -242,7 +242,7 @@ def write_value_clause(title: Title, value: object, words: str) -> str:
     if title.is_own or len(title.words) == 1:
         return f"{title.words} = {words}"
     if words == "None":
-        return f"there is no {title.phrase}"
+        return f"there {_choose_verb(title)} no {title.phrase}"
     if isinstance(value, bool):
         return f"the option “{title.words}” is {'on' if value else 'off'}"
     if not isinstance(value, int | float):

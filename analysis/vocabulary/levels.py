@@ -24,8 +24,8 @@ _MAX_EXACT_LENGTH = 8  # a longer number is rounded
 # For all other built-in parameters, None is the default, and lets accord choose a value.
 _WORDS_FOR_NONE = {
     **dict.fromkeys(("capacity", "ceiling", "deadline", "floor", "opponent", "parties", "quota"), "None"),
-    **dict.fromkeys(("reserve", "timeout", "weight"), "None"),
-    **dict.fromkeys(("every", "forget", "recover", "rename"), "Unlimited"),
+    **dict.fromkeys(("above", "events", "leader", "rate", "reserve", "timeout", "weight", "where"), "None"),
+    **dict.fromkeys(("bits", "every", "forget", "max_tokens", "recover", "rename"), "Unlimited"),
     "network": "Unrestricted",
     "sellers": "Same as buyers",
 }

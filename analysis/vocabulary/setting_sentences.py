@@ -35,6 +35,7 @@ class SettingSentences(NamedTuple):
     traitors: str
     chosen: list[str]  # clauses on the mechanism, and on what the user has set
     defaults: list[str]  # clauses on the main defaults
+    lists: list[str]  # the factors without a clause, because their level is a list
 
 
 def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = ()) -> SettingSentences:
@@ -77,6 +78,7 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
         traitors=_state_deeds(runs, noun, deeds),
         chosen=chosen,
         defaults=[*defaults, *filter(None, _list_decisive_defaults(result, runs, shown))],
+        lists=[field for field in others if not clauses[field] and _is_typed_list(result, runs, field)],
     )
 
 
@@ -150,8 +152,14 @@ def _write_clauses(
     return clauses
 
 
+def _is_typed_list(result: Result, runs: pd.DataFrame, field: str) -> bool:
+    """Return whether the user has set a field to a list of plain values."""
+    return field in result.factors and bool(re.fullmatch(r"[\[(][^#{]+", str(runs[field].iloc[0])))
+
+
 def _describe_sessions(runs: pd.DataFrame) -> list[str]:
-    if "outcome_count" not in runs or not runs["tables"].max() > 1:
+    is_negotiation = {"outcome_count", "tables", "outbid", "edges"} <= set(runs.columns)
+    if not is_negotiation or not runs["tables"].max() > 1:
         return []
     has_idle_links = (runs["tables"] + runs["outbid"] < runs["edges"]).any()
     return [f"each link {'between different roles ' if has_idle_links else ''}has its own session"]

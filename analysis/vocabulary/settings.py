@@ -31,13 +31,14 @@ def name_setting(result: Result, factors: Sequence[str], place: int) -> str:
 
 
 def describe_fixed_settings(result: Result, settings: SettingSentences) -> str:
-    """Return the sentences of `state_settings` for a caption. They also name the user's files."""
+    """Return the sentences of `state_settings` for a caption. They also name the user's files and lists."""
     runs = result.runs
     fixed = [factor for factor in result.factors if runs[factor].nunique(dropna=False) == 1]
     files = [factor for factor in fixed if str(runs[factor].iloc[0]).startswith("file(")]
     others = write_sentence([*settings.chosen, *settings.defaults])
     sources = f"Files: {name_setting(result, files, 0)}." if files else ""
-    return " ".join(filter(None, [settings.size, others, settings.traitors, sources]))
+    lists = f"Further settings: {name_setting(result, settings.lists, 0)}." if settings.lists else ""
+    return " ".join(filter(None, [settings.size, others, settings.traitors, sources, lists]))
 
 
 def describe_named_levels(result: Result, factors: Collection[str]) -> str:

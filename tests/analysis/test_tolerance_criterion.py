@@ -79,6 +79,7 @@ def test_a_paper_states_the_criterion_and_the_named_placements(town):
     latex = town.tolerance("harm < 4")[["placement", "tolerated"]].latex()
     assert r"A run succeeds if harm \textless{} 4." in read_note(latex)
     assert "Back (last) = the last nodes" in read_comments(latex)
+    assert "this is no proof" in read_comments(latex)
 
 
 @pytest.mark.parametrize("criterion", ["honest_change >= 0", "calm and honest_gain > -1"])

@@ -2,6 +2,7 @@
 
 import accord
 import matplotlib.pyplot as plt
+import mesa
 from accord.analysis.vocabulary.definitions import define_in_words
 from accord.analysis.vocabulary.factors import name_factor
 from accord.analysis.vocabulary.results import name_result
@@ -34,6 +35,28 @@ def test_a_part_with_a_varied_parameter_has_no_fixed_default():
         "First party's concession exponent β",
         "Opponents' concession exponent β",
     ]
+
+
+def test_a_fixed_list_is_stated():
+    result = accord.sweep("price-ledger", {"witnesses": [(0, 1, 5)], "pairs": 1})
+    assert describe(result).endswith(" Further settings: witnesses = [0, 1, 5].")
+
+
+def test_none_is_no_default_if_it_switches_something_off():
+    assert "there is no open-loop load" in describe(accord.sweep("servers", {"rate": None, "commands": 1}))
+    assert "there are no events" in describe(accord.sweep("dispatch", {"events": None}))
+
+
+class Lottery(mesa.Model):
+    def __init__(self, size=1, rng=None):
+        super().__init__(rng=rng)
+        self.datacollector = mesa.DataCollector({"outcome_count": lambda model: size})
+        self.datacollector.collect(self)
+        self.running = False
+
+
+def test_a_reporter_can_have_the_name_of_a_result_of_negotiations():
+    assert describe(accord.sweep(Lottery, size=3, workers=1)) == "The size is 3."
 
 
 def test_named_levels_are_defined_if_they_are_shown():
