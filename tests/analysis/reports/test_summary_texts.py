@@ -12,8 +12,8 @@ from accord.analysis.reports.short_summary import build_short_summary
 from accord.analysis.reports.summary_labels import _claim_title
 from accord.analysis.reports.summary_layout import SummaryLayout
 from accord.analysis.statistics.directions import choose_baseline
+from accord.commands.options import levels_of
 from accord.commands.outcome_lines import show_report, show_summary
-from accord.commands.reports import levels_of
 from accord.core.errors import InputError
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")

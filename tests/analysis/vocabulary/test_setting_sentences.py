@@ -18,7 +18,7 @@ pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
 def state(model, factors):
     result = accord.sweep(model, factors, seed=1, workers=1)
     varied = [factor for factor in result.factors if len(result.factors[factor]) > 1]
-    size, traitors, chosen, defaults = state_settings(result, result.runs, varied)
+    size, traitors, chosen, defaults, _ = state_settings(result, result.runs, varied)
     return " ".join([size, traitors, *chosen, *defaults])
 
 
