@@ -1,0 +1,56 @@
+"""The former defaults of parameters. Folders, run files and pickles get them as if their authors had typed them.
+
+When you change a default, or add a parameter whose default changes the runs, raise `REVISION` and add a row here.
+"""
+
+from collections.abc import Callable, Mapping
+from typing import Any, NamedTuple
+
+from .parameters import is_of_accord
+
+__all__ = ["FORMER_DEFAULTS", "REVISION", "FormerDefault", "list_former_defaults"]
+
+REVISION = 1
+"""Rises when a release changes any run. Data without a revision, which versions up to 0.14.0 wrote, have revision 0."""
+
+
+class FormerDefault(NamedTuple):
+    """The value that restores the former behaviour of a parameter that nobody typed.
+
+    Parameters
+    ----------
+    owner
+        The class of a scenario or a part, as "module:Class" without the leading ``accord``. Subclasses share the row.
+    parameter, value
+        What the author would type today.
+    last_revision
+        The last revision with this behaviour.
+    applies
+        Gets the stored parameters of the owner, with parts as their texts, and says whether the row concerns them.
+    """
+
+    owner: str
+    parameter: str
+    value: Any
+    last_revision: int
+    applies: Callable[[Mapping[str, Any]], bool] = lambda _: True
+
+
+FORMER_DEFAULTS = [
+    # the default of `f` changed when `warmup` was added
+    FormerDefault(
+        "models.stores.ledgers.scenario:ServersScenario",
+        "f",
+        "traitors",
+        last_revision=0,
+        applies=lambda stored: "warmup" not in stored,
+    ),
+]
+"""The table of former defaults, with the oldest rows first."""
+
+
+def list_former_defaults(owner: type, revision: int = 0) -> list[FormerDefault]:
+    """Return the rows for a class in data of a revision. Of two rows that apply to a parameter, the first counts."""
+    bases = filter(is_of_accord, owner.__mro__)
+    addresses = {f"{base.__module__.removeprefix('accord.')}:{base.__name__}" for base in bases}
+    return [row for row in FORMER_DEFAULTS if row.owner in addresses and revision <= row.last_revision]
