@@ -10,11 +10,11 @@ import os
 import re
 from collections.abc import Container, Iterator, Mapping
 from difflib import get_close_matches
-from functools import cached_property
+from functools import cached_property, lru_cache
 from importlib import import_module
 from pathlib import Path, PurePath
 from types import FunctionType, ModuleType
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, TypeVar, get_args
 
 from pydantic import BeforeValidator, Field, PlainSerializer, WithJsonSchema
 
@@ -22,8 +22,9 @@ from ..compat.moved import MOVED, current_name
 from . import name_search
 from .errors import InputError, UnknownNameError, quote_value, shorten_text
 from .hints import find_similar_names
-from .parameters import Parameters, check_again, is_complete
+from .parameters import Parameters, check_again, is_complete, is_of_accord
 from .permissions import is_existing_permitted_file
+from .signatures import read_annotations
 from .text_form import parse_text_form, split_outside_brackets, text_to_value
 from .user_classes import (
     BASE_CLASS_ADVICE,
@@ -36,7 +37,7 @@ from .user_classes import (
     require_classes,
 )
 
-__all__ = ["Catalogue", "FileCatalogue", "find_catalogue", "is_changed"]
+__all__ = ["Catalogue", "FileCatalogue", "find_catalogue", "find_field_catalogue", "is_changed"]
 
 
 T = TypeVar("T")
@@ -61,6 +62,24 @@ _MAX_CACHED_TEXTS = 1_000  # a web server may receive any number of different ch
 def find_catalogue(noun: str) -> Mapping[str, Any]:
     """Return the catalogue of a kind of entries, such as "model"; no entries if it is not imported."""
     return next((catalogue for catalogue in _CATALOGUES if catalogue.noun == noun), {})
+
+
+@lru_cache(maxsize=4096)
+def find_field_catalogue(owner: type[Parameters], name: str) -> Mapping[str, Any]:
+    """Return the catalogue of the parts that a field holds, also in a list or for each party; no entries if none.
+
+    >>> from accord.models import Market
+    >>> ["zip" in find_field_catalogue(Market.Scenario, name) for name in ("trader", "mix", "periods")]
+    [True, True, False]
+    """
+    field = owner.model_fields.get(name)
+    waiting = [] if field is None else [*field.metadata, field.annotation]
+    for hint in waiting:  # the list grows by the hints inside a hint
+        if isinstance(hint, WithJsonSchema) and "examples" in (schema := hint.json_schema or {}):
+            return find_catalogue(str(schema.get("title")))
+        is_container = isinstance(hint, type) and issubclass(hint, Parameters) and is_of_accord(hint)
+        waiting += read_annotations(hint).values() if is_container else get_args(hint)
+    return {}
 
 
 def is_changed(canonical: Mapping[str, Any], parameter: str) -> bool:

@@ -6,9 +6,9 @@ When you change a default, or add a parameter whose default changes the runs, ra
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from .parameters import is_of_accord
+from .parameters import Parameters, is_of_accord
 
-__all__ = ["FORMER_DEFAULTS", "REVISION", "FormerDefault", "list_former_defaults"]
+__all__ = ["FORMER_DEFAULTS", "REVISION", "FormerDefault", "find_former_settings", "list_former_defaults"]
 
 REVISION = 1
 """Rises when a release changes any run. Data without a revision, which versions up to 0.14.0 wrote, have revision 0."""
@@ -45,6 +45,14 @@ FORMER_DEFAULTS = [
         last_revision=0,
         applies=lambda stored: "warmup" not in stored,
     ),
+    # before the parameter existed, an arc in either direction became an edge
+    FormerDefault(
+        "models.networks.topologies.file:File",
+        "undirected",
+        "either",
+        last_revision=0,
+        applies=lambda stored: "connected" in stored and "undirected" not in stored,
+    ),
 ]
 """The table of former defaults, with the oldest rows first."""
 
@@ -54,3 +62,20 @@ def list_former_defaults(owner: type, revision: int = 0) -> list[FormerDefault]:
     bases = filter(is_of_accord, owner.__mro__)
     addresses = {f"{base.__module__.removeprefix('accord.')}:{base.__name__}" for base in bases}
     return [row for row in FORMER_DEFAULTS if row.owner in addresses and revision <= row.last_revision]
+
+
+def find_former_settings(
+    owner: type[Parameters],
+    revision: int,
+    typed: Mapping[str, Any],
+    defaults: Mapping[str, Any] | None = None,
+) -> dict[str, Any]:
+    """Return the table's values for the parameters that stored data leave unset. `defaults` are those of their day."""
+    former: dict[str, Any] = {}
+    for row in list_former_defaults(owner, revision):
+        field = owner.model_fields.get(row.parameter)
+        is_derived = field is not None and field.default is None  # a typed None then asks for the default
+        is_unset = row.parameter not in typed or (is_derived and typed[row.parameter] is None)
+        if is_unset and row.applies({**(defaults or {}), **typed}):
+            former.setdefault(row.parameter, row.value)
+    return former

@@ -13,8 +13,9 @@ from ...core.side_effects import guard_repeat
 from ...experiments.designs.factors import build_part
 from ...experiments.designs.level_forms import level_to_label
 from ...experiments.folders.identities import common, difference
-from ...experiments.folders.manifest import get_original_defaults, get_stored_files
+from ...experiments.folders.manifest import get_stored_files
 from ...experiments.folders.manifest_keys import Manifest
+from ...experiments.folders.restored_levels import keep_known_parameters, read_former_settings
 from ...experiments.maintenance.stored_networks import StoredNetworks
 from ...experiments.result import Result
 from ...experiments.sharing.replaying import warn_of_changed_builders
@@ -51,12 +52,14 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
     """
     model_name = kind_of(result, models)
     model_class = models[model_name]
+    result._follow_model(model_class)
     # A point is one combination of the factors' levels. Its replicates have consecutive run numbers.
     point, replicate = divmod(int(run), result.replicates)
     files = get_stored_files(result.folder, result.manifest)
     try:
         labels, contents = _read_point(result, point)
-        scenario = _build_scenario(result, model_class, files.replace_changed_files_by_copies(labels))
+        settings = keep_known_parameters(model_class, labels) | read_former_settings(result.manifest, point)
+        scenario = _build_scenario(model_class, files.replace_changed_files_by_copies(settings))
 
         # If the folder has stored the network of the run, the scenario must still build the same one.
         networks = StoredNetworks(result.folder, result.manifest, result._layout, lambda _: scenario)
@@ -89,15 +92,14 @@ def reopened(result: Result, run: int, models: Mapping[str, type[AgreementModel]
     return address
 
 
-def _build_scenario(result: Result, model_class: type[AgreementModel], settings: dict[str, Any]) -> Scenario:
-    """Return the scenario with these settings, and with the defaults that applied when the sweep ran."""
+def _build_scenario(model_class: type[AgreementModel], settings: dict[str, Any]) -> Scenario:
     # A factor such as `protocol.k` cannot change a text with joined parts, so such a part is built first.
     parts_with_varied_parameters = {factor.partition(".")[0] for factor in settings if "." in factor}
     for part in parts_with_varied_parameters & settings.keys():
         field = model_class.Scenario.model_fields.get(part)
         if field is not None:
             settings[part] = build_part(field, settings[part])
-    return model_class.Scenario(**get_original_defaults(result.manifest), **settings)
+    return model_class.Scenario(**settings)
 
 
 def _read_point(result: Result, point: int) -> tuple[dict[str, Any], dict[str, Any]]:

@@ -9,6 +9,7 @@ from typing import Any
 
 import pandas as pd
 
+from ...core.dotted_parameters import get_default_or_none
 from ...core.errors import InputError
 from ...core.parameters import Parameters
 from ...experiments.designs.design import Design
@@ -17,7 +18,8 @@ from ...experiments.designs.level_forms import level_to_label
 from ...experiments.designs.parts import Needed
 from ...experiments.designs.plan import Plan
 from ...experiments.executors.packet import RunStatus
-from ...experiments.folders.manifest import get_original_defaults, get_stored_files
+from ...experiments.folders.manifest import get_stored_files
+from ...experiments.folders.restored_levels import keep_known_parameters, read_former_settings
 from ...experiments.frames.gain_changes import list_changes, list_free_factors
 from ...experiments.maintenance.stored_networks import StoredNetworks
 from ...experiments.result import Result
@@ -76,7 +78,8 @@ class Original:
     def __init__(self, result: Result) -> None:
         _check_sweep_can_be_repeated(result)
         self.result = result
-        self.model, self._design = _load_model_and_design(result)
+        self.model, self._objects = _load_model_and_levels(result)
+        self._design = result._layout.design
         self._point_of_run = result.runs["run"].to_numpy() // result.replicates
         self.points: list[int] = pd.unique(self._point_of_run).tolist()
         self.swept = self._list_varied_factors(self.points)
@@ -99,12 +102,16 @@ class Original:
         places = self.result.design.find_level_indices(points)
         return [factor for factor in places if len({*places[factor]}) > 1]
 
-    @cached_property
-    def _former_defaults(self) -> dict[str, Any]:
-        """The defaults that have changed since the sweep."""
-        fields = self.model.Scenario.model_fields
-        defaults = get_original_defaults(self.result.manifest)
-        return {name: value for name, value in defaults.items() if value != fields[name].default}
+    def _read_levels(self, point: int) -> dict[str, Any]:
+        """Return the levels of a point as objects, with the former defaults that it needs."""
+        places = self._design.find_level_indices(point)
+        levels = {factor: objects[places[factor]] for factor, objects in self._objects.items()}
+        for name, value in read_former_settings(self.result.manifest, point).items():
+            # other points can lack the parameter of a part, so it must not become a factor of a plan
+            part = name.partition(".")[0]
+            given = {part: levels[part]} if part in levels else {}
+            levels |= self.model.Scenario.merge_dotted_parameters(given | {name: value})
+        return levels
 
     def read_setting(self, point: int) -> Setting:
         """Return the setting at a point of the design."""
@@ -114,7 +121,7 @@ class Original:
             plain = f"{level:.12g}" if isinstance(level, float) else number(cell)
             labels[factor] = self.result._levels.get_labels(factor).get(cell, plain)
 
-        levels = self._design.point(point)
+        levels = self._read_levels(point)
         return Setting(
             point=point,
             levels=levels,
@@ -144,15 +151,18 @@ class Original:
 
     def build_scenario(self, levels: Mapping[str, Any]) -> Scenario:
         """Return the scenario for some levels, or raise InputError."""
-        return add_open_parameters(self.model, levels).Scenario(**{**self._former_defaults, **levels})
+        return add_open_parameters(self.model, levels).Scenario(**levels)
 
     def _build_scenario_at(self, point: int) -> Scenario:
-        return self.build_scenario(self._design.point(point))
+        return self.build_scenario(self._read_levels(point))
 
     def build_plan(self, points: Sequence[Mapping[str, Any]], replicates: Sequence[int]) -> Plan:
         """Return a plan with the sweep's random numbers, and with a number of replicates for each point."""
-        levels: dict[str, tuple[Any, ...]] = {name: (value,) for name, value in self._former_defaults.items()}
-        levels |= {factor: tuple(point[factor] for point in points) for factor in points[0]}
+        # only some points can have a former default
+        fields = self.model.Scenario.model_fields
+        factors = dict.fromkeys(factor for point in points for factor in point)
+        defaults = {factor: get_default_or_none(fields[factor]) for factor in factors if factor in fields}
+        levels = {factor: tuple({**defaults, **point}[factor] for point in points) for factor in factors}
         layout = self.result._layout
         plan = Plan.of(self.model, Design(levels, side_by_side=True), max(replicates), layout.seed, record=())
         if plan.points.speakers:
@@ -179,7 +189,7 @@ class Original:
             runs = [run for run in self.settings[position].runs["run"] if run in baseline_of_run]
             if not runs:
                 continue
-            stored = self._design.point(baseline_of_run[runs[0]] // self.result.replicates)
+            stored = self._read_levels(baseline_of_run[runs[0]] // self.result.replicates)
             free_factors = list_free_factors(stored, self.result._layout.model)
             baseline = {**levels, **{factor: stored[factor] for factor in free_factors}}
             if baseline not in points:
@@ -206,18 +216,19 @@ def _check_sweep_can_be_repeated(result: Result) -> None:
         )
 
 
-def _load_model_and_design(result: Result) -> tuple[type[AgreementModel], Design]:
-    """Return the model, and the design with objects as levels. Stored copies replace input files that have changed."""
-    folder = result._require_folder()
+def _load_model_and_levels(result: Result) -> tuple[type[AgreementModel], dict[str, tuple[Any, ...]]]:
+    """Return the model, and the levels as objects. Stored copies replace input files that have changed."""
+    result._load_model()
+    folder = result.folder
     if result._plan is None:
         model, design = restore_model_and_design(folder, result.manifest, result._layout)
-        model = add_open_parameters(model, design.levels)
-        return model, replace(design, levels=build_levels(model, design))
+        known = replace(design, levels=keep_known_parameters(model, design.levels))
+        model = add_open_parameters(model, known.levels)
+        return model, build_levels(model, known)
 
-    design = result._plan.design
     files = get_stored_files(folder, result.manifest)
     levels = {
         factor: tuple(map(files.replace_changed_files_by_copies, given))
-        for factor, given in design.levels.items()
+        for factor, given in result._plan.design.levels.items()
     }
-    return result._plan.model, replace(design, levels=levels)
+    return result._plan.model, levels

@@ -18,7 +18,6 @@ from ...experiments.designs.plan import Plan
 from ...experiments.frames.gain_changes import list_changes
 from ...experiments.result import Result
 from ...experiments.sharing.replaying import warn_of_changed_builders
-from ...experiments.sharing.stored_run import StoredRun
 from ...experiments.user_code.built_parts import find_builders
 from ...experiments.user_code.model_types import has_network
 from ...models.catalogue.dispatch import Dispatch
@@ -90,7 +89,7 @@ def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
     has_warned = False
     for _, replicates in runs.groupby(runs["run"] // result.replicates):
         plan = _rebuild_plan(result, int(replicates["run"].iloc[0]))
-        scenario = plan.model.Scenario(**plan.constants, **plan.design.point(0))
+        scenario = plan.scenario(0)
         counts_final_links = issubclass(plan.model, SocietyRun | Dispatch)
         builders = {builder.key: builder for builder in find_builders(scenario)}
         if not has_warned and not builders.keys() <= compared:
@@ -123,9 +122,8 @@ def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
 
 def _rebuild_plan(result: Result, run: int) -> Plan:
     """Return the plan of a run's setting."""
-    stored = StoredRun(result._require_folder(), result.manifest, result._layout, run)
     try:
-        return stored.prepare_plan(result._plan, None)[0]
+        return result._open_run(run).prepare_plan(result._plan, None)[0]
     except InputError as error:
         raise InputError(
             f"the table 'nodes' rebuilds the runs, with the model and code given to Result.open: {error}"

@@ -7,21 +7,24 @@ which was meant, and also whether "ring" was typed as ``ring(n=20)``. Otherwise,
 
 from collections.abc import Callable, Hashable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import lru_cache
 from itertools import islice, product
 from pathlib import Path
 from typing import Any, TypeVar
 
+import numpy as np
+
 from ...core.errors import InputError, SettingWarning
 from ...core.user_line import warn_at_user_line
 from ...experiments.designs.level_forms import level_to_label, list_possible_levels_of_cell
 from ...experiments.folders.file_names import MANIFEST
-from ...experiments.folders.manifest import read_manifest_and_layout
+from ...experiments.folders.manifest import get_stored_files, read_manifest_and_layout
 from ...experiments.folders.manifest_keys import Manifest
 from ...experiments.folders.restored_levels import list_ambiguous_factors, restore_typed_level
 from .python_networks import prefer_own_networks
 
-__all__ = ["build_from_cells", "list_cell_levels", "warn_of_lost_types"]
+__all__ = ["build_from_cells", "find_former_settings_of_row", "list_cell_levels", "warn_of_lost_types"]
 
 T = TypeVar("T")
 
@@ -63,6 +66,37 @@ def _read_typed_levels(row: Mapping[Any, Any], column: str, report_loss: Callabl
         if place is not None:
             return [restore_typed_level(manifest, column, place, report_loss=report_loss)]
     return []
+
+
+def find_former_settings_of_row(row: Mapping[Any, Any]) -> dict[str, Any]:
+    """Return the former defaults that the run of a row needs, but that no column has."""
+    folder = row.get("results_folder")
+    if isinstance(folder, str):
+        with suppress(OSError, InputError):  # the folder can have moved
+            modified = (Path(folder) / MANIFEST).stat().st_mtime_ns
+            factors, by_cells = _index_former_settings(folder, modified)
+            return by_cells.get(tuple(str(row.get(factor)) for factor in factors), {})
+    return {}
+
+
+@lru_cache(maxsize=16)
+def _index_former_settings(
+    folder: str, _modified: int
+) -> tuple[list[str], dict[tuple[str, ...], dict[str, Any]]]:
+    """Return the factors of a folder, and the former defaults of each point by the texts of its cells."""
+    manifest, layout = read_manifest_and_layout(Path(folder))
+    by_point = manifest["plan"].get("former_settings")
+    if not by_point:
+        return [], {}
+
+    factors = [*layout.design.levels]
+    names = get_stored_files(Path(folder), manifest).name_levels_without_absolute_paths(layout.design)
+    by_cells = {}
+    for shown in (layout, replace(layout, names=names)):  # reports hide absolute paths
+        columns = shown.settings_of(np.arange(0, layout.total, layout.replicates, dtype=np.int64))
+        for point, settings in enumerate(by_point):
+            by_cells[tuple(str(columns[factor][point].as_py()) for factor in factors)] = settings
+    return factors, by_cells
 
 
 def build_from_cells(

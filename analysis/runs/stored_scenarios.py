@@ -22,7 +22,7 @@ from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
 from . import stored_fields
 from .setting_columns import Row, find_design_points, find_model_class, list_settings
-from .stored_levels import build_from_cells
+from .stored_levels import build_from_cells, find_former_settings_of_row
 
 __all__ = [
     "have_one_network_size",
@@ -52,9 +52,10 @@ def read_scenario(kind: type[AgreementModel], row: Row, *, exact: bool = True) -
     ring(n=8)
     """
     files = stored_fields.find_stored_files(row)
+    former_settings = find_former_settings_of_row(row)
 
     def build_from_levels(levels: dict[str, Any]) -> Scenario:
-        levels = files.replace_changed_files_by_copies(levels, exact=exact)
+        levels = files.replace_changed_files_by_copies(levels | former_settings, exact=exact)
         if any(map(has_lost_types, levels.values())):
             return kind.Scenario(**levels)
         levels_json = json.dumps(levels, default=str)

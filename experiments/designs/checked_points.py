@@ -15,6 +15,8 @@ from ...models.agreement import AgreementModel
 from ...models.networks.topologies import Topology
 from ...models.scenario import Scenario
 from ..user_code.built_parts import MAX_BUILDERS, Builder, find_builders
+from .design import Design
+from .resolved_settings import ResolvedSettings
 from .setting_cautions import SettingCautions
 
 __all__ = ["MAX_KEPT_SCENARIOS", "CheckedPoints", "SomePointsError", "check_points", "has_other_valid_point"]
@@ -47,6 +49,8 @@ class CheckedPoints:
         The points whose network is random.
     builders : dict
         The parts of the user that build something, such as a network, by their keys.
+    settings : ResolvedSettings
+        The values of the parameters that are no factors.
     """
 
     scenarios: dict[int, Scenario] = field(default_factory=dict)
@@ -55,12 +59,14 @@ class CheckedPoints:
     resized: dict[int, Parameters] = field(default_factory=dict)
     drawn: list[int] = field(default_factory=list)
     builders: dict[str, Builder] = field(default_factory=dict)
+    settings: ResolvedSettings = field(default_factory=ResolvedSettings)
 
 
 def check_points(
-    model: type[AgreementModel], size: int, build_scenario: Callable[[int], Scenario]
+    model: type[AgreementModel], design: Design, build_scenario: Callable[[int], Scenario]
 ) -> CheckedPoints:
-    """Construct the scenarios of all `size` points, to find an invalid point before any run starts."""
+    """Construct the scenarios of all points, to find an invalid point before any run starts."""
+    size = len(design)
 
     def build_checked_scenario(point: int) -> Scenario:
         scenario = build_scenario(point)
@@ -74,7 +80,7 @@ def check_points(
             return False
         return True
 
-    checked = CheckedPoints()
+    checked = CheckedPoints(settings=ResolvedSettings(design.levels))
     is_built_in = is_of_accord(model)
     for point in range(size):
         try:
@@ -91,6 +97,7 @@ def check_points(
         if found := find_language_model_parts(scenario):
             checked.speakers[point] = found
         checked.cautions.add(scenario)
+        checked.settings.add(scenario)
         if len(checked.builders) < MAX_BUILDERS:
             checked.builders.update({builder.key: builder for builder in find_builders(scenario)})
 

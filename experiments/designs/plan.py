@@ -74,8 +74,6 @@ class Plan:
     seed : int
     record : tuple of str
         The details to record, from `Detail`.
-    constants : dict
-        Values of parameters that are not factors. All other parameters have their defaults.
     part : Part, Needed or None
         The runs to compute; None for all runs.
     until : Precision or None
@@ -92,7 +90,6 @@ class Plan:
     replicates: int
     seed: int
     record: tuple[str, ...]
-    constants: Mapping[str, Any] = field(default_factory=dict)
     part: Part | Needed | None = None
     until: Precision | None = None
     points: CheckedPoints = field(default_factory=CheckedPoints, repr=False, compare=False)
@@ -166,7 +163,7 @@ class Plan:
         """Return the plan with exactly this design, after validation of every point."""
         plan = replace(self, design=design)
         with defer_restoring_generators():
-            points = check_points(plan.model, len(design), plan.scenario)
+            points = check_points(plan.model, design, plan.scenario)
         return replace(plan, points=points)
 
     @property
@@ -210,7 +207,7 @@ class Plan:
     def start(self, run: int) -> AgreementModel:
         """Return the model of a run before its first step."""
         point, replicate = divmod(run, self.replicates)
-        scenario = self.model.Scenario(**self.constants, **self.design.point(point))
+        scenario = self.model.Scenario(**self.design.point(point))
         seed = int(self.design.derive_point_seeds(point, self.seed))
         return self.model(scenario, rng=self.build_seed(seed, replicate), record=self.record)
 
@@ -294,6 +291,7 @@ class Plan:
             "runs": layout.total,
             "networks": self.inputs.describe_networks_files_and_tables(),
             "scenario": _build_json_schema(self.model.Scenario),
+            "settings": self.points.settings.to_json(),
             "columns": layout.described,
         }
 

@@ -42,7 +42,7 @@ def rounds(
     else:
         from .processes import compute_in_workers
 
-        levels = [plan.constants, *plan.design.levels.values()]
+        levels = [*plan.design.levels.values()]
         packets = compute_in_workers(job, blocks, workers=1, time_limit=time_limit, levels=levels)
     with closing(packets):
         while True:

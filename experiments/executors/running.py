@@ -370,7 +370,7 @@ def _start_missing_runs(
     blocks = _split_chosen_runs_into_blocks(store, is_missing & ~waits, workers)
     waiting = _split_chosen_runs_into_blocks(store, waits, workers) if waits.any() else iter(())
     waiting = takewhile(lambda _: not (job.meter and job.meter.halt), waiting)
-    levels = [plan.constants, *plan.design.levels.values()]
+    levels = [*plan.design.levels.values()]
 
     if client:
         files = {

@@ -74,10 +74,7 @@ def estimate_workload(plan: Plan, is_missing: NDArray[np.bool_], workers: int) -
 
 def _get_scenario_or_parameters(plan: Plan, point: int) -> Mapping[str, Any] | Scenario:
     """Return the scenario of a point if it is checked, and otherwise its parameters."""
-    scenario = plan.points.scenarios.get(point)
-    if scenario and all(getattr(scenario, name) == value for name, value in plan.constants.items()):
-        return scenario
-    return {**plan.constants, **plan.design.point(point)}
+    return plan.points.scenarios.get(point) or plan.design.point(point)
 
 
 def compute_threaded_run_mask(plan: Plan) -> NDArray[np.bool_]:

@@ -13,7 +13,7 @@ user's records. They are then made only after an edit or with `overwrite`, and a
 """
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from logging import getLogger
 from pathlib import Path
 from typing import Any
@@ -35,7 +35,7 @@ from ..user_code.plan_fingerprints import describe_changed_builds
 from ..user_code.provenance import get_command_and_platform
 from ..user_code.repeats import Amount, Repeat, repeat_stored_runs
 from .claiming import claim_folder
-from .manifest import get_original_defaults, read_manifest_and_layout
+from .manifest import read_manifest_and_layout
 from .manifest_keys import Manifest
 from .refusal import ANOTHER_FOLDER, CannotContinueError
 from .sessions import describe_changed_inputs
@@ -137,7 +137,6 @@ def _compare_checksums_and_repeat_runs(
     if is_of_accord(plan.model) and not has_own_code and plan.points.scenarios.keys() >= {*places.tolist()}:
         return None  # only the new levels have code of the user
 
-    plan = replace(plan, constants=get_original_defaults(manifest))
     identities = [recorded, identity]
     is_comparable = origins.have_comparable_code_checksums(*identities) or not own
     edits = (

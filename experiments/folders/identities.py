@@ -16,16 +16,10 @@ __all__ = [
     "fixed",
     "get_seed_argument",
     "level_text",
-    "with_former_defaults",
 ]
 
 # A message shows an old and a new value only if they have at most this many characters together.
 _MAX_SHOWN_LENGTH = 120
-# Network files have the parameter `undirected`. Versions without it behaved as its value "either" does.
-_ARCS_ARE_EDGES = ("undirected", "either")
-# The defaults that earlier versions recorded, by the name of the catalogue's entry. These parameters now have the
-# default None, which means that their values are derived.
-_FORMER_DEFAULTS = {"trade": {"low": 0.0, "high": 100.0}, "chatterjee-samuelson": {"k": 0.5}}
 
 
 def describe_identity_difference(there: Mapping[str, Any], here: Mapping[str, Any]) -> str:
@@ -66,38 +60,17 @@ def common(level: Any, other: Any) -> Any:
     """Return a level without the parameters that the other level lacks, if they have their defaults.
 
     If only one of two recorded levels has a parameter, the other level comes from a version of accord without this
-    parameter. The parameter then had its default value there. The result has the former defaults, so only the labels
-    of two levels show whether the user gave these values.
+    parameter. The parameter then had its default value there.
     """
     if isinstance(level, Mapping) and isinstance(other, Mapping):
-        level = with_former_defaults(level)
         shared = {}
         for name in sorted(level):
-            if name in other or _differs_from_versions_without(level, name):
+            if name in other or is_changed(level, name):
                 shared[name] = common(level[name], other.get(name))
         return shared
     if isinstance(level, list) and isinstance(other, list) and len(level) == len(other):
         return [common(*pair) for pair in zip(level, other, strict=True)]
     return level
-
-
-def _differs_from_versions_without(level: Mapping[str, Any], parameter: str) -> bool:
-    """Return whether the value of a level's parameter is one that versions without this parameter could not run."""
-    differs_from_default = is_changed(level, parameter)
-    return differs_from_default and (parameter, level[parameter]) != _ARCS_ARE_EDGES
-
-
-def with_former_defaults(level: Any) -> Any:
-    """Return levels as released versions recorded them, with numbers for the parameters that are now derived."""
-    if isinstance(level, list):
-        return [*map(with_former_defaults, level)]
-    if not isinstance(level, Mapping):
-        return level
-    former = _FORMER_DEFAULTS.get(str(level.get("name")), {})
-    return {
-        name: former.get(name) if value is None else with_former_defaults(value)
-        for name, value in level.items()
-    }
 
 
 def difference(recorded: Any, current: Any, name: str = "") -> str:

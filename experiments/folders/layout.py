@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from operator import index as require_integer
 from typing import Any, Final, NamedTuple
 
 import numpy as np
@@ -13,8 +14,9 @@ from ...models.seeds import ListedSeed, Seed
 from ..designs.design import Design
 from ..designs.level_forms import level_to_label
 from ..designs.parts import Needed, Part
+from .manifest_keys import PlanDescription
 
-__all__ = ["ARROW", "Growth", "Layout"]
+__all__ = ["ARROW", "Growth", "Layout", "read_design"]
 
 ARROW: Final = {
     "int64": pa.int64(),
@@ -111,7 +113,10 @@ class Layout:
         """Return a table of runs in which the columns of the factors have the labels of this layout."""
         settings = self.settings_of(runs["run"].to_numpy())
         for factor in self.design.levels:
-            runs = runs.set_column(runs.column_names.index(factor), factor, settings[factor])
+            if factor in runs.column_names:
+                runs = runs.set_column(runs.column_names.index(factor), factor, settings[factor])
+            else:  # a former default
+                runs = runs.append_column(factor, settings[factor])
         return runs
 
     def settings_of(self, runs: NDArray[np.int64]) -> dict[str, Any]:
@@ -145,3 +150,15 @@ class Layout:
         if arrow_type == pa.string():
             labels = [str(label) for label in labels]
         return pa.array(labels, arrow_type).take(pa.array(positions))
+
+
+def read_design(plan: PlanDescription) -> Design:
+    """Return the design that a manifest describes. Its levels are labels."""
+    return Design(
+        {factor: tuple(labels) for factor, labels in plan["factors"].items()},
+        plan["side_by_side"],
+        plan.get("where"),
+        tuple(plan.get("control", ())),
+        own_seeds=plan.get("seeds", "common") == "own",
+        block=max(require_integer(plan.get("block", 1)), 1),
+    )

@@ -24,18 +24,19 @@ from typing import Any
 
 from ...core.errors import InputError
 from ...core.shell import format_shell_command
+from ...models.agreement import AgreementModel
 from ...models.networks.stored import has_node_attributes, search_in
 from ...models.records import Column
-from ..designs.design import Design
 from ..designs.level_forms import has_doubtful_texts
 from ..designs.parts import Needed, Part
 from ..frames.columns import MODEL, RESULTS_FOLDER
 from ..maintenance.rewriting import check_complete, complete, is_interrupted
+from ..migration.manifests import migrate_manifest
 from ..user_code.file_paths import with_absolute_paths, with_relative_paths
-from ..user_code.loading import make_address_absolute, name_model_for_results, relative
+from ..user_code.loading import find_known_model, make_address_absolute, name_model_for_results, relative
 from ..user_code.stored_files import NO_FILES, StoredFiles
 from .file_names import MANIFEST, MANIFEST_COPY, shard_files
-from .layout import Layout
+from .layout import Layout, read_design
 from .locking import Lock
 from .manifest_keys import Manifest
 from .other_programs import protect
@@ -49,11 +50,11 @@ __all__ = [
     "NETWORKS",
     "copy_is_damaged",
     "files_in",
-    "get_original_defaults",
     "get_stored_files",
     "has_manifest",
     "has_means",
     "manifest_text",
+    "migrate_and_build_layout",
     "read_manifest_and_layout",
     "recover_folder",
     "restore_manifest",
@@ -189,7 +190,7 @@ def read_manifest_and_layout(folder: Path) -> tuple[Manifest, Layout]:
         if format_number == FORMAT:
             plan["model"] = make_address_absolute(str(plan["model"]), folder)
             plan["model_name"] = name_model_for_results(plan["model"], plan.get("model_name"))
-            return manifest, _build_layout(folder, manifest)
+            return migrate_and_build_layout(folder, manifest, find_known_model(plan["model"]))
     except FileNotFoundError:
         missing_error = without_manifest(folder)
         if path.exists():  # another process has just written it
@@ -223,6 +224,17 @@ def _read_checked_manifest(folder: Path) -> Any:
     return manifest
 
 
+def migrate_and_build_layout(
+    folder: Path, manifest: Manifest, model: type[AgreementModel] | None
+) -> tuple[Manifest, Layout]:
+    """Return a manifest that states the former defaults of its model, and its layout.
+
+    A user's model can be loaded after its folder was read. The caller then calls this function again.
+    """
+    migrate_manifest(manifest, model)
+    return manifest, _build_layout(folder, manifest)
+
+
 def _build_layout(folder: Path, manifest: Manifest) -> Layout:
     """Return the layout that a manifest describes. The caller reports the errors that an invalid one causes."""
     plan = manifest["plan"]
@@ -230,15 +242,8 @@ def _build_layout(folder: Path, manifest: Manifest) -> Layout:
         frame: {name: Column(*fields) for name, fields in frame_columns.items()}
         for frame, frame_columns in plan["columns"].items()
     }
-    levels = {factor: tuple(labels) for factor, labels in plan["factors"].items()}
-    design = Design(
-        levels,
-        plan["side_by_side"],
-        plan.get("where"),
-        tuple(plan.get("control", ())),
-        own_seeds=plan.get("seeds", "common") == "own",
-        block=max(require_integer(plan.get("block", 1)), 1),
-    )
+    design = read_design(plan)
+    levels = design.levels
     replicates = require_integer(plan["replicates"])
     seed = require_integer(plan["seed"])
     if replicates < 1 or not all(levels.values()) or not set(levels).issubset(columns["runs"]):
@@ -271,6 +276,7 @@ def _do_rows_need_folder(folder: Path, manifest: Manifest) -> bool:
     return bool(
         get_stored_files(folder, manifest).checksums
         or has_doubtful_texts(manifest["identity"]["factors"])
+        or "former_settings" in manifest["plan"]
         or list_ambiguous_factors(manifest)
         or has_node_attributes(folder.absolute() / NETWORKS)
     )
@@ -300,25 +306,3 @@ def files_in(folder: str) -> StoredFiles:
         return _read_stored_files(folder, (Path(folder) / MANIFEST).stat().st_mtime_ns)
     except OSError:
         return NO_FILES
-
-
-def get_original_defaults(manifest: Manifest) -> dict[str, Any]:
-    """Return the defaults of the parameters `max_steps`, `max_events` and `f` when the sweep began.
-
-    Later versions of accord can have other defaults. All runs of a folder, and their replays, use the first ones. The
-    result omits parameters that are factors, or whose defaults are unknown or have not changed.
-    """
-    plan = manifest["plan"]
-    # the manifest has the JSON schema of the scenario, with the defaults of the first session
-    fields = plan.get("scenario", {}).get("properties", {})
-    defaults = {}
-    if "default" in fields.get("max_steps", {}):
-        defaults["max_steps"] = fields["max_steps"]["default"]
-    # In models with a scheduler of messages, `max_events` once had a fixed default. Today it is derived, and grows if
-    # messages are relayed.
-    if "scheduler" in fields and fields.get("max_events", {}).get("default"):
-        defaults["max_events"] = fields["max_events"]["default"]
-    # `clients` marks the model `servers`. Before it had `warmup`, its `f` defaulted to the number of traitors.
-    if "clients" in fields and "warmup" not in fields:
-        defaults["f"] = "traitors"
-    return {name: value for name, value in defaults.items() if name not in plan["factors"]}

@@ -8,6 +8,8 @@ absence can mean "unknown", and the next session would write the guess to the fo
 from collections.abc import Sequence
 from typing import Any, NotRequired, TypedDict
 
+from ..designs.resolved_settings import StoredSettings
+
 __all__ = ["Doubts", "Identity", "Manifest", "PlanDescription", "Session"]
 
 
@@ -42,6 +44,8 @@ class PlanDescription(_Design):
     runs: int
     columns: dict[str, dict[str, list[Any]]]  # the dtype, unit and meaning of each column, by frame
     scenario: dict[str, Any]  # the JSON schema, with the defaults of the first session
+    settings: NotRequired[StoredSettings]  # the resolved values of all other parameters
+    former_settings: NotRequired[list[dict[str, Any]]]  # from the migration; further values for each point
 
     has: NotRequired[list[str] | None]  # since 0.1.0-B; None until a run has shown the features
     theory: NotRequired[list[str]]  # since 0.1.0-B

@@ -5,6 +5,7 @@ exists until the last of them is gone. A pickle contains the files, because it c
 """
 
 import weakref
+from copy import deepcopy
 from dataclasses import replace
 from pathlib import Path
 from shutil import rmtree
@@ -14,12 +15,14 @@ from typing import Any, Self
 import numpy as np
 
 from ...core.errors import InputError
+from ...models.agreement import AgreementModel
 from ...models.networks.stored import search_in
 from ..maintenance.growing import keeps_run_numbers
+from ..user_code.loading import find_known_model
 from .file_names import MANIFEST
 from .kept_path import KeptPath
 from .layout import Growth, Layout
-from .manifest import NETWORKS, read_manifest_and_layout
+from .manifest import NETWORKS, migrate_and_build_layout, read_manifest_and_layout
 from .manifest_keys import Manifest
 from .sessions import has_same_first_session
 
@@ -33,10 +36,13 @@ class OpenFolder:
     """A results folder whose manifest has been read."""
 
     folder = KeptPath()
+    _followed_model: type[AgreementModel] | None = None
+    """The class with whose defaults the manifest was last compared."""
 
     def __init__(self, folder: Path | str) -> None:
         self.folder = Path(folder)
         self.manifest, self._layout = read_manifest_and_layout(self.folder)
+        self._followed_model = find_known_model(self._layout.model)
         self.is_temporary = False
         # of a copy: the object with which a temporary folder is deleted
         self._owner: OpenFolder | None = None
@@ -59,7 +65,7 @@ class OpenFolder:
             for path in self._require_folder(reads_runs=False).rglob("*"):
                 if path.is_file():
                     files[path.relative_to(self.folder).as_posix()] = path.read_bytes()
-        return {**vars(self), "_written": None}, files
+        return {**vars(self), "_written": None, "_followed_model": None}, files
 
     def __setstate__(self, state: PickledState) -> None:
         attributes, files = state
@@ -77,6 +83,21 @@ class OpenFolder:
             (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
             (self.folder / name).write_bytes(content)
 
+    def _follow_model(self, model: type[AgreementModel] | None = None) -> None:
+        """State the former defaults of a class that was loaded after the manifest, as it is for a pickle."""
+        model = model or find_known_model(self._layout.model)
+        if model is None or model is self._followed_model:
+            return
+        self._followed_model = model
+        manifest, layout = migrate_and_build_layout(self.folder, deepcopy(self.manifest), model)
+        if manifest != self.manifest:
+            self.manifest = manifest
+            self._adopt_layout(replace(layout, names=self._layout.names, growth=self._layout.growth))
+
+    def _adopt_layout(self, layout: Layout) -> None:
+        """Take a layout with the same runs, but with further factors or longer labels."""
+        self._layout = layout
+
     def _require_folder(self, *, reads_runs: bool = True) -> Path:
         """Return the folder, or raise InputError if it no longer has these results.
 
@@ -87,6 +108,7 @@ class OpenFolder:
         if not (folder / MANIFEST).exists():
             raise InputError(f"the results in {folder.absolute()} have been moved or deleted; {remedy}")
 
+        self._follow_model()
         # another folder can have the same links with other attributes
         search_in(folder.absolute() / NETWORKS)
         written = (folder / MANIFEST).stat().st_mtime_ns

@@ -9,10 +9,12 @@ import sys
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import lru_cache
-from typing import Any
+from typing import Any, TypeVar
 
 from ...core.errors import InputError
+from ...core.parameters import is_of_accord
 from ...core.typed_text import format_as_typed
+from ...models.agreement import AgreementModel
 from ...models.catalogue import models
 from ...models.networks.topologies import Topology, topologies
 from ..designs.level_forms import restore_level
@@ -23,10 +25,14 @@ from .manifest_keys import Manifest
 __all__ = [
     "find_imported_class",
     "is_network_known",
+    "keep_known_parameters",
     "list_ambiguous_factors",
+    "read_former_settings",
     "restore_factors",
     "restore_typed_level",
 ]
+
+T = TypeVar("T")
 
 _NEEDS_FILE = re.compile(r"\b(?:file|given)\(|\.py:")
 
@@ -72,6 +78,20 @@ def restore_factors(manifest: Manifest) -> dict[str, list[Any]]:
                 with suppress(InputError):
                     factors[factor][place] = restore_typed_level(manifest, factor, place)
     return factors
+
+
+def read_former_settings(manifest: Manifest, point: int) -> dict[str, Any]:
+    """Return the former defaults that a point needs beside its levels."""
+    by_point = manifest["plan"].get("former_settings")
+    return by_point[point] if by_point else {}
+
+
+def keep_known_parameters(model: type[AgreementModel], settings: Mapping[str, T]) -> dict[str, T]:
+    """Return stored settings without those parameters that a built-in model no longer has."""
+    if not is_of_accord(model):
+        return dict(settings)
+    fields = model.Scenario.model_fields
+    return {name: value for name, value in settings.items() if name.partition(".")[0] in fields}
 
 
 def list_ambiguous_factors(manifest: Manifest) -> list[str]:

@@ -155,9 +155,8 @@ def read_frame(
 def _complete_table(table: pa.Table, folder: Path, frame: str, layout: Layout) -> pa.Table:
     """Return a stored table with the present labels of the levels, and with the columns that shards do not store."""
     declared = layout.columns[frame]
-    # the paths in levels change if the folder moves, and further levels can change the type of a factor's column
-    has_other_labels = "results_folder" in declared or (frame == "runs" and layout.growth is not None)
-    if has_other_labels and table.num_columns:
+    # Labels change if the folder moves or a default changes, and further levels can change the type of a column.
+    if frame == "runs" and table.num_columns:
         table = layout.replace_levels(table)
 
     # shards do not store the model and the folder, because they are the same for all runs

@@ -55,7 +55,7 @@ from .code_changes import check_user_code_unchanged, record_confirmed_inputs, wa
 from .file_names import MANIFEST, journal_file, shard_file, shard_files
 from .journal import Journal
 from .locking import Lock
-from .manifest import get_original_defaults, get_stored_files, restore_manifest, write_manifest
+from .manifest import get_stored_files, restore_manifest, write_manifest
 from .manifest_keys import Doubts, Session
 from .sessions import get_doubts, list_sessions_with_their_runs, now
 from .shards import read_run_numbers_and_statuses, write_shards
@@ -81,7 +81,6 @@ class Store:
     ----------
     folder : Path
     plan : Plan
-        The plan, with the default step limit of the first session.
     done : (total,) bool array
         True for each finished run.
     counts : dict
@@ -129,7 +128,7 @@ class Store:
 
                 self._manifest = claim_folder(folder, plan)
                 record_confirmed_inputs(self._manifest, plan, repeat)
-                self.plan = replace(plan, constants=get_original_defaults(self._manifest))
+                self.plan = plan
                 self._note_unchecked_code(plan)
                 self._record_plan(plan, study)
 

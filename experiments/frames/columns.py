@@ -16,7 +16,15 @@ from ...models.records import Column, choose_unused_column_names
 from ...models.shares import SHARE, has_traitor_share
 from ..designs.level_forms import level_to_label
 
-__all__ = ["MODEL", "RESULTS_FOLDER", "factor_dtype", "listed", "schema", "without_own_names"]
+__all__ = [
+    "MODEL",
+    "RESULTS_FOLDER",
+    "build_factor_column",
+    "factor_dtype",
+    "listed",
+    "schema",
+    "without_own_names",
+]
 
 # The arguments of `Column` are the dtype, the unit ("1" for none) and the meaning.
 _RUN = Column.of_integer(
@@ -100,7 +108,7 @@ def schema(
 
     runs = {"run": _RUN, "model": MODEL}
     for factor, factor_levels in levels.items():
-        runs[factor] = _build_factor_column(model, factor, factor_levels)
+        runs[factor] = build_factor_column(model, factor, factor_levels)
     if controlled:
         runs["control"] = _CONTROL
     runs |= _LEADING_COLUMNS
@@ -167,7 +175,7 @@ def factor_dtype(levels: Iterable[Any]) -> str:
     return "str"
 
 
-def _build_factor_column(model: type[AgreementModel], factor: str, levels: Iterable[Any]) -> Column:
+def build_factor_column(model: type[AgreementModel], factor: str, levels: Iterable[Any]) -> Column:
     """Return the column of a factor, with the unit and the description of its pydantic field if there is one.
 
     A factor such as "network.n" names a parameter of a component. Its field is looked up in the default component.

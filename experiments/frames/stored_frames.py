@@ -16,12 +16,14 @@ from numpy.typing import NDArray
 
 from ...core.cautions import Caution
 from ...core.errors import InputError
+from ...models.agreement import AgreementModel
 from ...models.deals.base import DealingScenario
 from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.records import Column, Detail
 from ...models.shares import SHARE
 from ..executors.packet import is_hidden_column
 from ..folders.file_names import FRAMES
+from ..folders.layout import Layout
 from ..folders.open_folder import OpenFolder, PickledState
 from ..folders.shards import (
     find_undeclared_columns,
@@ -65,6 +67,30 @@ class StoredFrames(OpenFolder):
         # temporary files are now in a new folder
         if self.is_temporary and "results_folder" in vars(self).get("runs", ()):
             self.runs["results_folder"] = str(self.folder)
+        self._follow_model()
+
+    def _follow_model(self, model: type[AgreementModel] | None = None) -> None:
+        if self._whole is not None:
+            self._whole._follow_model(model)
+        super()._follow_model(model)
+
+    def _adopt_layout(self, layout: Layout) -> None:
+        """Also change the frame of runs in memory. It cannot be read again if the folder of a pickle has gone."""
+        old_levels = self._layout.design.levels
+        super()._adopt_layout(layout)
+        if "columns" in vars(self):
+            self.columns = {**self.columns, "runs": {**layout.columns["runs"], **self.columns["runs"]}}
+        if "runs" not in vars(self):
+            return
+
+        runs = self.runs = self.runs.copy()
+        for factor, labels in layout.design.levels.items():
+            if factor not in runs:
+                runs.insert([*runs].index("replicate"), factor, labels[0])
+            elif labels != old_levels.get(factor, labels):
+                runs[factor] = runs[factor].replace(dict(zip(old_levels[factor], labels, strict=True)))
+        if "results_folder" in layout.columns["runs"]:
+            runs["results_folder"] = str(self.folder.absolute())
 
     def only(self, runs: Iterable[int]) -> Self:
         """Return a result that has only some of the runs. The runs keep their numbers.

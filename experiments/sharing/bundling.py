@@ -435,6 +435,8 @@ class _Content:
 
         if "typed" in plan:  # the levels as the user wrote them
             new["plan"]["typed"] = self._move_levels(plan["typed"], new_paths)
+        if "settings" in plan:  # a default can follow a level that names a file
+            new["plan"]["settings"] = renamed(plan["settings"], new_paths)
         if self.answers:
             new["answers"] = len(self.answers)
         if "wording" in old:

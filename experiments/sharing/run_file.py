@@ -22,6 +22,7 @@ from pydantic import BaseModel, ConfigDict, Field, NonNegativeFloat, ValidationE
 from ...agents.language.answer_files import is_answer
 from ...agents.language.records import kept_in
 from ...core.errors import InputError, UnknownNameError
+from ...core.former_defaults import REVISION
 from ...core.parameters import Parameters, get_public_name, has_own_code
 from ...core.typed_text import format_as_typed
 from ...models.agreement import AgreementModel
@@ -37,7 +38,9 @@ from ..designs.level_forms import level_to_label, make_repr_stable
 from ..designs.plan import Plan
 from ..folders.identities import describe_identity_difference
 from ..folders.links import check_destination
+from ..folders.restored_levels import keep_known_parameters
 from ..folders.writing import write_file_atomically
+from ..migration.run_files import migrate_run_settings
 from ..user_code.class_loading import ClassLoader, CodeFiles, register_code
 from ..user_code.file_checksums import collect_file_checksums
 from ..user_code.file_paths import with_absolute_paths, with_relative_paths
@@ -54,11 +57,7 @@ __all__ = ["read_run", "run_text", "write_run"]
 
 _MAX_BYTES = 2**30  # a run file can be large, because it has copies of the user's files and networks
 
-# The formats of run files. A file gets the lowest format that fits it, because earlier versions know only the low ones.
-_PLAIN = 1
-_WITH_FILES = 2
-_WITH_PARTS = 3
-_WITH_ANSWERS = 4
+_FORMAT = 5  # each format has only added keys to the one before
 
 _VERSIONS_WITH_LIES_BY_HOP = {f"0.{minor}.0" for minor in range(1, 13)}
 
@@ -81,7 +80,8 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
 
     levels_as_text = {field: _format_level(getattr(scenario, field)) for field in type(scenario).model_fields}
     head: dict[str, Any] = {
-        "format": _choose_format(attachments, has_answers=bool(answers)),
+        "format": _FORMAT,
+        "revision": REVISION,
         "model": relative(get_model_address(type(model)), path.parent),
         "scenario": levels_as_text,
         "seed": model.seed.number,
@@ -128,17 +128,6 @@ def _collect_attachments(scenario: Scenario, factors: Any, folder: Path) -> dict
         "networks": {name: b64encode(content).decode() for name, content in networks.items()},
     }
     return {key: entries for key, entries in attachments.items() if entries}
-
-
-def _choose_format(attachments: Mapping[str, Any], *, has_answers: bool) -> int:
-    """Return the lowest format that a run file with these contents can have."""
-    if has_answers:
-        return _WITH_ANSWERS
-    if "parts" in attachments:
-        return _WITH_PARTS
-    if "files" in attachments or "networks" in attachments:
-        return _WITH_FILES
-    return _PLAIN
 
 
 def _format_level(level: Any) -> Any:
@@ -200,6 +189,8 @@ def read_run(
     model_class = load_model(model or run.model)
     register_code(path.parent, code)
 
+    run.scenario = keep_known_parameters(model_class, run.scenario)
+    migrate_run_settings(model_class.Scenario, run.revision, run.scenario, run.made_by.factors)
     scenario = _rebuild_scenario(model_class, run, files, path.parent)
     if not _has_scheduler(model_class):
         raise InputError(
@@ -261,10 +252,10 @@ def _load_file(path: Path) -> tuple["_RunFile", StoredFiles]:
         content = json.loads(read_text(path))
         if not isinstance(content, dict) or "format" not in content:
             raise ValueError("the key 'format' is missing")
-        if content["format"] not in (_PLAIN, _WITH_FILES, _WITH_PARTS, _WITH_ANSWERS):
+        if content["format"] not in range(1, _FORMAT + 1):
             raise InputError(
-                f"{path} has format {content['format']!r:.80}, and this version of accord reads the formats {_PLAIN} "
-                f"to {_WITH_ANSWERS}; use the version that wrote it"
+                f"{path} has format {content['format']!r:.80}, and this version of accord reads the formats 1 "
+                f"to {_FORMAT}; use the version that wrote it"
             )
         run = _RunFile.model_validate(with_absolute_paths(content, path.parent))
         if not all(map(is_answer, run.answers.values())):
@@ -391,6 +382,7 @@ class _RunFile(BaseModel):
     model_config = ConfigDict(extra="forbid", strict=True)
 
     format: int
+    revision: int = 0
     model: str
     scenario: dict[str, Any]
     seed: int = Field(ge=0)

@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 from ...core.parameters import Parameters
 from ..designs.factors import build_part
 from ..designs.level_forms import level_to_label
-from ..folders.identities import common, with_former_defaults
+from ..folders.identities import common
 from ..folders.manifest import get_stored_files
 from ..folders.separators import unify_paths
 from ..result import Result
@@ -152,16 +152,6 @@ def level_numbers(one: tuple[list[Any], Places], other: tuple[list[Any], Places]
 
     # The number of a level of a is its index.
     numbers_b = _number_like_equal_levels(levels_a, levels_b)
-
-    # Some parameters that are now derived, and recorded as None, had a number as their default in earlier versions.
-    # So far, None has counted as equal to that number. If a has both variants of a level, prefer the identical one.
-    index_by_key_a = _find_first_indices(levels_a, range(len(levels_a)))
-    for index, level in enumerate(levels_b):
-        key = _make_key(level)
-        if key in index_by_key_a:
-            matched_level = levels_a[numbers_b[index]]
-            if with_former_defaults(matched_level) == with_former_defaults(level):
-                numbers_b[index] = index_by_key_a[key]
     return index_of_run_a, np.array(numbers_b)[index_of_run_b]
 
 

@@ -17,8 +17,9 @@ from ..designs.design import Design
 from ..designs.plan import Plan
 from ..folders.identities import describe_identity_difference
 from ..folders.layout import Layout
-from ..folders.manifest import get_original_defaults, get_stored_files
+from ..folders.manifest import get_stored_files
 from ..folders.manifest_keys import Manifest
+from ..folders.restored_levels import keep_known_parameters, read_former_settings
 from ..maintenance.stored_networks import StoredNetworks
 from ..user_code.built_parts import find_builders, has_fingerprints
 from ..user_code.class_loading import ClassLoader
@@ -60,8 +61,7 @@ class StoredRun:
         stored = StoredNetworks(self.folder, self.manifest, self.layout, lambda _: plan.scenario(0))
         stored.require_same(self.number)
         if has_fingerprints(self.manifest):
-            scenario = plan.model.Scenario(**plan.constants, **plan.design.point(0))
-            warn_of_changed_builders(self.manifest, find_builders(scenario))
+            warn_of_changed_builders(self.manifest, find_builders(plan.scenario(0)))
 
         def repeat_run() -> AgreementModel:
             with recorded_in(self.folder):
@@ -92,8 +92,9 @@ class StoredRun:
         code = (sweep_plan or plan).hash_code()
         identity = files.restore_original_paths(json.loads(json.dumps({**plan.identity(), "code": code})))
         self._check_network_functions(plan, contents)
-        self._check_identity(identity, contents, seed)
-        return replace(plan, constants=get_original_defaults(self.manifest)), identity
+        former = {name: identity["factors"][name][0] for name in read_former_settings(self.manifest, point)}
+        self._check_identity(identity, keep_known_parameters(plan.model, contents) | former, seed)
+        return plan, identity
 
     def _rebuild_plan(self, model: type[AgreementModel] | str | None, seed: int) -> Plan:
         """Return the plan of the run's point, with the given model or the one that the folder names."""
@@ -106,13 +107,14 @@ class StoredRun:
         if ":" in get_model_address(model_class):
             ModelSource.of(get_model_address(model_class), loaded=True).remember()
 
-        places = self.layout.design.find_level_indices([point])
+        places = keep_known_parameters(model_class, self.layout.design.find_level_indices([point]))
         settings = {factor: loader.restore_level(factor, place) for factor, (place,) in places.items()}
         settings = get_stored_files(self.folder, self.manifest).replace_changed_files_by_copies(settings)
         levels = {
             factor: (loader.rebuild_level(model_class, factor, place, settings[factor], contents[factor]),)
             for factor, (place,) in places.items()
         }
+        levels |= {name: (value,) for name, value in read_former_settings(self.manifest, point).items()}
 
         record = self.manifest["identity"]["record"]
         try:

@@ -19,8 +19,6 @@ from ...core.errors import InputError
 from ...core.text_form import texts_in_quotes, written
 from ...models.files import as_recorded, has_checksum, line_end_digests
 from ...models.files.safe_names import file_name, with_same_suffix
-from ...models.networks.topologies import topologies
-from ...models.networks.topologies.file import File
 from ..designs.design import Design
 from ..folders.separators import unify_path
 from ..folders.writing import store_copy
@@ -44,19 +42,17 @@ class StoredFiles:
     """The user's files that some runs read.
 
     The copies are in the subfolder ``files`` of `folder`. `checksums` has the SHA-256 checksum of each file, by its
-    path in the settings of the runs. `arcs_are_edges` marks runs from a version of accord that treated the arcs in
-    network files as edges. They are repeated in the same way.
+    path in the settings of the runs.
     """
 
     folder: Path
     checksums: Mapping[str, str]
-    arcs_are_edges: bool = False
 
     @classmethod
     def of(cls, folder: Path, factors: Any, sums: Mapping[str, str] | None = None) -> Self:
         """Return the files of runs, from the canonical form of their factors."""
         # `sums` has the checksum of each file by its path, if the caller already knows them
-        return cls(folder, sums or collect_file_checksums(factors), _lacks_directions(factors))
+        return cls(folder, sums or collect_file_checksums(factors))
 
     @classmethod
     def named_in(cls, texts: Iterable[str]) -> Self:
@@ -131,8 +127,7 @@ class StoredFiles:
         def locate(name: str) -> str:
             return self._choose_file_or_copy(path_by_name[name], exact) if name in path_by_name else name
 
-        located = replace_paths(settings, locate)
-        return _treat_arcs_as_edges(located) if self.arcs_are_edges else located
+        return replace_paths(settings, locate)
 
     def restore_original_paths(self, settings: Any) -> Any:
         """Return settings with the original paths and checksums instead of those of copies.
@@ -244,32 +239,7 @@ NO_FILES = StoredFiles(Path(), {})
 """For runs that read no files of the user."""
 
 
-def _treat_arcs_as_edges(settings: Any) -> Any:
-    """Return a scenario or a mapping of settings in which the arcs in the file of a network count as edges."""
-    # With undirected="either", an arc in either direction becomes an edge.
-    network = getattr(settings, "network", None)
-    if isinstance(network, File):
-        return settings.but(network=network.but(undirected="either"))
-    if isinstance(settings, Mapping) and "network" in settings:
-        network = topologies.choose(settings["network"])
-        if isinstance(network, File):
-            return {**settings, "network": network.but(undirected="either")}
-    return settings
-
-
 def contents(paths: Iterable[str]) -> dict[str, bytes]:
     """Return the content of each file that is not larger than `LIMIT`, by path."""
     files = {path: Path(path).expanduser() for path in paths}
     return {path: file.read_bytes() for path, file in files.items() if file.stat().st_size <= LIMIT}
-
-
-def _lacks_directions(settings: Any) -> bool:
-    """Return whether canonical settings have a network file from a version that treated all arcs as edges.
-
-    The parameter `connected` marks the file as a network. These versions did not have the parameter `undirected`.
-    """
-    if isinstance(settings, Mapping):
-        if settings.get("name") == "file" and "connected" in settings and "undirected" not in settings:
-            return True
-        settings = list(settings.values())
-    return isinstance(settings, list | tuple) and any(map(_lacks_directions, settings))

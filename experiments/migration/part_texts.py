@@ -1,0 +1,153 @@
+"""Rewrite the stored texts of parts, so that they keep their meaning under today's defaults.
+
+If the default of `factor` was 1.1 and is now 1.4, the stored text "misreport" becomes "misreport(factor=1.1)". No part
+is built, because it can need files or code that are missing.
+"""
+
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import suppress
+from copy import deepcopy
+from typing import Any
+
+from ...core.catalogue import find_field_catalogue
+from ...core.errors import InputError
+from ...core.former_defaults import find_former_settings
+from ...core.parameters import Parameters
+from ...core.text_form import parse_text_form, split_outside_brackets, text_to_value, written
+from ..designs.resolved_settings import read_plain_defaults
+
+__all__ = ["PartTexts", "find_factor_catalogue", "list_varied_parameters"]
+
+_Catalogue = Mapping[str, Any]
+
+
+def find_factor_catalogue(scenario_class: type[Parameters], factor: str) -> _Catalogue:
+    """Return the catalogue of the parts that a factor such as `tactic` or `tactic.accept` takes; empty if none."""
+    field, _, parameter = factor.partition(".")
+    catalogue = find_field_catalogue(scenario_class, field)
+    if not parameter:
+        return catalogue
+    inner = (find_field_catalogue(entry, parameter) for entry in catalogue.values())
+    return next(filter(None, inner), {})
+
+
+def list_varied_parameters(part: str, factors: Collection[str]) -> list[str]:
+    """Return the parameters of a part that factors set, such as `n` for the factor `network.n`."""
+    return [factor.removeprefix(f"{part}.") for factor in factors if factor.startswith(f"{part}.")]
+
+
+class PartTexts:
+    """Rewrites the texts of one level.
+
+    The former default of a parameter comes from the table of former defaults, from the `stored` defaults of each part,
+    or from the level's `content`, which has the values of all parameters.
+    """
+
+    def __init__(self, revision: int, stored: Mapping[str, Mapping[str, Any]], content: Any = None) -> None:
+        self._revision = revision
+        self._stored = stored
+        self._content = content
+        self._added: dict[str, dict[str, Any]] = {}  # the values from the table, by the name of the part
+
+    def state_defaults(self, level: Any, catalogue: _Catalogue, varied: Collection[str] = ()) -> Any:
+        """Return a level with its former defaults, but without the `varied` parameters, which other factors set."""
+        if isinstance(level, str) and catalogue:
+            with suppress(InputError):  # the label of a graph can have any brackets
+                return self._rewrite_text(level, catalogue, varied)
+        return level
+
+    def complete_content(self, content: Any) -> Any:
+        """Return the level's content with the values that its rewritten texts have taken from the table."""
+        completed = deepcopy(content)
+        for part in _walk_parts(completed):
+            added = self._added.get(part["name"], {})
+            part.update({field: value for field, value in added.items() if part.get(field) is None})
+        return completed
+
+    def _rewrite_text(self, text: str, catalogue: _Catalogue, varied: Collection[str] = ()) -> str:
+        """Rewrite a part, parts joined with +, a list of parts, or a mapping with parts."""
+        if text.startswith("["):
+            items = split_outside_brackets(text[1:-1], ",")
+            return f"[{', '.join(self._rewrite_text(item.strip(), catalogue) for item in items)}]"
+        if text.startswith("{"):
+            return self._rewrite_mapping(text, catalogue)
+        calls = [call.strip() for call in split_outside_brackets(text, "+")]
+        rewritten = [self._rewrite_call(call, catalogue, varied) for call in calls]
+        return text if rewritten == calls else " + ".join(rewritten)
+
+    def _rewrite_mapping(self, text: str, catalogue: _Catalogue) -> str:
+        """Rewrite the parts of parties, as in {ann: zip}, or parts with their shares, as in {zip: 0.5}."""
+        mapping = text_to_value(text)
+        if not isinstance(mapping, Mapping):
+            return text
+        rewritten = {}
+        for key, value in mapping.items():
+            if isinstance(value, str):
+                rewritten[key] = self._rewrite_text(value, catalogue)
+            else:
+                rewritten[self.state_defaults(key, catalogue)] = value
+        pairs = (f"{written(key)}: {value}" for key, value in rewritten.items())
+        return text if rewritten == mapping else f"{{{', '.join(pairs)}}}"
+
+    def _rewrite_call(self, text: str, catalogue: _Catalogue, varied: Collection[str]) -> str:
+        name = text.partition("(")[0]
+        part_class = catalogue.get(name)
+        if part_class is None or "#" in text.partition("=")[0]:  # a user's class, or an object made in Python
+            return text
+
+        stated = _split_arguments(text, part_class)
+        today = read_plain_defaults(part_class)
+        former = self._find_former_values(name, part_class, stated)
+        arguments = {}
+        for field in part_class.model_fields:
+            if field in varied or not (field in stated or field in today):
+                continue
+            has_changed = field in former and former[field] != today.get(field)
+            value = former[field] if has_changed else today.get(field)
+            inner = find_field_catalogue(part_class, field)
+            argument = stated.get(field, str(value) if inner and isinstance(value, str) else written(value))
+            rewritten = self.state_defaults(argument, inner)
+            if field in stated or has_changed or rewritten != argument:
+                arguments[field] = rewritten
+
+        if arguments == stated:
+            return text
+        settings = ", ".join(f"{field}={argument}" for field, argument in arguments.items())
+        return f"{name}({settings})" if settings else name
+
+    def _find_former_values(
+        self, name: str, part_class: type[Parameters], stated: Mapping[str, str]
+    ) -> dict[str, Any]:
+        """Return the values that a part had for the parameters that its text omits."""
+        former = {}
+        namesakes = [part for part in _walk_parts(self._content) if part["name"] == name]
+        for field, value in namesakes[0].items() if namesakes else ():
+            # an inner part has a text of its own, and of two unequal namesakes either one can have the default
+            if not any(_walk_parts(value)) and all(part.get(field) == value for part in namesakes):
+                former[field] = value
+        former.update(self._stored.get(name, {}))
+
+        typed = {field: text_to_value(argument) for field, argument in stated.items()}
+        tabled = find_former_settings(part_class, self._revision, typed, former)
+        self._added.setdefault(name, {}).update(tabled)
+        return former | tabled
+
+
+def _split_arguments(text: str, part_class: type[Parameters]) -> dict[str, str]:
+    """Return the text of each argument in a text such as "ring(20, k=2)", by the name of its parameter."""
+    _, positional, named = parse_text_form(text)
+    arguments = split_outside_brackets(text.partition("(")[2].removesuffix(")"), ",")
+    fields = [*part_class.model_fields][: len(positional)] + [*named]
+    texts = [argument.strip() for argument in arguments]
+    return {field: text.removeprefix(f"{field}=") for field, text in zip(fields, texts, strict=False)}
+
+
+def _walk_parts(content: Any) -> Iterator[dict[str, Any]]:
+    """Yield the content of each part in the content of a level."""
+    if isinstance(content, dict):
+        if isinstance(content.get("name"), str):
+            yield content
+        content = [*content.values()]
+    if isinstance(content, list):
+        for item in content:
+            yield from _walk_parts(item)
