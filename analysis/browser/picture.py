@@ -18,7 +18,7 @@ _DRAWING = Lock()  # one figure at a time, because all threads share the setting
 def offered(result: Result) -> tuple[list[str], list[str]]:
     """Return the names of the figures that fit a result: those that its study declares, and the others."""
     study = result.manifest.get("study") or {}
-    own = [figures.listed_name(name) for name in study.get("figures", ()) if name in figures]
+    own = study.get("figures", ())
     fitting = [name for name in figures if _fits(result, name)]
     return [name for name in own if name in fitting], [name for name in fitting if name not in own]
 

@@ -242,7 +242,7 @@ def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
         lambda: offered(filtered), dependencies=[id(filtered)], intrusive_cancel=False
     )
     study_figures, other_figures = figure_search.value or ([], [])
-    selected = figures.listed_name(fitted.figure)
+    selected = fitted.figure
 
     def draw() -> bytes | str:
         """Return the image of the selected figure, or a message if it cannot be drawn. Without a figure, return ""."""

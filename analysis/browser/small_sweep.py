@@ -61,7 +61,7 @@ from .sweep_drawing import Cell, draw_sweep
 from .sweep_results import NUMBER_TYPES, list_final_results, prefer_traitor_effects, results_of
 from .switch_values import name_networks
 
-__all__ = ["SmallSweep", "Watched", "results_of"]
+__all__ = ["SmallSweep", "Watched"]
 
 _MOST = 2_000  # largest number of runs in a page
 _TRUTH_VALUES = {"True": True, "False": False}

@@ -27,7 +27,7 @@ from .state import use_state_of
 from .switch_values import MIN_NODES, SWITCHES, Switch
 from .traitor_settings import explain_idle_conduct
 
-__all__ = ["SWITCHES", "Switch", "Switches", "find_switched_scene", "list_switches"]
+__all__ = ["Switches", "find_switched_scene", "list_switches"]
 
 
 def list_switches(playback: Playback) -> list[Switch]:

@@ -52,6 +52,3 @@ def bilateral_trade(runs: DataFrame, *, ax: Axes) -> None:
     ax.plot([], [], "--", color=BLACK, linewidth=0.9, label="Equilibrium")
     ax.set_ylim(0, max(1.0, 1.05 * table["efficiency"].max()))
     ax.set(xlabel="Weight k of the bid in the price", ylabel="Share of possible gains or of pairs")
-
-
-double_auction = bilateral_trade  # the name in earlier versions

@@ -86,6 +86,3 @@ def consensus_rounds(runs: DataFrame, *, ax: Axes) -> None:
     ax.xaxis.set_major_locator(FixedLocator(fs))
     ax.set_xlim(fs[0] - 0.4, fs[-1] + 0.4)
     ax.set(xlabel=str(name_factor(runs, "f")), ylabel=str(name_result(runs, "rounds")))
-
-
-rounds = consensus_rounds  # the name in earlier versions

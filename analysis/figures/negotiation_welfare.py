@@ -92,6 +92,3 @@ def negotiation_welfare(runs: DataFrame, *, ax: Axes) -> None:
 
     ax.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
     ax.set(xlabel=str(name_result(runs, "opposition")), ylabel=str(name_result(runs, "efficiency")))
-
-
-efficiency = negotiation_welfare  # the name in earlier versions

@@ -87,6 +87,3 @@ def network_gains(parties: DataFrame, *, ax: Axes, network: Network | None = Non
         )  # fmt: skip
     name_nodes(network, positions, ax, above=7)
     ax.margins(0.12)
-
-
-power_network = network_gains  # the name in earlier versions

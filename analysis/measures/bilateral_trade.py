@@ -53,6 +53,3 @@ def bilateral_trade(runs: DataFrame) -> DataFrame:
         trade_formula=table["k"].map(theory.trade_probability),
         efficiency_formula=table["k"].map(theory.efficiency),
     )
-
-
-double_auction = bilateral_trade  # the name in earlier versions

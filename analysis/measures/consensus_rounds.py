@@ -74,6 +74,3 @@ def consensus_rounds(runs: DataFrame) -> DataFrame:
     least = table["best"].mask(count_gaps(table, "rounds", "unfinished") > 0, 0)
     differs = mark_significant_rows(summary, "rounds", least, table["worst_seeing_coins"])
     return table.assign(within=~differs)
-
-
-rounds = consensus_rounds  # the name in earlier versions

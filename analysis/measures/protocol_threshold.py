@@ -112,6 +112,3 @@ def _describe_point(point: DataFrame) -> dict[str, Any]:
         "first_broken": broken["run"].min() if len(broken) else pd.NA,
         "unsafe_by": _SEPARATOR.join(unsafe_conducts),
     }
-
-
-threshold = protocol_threshold  # the name in earlier versions

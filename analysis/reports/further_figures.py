@@ -82,8 +82,7 @@ def _is_among(figure: SavedFigure | None, others: Sequence[SavedFigure]) -> bool
 
 def _list_figures_in(folder: Path) -> list[str]:
     """Return the names of the catalogue's figures that have a file in the folder of the report."""
-    names = [*figure_catalogue, *figure_catalogue.synonyms]
-    return [name for name in names if (folder / "figures" / f"{name}.png").exists()]
+    return [name for name in figure_catalogue if (folder / "figures" / f"{name}.png").exists()]
 
 
 def explain_figures(result: Result, sections: list[FigureSection]) -> list[str]:

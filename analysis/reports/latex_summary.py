@@ -42,7 +42,7 @@ from .latex.notes import check_caption_and_label
 from .latex.summary_note import add_note, can_explain, rank_sentences
 from .summary_labels import find_factor_columns, word_summary
 
-__all__ = ["PaperTable", "build_paper_table", "format_latex_summary", "format_latex_table"]
+__all__ = ["PaperTable", "build_paper_table", "format_latex_summary"]
 
 _MAX_RESULTS_IN_CAPTION = 3
 _MAX_FACTORS_IN_CAPTION = 4
@@ -103,11 +103,6 @@ def _check_across(result: Result, across: object) -> None:
     if not isinstance(across, str) or across not in varied:
         fix = f"use one of {', '.join(varied)}" if varied else "this sweep has none, so leave it out"
         raise InputError(f"across={quote_value(across)} must be one factor that varies; {fix}")
-
-
-def format_latex_table(result: Result, table: pd.DataFrame, names: Sequence[str]) -> str:
-    """Return a table from `summarise_result`, which summarises the results `names`, as LaTeX."""
-    return build_paper_table(result, table, Arrangement(names), are_named=True).typeset()
 
 
 def build_paper_table(

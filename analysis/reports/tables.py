@@ -20,7 +20,6 @@ from ..vocabulary.levels import write_setting
 from ..vocabulary.title import Title
 from .column_words import format_cells_in_words, write_headings
 from .escaping import escape_markdown, format_csv
-from .latex.characters import escape_latex
 from .latex.content import Table, contain_intervals, join_cell
 from .latex.floats import typeset_floats
 from .latex.listing import build_listing
@@ -28,7 +27,6 @@ from .latex.notes import PADDING_METHOD, explain_missing_intervals, select_expla
 from .line_kinds import TableLine
 
 __all__ = [
-    "escape_latex",
     "format_markdown_row",
     "format_markdown_table",
     "format_paper_table",

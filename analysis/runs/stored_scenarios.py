@@ -20,8 +20,8 @@ from ...experiments.designs.setting_cautions import SettingCautions
 from ...experiments.designs.typed_values import has_lost_types
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
-from . import stored_fields
 from .setting_columns import Row, find_design_points, find_model_class, list_settings
+from .stored_fields import UNKNOWN, find_stored_files, read_field
 from .stored_levels import build_from_cells
 
 __all__ = [
@@ -51,7 +51,7 @@ def read_scenario(kind: type[AgreementModel], row: Row, *, exact: bool = True) -
     >>> print(read_scenario(Averaging, {"network": "ring", "network.n": 8}).network)
     ring(n=8)
     """
-    files = stored_fields.find_stored_files(row)
+    files = find_stored_files(row)
 
     def build_from_levels(levels: dict[str, Any]) -> Scenario:
         levels = files.replace_changed_files_by_copies(levels, exact=exact)
@@ -101,11 +101,7 @@ def read_partial_scenario(model: type[AgreementModel], row: Row) -> tuple[Scenar
 
     fields = model.Scenario.model_fields
     candidates = [name for name in _USER_CLASS_PARAMETERS if name in row]
-    unknown = [
-        name
-        for name in candidates
-        if stored_fields.read_field(fields[name], name, row) is stored_fields.UNKNOWN
-    ]
+    unknown = [name for name in candidates if read_field(fields[name], name, row) is UNKNOWN]
     # if "rule" is unknown, its parameters such as "rule.f" are removed too
     known = {name: level for name, level in row.items() if name.partition(".")[0] not in unknown}
     return read_valid_scenario(model, known), unknown

@@ -132,17 +132,7 @@ def test_opinions_under_a_trust_matrix_are_drawn(called: Called, capsys: pytest.
 
 @pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures", "no_suggestions")
-def test_a_renamed_entry_writes_files_with_the_name_that_was_typed(called: Called) -> None:
-    assert called("sweep", "generals", "protocol=ben-or", "--replicates", "2", "--out", "r") == 0
-    for name in ("rounds", "consensus-rounds"):
-        assert called("plot", "r", "--measure", name, "--figure", name) == 0
-    assert Path("r/tables/rounds.csv").read_text() == Path("r/tables/consensus-rounds.csv").read_text()
-    assert "not drawn again: [rounds](figures/rounds.png)" in Path("r/report.md").read_text()
-
-
-@pytest.mark.heavy
-@pytest.mark.usefixtures("blank_figures", "no_suggestions")
-def test_a_figure_of_negotiations_does_not_hide_the_efficiency_of_a_market(called: Called) -> None:
+def test_the_option_figure_draws_a_column(called: Called) -> None:
     assert called("sweep", "market", "periods=1,2", "--out", "r") == 0
     assert called("plot", "r", "--figure", "efficiency") == 0
     assert "(figures/efficiency.png)" in Path("r/report.md").read_text()

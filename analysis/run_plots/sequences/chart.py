@@ -19,13 +19,13 @@ from ....models.messages.trace import Schedule
 from ...labels import heading, number, party_name, plural
 from ...subjects.model_types import has_simulation
 from .content import Content
-from .lines import CAME, INCIDENTS, Line, latest_lines, lines_of
+from .lines import INCIDENTS, Line, latest_lines, lines_of
 
 if TYPE_CHECKING:
     from ....models.messages.base import MessageModel
     from ...styles.style import Page
 
-__all__ = ["CAME", "MOST_IN_FILE", "Line", "SequenceChart"]
+__all__ = ["MOST_IN_FILE", "Line", "SequenceChart"]
 
 _MOST = 48  # lines that fit in a terminal, or on a page of a journal
 MOST_IN_FILE = 400

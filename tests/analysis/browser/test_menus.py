@@ -5,7 +5,8 @@ from accord import sweep
 from accord.analysis.browser.menus import name_controls, order_settings
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import scenes_of
-from accord.analysis.browser.switches import SWITCHES, list_switches
+from accord.analysis.browser.switch_values import SWITCHES
+from accord.analysis.browser.switches import list_switches
 from accord.analysis.vocabulary.factors import name_factor
 from accord.analysis.vocabulary.levels import name_levels_in_words
 from accord.models import models

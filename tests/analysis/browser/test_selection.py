@@ -32,7 +32,7 @@ def test_asking_for_results() -> None:
 def test_selections_survive_writing_and_reading() -> None:
     whole = Selection(
         {"network": ("ring(n=5, k=2)", "a&b=c"), "network.n": ("5",)},
-        rows="network", columns="traitors", shown="mean steps", cell=("a b", "0"), page=3, figure="rounds",
+        rows="network", columns="traitors", shown="mean steps", cell=("a b", "0"), page=3, figure="lorenz",
     )  # fmt: skip
     assert Selection.read(str(whole)) == whole
     assert str(Selection()) == "/?results"

@@ -9,7 +9,8 @@ import pandas as pd
 import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
-from accord.analysis.browser.small_sweep import SmallSweep, results_of
+from accord.analysis.browser.small_sweep import SmallSweep
+from accord.analysis.browser.sweep_results import results_of
 from accord.analysis.runs.headlines import find_headlines
 from accord.core.errors import InputError
 from accord.experiments.designs.levels import read_levels

@@ -7,7 +7,8 @@ import pytest
 from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import FIRST, named, scenes_of, views_in
-from accord.analysis.browser.switches import SWITCHES, Switches, find_switched_scene
+from accord.analysis.browser.switch_values import SWITCHES
+from accord.analysis.browser.switches import Switches, find_switched_scene
 from accord.models import PriceLedger, models
 
 

@@ -5,7 +5,8 @@ from pathlib import Path
 import accord
 import mesa
 import pytest
-from accord.analysis.reports.circumstances import describe_circumstances, describe_conducts, describe_networks
+from accord.analysis.reports.circumstances import describe_circumstances, describe_networks
+from accord.analysis.reports.traitor_conducts import describe_conducts
 from accord.analysis.runs.rebuilding import rebuild_models
 from accord.commands.outcome_lines import show_report, show_summary
 from accord.models.catalogue import models
