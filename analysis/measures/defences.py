@@ -72,7 +72,7 @@ def _spread_gains(rows: DataFrame) -> DataFrame:
 @measure(
     needs=(*DEFENCES, "traitors", "honest_gain", "surplus", "price_bias", "stolen", "hashes", "messages"),
     digest=_build_main_table,
-    # `0 * table["runs"]` is a column of zeros, for results of earlier versions, which lack `beyond`
+    # `0 * table["runs"]` is a column of zeros, for stored runs without the columns that `beyond` needs
     check=lambda table: table.get("beyond", 0 * table["runs"]) > 0,
 )
 def defences(runs: DataFrame) -> DataFrame:

@@ -66,7 +66,7 @@ def dispatch(runs: DataFrame) -> DataFrame:
     tolerated = {network: _count_tolerated_traitors(*network) for network in set(networks)}
     runs = runs.assign(
         traitor_truth=honest_gains(runs),
-        # version 0.1 did not record this column
+        # stored runs can lack this column
         misallocation=runs["misallocation"] if "misallocation" in runs.columns else np.nan,
         conduct=runs["conduct"].where(runs["traitors"] > 0, _HONEST),
         bears=[tolerated[network] for network in networks],

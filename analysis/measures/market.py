@@ -80,7 +80,7 @@ def market(runs: DataFrame, steps: DataFrame) -> DataFrame:
     )
 
     by = factors(runs, "valuation", "institution", "trader")
-    # results of earlier versions lack these columns
+    # stored runs can lack these columns
     money_columns = [name for name in (*_LOSSES, "revenue") if name in runs.columns]
     table = summarise(runs, by, means=(*_MEANS, *money_columns), ranges=_RANGES)
 

@@ -50,7 +50,7 @@ def serialise_choices(folder: Path, layout: Layout) -> dict[str, list[str]]:
 
 
 def read_stored_choices(result: Result, *, brief: bool) -> list[str]:
-    """Return the line that a folder has stored; empty for a folder of an earlier version."""
+    """Return the line that a folder has stored; empty if its manifest has none."""
     lines = result.manifest.get("choices", {}).get("brief" if brief else "full", ())
     scope = "" if result._find_whole() is result else "In the whole sweep: "
     return [scope + escape_control_characters(str(line)) for line in lines]

@@ -50,7 +50,7 @@ def describe_design(result: "Result") -> Iterator[str]:
         yield from format_markdown_table(tabulate_factors(result))
     yield ""
 
-    networks = result.manifest["plan"].get("networks")  # folders of earlier versions have no such entry
+    networks = result.manifest["plan"].get("networks")  # a manifest can lack this entry
     if networks:
         descriptions = [*map(without_folders, networks)]
         yield from format_markdown_table(

@@ -27,7 +27,7 @@ def rebuild_study(result: Result) -> Study:
     answer = result.manifest.get("study_answer")
     is_preview = bool(result.manifest.get("study_preview"))  # whether the small version of the study was run
 
-    # Earlier versions of accord stored no template for the answer, and their questions could be too broad.
+    # A manifest without a template for the answer can also have a question that is broader than its runs.
     # For a built-in study, take both from its current definition.
     if answer is None:
         built_in = _find_built_in_study(fields, plan["model"])
@@ -45,7 +45,7 @@ def _read_study_fields(result: Result) -> dict[str, Any]:
     """Return the recorded fields of the study. Without a usable name, it is named after the folder."""
     folder_name = _name_report_folder(result) if result.is_temporary else result.folder.resolve().name
     fields: dict[str, Any] = result.manifest.get("study") or {"name": folder_name, "question": ""}
-    if not is_folder_name(fields["name"]):  # earlier versions accepted such names
+    if not is_folder_name(fields["name"]):  # a manifest can have a name that `Study` refuses
         return {**fields, "name": folder_name}
     return fields
 

@@ -70,7 +70,7 @@ def _has_own_meaning(result: Result, name: str) -> bool:
     if name in runs:
         return name not in _IDENTIFIERS and pd.api.types.is_numeric_dtype(runs[name])
     if name in find_reporters(result):
-        return True  # older folders lack the mean of a reporter, but it follows from the frame of parties
+        return True  # a mean that the runs have not stored follows from the frame of parties
     return _is_step_result(result, name)
 
 

@@ -4,7 +4,7 @@ A reporter records a value of each agent, such as `wealth`, in the frame of part
 run, so it uses the mean over the honest parties at the last step. `find_reporters` maps the name of each mean to the
 reporter's column. The two differ only if the name is taken: the mean of a reporter `steps` is `steps_reported`.
 
-A sweep stores these means in the frame of runs. Older folders lack them, and `add_reporter_means` computes them.
+A sweep stores these means in the frame of runs. If a folder lacks them, `add_reporter_means` computes them.
 """
 
 from collections.abc import Iterable
@@ -98,7 +98,7 @@ def add_reporter_advice(error: Exception, result: Result, *names: str) -> Except
     """Return a more helpful form of `error`, which says that one of the `names` is unknown.
 
     The user may have asked for a reporter that has no mean. If its values are not numbers, as with a `mood` of "calm",
-    a new error says so. If an earlier version of accord ran the sweep and did not store them, `error` gets advice.
+    a new error says so. If the folder has stored neither the values nor their means, `error` gets advice.
     """
     party_columns = result.columns.get("parties", {})
     numeric_reporters = find_reporters(result).values()

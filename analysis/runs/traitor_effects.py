@@ -161,7 +161,7 @@ def add_honest_means(names: Sequence[str], runs: pd.DataFrame) -> list[str]:
 def order_reporter_means(runs: pd.DataFrame, name: str) -> list[str]:
     """Return a result and its honest mean, in the order in which readers see them.
 
-    The honest mean is left out if there are no traitors, or if some run lacks it, as those of earlier versions do.
+    The honest mean is left out if there are no traitors, or if some run lacks it.
     """
     honest_name = find_honest_mean(runs, name)
     if honest_name is None or name not in runs or not has_traitors(runs):

@@ -191,8 +191,8 @@ def trajectory(row: Row, most: int | None = None) -> DataFrame:
     Parameters
     ----------
     row
-        A row of the frame of runs. If it has the column `steps`, the repeated run has at most this number of steps. An
-        earlier version of accord can have computed the run with a lower default limit.
+        A row of the frame of runs. If it has the column `steps`, the repeated run has at most this number of steps,
+        because the stored run can have had a lower limit than today's default.
     most
         Maximum number of steps. If None, the run continues to its end.
 

@@ -44,7 +44,7 @@ def reputation_bounds(
 
     Random values and costs must have the same numbers of units in all runs.
     """
-    if isna(traitor_names) or isna(mishaps):  # a failed run, or one of an earlier version
+    if isna(traitor_names) or isna(mishaps):  # a failed run, or one that has not stored these columns
         return Bounds()
     # Each stage of a market has the values of each buyer's units, and the costs of each seller's units.
     stages = valuation.build(np.random.default_rng(0)).stages

@@ -159,8 +159,8 @@ def harms(runs: DataFrame) -> "dict[str, tuple[Series[float], Series[float]]]":
     without lies. `price_error` is the distance of the price from the nearest price at which supply meets demand,
     compared with the equilibrium price. `stolen` is the number of stolen units, compared with the number of units that
     are traded without lies. `imbalance` is the number of units by which honest demand and supply differ. `disagreement`
-    is the difference between honest prices, compared with the equilibrium price. The runs of earlier versions lack the
-    last two.
+    is the difference between honest prices, compared with the equilibrium price. The last two are left out if the
+    runs lack the column `imbalance`.
     """
     pairs = {
         "gain": (runs["honest_gain"], runs["honest_before"]),

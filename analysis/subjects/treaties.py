@@ -70,7 +70,7 @@ def ratified(
     p = approval(domain)
     voters = _VOTERS.get(str(conduct), "") if traitors else None
     known = isinstance(protocol, Ratification) and draft == "selfish" and voters != ""
-    # runs of earlier versions lack the column `proposer`, and have node ids in the column `traitor_nodes`
+    # stored runs without the column `proposer` have node ids in the column `traitor_nodes`
     lies = proposer == "traitor" if isinstance(proposer, str) else "0" in str(traitor_nodes).split()
     is_cut = notna(connectivity) and connectivity < min(
         nodes - 1, least_connectivity(int(traitors), liars=protocol.relays_can_lie)
@@ -88,7 +88,7 @@ def treaties(runs: DataFrame) -> DataFrame:
     lack `needed` and `proposer`. Both are taken from runs with the same settings.
     """
     runs = described(runs)
-    # runs of earlier versions lack the column `proposer`, and have node ids in the column `traitor_nodes`
+    # stored runs without the column `proposer` have node ids in the column `traitor_nodes`
     ids = runs["traitor_nodes"].astype(object)
     first = ids.map(lambda nodes: "traitor" if "0" in str(nodes).split() else "honest").where(ids.notna())
     runs = runs.assign(proposer=runs["proposer"].fillna(first) if "proposer" in runs else first)

@@ -55,7 +55,7 @@ def typeset_tolerance(
     }
     if "placement" in columns and "placement" not in note.factors:
         columns["placement"] = columns["placement"]._replace(heading="Its placement")
-    # the pickles of earlier versions have only the long sentences
+    # a pickled note can have only the long sentences
     ranked = list(note.ranked) or [(Rank.NEEDED, sentence) for sentence in note.sentences]
     ranked[1:1] = [(Rank.NEEDED, sentence) for sentence in _explain_marks(columns)]
     if "failure" in columns and NO_VALUE in columns["failure"].cells:
