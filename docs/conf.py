@@ -15,13 +15,7 @@ from sphinx.util.logging import getLogger
 
 ROOT = Path(__file__).resolve().parents[1]
 # the pages that are the index of a folder
-FOLDERS = {
-    "results": "studies",
-    "catalogue": "catalogue",
-    "columns": "columns",
-    "api": "api",
-    "upgrading": "upgrading",
-}
+FOLDERS = {"results": "studies", "catalogue": "catalogue", "columns": "columns", "api": "api"}
 
 project = "accord"
 release = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]["version"]

@@ -24,8 +24,7 @@ ROOT = Path(accord.__file__).resolve().parent
 STUB = "models/typed.pyi"
 PAGES = ["README.md", "CONTRIBUTING.md", "docs/class.ipynb"]
 PAGES += [f"{layer}/README.md" for layer in ("agents", "models", "experiments", "analysis")]
-# the page on upgrades names the paths of earlier versions
-PAGES += [f"docs/{page.name}" for page in sorted(ROOT.glob("docs/*.md")) if page.stem != "upgrading"]
+PAGES += [f"docs/{page.name}" for page in sorted(ROOT.glob("docs/*.md"))]
 
 
 def text_of(page: str) -> str:

@@ -16,7 +16,7 @@ var Scorer = {
       .map((word) => stemmer.stemWord(word));
     const repeats = stems.map((stem) => (Object.hasOwn(counts, stem) ? Math.log2(counts[stem]) : 0));
     const total = score + (2 * repeats.reduce((sum, value) => sum + value, 0)) / Math.max(stems.length, 1);
-    if (/^(CHANGELOG|CONTRIBUTING|(?!docs)\w+\/README|docs\/(upgrading(\/.*)?|contents))$/.test(page)) return 0.3 * total;
+    if (/^(CHANGELOG|CONTRIBUTING|(?!docs)\w+\/README|docs\/(upgrading|contents))$/.test(page)) return 0.3 * total;
     // The code of a recipe repeats words that the page does not explain.
     if (/^docs\/extending-/.test(page)) return 0.3 * total;
     // In the reference, the section on an entry is a good result, but the whole page is not.

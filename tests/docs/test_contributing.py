@@ -37,9 +37,9 @@ def text_of(*pages: Path) -> str:
 
 
 def test_files_and_folders_that_contributors_are_sent_to_exist() -> None:
-    folders = "core|agents|models|experiments|analysis|commands|compat|tests|docs|benchmarks"
+    folders = "core|agents|models|experiments|analysis|commands|tests|docs|benchmarks"
     named = re.findall(rf"`((?:{folders})/[\w./]*)`", text_of(*PAGES, ROOT / "docs/design.md"))
-    assert {"core/display.py", "compat/entries.py", "models/limits.py"} <= {*named}
+    assert {"core/display.py", "core/former_defaults.py", "models/limits.py"} <= {*named}
     # a recipe names the file that it adds; the example is in tests/recipes
     assert [path for path in named if not (ROOT / path).exists() and RECIPES / path not in SHOWN] == []
 

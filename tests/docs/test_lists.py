@@ -11,13 +11,12 @@ from accord.__main__ import app
 from accord.analysis.reports.catalogue_entries import load_catalogue
 from accord.core.cautions import CautionKind
 from accord.experiments.designs.sampling import METHODS
-from accord.experiments.past_faults.corrections import CORRECTIONS
 from accord.models.declarations import Feature
 from typer.main import get_command
 
 ROOT = Path(accord.__file__).resolve().parent
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", ROOT / "CHANGELOG.md", *ROOT.glob("docs/*.md")]
-PAGES += [*ROOT.glob("docs/studies/*.md"), *ROOT.glob("docs/upgrading/*.md")]
+PAGES += ROOT.glob("docs/studies/*.md")
 PAGES += [ROOT / layer / "README.md" for layer in ("agents", "models", "experiments", "analysis")]
 MODELS = load_catalogue("model")
 EXTRAS = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["optional-dependencies"]
@@ -26,8 +25,7 @@ NAME = r"`([\w-]+)"
 
 
 def text(page: str) -> str:
-    """Return the text of a page, or of all pages that match a pattern."""
-    return "\n".join(file.read_text() for file in sorted((ROOT / "docs").glob(page)))
+    return (ROOT / "docs" / page).read_text()
 
 
 def rows(page: str, header: str) -> list[list[str]]:
@@ -58,7 +56,6 @@ TABLES: list[tuple[str, str, Callable[[], Iterable[str]]]] = [
     ("biased-averaging.md", "`controller`", kind("controller")),
     ("cautions.md", "Kind", lambda: map(str, CautionKind)),
     ("designs.md", "Design", lambda: ["grid", "paired", *METHODS]),
-    ("upgrading/*.md", "Correction", lambda: CORRECTIONS),
     ("../agents/README.md", "Folder", folders("agents")),
     ("../models/README.md", "Folder", lambda: folders("models")() - {*SHARED, "catalogue", "mesa_bridge"}),
     ("../experiments/README.md", "Folder", folders("experiments")),

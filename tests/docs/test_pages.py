@@ -4,6 +4,7 @@ import re
 from pathlib import Path
 
 import accord
+from accord.core.former_defaults import REVISION
 from accord.experiments import read_study
 from accord.models.dispatch.cases import cases
 from accord.models.stores.jepsen_reader import read_history
@@ -101,7 +102,11 @@ def test_a_guide_begins_with_its_example():
     assert [name for name, start in starts.items() if start.count("\n## ") > 1 or "\n|" in start] == []
 
 
-def test_the_page_on_upgrades_is_short_and_leads_to_each_release():
-    index = (ROOT / "docs/upgrading.md").read_text()
-    assert len(index.split()) <= 1000
-    assert [page.name for page in ROOT.glob("docs/upgrading/*.md") if f"/{page.name})" not in index] == []
+def test_the_page_on_upgrades_is_short():
+    assert len((ROOT / "docs/upgrading.md").read_text().split()) <= 1500
+
+
+def test_the_changelog_says_which_runs_the_present_revision_changed():
+    """The line that a folder of an older revision prints sends its reader there."""
+    revisions = re.findall(r"(?m)^### Changed runs: revision (\d+)$", (ROOT / "CHANGELOG.md").read_text())
+    assert revisions[:1] == [str(REVISION)]
