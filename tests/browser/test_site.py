@@ -79,9 +79,9 @@ def test_a_page_is_no_wider_than_a_phone(phone: Any, page: str) -> None:
 
 
 @pytest.mark.heavy
-def test_an_anchor_of_the_gallery_leads_to_a_study_with_its_answer(phone: Any) -> None:
-    phone.goto(f"{(SITE / 'docs/results.html').as_uri()}#accord-run-bluffs")
-    card = phone.locator("td:has(:target)")
+def test_a_card_of_the_gallery_has_a_study_with_its_answer(phone: Any) -> None:
+    phone.goto((SITE / "docs/results.html").as_uri())
+    card = phone.locator("td:has(a[href='studies/bluffs.html'])")
     assert card.locator("a[href='studies/bluffs.html'] img").count() == 1
     assert not card.locator("details p").is_visible()
     card.get_by_text("Answer", exact=True).click()
