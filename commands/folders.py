@@ -8,7 +8,6 @@ import typer
 from accord.commands.options import Interval, check_writable
 from accord.commands.outcome_lines import show_result
 from accord.core.errors import shorten_text
-from accord.core.shell import format_shell_command
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -56,10 +55,11 @@ def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) ->
 def _advise_on_repair(folder: Path, subfolder: str) -> str:
     """Return how to repair a subfolder, or the folder itself if `subfolder` is empty."""
     from accord.experiments.folders.questions import is_question
+    from accord.experiments.folders.revisions import format_resume_advice
 
     if not subfolder and is_question(folder):
         return "delete damaged JSON files, and repeat the command that made this folder"
-    return format_shell_command("accord", "resume", folder / subfolder)
+    return format_resume_advice(folder / subfolder)
 
 
 def _show_contents(folder: Path) -> None:

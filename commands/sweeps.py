@@ -232,7 +232,8 @@ def resume(
 
     The folder contains all settings of the sweep. Existing runs are not repeated, even if another version of accord or
     of a package computed them. The file manifest.json lists the versions that computed each run. Runs in files that are
-    damaged, missing or duplicated are repeated.
+    damaged, missing or duplicated are repeated. A folder of another revision gets no runs, because today's version
+    may compute them differently.
 
     \b
     accord resume results/traitors --workers 2

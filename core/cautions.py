@@ -35,7 +35,7 @@ class CautionKind(StrEnum):
     SHARED_SEEDS = "shared-seeds"  # replicates, or the points of a sample, use the same random numbers
     SHARED_STATE = "shared-state"  # the results can depend on the user's global values
     DIFFERING_REPEAT = "differing-repeat"  # a folder was continued, although a stored run had another result
-    OUTDATED_RUNS = "outdated-runs"  # accord has corrected these results since
+    OUTDATED_RUNS = "outdated-runs"  # the folder has another revision, so today's runs may differ
 
 
 class Finding(str):
@@ -81,7 +81,7 @@ class Caution(str):
     subject: str
     results: tuple[str, ...]
     caption: str
-    plain: str = ""  # older pickles lack it
+    plain: str = ""  # a pickle can lack it
 
     def __new__(
         cls,

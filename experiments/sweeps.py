@@ -7,7 +7,7 @@ from functools import wraps
 from numbers import Integral
 from pathlib import Path
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Any, ParamSpec
+from typing import TYPE_CHECKING, Any, ParamSpec, cast
 
 from ..core.calls import count_as_one_call
 from ..core.errors import InputError, UnknownNameError, quote_value
@@ -19,10 +19,17 @@ from .designs.plan import Plan
 from .designs.plan_context import Origin
 from .designs.planning import build_plan
 from .designs.precision import Precision
+from .executors.dry import end_if_dry_run
 from .executors.packet import RunStatus
-from .executors.running import run_plan
+from .executors.running import check_options, run_plan
+from .folders.layout import Layout
 from .folders.manifest import read_manifest_and_layout, recover_folder
+from .folders.manifest_keys import Manifest
+from .folders.revisions import OtherRevisionError, has_other_revision, refuse_other_revision
+from .folders.shards import read_run_numbers_and_statuses
 from .folders.stored_cautions import read_plan_cautions
+from .maintenance.answers import find_lost_answers
+from .maintenance.verifying import faults
 from .result import Result
 from .sharing.stored_design import restore_model_and_design
 from .user_code.class_loading import CodeFiles, register_code
@@ -155,7 +162,7 @@ def sweep(
         folder computes only the missing runs.
     overwrite
         With True, a folder that cannot be continued is renamed to OUT.old-1, and the sweep starts afresh. By default,
-        such a folder is refused.
+        such a folder is refused. This includes each folder of another revision, even if it is complete.
     record
         Further tables to record, such as "steps", "parties", "trajectories", "deals", "offers", or the "tables" of a
         Mesa model. `docs/columns.md` says which models have them.
@@ -242,7 +249,8 @@ def resume(
     """Compute the runs that are missing from a results folder, using the settings in its manifest.
 
     Shards (files of finished runs) that are damaged, missing or duplicated are removed, and their runs are repeated. As
-    in `sweep`, the versions of accord and of packages may have changed since the first runs.
+    in `sweep`, the versions of accord and of packages may have changed since the first runs. But a folder of another
+    revision gets no runs: it is returned unchanged if it needs none, and refused otherwise.
 
     Parameters
     ----------
@@ -264,7 +272,8 @@ def resume(
     ------
     InputError
         If the folder does not contain a sweep, if the model cannot be found, if the code of your own model has changed,
-        or if the folder names code that you have not run on this machine and you did not give `model`.
+        or if the folder names code that you have not run on this machine and you did not give `model`. Also if a folder
+        of another revision needs runs.
 
     Examples
     --------
@@ -283,6 +292,14 @@ def resume(
 
     recover_folder(Path(folder))
     manifest, layout = read_manifest_and_layout(Path(folder))
+    if has_other_revision(manifest):
+        # no plan is built, because today's version may refuse the settings
+        check_options(workers, time_limit, overwrite=None)
+        if _needs_runs(Path(folder), manifest, layout, again):
+            _refuse_to_resume(Path(folder))
+        end_if_dry_run(lambda: "Missing runs: 0.")
+        return Result.open(folder, cast("type | str | None", model), code=code)
+
     recorded = manifest["plan"]
     register_code(Path(folder), code)
     model_class, design = restore_model_and_design(Path(folder), manifest, layout, model)
@@ -310,3 +327,21 @@ def resume(
         retry=sorted(again),
         budget=budget,
     )
+
+
+def _needs_runs(folder: Path, manifest: Manifest, layout: Layout, retry: set[str]) -> bool:
+    """Return whether some runs of a folder are missing or damaged, have lost answers, or have a status in `retry`."""
+    if faults(folder, manifest, layout) or find_lost_answers(folder, manifest):
+        return True
+    runs, statuses = read_run_numbers_and_statuses(folder, layout)
+    return layout.count_missing_runs(runs) > 0 or not retry.isdisjoint(statuses)
+
+
+def _refuse_to_resume(folder: Path) -> None:
+    """Refuse a folder of another revision. `resume` has no argument `overwrite`, so the advice is a new sweep."""
+    try:
+        refuse_other_revision(folder)
+    except OtherRevisionError as error:
+        raise InputError(
+            f"{error}, or repeat the sweep, in another folder or with overwrite=True (--overwrite)"
+        ) from None

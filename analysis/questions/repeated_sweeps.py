@@ -3,7 +3,7 @@
 import json
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from functools import partial, wraps
+from functools import wraps
 from logging import WARNING, LogRecord
 from pathlib import Path
 from typing import Any, ParamSpec, TypeVar
@@ -21,15 +21,14 @@ from ...experiments.folders.links import refuse_symbolic_links
 from ...experiments.folders.manifest import MANIFEST
 from ...experiments.folders.other_programs import protect
 from ...experiments.folders.overwriting import continue_or_restart_folder
-from ...experiments.folders.questions import QUESTION, read_search_file
+from ...experiments.folders.questions import QUESTION, list_all_sweeps, read_search_file
 from ...experiments.folders.refusal import ANOTHER_FOLDER, CannotContinueError
+from ...experiments.folders.revisions import refuse_other_revision
 from ...experiments.folders.separators import unify_paths
 from ...experiments.folders.writing import write_file_atomically
 from ...experiments.user_code.file_checksums import line_end_variants
 
-__all__ = ["claim", "notes_once", "overwritable", "recorded", "resumable", "round_seed", "without_notes"]
-
-recorded = read_search_file  # its name in a released version
+__all__ = ["claim", "notes_once", "overwritable", "resumable", "round_seed", "without_notes"]
 
 Given = ParamSpec("Given")
 Found = TypeVar("Found")
@@ -39,7 +38,7 @@ def overwritable(search: Callable[Given, Found]) -> Callable[Given, Found]:
     """Carry out the argument `overwrite` of a search that has the keywords `out` and `overwrite`.
 
     Each sweep of a search depends on the earlier ones. If one of them cannot be continued, the whole folder is
-    therefore renamed, and the search is called again.
+    therefore renamed, and the search is called again. A folder of another revision is refused before the search begins.
     """
 
     @wraps(search)
@@ -47,8 +46,15 @@ def overwritable(search: Callable[Given, Found]) -> Callable[Given, Found]:
         out: Any = keywords.get("out")
         overwrite = keywords.get("overwrite", False)
         check_options(keywords.get("workers", 1), keywords.get("time_limit"), overwrite)
-        attempt = partial(search, *arguments, **keywords)
-        return attempt() if out is None else continue_or_restart_folder(attempt, Path(out), bool(overwrite))
+        if out is None:
+            return search(*arguments, **keywords)
+        folder = Path(out)
+
+        def attempt_search() -> Found:
+            refuse_other_revision(folder, list_all_sweeps(folder))
+            return search(*arguments, **keywords)
+
+        return continue_or_restart_folder(attempt_search, folder, bool(overwrite))
 
     return call
 
@@ -120,8 +126,8 @@ def _is_same_entry(name: str, stored: Any, current: Any) -> bool:
     stored, current = unify_paths([stored, current])
     has_same_factors = name == "factors" and isinstance(stored, dict) and stored.keys() == current.keys()
     if has_same_factors:
-        # A level that an earlier version stored can lack a new parameter. `common` returns its first argument without
-        # the parameters that the second one lacks, if they have their defaults.
+        # A part can gain a parameter within a revision. `common` returns its first argument without the parameters
+        # that the second one lacks, if they have their defaults.
         return bool(common(stored, current) == common(current, stored))
     return bool(stored == current)
 

@@ -21,7 +21,6 @@ from ...experiments.designs.level_forms import level_to_label
 from ...experiments.designs.plan import Plan
 from ...experiments.designs.plan_cautions import list_plan_cautions, warn_of_settings
 from ...experiments.executors.progress import open_progress_bar
-from ...experiments.past_faults.earlier_plans import keep_earlier_checksums_of_search
 from ...experiments.studies import studies
 from ...experiments.study import Study, read_study
 from ...models.declarations import Feature
@@ -130,8 +129,7 @@ def threshold(
 
     folder = None if out is None else Path(out)
     if folder is not None:
-        # The identity describes the plan. It keeps the checksums that an earlier version has stored in the folder.
-        identity = keep_earlier_checksums_of_search(folder, plan).identity()
+        identity = plan.identity()
         question = {name: identity[name] for name in ("model", "factors", "where", "seed")}
         question |= {"factor": factor, "target": target, "response": response, "confidence": confidence}
         # This records the question in the folder, and refuses a folder that belongs to another question.

@@ -39,15 +39,13 @@ from ..folders.file_names import MANIFEST
 from ..folders.manifest import NETWORKS, read_manifest_and_layout, recover_folder
 from ..folders.overwriting import continue_or_restart_folder
 from ..folders.refusal import CannotContinueError
+from ..folders.revisions import OtherRevisionError, refuse_other_revision
 from ..folders.shards import read_run_numbers_and_statuses
 from ..folders.store import Store
 from ..folders.writing import store_copy
 from ..frames.gain_changes import list_changes, refuse_changes, select_possible_changes
 from ..maintenance.growing import locate_points_in_larger_plan
-from ..maintenance.meanings import describe_changed_meanings, read_column_meanings
 from ..maintenance.retyped_levels import check_levels_mean_the_same
-from ..past_faults.earlier_plans import keep_earlier_ties_of_study, keep_plan_of_earlier_version
-from ..past_faults.mixtures import check_same_corrections
 from ..result import Result
 from .answers import (
     find_shared_answer_folder,
@@ -57,11 +55,11 @@ from .answers import (
     rehearse_missing_runs,
 )
 from .block import Block, Job, join_blocks
-from .dry import end_if_dry_run
+from .dry import end_if_dry_run, is_dry
 from .in_process import compute_in_process
 from .packet import Packet
 from .progress import Clock, open_progress_bar
-from .rehearsal import check_workers_suit_language_models
+from .rehearsal import check_workers_suit_language_models, preview_requests
 from .reporting import report_cautions
 from .scheduling import compute_threaded_run_mask, estimate_workload, split_into_blocks
 
@@ -143,15 +141,10 @@ def run_plan(
             raise InputError(
                 "until cannot be combined with part; run the parts with a fixed number of replicates"
             )
+        _refuse_parts_of_other_revision(Path(out))
         plan = replace(plan, part=chosen)
         out = Path(out) / chosen.folder
 
-    asked = plan  # a new folder must not inherit the points and seeds of an old one
-    if out is not None:
-        with suppress(CannotContinueError):  # the attempt below handles it
-            if study is not None and not overwrite:
-                asked = keep_earlier_ties_of_study(Path(out), asked, study["name"])
-            plan = keep_plan_of_earlier_version(Path(out), asked)
     if cluster is None and (out is None or not (Path(out) / MANIFEST).exists()):
         # otherwise, another computer may make the large runs or have made them, and each run checks for itself
         for scenario in plan.points.scenarios.values():
@@ -169,17 +162,37 @@ def run_plan(
         budget=budget,
         overwrite=bool(overwrite),
     )
-    end_if_dry_run(partial(_describe_dry_run, plan, out, options.overwrite, options.repeat_time_limit))
+    describe_dry_run = partial(_describe_dry_run, plan, out, options.overwrite, options.repeat_time_limit)
     if out is None:
+        end_if_dry_run(describe_dry_run)
         return _run_in_temporary_folder(plan, options)
     folder = Path(out)
 
     def attempt_sweep() -> Result:
-        return _run_all_rounds(folder, keep_plan_of_earlier_version(folder, asked), options)
+        if not (overwrite and is_dry()):  # such a dry run says what a fresh start would do
+            _refuse_sweep_of_other_revision(folder)
+        end_if_dry_run(describe_dry_run)
+        return _run_all_rounds(folder, plan, options)
 
     if overwrite is None:
         return attempt_sweep()
-    return continue_or_restart_folder(attempt_sweep, folder, overwrite, asked.inputs.hash_files)
+    return continue_or_restart_folder(attempt_sweep, folder, overwrite, plan.inputs.hash_files)
+
+
+def _refuse_sweep_of_other_revision(folder: Path) -> None:
+    """Raise OtherRevisionError if a folder, or a part in it, has runs of another revision."""
+    refuse_other_revision(folder, [".", *(part.name for part in Part.in_folder(folder).values())])
+
+
+def _refuse_parts_of_other_revision(whole: Path) -> None:
+    """Refuse a part beside those of another revision. Other jobs may use the folder, so it is never renamed."""
+    try:
+        _refuse_sweep_of_other_revision(whole)
+    except OtherRevisionError as error:
+        raise InputError(
+            f"{error}, or give all parts another folder for the argument `out`, because a part cannot rename this "
+            "one with overwrite=True"
+        ) from None
 
 
 @shorten_tracebacks()
@@ -237,7 +250,12 @@ def _describe_dry_run(plan: Plan, out: Path | str | None, overwrite: bool, limit
     """Return the text of a dry run."""
     if out is not None and overwrite:
         try:
+            _refuse_sweep_of_other_revision(Path(out))
             _check_folder_can_be_continued(Path(out), plan, (), limit)
+        except OtherRevisionError as error:
+            records = [AnswerFiles(Path(out) / name) for name in error.sweeps]
+            preview = preview_requests(plan, np.flatnonzero(plan.layout.wanted).tolist(), records)
+            return f"{error.reason}, so only its recorded answers count.\n{preview}"
         except CannotContinueError as error:
             return f"{error.reason}, so its runs and answers do not count.\n{_describe_dry_run(plan, None, False)}"
 
@@ -253,7 +271,6 @@ def _check_folder_can_be_continued(
             plan = replace(
                 plan, replicates=max(plan.replicates, read_manifest_and_layout(folder)[1].replicates)
             )
-        check_same_corrections(folder, plan, retry, overwrite=True)
         # the store gives the warnings of the next two checks
         with warnings.catch_warnings(action="ignore"):
             check_levels_mean_the_same(folder, plan, retry)
@@ -294,7 +311,6 @@ def _run_until_precise(folder: Path, plan: Plan, meter: Meter | None, options: _
 
 def _run_one_round(folder: Path, plan: Plan, meter: Meter | None, options: _Options) -> _Round:
     """Compute and store those runs of a plan that a folder lacks."""
-    meanings = read_column_meanings(folder)
     job = plan.job
     threads = 1
     retry = options.retry
@@ -326,12 +342,6 @@ def _run_one_round(folder: Path, plan: Plan, meter: Meter | None, options: _Opti
             missing = int((plan.layout.wanted & ~store.done).sum())
             finished = int(store.done.sum())
             failures_before = _count_failures(store)
-            if finished and missing:
-                for change in describe_changed_meanings(meanings, plan):
-                    _LOG.warning(
-                        "%s has %d runs of an earlier version of accord; %s; use another folder to repeat all runs",
-                        *(folder, finished, change),
-                    )
 
             packets = _start_missing_runs(store, plan, job, options, client=client, threads=threads)
             with (

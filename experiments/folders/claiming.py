@@ -5,6 +5,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+from ...agents.language.answer_files import ANSWERS, AnswerFiles
+from ...core.former_defaults import REVISION
 from ..designs.parts import Part
 from ..designs.plan import Plan
 from ..user_code.origins import with_current_code
@@ -37,6 +39,7 @@ def claim_folder(folder: Path, plan: Plan) -> Manifest:
     _check_folder_is_empty(folder)
     return {
         "format": FORMAT,
+        "revision": REVISION,
         "identity": identity,
         "files": files,
         "plan": description,
@@ -46,11 +49,16 @@ def claim_folder(folder: Path, plan: Plan) -> Manifest:
 
 
 def _check_folder_is_empty(folder: Path) -> None:
-    """Refuse a folder without a manifest if it has files, except locks, temporary files and those such as .DS_Store."""
+    """Refuse a folder without a manifest if it has files.
+
+    Recorded answers do not count, nor do locks, temporary files and those such as .DS_Store.
+    """
     if Part.in_folder(folder) or shard_files(folder):
         raise without_manifest(folder)
     names = [path.name for path in folder.iterdir() if not is_left_over(path.name)]
     foreign_names = [name for name in names if name not in LOCK_FILES and not name.endswith(".tmp")]
+    if ANSWERS in foreign_names and any(AnswerFiles(folder).intact()):
+        foreign_names.remove(ANSWERS)
     if foreign_names:
         raise CannotContinueError(
             f"{folder} contains {min(foreign_names)}, but no sweep", ANOTHER_FOLDER, folder

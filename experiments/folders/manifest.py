@@ -54,6 +54,7 @@ __all__ = [
     "has_manifest",
     "has_means",
     "manifest_text",
+    "peek_at_manifest",
     "read_manifest_and_layout",
     "recover_folder",
     "restore_manifest",
@@ -107,7 +108,7 @@ def _try_parse_manifest(path: Path) -> dict[str, Any]:
 
 
 def copy_is_damaged(folder: Path) -> bool:
-    """Return whether the copy of the manifest is damaged. Folders of earlier versions have no copy."""
+    """Return whether the copy of the manifest is damaged. A folder need not have a copy."""
     copy = _try_parse_manifest(folder / MANIFEST_COPY)
     return (folder / MANIFEST_COPY).exists() and copy.get("checksum") != _compute_checksum(copy)
 
@@ -153,6 +154,12 @@ def has_manifest(folder: Path) -> bool:
     """Return whether accord has written a manifest to a folder, in any format. Other programs use this name too."""
     manifests = (_try_parse_manifest(folder / name) for name in (MANIFEST, MANIFEST_COPY))
     return any(manifest.keys() >= {"format", "identity", "plan"} for manifest in manifests)
+
+
+def peek_at_manifest(folder: Path) -> dict[str, Any]:
+    """Return a manifest as it is stored, or its copy if it is damaged; empty if accord cannot read either."""
+    manifest = _try_parse_manifest(folder / (MANIFEST_COPY if _is_damaged(folder) else MANIFEST))
+    return manifest if manifest.get("format") == FORMAT and manifest.keys() >= {"identity", "plan"} else {}
 
 
 def without_manifest(folder: Path) -> InputError:
@@ -244,7 +251,7 @@ def _build_layout(folder: Path, manifest: Manifest) -> Layout:
     if replicates < 1 or not all(levels.values()) or not set(levels).issubset(columns["runs"]):
         raise ValueError("the number of replicates, the levels of a factor or its column is missing")
 
-    # folders of earlier versions do not declare the column `model`
+    # not every manifest declares the column `model`
     columns["runs"] = {"run": columns["runs"]["run"], "model": MODEL, **columns["runs"]}
     if _do_rows_need_folder(folder, manifest):
         columns["runs"].setdefault("results_folder", RESULTS_FOLDER)
@@ -277,13 +284,13 @@ def _do_rows_need_folder(folder: Path, manifest: Manifest) -> bool:
 
 
 def has_means(manifest: Manifest) -> bool:
-    """Return whether all runs have the means of their agents' reporters. Those of earlier versions can lack them."""
-    return "agent-means" in manifest.get("corrections", ())
+    """Return whether all runs have the means of their agents' reporters. Those of revision 0 can lack them."""
+    return bool(manifest.get("revision", 0)) or "agent-means" in manifest.get("corrections", ())
 
 
 def get_stored_files(folder: Path, manifest: Manifest) -> StoredFiles:
     """Return the user's files that the runs in a folder read."""
-    # folders of earlier versions have no key `files`, but their identity has the checksums
+    # without the key `files`, the identity has the checksums
     return StoredFiles.of(folder.absolute(), manifest["identity"]["factors"], manifest.get("files"))
 
 

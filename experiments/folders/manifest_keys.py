@@ -1,8 +1,7 @@
-"""The keys of a manifest, and the releases that lack them.
+"""The keys of a manifest.
 
-A key without `NotRequired` is in the folders of every release. The comment "since" names the first release that could
-write a key; docs/upgrading.md explains the letters of 0.1.0. Never fill in an absent key when a manifest is read: its
-absence can mean "unknown", and the next session would write the guess to the folder.
+A key without `NotRequired` is in every folder. The absence of another key can mean "unknown", so a reader must not
+replace it by a guess that could be written to the folder.
 """
 
 from collections.abc import Sequence
@@ -23,10 +22,10 @@ class _Design(TypedDict):
     record: list[str]
 
     # Only some sweeps have these.
-    control: NotRequired[list[str]]  # since 0.1.0-B; the factors whose last level makes the control runs
-    seeds: NotRequired[str]  # since 0.1.0-C; "own" if each point has its own seed
-    block: NotRequired[int]  # since 0.4.0; the number of consecutive points that share a seed; absent for 1
-    listed_seeds: NotRequired[list[int]]  # since 0.6.0; the seed of each replicate, if the user listed them
+    control: NotRequired[list[str]]  # the factors whose last level makes the control runs
+    seeds: NotRequired[str]  # "own" if each point has its own seed
+    block: NotRequired[int]  # the number of consecutive points that share a seed; absent for 1
+    listed_seeds: NotRequired[list[int]]  # the seed of each replicate, if the user listed them
 
 
 class Identity(_Design):
@@ -34,6 +33,8 @@ class Identity(_Design):
 
     code: dict[str, Any]
     versions: dict[str, str]
+
+    revision: NotRequired[int]  # repeats that of the manifest, for versions that compare only identities
 
 
 class PlanDescription(_Design):
@@ -43,21 +44,21 @@ class PlanDescription(_Design):
     columns: dict[str, dict[str, list[Any]]]  # the dtype, unit and meaning of each column, by frame
     scenario: dict[str, Any]  # the JSON schema, with the defaults of the first session
 
-    has: NotRequired[list[str] | None]  # since 0.1.0-B; None until a run has shown the features
-    theory: NotRequired[list[str]]  # since 0.1.0-B
-    networks: NotRequired[list[Any]]  # since 0.1.0-B
-    model_name: NotRequired[str]  # since 0.1.0-C
-    headlines: NotRequired[list[str]]  # since 0.2.0
-    counts_final_links: NotRequired[bool]  # since 0.7.0
-    typed: NotRequired[dict[str, list[Any]]]  # since 0.11.0; if absent, the typed levels are unknown
-    ambiguous: NotRequired[list[str]]  # since 0.11.0
+    has: NotRequired[list[str] | None]  # None until a run has shown the features
+    theory: NotRequired[list[str]]
+    networks: NotRequired[list[Any]]
+    model_name: NotRequired[str]
+    headlines: NotRequired[list[str]]
+    counts_final_links: NotRequired[bool]
+    typed: NotRequired[dict[str, list[Any]]]  # if absent, the typed levels are unknown
+    ambiguous: NotRequired[list[str]]
 
 
 class Doubts(TypedDict):
     """The keys of a session that say why the runs before it may be out of date."""
 
-    repeat_differed: NotRequired[bool]  # since 0.5.0
-    changed_inputs: NotRequired[list[str]]  # since 0.8.0
+    repeat_differed: NotRequired[bool]
+    changed_inputs: NotRequired[list[str]]
 
 
 class Session(Doubts):
@@ -71,13 +72,13 @@ class Session(Doubts):
     git: dict[str, Any] | None
     versions: dict[str, str]
 
-    code: NotRequired[dict[str, Any]]  # since 0.1.0-B
-    runs: NotRequired[list[list[int]]]  # since 0.1.0-B; ranges of run numbers, which a killed session lacks
-    keeps_typed: NotRequired[bool]  # since 0.11.0
+    code: NotRequired[dict[str, Any]]
+    runs: NotRequired[list[list[int]]]  # ranges of run numbers, which a killed session lacks
+    keeps_typed: NotRequired[bool]  # only in revision 0, and not read
 
     # Only some sessions have these.
-    cautions: NotRequired[list[Any]]  # since 0.7.0
-    fingerprints: NotRequired[dict[str, Any]]  # since 0.11.0; checksums of what the user's parts built
+    cautions: NotRequired[list[Any]]
+    fingerprints: NotRequired[dict[str, Any]]  # checksums of what the user's parts built
 
 
 class Manifest(TypedDict):
@@ -89,27 +90,28 @@ class Manifest(TypedDict):
     sessions: list[Session]
     counts: dict[str, int]
 
-    files: NotRequired[dict[str, str]]  # since 0.1.0-B
-    corrections: NotRequired[list[str]]  # since 0.1.0-C
-    cautions: NotRequired[list[Any]]  # since 0.7.0; if absent, they are derived from the runs
+    revision: NotRequired[int]  # absent for 0
+    files: NotRequired[dict[str, str]]
+    corrections: NotRequired[list[str]]  # only in revision 0; the corrections of accord that all runs include
+    cautions: NotRequired[list[Any]]  # if absent, they are derived from the runs
 
-    # The user's code and words. Older folders can have such code without naming it.
-    source: NotRequired[dict[str, str]]  # since 0.1.0-B
-    parts: NotRequired[dict[str, Any]]  # since 0.1.0-B
-    carried: NotRequired[list[str]]  # since 0.4.0
-    wording: NotRequired[dict[str, Any]]  # since 0.5.0
-    classes: NotRequired[list[dict[str, Any]]]  # since 0.6.0
-    unrestorable: NotRequired[list[str]]  # since 0.7.0
-    choices: NotRequired[dict[str, list[str]]]  # since 0.8.0
+    # The user's code and words. A folder of revision 0 can have such code without naming it.
+    source: NotRequired[dict[str, str]]
+    parts: NotRequired[dict[str, Any]]
+    carried: NotRequired[list[str]]
+    wording: NotRequired[dict[str, Any]]
+    classes: NotRequired[list[dict[str, Any]]]
+    unrestorable: NotRequired[list[str]]
+    choices: NotRequired[dict[str, list[str]]]
 
     # Only some sweeps have these.
-    study: NotRequired[dict[str, Any]]  # since 0.1.0-A
-    part: NotRequired[str]  # since 0.1.0-B
-    until: NotRequired[dict[str, Any]]  # since 0.1.0-B; the fields of a `Precision`
-    needed: NotRequired[Sequence[int]]  # since 0.1.0-B; with `until`, the replicates of each point
-    answers: NotRequired[int]  # since 0.1.0-C
-    study_answer: NotRequired[Any]  # since 0.3.0
-    study_preview: NotRequired[bool | None]  # since 0.3.0
-    asks_for_attacks: NotRequired[bool]  # since 0.9.0
-    later_attacks: NotRequired[list[str]]  # since 0.10.0
-    study_expected_cautions: NotRequired[dict[str, str] | None]  # since 0.10.0
+    study: NotRequired[dict[str, Any]]
+    part: NotRequired[str]
+    until: NotRequired[dict[str, Any]]  # the fields of a `Precision`
+    needed: NotRequired[Sequence[int]]  # with `until`, the replicates of each point
+    answers: NotRequired[int]
+    study_answer: NotRequired[Any]
+    study_preview: NotRequired[bool | None]
+    asks_for_attacks: NotRequired[bool]
+    later_attacks: NotRequired[list[str]]
+    study_expected_cautions: NotRequired[dict[str, str] | None]

@@ -1,19 +1,22 @@
 """Overwriting: rename a results folder that cannot be continued, and start afresh. Nothing is deleted.
 
 The new name is beside the old one, so the relative paths in the manifest still lead to the user's files. Reports,
-figures and recorded answers move with the runs that they belong to.
+figures and recorded answers move with the runs that they belong to. A folder of another revision also passes
+copies of its answers on, because the same sweep would otherwise pay for them again.
 """
 
 import os
+import re
 import sys
 from collections.abc import Callable, Iterable
 from itertools import count
 from logging import getLogger
 from pathlib import Path
+from shutil import rmtree
 from types import ModuleType
 from typing import TypeVar
 
-from ...agents.language.answer_files import ANSWERS
+from ...agents.language.answer_files import ANSWERS, AnswerFiles
 from ...core.errors import InputError
 from ...core.files_in_use import FileInUseError, retry_while_in_use
 from ..designs.parts import Part
@@ -25,11 +28,14 @@ from .manifest import has_manifest
 from .other_programs import ATTRIBUTES, paths_in
 from .questions import QUESTION, sweeps_in
 from .refusal import ANOTHER_FOLDER, CannotContinueError
+from .revisions import OtherRevisionError
 
 __all__ = ["continue_or_restart_folder"]
 
 _LOG = getLogger(__name__)
 _OPTION = "use overwrite=True (--overwrite) to rename the old folder and start afresh"
+# Searches of revision 0 add these words to the names of some sweeps.
+_STAGE_SUFFIX = re.compile(r"-(decided|ties|deadlocks)")
 
 Found = TypeVar("Found")
 
@@ -45,27 +51,52 @@ def continue_or_restart_folder(
     try:
         return attempt()
     except CannotContinueError as error:
-        if error.path is None or not error.path.is_relative_to(folder) or is_dry():
+        if error.path is None or not error.path.is_relative_to(folder) or (overwrite and is_dry()):
             raise
         obstacle = _obstacle(folder, inputs())
         if obstacle or not overwrite:
             error.args = InputError(_refusal(error, obstacle, overwrite)).args
             raise
         reason = error.reason
+        sweeps_to_reuse = error.sweeps if isinstance(error, OtherRevisionError) else ()
+
     old = _move_folder_aside(folder)
-    has_answers = any(path.is_dir() for path in old.rglob(ANSWERS))
-    _LOG.warning(
-        "%s; accord has renamed the folder to %s, and starts afresh%s",
-        *(reason, old, "; the recorded answers stay there, so models are asked again" if has_answers else ""),
-        extra={"stderr": True},
-    )
+    copies: set[Path] = set()
     try:
+        _copy_answers(old, folder, sweeps_to_reuse)
+        copies = set(folder.rglob("*"))
+        _LOG.warning(
+            "%s; accord has renamed the folder to %s, and starts afresh%s",
+            *(reason, old, _describe_answers(old, are_copied=bool(copies))),
+            extra={"stderr": True},
+        )
         return attempt()
     except (InputError, OSError):
+        if copies and copies == set(folder.rglob("*")):
+            rmtree(folder)  # it has only copies
         if not os.path.lexists(folder):  # for example, the server of a language model does not answer
             retry_while_in_use(old.rename, folder)
             _LOG.warning("no run has started, so %s is again called %s", old, folder, extra={"stderr": True})
         raise
+
+
+def _copy_answers(old: Path, new: Path, sweeps: Iterable[str]) -> None:
+    """Copy the recorded answers of these sweeps to the places where their successors in a new folder will look."""
+    parts = Part.in_folder(old).values()
+    for name in sweeps:
+        answers = AnswerFiles(old / name)
+        if any(answers.intact()):
+            successor = new if old / name in parts else new / _STAGE_SUFFIX.sub("", name)
+            AnswerFiles(successor).pack([answers])
+
+
+def _describe_answers(old: Path, *, are_copied: bool) -> str:
+    """Return the end of the note on a renamed folder; empty if it has no recorded answers."""
+    if are_copied:
+        return " with a copy of the recorded answers, so only new requests are sent"
+    if any(path.is_dir() for path in old.rglob(ANSWERS)):
+        return "; the recorded answers stay there, so models are asked again"
+    return ""
 
 
 def _refusal(error: CannotContinueError, obstacle: str, overwrite: bool) -> str:

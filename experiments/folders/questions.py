@@ -8,7 +8,7 @@ from typing import Any, Final
 from .file_names import MANIFEST, MANIFEST_COPY, shard_files
 from .refusal import CannotContinueError
 
-__all__ = ["QUESTION", "SWEEP", "is_question", "read_search_file", "sweeps_in"]
+__all__ = ["QUESTION", "SWEEP", "is_question", "list_all_sweeps", "read_search_file", "sweeps_in"]
 
 QUESTION: Final = "search.json"
 """The file with the question."""
@@ -18,6 +18,8 @@ SWEEP: Final = re.compile(
     r"|(?:selection|check|curve)(?:-\d+)*(?:-decided)?(?:-ties)?(?:-deadlocks)?"
 )
 """The path of a sweep in the folder of a question. Other names, such as those of copies, do not belong to it."""
+
+_GAME_STAGES: Final = ("table", "replies", "reply_checks", "regrets")
 
 
 def is_question(folder: Path) -> bool:
@@ -34,6 +36,15 @@ def sweeps_in(folder: Path) -> list[str]:
     paths = [path for pattern in ("*", "rounds/*", "search/*") for path in folder.glob(pattern)]
     names = {path.relative_to(folder).as_posix(): path for path in paths}
     return sorted(name for name, path in names.items() if SWEEP.fullmatch(name) and _has_results(path))
+
+
+def list_all_sweeps(folder: Path) -> list[str]:
+    """Return the paths of `sweeps_in`, and those of the sweeps of the games that `incentives` has played."""
+    games = sorted(path for stage in _GAME_STAGES for path in folder.glob(f"{stage}/*") if path.is_dir())
+    return [
+        *sweeps_in(folder),
+        *(path.relative_to(folder).as_posix() for path in games if _has_results(path)),
+    ]
 
 
 def _has_results(folder: Path) -> bool:

@@ -33,8 +33,6 @@ from ..maintenance.growing import grow
 from ..maintenance.mending import mend
 from ..maintenance.retyped_levels import check_levels_mean_the_same
 from ..maintenance.rewriting import SHARD_RUNS, compact, complete, forget_runs
-from ..past_faults.corrections import CORRECTIONS
-from ..past_faults.mixtures import check_same_corrections
 from ..user_code.built_parts import FINGERPRINTS
 from ..user_code.given_classes import collect_given_classes, read_given_classes
 from ..user_code.model_source import ModelSource
@@ -137,7 +135,7 @@ class Store:
                 if has_manifest:
                     self._drop_runs_to_repeat(retry, is_mended=has_grown)
                 self._start_session()
-                self._record_meanings()
+                self._record_columns()
                 self._record_fingerprints()
                 self._write_manifest_and_copies()
             with self._writing():
@@ -248,7 +246,6 @@ class Store:
 
     def _check_stored_runs(self, plan: Plan, retry: Collection[str], *, overwrite: bool) -> Repeat:
         """Refuse a folder whose runs come from other code, and keep what repeats of these runs have shown."""
-        check_same_corrections(self.folder, plan, retry, overwrite)
         check_levels_mean_the_same(self.folder, plan, retry)
         repeat = check_user_code_unchanged(self.folder, plan, retry, self._time_limit, overwrite=overwrite)
         self._changed = repeat.changed
@@ -280,7 +277,6 @@ class Store:
     def _record_plan(self, plan: Plan, study: Mapping[str, Any] | None) -> None:
         """Add the study to the manifest, and those parts of the plan that affect no run."""
         if study is not None:
-            # earlier versions refuse a study with further keys
             self._manifest["study"] = {name: study[name] for name in study if name not in _BESIDE_STUDY}
             self._manifest["study_answer"] = study.get("answer")
             self._manifest["study_preview"] = study.get("preview")
@@ -319,7 +315,6 @@ class Store:
             "started": now("microseconds"),
             "finished": None,
             "found": int(self.done.sum()),
-            "keeps_typed": True,  # the versions up to 0.10.0 resumed a sweep from its labels
             "command": caller["command"],
             "platform": caller["platform"],
             "git": git(),
@@ -329,13 +324,9 @@ class Store:
         self._session: Session = {**session, **self._doubts}
         self._manifest["sessions"] = [*list_sessions_with_their_runs(self._manifest, runs), self._session]
 
-    def _record_meanings(self) -> None:
-        """Record the corrections that all runs include, and this version's columns if it computes any runs."""
-        if not self.done.any():
-            self._manifest["corrections"] = list(CORRECTIONS)
+    def _record_columns(self) -> None:
+        """Record the columns of this version if it computes any runs. A revision can gain columns."""
         if not self.done[self._layout.wanted].all():
-            if recorded := self._manifest.get("corrections"):  # the new runs lack those of a later version
-                self._manifest["corrections"] = [name for name in recorded if name in CORRECTIONS]
             for frame, columns in self._layout.described.items():
                 self._manifest["plan"]["columns"][frame].update(columns)
 

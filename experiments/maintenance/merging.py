@@ -1,7 +1,7 @@
 """Merging: combine the folders with the parts of a sweep into one folder."""
 
 # Each folder has a manifest, which describes its sweep, and shards, which are the files with its runs. The manifest
-# lists the sessions, which are the calls that computed runs, and the corrections of accord that these runs include.
+# lists the sessions, which are the calls that computed runs.
 
 from collections import Counter
 from collections.abc import Iterable
@@ -31,6 +31,7 @@ from ..folders.manifest import (
 )
 from ..folders.manifest_keys import Manifest, Session
 from ..folders.other_programs import is_left_over
+from ..folders.revisions import get_revision, name_first_version
 from ..folders.separators import unify_paths
 from ..folders.sessions import list_sessions_with_their_runs, renumbered
 from ..folders.shards import read_run_numbers_and_statuses, read_shards
@@ -71,8 +72,8 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
     Raises
     ------
     InputError
-        If there are no parts, if they belong to different sweeps, or if one of them is damaged. Also if they have
-        different answers of a language model to one request. Nothing has changed then.
+        If there are no parts, if they belong to different sweeps or revisions, or if one of them is damaged. Also if they
+        have different answers of a language model to one request. Nothing has changed then.
     """
     folder = Path(folder)
     sources = [Path(part) for part in parts] or _list_started_parts(folder)
@@ -93,6 +94,7 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
     first, *others = manifests
     manifest, layout = manifests[first], layouts[first]
     for source in others:
+        _check_same_revision(first, manifest, source, manifests[source])
         _check_same_sweep(first, manifest, source, manifests[source])
         warn_of_retyped_part(first, manifest, source, manifests[source])
     for source in sources:
@@ -121,7 +123,8 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
             # these are the user's classes that the sweep got as Python objects
             if classes := read_given_classes(manifest, first):
                 merged["classes"] = [given_class.to_json(folder) for given_class in classes]
-            merged["corrections"] = _list_shared_corrections(list(manifests.values()))
+            if "corrections" in merged:  # `has_means` reads them
+                merged["corrections"] = _list_shared_corrections(list(manifests.values()))
             write_manifest(folder, {**merged, "sessions": sessions, "counts": dict(counts)}, shards.folder)
 
     parts_of_sweep = [source_layout.part for source_layout in layouts.values()]
@@ -201,6 +204,16 @@ def _list_started_parts(folder: Path) -> list[Path]:
     return started
 
 
+def _check_same_revision(first: Path, manifest: Manifest, source: Path, other_manifest: Manifest) -> None:
+    """Raise InputError if two folders have runs of different revisions."""
+    if get_revision(manifest) != get_revision(other_manifest):
+        raise InputError(
+            f"{first} has runs of revision {get_revision(manifest)}, from {name_first_version(manifest)}, and {source} "
+            f"of revision {get_revision(other_manifest)}, from {name_first_version(other_manifest)}; these may compute "
+            "some runs differently, so compute all parts with one version"
+        )
+
+
 def _check_same_sweep(first: Path, manifest: Manifest, source: Path, other_manifest: Manifest) -> None:
     """Raise InputError if two folders have runs of different sweeps."""
     # An identity has everything that determines the results. Line ends and separators in paths must not count.
@@ -211,7 +224,7 @@ def _check_same_sweep(first: Path, manifest: Manifest, source: Path, other_manif
     identities = unify_paths(identities)
     change = (
         describe_identity_difference(*identities)
-        or _describe_derived_difference(identities, manifest, other_manifest)
+        or _describe_derived_difference(identities)
         or _describe_code_difference(identities, manifest, other_manifest)
     )
     if change:
@@ -220,16 +233,12 @@ def _check_same_sweep(first: Path, manifest: Manifest, source: Path, other_manif
         )
 
 
-def _describe_derived_difference(
-    identities: list[Any], manifest: Manifest, other_manifest: Manifest
-) -> str | None:
+def _describe_derived_difference(identities: list[Any]) -> str | None:
     """Return the difference if one folder derives a parameter, and the other states its former default.
 
-    `describe_identity_difference` treats these as equal. But since the correction "trade-range", a derived value such
-    as the price range of `trade` can differ from the former default, and give other runs.
+    `describe_identity_difference` treats these as equal. But a derived value, such as the price range of `trade`, can
+    differ from the former default, and give other runs.
     """
-    if any("trade-range" not in recorded.get("corrections", ()) for recorded in (manifest, other_manifest)):
-        return None
     levels, other_levels = (identity["factors"] for identity in identities)
     differs_otherwise = difference(with_former_defaults(levels), with_former_defaults(other_levels))
     return None if differs_otherwise else difference(levels, other_levels, "factors")

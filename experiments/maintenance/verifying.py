@@ -43,6 +43,7 @@ from ..folders.manifest import NETWORKS, copy_is_damaged, get_stored_files, read
 from ..folders.manifest_keys import Manifest
 from ..folders.other_programs import is_left_over
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
+from ..folders.revisions import format_resume_advice
 from ..folders.sessions import count_finished
 from ..folders.shards import (
     DamageError,
@@ -122,8 +123,7 @@ def verify(folder: Path | str) -> list[Fault]:
     has_question = is_question(folder)
     problems, has_runs = _verify_question(folder) if has_question else _verify_sweep(folder)
     if not problems and not has_runs:
-        resume = format_shell_command("accord", "resume", folder)
-        remedy = "the call that made this folder" if has_question else resume
+        remedy = "the call that made this folder" if has_question else format_resume_advice(folder)
         raise InputError(
             f"{folder} has no finished runs, so there is nothing to verify; compute them with {remedy}"
         )
@@ -154,7 +154,7 @@ def _verify_sweep(folder: Path) -> tuple[list[Fault], bool]:
     if len(runs) == 0:
         return problems, False
     if missing := layout.count_missing_runs(runs):
-        command = format_shell_command("accord", "resume", folder)
+        command = format_resume_advice(folder)
         _LOG.warning("%s is unfinished, and lacks %d of its runs; %s computes them", folder, missing, command)
     return problems, True
 

@@ -8,7 +8,7 @@
 # - Given classes, which the sweep got as Python objects. The `obstacle` of such a class says why accord does not import
 #   it by itself, for example because a script defines it. It is empty if there is no such reason. Its `form` is
 #   "model" if the class is the model, and "object" if it belongs to a level that only Python code can create.
-# - Unlisted code, which the runs used, but whose address the manifest of an earlier version has not recorded.
+# - Unlisted code, which the runs used, but whose address the manifest has not recorded.
 
 import re
 from collections import Counter
@@ -20,6 +20,7 @@ import numpy as np
 
 from ...core.shell import format_shell_command
 from ..folders.manifest_keys import Manifest
+from ..folders.revisions import has_other_revision
 from ..result import Result
 from ..user_code.given_classes import GivenClass, list_unlisted_code, read_given_classes
 from ..user_code.model_source import locate_source_copies
@@ -49,6 +50,11 @@ following command, with the path of `constraints.txt` from this archive. This fi
 
 Other versions of Python, Mesa and other packages also work. If you then repeat a run, accord names the versions that
 differ, and says whether the run ended as recorded.
+"""
+
+_OTHER_REVISION = """
+Another version of accord has packed this archive, and may compute some runs differently; see its `CHANGELOG.md`. The
+commands below work with that version, but only the version above can add runs to this folder.
 """
 
 _CODE = """
@@ -168,7 +174,8 @@ def readme(result: Result, manifest: Manifest, packages: Iterable[str]) -> str:
         options = _format_code_options(_list_classes_with_obstacle(manifest), Path())
         replay = format_shell_command("accord", "replay", ".", _choose_run(result), *options)
         text += _REPLAY.format(command=replay)
-        text += _RESUME.format(command=format_shell_command("accord", "resume", ".", *options))
+        if not has_other_revision(manifest):
+            text += _RESUME.format(command=format_shell_command("accord", "resume", ".", *options))
 
     toml = format_study(manifest)
     if not toml:
@@ -288,6 +295,8 @@ def _format_common_sections(
             "python", "-m", "pip", "install", "--constraint", "constraints.txt", ".", *packages
         ),
     )
+    if has_other_revision(manifest):
+        text += _OTHER_REVISION
     has_commands = _can_repeat_with_commands(first, manifest)
     text += _explain_naming(first, manifest, sweep_path, has_commands=has_commands)
     text += _explain_obstacles(manifest, Path(sweep_path), has_commands=has_commands)
