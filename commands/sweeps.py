@@ -195,7 +195,6 @@ def sweep(
             until=options.widths_of(until),
             most=most,
         )
-        # `accord.sweep` would pass `overwrite` to a model that has a parameter of this name
         result = run_plan(
             plan,
             workers=workers,

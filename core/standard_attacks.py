@@ -26,7 +26,7 @@ WEAK_SPOTS = "weak-spots"
 SHORTHANDS = {"conduct": BYZANTINE, "placement": WEAK_SPOTS}
 """For each factor, the level that a sweep replaces by the model's standard levels."""
 LATER_ATTACKS = frozenset({"drift"})
-"""The standard attacks that version 0.9.0 lacked. The others still count as "byzantine" without them."""
+"""The standard attacks that a stored sweep with "byzantine" can lack. The others count as this word without them."""
 
 
 def is_shorthand(factor: str, level: object) -> bool:

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, ParamSpec, cast
 from ..core.calls import count_as_one_call
 from ..core.errors import InputError, UnknownNameError, quote_value
 from ..core.notebook_errors import shorten_tracebacks
-from ..models.mesa_model import MesaModel, add_open_parameters
+from ..models.mesa_model import MesaModel
 from ..models.records import Detail
 from .designs.design import Design
 from .designs.plan import Plan
@@ -106,7 +106,7 @@ def sweep(
     workers: int = 1,
     cluster: Any = None,
     out: Path | str | None = None,
-    overwrite: bool | None = None,
+    overwrite: bool = False,
     record: Iterable[str] = (Detail.STEPS,),
     time_limit: float | None = None,
     progress: bool | None = None,
@@ -196,9 +196,6 @@ def sweep(
     StorageError
         If results cannot be written to the folder. Earlier results remain there.
     """
-    if overwrite is not None and _is_overwrite_a_factor(model, factors, overwrite):
-        levels["overwrite"] = overwrite
-        overwrite = None
     if levels:
         if not isinstance(factors, Mapping) or levels.keys() & factors.keys():
             raise InputError(
@@ -219,18 +216,8 @@ def sweep(
         progress=progress,
         part=part,
         budget=budget,
-        overwrite=False if overwrite is None else overwrite,
+        overwrite=overwrite,
     )
-
-
-def _is_overwrite_a_factor(model: object, factors: Mapping[str, Any] | Design, overwrite: object) -> bool:
-    """Return whether the argument `overwrite` is meant for the model, as it was before sweeps had this option."""
-    if not isinstance(factors, Mapping) or "overwrite" in factors:
-        return False
-    model_class = load_model(model)
-    if not isinstance(overwrite, bool):
-        model_class = add_open_parameters(model_class, ["overwrite"])
-    return "overwrite" in model_class.Scenario.model_fields
 
 
 @count_as_one_call

@@ -70,8 +70,8 @@ class Design:
         makes differences between points more precise. Points that share their control point have common numbers, too.
     block
         With `own_seeds`, the number of consecutive points that share their random numbers.
-    unrounded, notes
-        For a sample whose points were rounded: the design before, and sentences that tell the user of the rounding.
+    notes
+        For a sample whose points were rounded: sentences that tell the user of the rounding.
     sources
         The notes on a table of points, and on the sizes of networks, for the report.
     named
@@ -84,7 +84,6 @@ class Design:
     control: tuple[str, ...] = ()
     chosen: Mapping[str, NDArray[np.intp]] | None = None
     own_seeds: bool = False
-    unrounded: "Design | None" = field(default=None, repr=False, compare=False)
     notes: tuple[str, ...] = field(default=(), repr=False, compare=False)
     sources: tuple[str, ...] = field(default=(), repr=False, compare=False)
     block: int = field(default=1, repr=False)

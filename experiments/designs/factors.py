@@ -22,7 +22,6 @@ from ...core.text_form import parse_text_form
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import add_open_parameters
 from ...models.mesa_model.constructor import ClassAddress
-from ...models.networks.topologies.given import Given
 from .design import Design
 from .labelled_levels import DefaultLevels, join_levels, list_added_parameters, list_levels, replace_values
 from .level_forms import PLAIN, level_to_json
@@ -171,10 +170,8 @@ def _apply_network_options(
 
     fixed = {factor: values[0] for factor, values in dotted.items() if len(set(map(repr, values))) == 1}
     parts = [build_part(field, level) for level in objects]
-    # older folders have this option in the level if it preserved a diagonal
-    preserves_diagonal = fixed.get("network.directed") is True and any(map(_has_symmetric_diagonal, parts))
     are_parts = all(isinstance(part, Parameters) for part in parts)
-    if are_parts and not preserves_diagonal and all(can_apply_later(level, {}, fixed) for level in objects):
+    if are_parts and all(can_apply_later(level, {}, fixed) for level in objects):
         fixed = {}
     for factor in dotted.keys() - fixed.keys():
         values = {repr(level): level for level in dotted[factor]}.values()
@@ -197,10 +194,6 @@ def _apply_network_options(
         networks.append(level.refine_value(read[key], added.get(key) or {}))
     kept = {factor: values for factor, values in levels.items() if factor not in fixed}
     return {**kept, "network": join_levels(networks)}
-
-
-def _has_symmetric_diagonal(part: Any) -> bool:
-    return isinstance(part, Given) and part.has_symmetric_diagonal
 
 
 def _is_set_by_levels(model: type[AgreementModel], part: str, path: str, levels: Sequence[Any]) -> bool:

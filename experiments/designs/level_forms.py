@@ -220,13 +220,8 @@ def levels_to_cells(read: Sequence[Any]) -> list[Any]:
     return [*map(level_to_label, levels_to_labels(read, level_to_manifest))]
 
 
-def level_to_json(
-    level: Any, checksum_of: Callable[[Any], str] = compute_object_checksum, *, sorts_sets: bool = True
-) -> Any:
-    """Return the whole content of a level as plain JSON values. Objects of the user have a checksum of it.
-
-    Without `sorts_sets`, the checksum depends on the order of sets, as in the folders of versions up to 0.8.0.
-    """
+def level_to_json(level: Any, checksum_of: Callable[[Any], str] = compute_object_checksum) -> Any:
+    """Return the whole content of a level as plain JSON values. Objects of the user have a checksum of it."""
     if isinstance(level, FromFunction):  # two functions can agree in a few draws
         return {**level.canonical(), "function": compute_value_checksum(level.function)}
     if isinstance(level, Parameters):
@@ -240,11 +235,9 @@ def level_to_json(
     if level is None or isinstance(level, bool | int | float | str):
         return level
     if isinstance(level, list | tuple):
-        return [level_to_json(item, checksum_of, sorts_sets=sorts_sets) for item in level]
+        return [level_to_json(item, checksum_of) for item in level]
     if isinstance(level, Mapping):
-        return {
-            str(key): level_to_json(item, checksum_of, sorts_sets=sorts_sets) for key, item in level.items()
-        }
+        return {str(key): level_to_json(item, checksum_of) for key, item in level.items()}
 
     if checksum_of is compute_object_checksum:
         if isinstance(level, type | FunctionType | Enum) and RECORDED_LEVEL in vars(level):
@@ -252,7 +245,7 @@ def level_to_json(
         if _is_restored_series(level):
             return level.attrs[RECORDED_LEVEL][1]
         with suppress(InputError):  # an object with a lock or an open file has no such checksum
-            if sorts_sets and (checksum := compute_checksum_with_sorted_sets(level)):
+            if checksum := compute_checksum_with_sorted_sets(level):
                 text = make_repr_stable(str(level))
                 is_stable = "{" not in text and " at 0x" not in text
                 return f"{text if is_stable else type(level).__name__} #{checksum}"

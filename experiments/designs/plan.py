@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass, field, replace
-from functools import lru_cache, partial
+from functools import lru_cache
 from typing import Any, Self
 
 import numpy as np
@@ -98,7 +98,7 @@ class Plan:
     until: Precision | None = None
     points: CheckedPoints = field(default_factory=CheckedPoints, repr=False, compare=False)
     origin: Origin = field(default_factory=Origin, repr=False, compare=False)
-    history: "FolderHistory[Plan]" = field(default_factory=FolderHistory, repr=False, compare=False)
+    history: FolderHistory = field(default_factory=FolderHistory, repr=False, compare=False)
     listed_seeds: tuple[int, ...] = ()
 
     @classmethod
@@ -159,8 +159,6 @@ class Plan:
         plan._check_columns()
         with defer_restoring_generators():
             seated = add_traitor_seats_to_controls(design, plan.scenario)
-        if seated is not design:
-            plan = replace(plan, history=FolderHistory(unseated=design))
         return plan.with_checked_design(seated)
 
     def with_checked_design(self, design: Design) -> Self:
@@ -205,8 +203,7 @@ class Plan:
 
     def format_levels_for_manifest(self, factor: str) -> tuple[Any, ...]:
         """Return the levels of a factor as the manifest stores them."""
-        levels = self.history.list_recorded_forms(self.design.levels[factor])
-        return tuple(levels_to_labels(levels, level_to_manifest))
+        return tuple(levels_to_labels(self.design.levels[factor], level_to_manifest))
 
     def start(self, run: int) -> AgreementModel:
         """Return the model of a run before its first step."""
@@ -231,11 +228,7 @@ class Plan:
         Two sweeps with equal identities have equal results. The manifest of a folder stores the identity of its sweep,
         so that no other sweep can write to the folder.
         """
-        to_json = partial(level_to_json, sorts_sets=self.history.sorts_sets)
-        factors = {
-            factor: list(map(to_json, self.history.list_recorded_forms(levels)))
-            for factor, levels in self.design.levels.items()
-        }
+        factors = {factor: list(map(level_to_json, levels)) for factor, levels in self.design.levels.items()}
         return {
             "model": get_public_name(self.model),
             "factors": factors,

@@ -12,7 +12,7 @@ a table              the points that a DataFrame or a file lists
 The points of all designs except the grid become paired levels. Results have therefore the same form for all designs.
 """
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
@@ -50,7 +50,7 @@ from .nesting import expand_nested_factors
 from .plan import Plan, check_integer, check_seed
 from .plan_context import Origin
 from .precision import Precision
-from .reach import SIZE, Reach
+from .reach import Reach
 from .rounding import round_sample
 from .sampling import METHODS, draw_sample, read_range
 from .tables import Points, is_table, read_table_points
@@ -99,14 +99,10 @@ def build_plan(
     nested: Mapping[str, Mapping[str, Any]] | None = None,
     until: Mapping[str, float] | None = None,
     most: int | None = None,
-    sizes_in_levels: bool = False,
-    omitted_attacks: Collection[str] = (),
 ) -> Plan:
     """Return the plan for a user's arguments, which `accord.sweep` documents.
 
-    An invalid argument raises InputError before any run starts. With `sizes_in_levels`, `network.n` becomes a part of
-    the levels of `network`, as in folders from the time when it did not reach a grid. Likewise, "byzantine" does
-    not stand for the `omitted_attacks`.
+    An invalid argument raises InputError before any run starts.
     """
     _check_dicts(control, nested)
     listed_seeds = read_listed_seeds(seed, replicates)
@@ -121,13 +117,12 @@ def build_plan(
         check_random_network_can_fit(plan)
         return _complete_plan(plan, Origin(), until, most, listed_seeds)
 
-    typed = _prepare_space(model, factors, nested or {}, where, control or {})
-    space = typed
+    space = _prepare_space(model, factors, nested or {}, where, control or {})
     if method not in ("paired", "table"):  # there, a level belongs to a single point
-        space = _expand_attacks_in_space(load_model(model).Scenario, space, omitted_attacks)
+        space = _expand_attacks_in_space(load_model(model).Scenario, space)
     if method == "grid" and any("." in str(factor) for factor in factors):
         space = _import_classes(space)
-        space = replace(space, reach=_find_factors_to_nest(load_model(model), space, sizes_in_levels))
+        space = replace(space, reach=_find_factors_to_nest(load_model(model), space))
 
     listed_points = _list_points(model, space, method, design, points, plan_seed)
     try:
@@ -143,18 +138,6 @@ def build_plan(
             refusal = InputError(f"{refusal}; {_advise_on_refused_point(refusal, names, space.control)}")
         raise refusal from None
 
-    if method == "grid" and SIZE in space.common_factors:
-        former = partial(
-            build_plan, model, space.factors, replicates, listed_seeds or seed,
-            where=where, control=space.control, nested=space.nested, sizes_in_levels=True,
-        )  # fmt: skip
-        plan = replace(plan, history=replace(plan.history, build_former=former))
-    if space.later_attacks:
-        original = partial(
-            build_plan, model, typed.factors, replicates, listed_seeds or seed, where=where, control=typed.control,
-            design=design, points=points, nested=typed.nested, omitted_attacks=space.later_attacks,
-        )  # fmt: skip
-        plan = replace(plan, history=replace(plan.history, build_with_original_attacks=original))
     origin = Origin(space.reach, asks_for_attacks=space.asks_for_attacks, later_attacks=space.later_attacks)
     return _complete_plan(plan, origin, until, most, listed_seeds)
 
@@ -231,9 +214,7 @@ def _prepare_space(
     return _Space(outer, inner, where, resolve_control_level_names(baseline, outer), Reach())
 
 
-def _expand_attacks_in_space(
-    scenario_class: type[Scenario], space: _Space, without: Collection[str]
-) -> _Space:
+def _expand_attacks_in_space(scenario_class: type[Scenario], space: _Space) -> _Space:
     """Return the space with the standard levels in the place of the shorthands, also among nested factors."""
     grids = [space.factors, *space.nested.values()]
     if not any(has_shorthand(scenario_class, grid, factor) for grid in grids for factor in SHORTHANDS):
@@ -242,13 +223,11 @@ def _expand_attacks_in_space(
     for condition in (space.where, *space.nested):
         check_condition_names_real_conducts(scenario_class, condition)
     added = {attack for grid in grids for attack in list_added_levels(scenario_class, grid, "conduct")}
-    added.difference_update(without)
     return replace(
         space,
-        factors=expand_attacks(scenario_class, space.factors, without),
+        factors=expand_attacks(scenario_class, space.factors),
         nested={
-            condition: expand_attacks(scenario_class, below, without)
-            for condition, below in space.nested.items()
+            condition: expand_attacks(scenario_class, below) for condition, below in space.nested.items()
         },
         asks_for_attacks=any(map(has_byzantine_level, grids)),
         later_attacks=tuple(sorted(added & LATER_ATTACKS)),
@@ -277,10 +256,10 @@ def _parse_factors(factors: Mapping[str, Any]) -> dict[str, tuple[Any, ...]]:
     return {factor: parse_levels(given, str(factor)) for factor, given in factors.items()}
 
 
-def _find_factors_to_nest(model: type[AgreementModel], space: _Space, sizes_in_levels: bool) -> Reach:
+def _find_factors_to_nest(model: type[AgreementModel], space: _Space) -> Reach:
     """Return the factors of a grid that need nesting, such as `rule.f` if only some rules have it."""
-    reach = Reach.find_partly_applicable_factors(model, space.factors, space.control, sizes_in_levels)
-    if not reach.factors or space.where is None or sizes_in_levels:
+    reach = Reach.find_partly_applicable_factors(model, space.factors, space.control)
+    if not reach.factors or space.where is None:
         return reach
     if any(f"`{factor}`" in str(space.where) for factor in reach.factors):
         return Reach()  # the condition needs the factor as a column

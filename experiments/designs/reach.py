@@ -46,9 +46,8 @@ class Reach:
         model: type[AgreementModel],
         factors: Mapping[str, Any],
         control: Mapping[str, Any],
-        sizes_in_levels: bool = False,
     ) -> Self:
-        """Find these factors. With `sizes_in_levels`, `network.n` is among them even if it reaches all networks."""
+        """Find these factors among those of a grid."""
         reach = cls()
         for part, info in model.Scenario.model_fields.items():
             names = [name for name in map(str, factors) if name.startswith(f"{part}.") and part in factors]
@@ -63,7 +62,7 @@ class Reach:
             )
             if SIZE in dotted and any(isinstance(level, Topology) for level in treated):
                 reach._networks = treated
-                reach._add_size(dotted, controls, sizes_in_levels)
+                reach._add_size(dotted, controls)
                 del dotted[SIZE]
             if _INNER in dotted and _CONNECTED in dotted:
                 reach._add_inner_networks(dotted.pop(_INNER), dotted.pop(_CONNECTED), treated, controls)
@@ -97,7 +96,7 @@ class Reach:
         kept = [level for level in treated if _obstacle(level, "of")]
         self._add(_CONNECTED, connected, [*kept, *map(topologies.choose, inner)], controls)
 
-    def _add_size(self, dotted: dict[str, tuple[Any, ...]], controls: list[Any], is_forced: bool) -> None:
+    def _add_size(self, dotted: dict[str, tuple[Any, ...]], controls: list[Any]) -> None:
         networks = [*self._networks, *controls]
         free = [network for network in networks if _is_free(network)]
         refused = [
@@ -106,7 +105,7 @@ class Reach:
         ]
         if not free or (len(free) == len(networks) and any(map(all, refused))):
             return  # the error of the scenario explains the size, and names the point
-        if is_forced or len(free) < len(networks) or any(map(any, refused)):
+        if len(free) < len(networks) or any(map(any, refused)):
             # the size must be set together with the parameters on which it depends
             own = {f"network.{name}" for network in free for name in network.size_parameters}
             is_plain = all("n" in getattr(type(network), "model_fields", ()) for network in networks)

@@ -81,7 +81,7 @@ def round_sample(
     if not rounded_columns:
         return unrounded
     rounded = design({**columns, **rounded_columns})
-    return replace(rounded, unrounded=unrounded, notes=tuple(notes.values()))
+    return replace(rounded, notes=tuple(notes.values()))
 
 
 def declared_step(field: Any) -> Any:

@@ -108,7 +108,7 @@ class SettingCautions:
         """Record the attacks that a sweep needs to count as "byzantine", and whether this point uses a standard one."""
         if not scenario.standard_attacks:
             return
-        # `LATER_ATTACKS` became standard after version 0.9.0. A sweep without them still counts as "byzantine".
+        # a sweep without the `LATER_ATTACKS` still counts as "byzantine"
         self._required_attacks |= set(scenario.standard_attacks) - LATER_ATTACKS
         conduct = str(vars(scenario)["conduct"])
         if conduct in scenario.standard_attacks:

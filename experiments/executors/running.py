@@ -273,7 +273,7 @@ def _check_folder_can_be_continued(
             )
         # the store gives the warnings of the next two checks
         with warnings.catch_warnings(action="ignore"):
-            check_levels_mean_the_same(folder, plan, retry)
+            check_levels_mean_the_same(folder, plan)
         check_user_code_unchanged(folder, plan, retry, limit, overwrite=True, is_quiet=True)
         if locate_points_in_larger_plan(folder, plan) is None:
             claim_folder(folder, plan)

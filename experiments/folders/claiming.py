@@ -19,7 +19,7 @@ from .manifest_keys import Manifest
 from .other_programs import is_left_over
 from .refusal import ANOTHER_FOLDER, CannotContinueError
 
-__all__ = ["check_files", "claim_folder", "with_recorded_meanings"]
+__all__ = ["check_files", "claim_folder"]
 
 
 def claim_folder(folder: Path, plan: Plan) -> Manifest:
@@ -90,7 +90,7 @@ def _continue_manifest(
     manifest["files"] = files
     recorded_plan["model"] = description["model"]  # the file of the model can have moved
     # "typed" and "ambiguous" describe the levels that cannot be rebuilt from their labels; see `describe_typed_levels`.
-    # An earlier manifest can lack them. Only the user's own call can supply them, not a plan restored from a folder.
+    # Only the user's own call can supply them, not a plan restored from a folder.
     if not plan.origin.is_restored:
         recorded_plan.update({"typed": description["typed"], "ambiguous": description["ambiguous"]})
     manifest["identity"]["code"] = with_current_code(manifest["identity"], identity)
@@ -119,11 +119,11 @@ def _describe_first_change(
 
 
 def _update_columns(recorded: dict[str, Any], present: Mapping[str, Any]) -> None:
-    """Give the recorded columns the dtypes of this version of accord, and add the frames that the manifest lacks.
+    """Give the recorded columns their present dtypes and meanings, and add the frames that the manifest lacks.
 
     Both arguments have the columns by frame. New columns of a recorded frame are added later, with the first new runs.
     """
-    for frame, columns in with_recorded_meanings(present, recorded).items():
+    for frame, columns in present.items():
         if frame not in recorded:
             recorded[frame] = columns
             continue
@@ -142,15 +142,3 @@ def check_files(folder: Path, stored: StoredFiles, files: Mapping[str, str]) -> 
             copy = stored.copy(recorded_path)
             remedy = "restore the file" + (f" from {copy}" if copy.exists() else "")
             raise CannotContinueError(f"{path} has changed since the first runs in {folder}", remedy, folder)
-
-
-def with_recorded_meanings(columns: Mapping[str, Any], recorded: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the columns of each frame, with the units and meanings that a manifest has recorded for them."""
-    frames: dict[str, Any] = {}
-    for frame, frame_columns in columns.items():
-        frames[frame] = {}
-        for name, column in frame_columns.items():
-            earlier = recorded.get(frame, {}).get(name, column)
-            # a column is [dtype, unit, meaning], and only the dtype is that of the present version
-            frames[frame][name] = [column[0], *earlier[1:]]
-    return frames

@@ -133,8 +133,7 @@ def _compare_checksums_and_repeat_runs(
     recorded = manifest["identity"]
     identity = plan.identity()
     has_own_code = any(text for key, text in recorded["code"].items() if key != "accord")
-    # earlier versions recorded no checksums of installed packages
-    if is_of_accord(plan.model) and not has_own_code and plan.points.scenarios.keys() >= {*places.tolist()}:
+    if is_of_accord(plan.model) and not has_own_code:
         return None  # only the new levels have code of the user
 
     plan = replace(plan, constants=get_original_defaults(manifest))
@@ -188,7 +187,7 @@ def _compare_checksums_and_repeat_runs(
 def _refuse_unconfirmed_code_changes(comparison: _Comparison) -> None:
     """Refuse changed code or values, unless the repeats have confirmed all runs."""
     difference = comparison.repeat.difference
-    # earlier versions left logs out of their checksums in another way
+    # the checksums of values can also differ because Python has changed
     causes = comparison.edits
     if comparison.is_comparable or difference:
         causes = [*comparison.values, *comparison.edits]
@@ -368,18 +367,6 @@ def _list_reasons_repeat_may_differ(comparison: _Comparison) -> list[str]:
             "outlasts a run"
         )
 
-    if "installed-code" not in manifest.get("corrections", ()) and comparison.plan.read_values().packages:
-        explanations.append(
-            "the stored runs may be wrong, because they are from before the correction installed-code "
-            "(see docs/upgrading.md)"
-        )
-
-    if "own-parts" not in manifest.get("corrections", ()) and comparison.plan.points.builders:
-        explanations.append(
-            "the stored runs may have used what your part built for an earlier sweep, because they are from before "
-            "the correction own-parts (see docs/upgrading.md)"
-        )
-
     identity = comparison.identity
     here = {"versions": identity["versions"], "code": {"accord": identity["code"]["accord"]}}
     for session in manifest["sessions"]:
@@ -395,8 +382,8 @@ def _list_reasons_repeat_may_differ(comparison: _Comparison) -> list[str]:
             now = get_command_and_platform()["platform"]
         if then != now:
             explanations.append(
-                f"the run was made with {then} and repeated with {now}, which can explain this (see "
-                "docs/upgrading.md); for results of one version, use another folder"
+                f"the run was made with {then} and repeated with {now}, which can explain this; "
+                "for results of one version, use another folder"
             )
             break
     return explanations

@@ -246,7 +246,7 @@ class Store:
 
     def _check_stored_runs(self, plan: Plan, retry: Collection[str], *, overwrite: bool) -> Repeat:
         """Refuse a folder whose runs come from other code, and keep what repeats of these runs have shown."""
-        check_levels_mean_the_same(self.folder, plan, retry)
+        check_levels_mean_the_same(self.folder, plan)
         repeat = check_user_code_unchanged(self.folder, plan, retry, self._time_limit, overwrite=overwrite)
         self._changed = repeat.changed
         self._lasting = repeat.lasting

@@ -72,7 +72,7 @@ def _expand_shorthands(
         for factor, word in SHORTHANDS.items()
         if factor in wanted and word not in result.design.levels.get(factor, ())
     }
-    # `LATER_ATTACKS` became standard after version 0.9.0. Leave out those that "byzantine" did not mean in this sweep.
+    # leave out those `LATER_ATTACKS` that "byzantine" did not mean in this sweep
     excluded = LATER_ATTACKS - result._list_pooled_attacks(scenario_class.standard_attacks)
     return {**wanted, **expand_attacks(scenario_class, expandable, without=excluded)}
 

@@ -23,7 +23,7 @@ from numpy.typing import NDArray
 from ..designs.design import Design
 from ..designs.plan import Plan
 from ..expected_cautions import EXPECTED_CAUTIONS_KEY
-from ..folders.claiming import check_files, with_recorded_meanings
+from ..folders.claiming import check_files
 from ..folders.file_names import shard_numbers
 from ..folders.identities import (
     common,
@@ -31,7 +31,6 @@ from ..folders.identities import (
     difference,
     fixed,
     level_text,
-    with_former_defaults,
 )
 from ..folders.layout import Layout
 from ..folders.manifest import get_stored_files, read_manifest_and_layout, write_manifest
@@ -126,7 +125,6 @@ def _describe_larger_plan(plan: Plan, old_description: PlanDescription) -> PlanD
     description = json.loads(json.dumps(plan.description(), default=str))
     # other versions of accord can have other defaults, and all runs use those of the first session
     description["scenario"] = old_description.get("scenario")
-    description["columns"] = with_recorded_meanings(description["columns"], old_description["columns"])
     # A plan that was restored from the folder has gained only replicates. The old entries on how the user wrote the
     # levels therefore stay.
     if plan.origin.is_restored:
@@ -157,12 +155,7 @@ def locate_points_in_larger_plan(folder: Path, plan: Plan) -> NDArray[np.int64] 
         return None
 
     paths = set(find_path_objects(plan.design.levels.values()))
-    levels = unify_paths([old_identity["factors"], new_identity["factors"]], paths)  # with forward slashes
-    # Before the correction "trade-range", the price range of `trade` and the k of `chatterjee-samuelson` had fixed
-    # defaults. For a folder from that time, both sides are compared with these defaults.
-    if "trade-range" not in manifest.get("corrections", ()):
-        levels = with_former_defaults(levels)
-    old_levels, new_levels = levels
+    old_levels, new_levels = unify_paths([old_identity["factors"], new_identity["factors"]], paths)
     new_points = _match_points(layout.design, old_levels, plan.layout.design, new_levels)
     if new_points is None:
         return None

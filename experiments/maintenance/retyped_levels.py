@@ -4,7 +4,7 @@ Two calls can have equal labels and identities, but other runs. For example, `ne
 ``complete-bipartite(a=5)``, but not those of "complete-bipartite".
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -24,16 +24,15 @@ from ..folders.layout import Layout
 from ..folders.manifest import read_manifest_and_layout
 from ..folders.manifest_keys import Manifest
 from ..folders.refusal import ANOTHER_FOLDER, CannotContinueError
-from ..folders.restored_levels import is_network_known, list_ambiguous_factors, restore_typed_level
+from ..folders.restored_levels import list_ambiguous_factors, restore_typed_level
 from ..folders.shards import read_run_numbers_and_statuses
-from ..past_faults.old_networks import describe_unknown_network
 from .growing import locate_points_in_larger_plan
 from .stored_networks import StoredNetworks
 
 __all__ = ["check_levels_mean_the_same", "warn_of_retyped_part"]
 
 
-def check_levels_mean_the_same(folder: Path, plan: Plan, retry: Collection[str] = ()) -> None:
+def check_levels_mean_the_same(folder: Path, plan: Plan) -> None:
     """Refuse a folder if a plan gives its runs other networks, and warn if it gives the user's code other types."""
     if str(folder) in plan.history.opened:
         return
@@ -47,7 +46,7 @@ def check_levels_mean_the_same(folder: Path, plan: Plan, retry: Collection[str] 
     if places is None:
         claim_folder(folder, plan)  # refuses another sweep
         places = np.arange(len(layout.design))
-    finished, statuses = _read_finished_runs(folder, layout)
+    finished = _read_finished_runs(folder, layout)
 
     def build_scenario(point: int) -> Scenario:
         return plan.points.scenarios.get(int(places[point])) or plan.scenario(int(places[point]))
@@ -60,11 +59,7 @@ def check_levels_mean_the_same(folder: Path, plan: Plan, retry: Collection[str] 
         for factor in sorted(ambiguous - {"network"}):
             _warn_of_other_types(folder, manifest, layout, plan, places, factor, typed["typed"])
 
-    is_complete = sum(status not in retry for status in statuses) >= plan.layout.wanted.sum()
-    _refuse_other_sizes(stored, plan, is_complete)
-    is_resumed = plan.origin.is_restored and not is_complete
-    if is_resumed and (doubt := describe_unknown_network(manifest, plan, finished)):
-        warn_at_user_line(f"{folder}: {doubt}", SettingWarning)
+    _refuse_other_sizes(stored)
 
 
 def warn_of_retyped_part(folder: Path, manifest: Manifest, part: Path, other: Manifest) -> None:
@@ -80,25 +75,19 @@ def warn_of_retyped_part(folder: Path, manifest: Manifest, part: Path, other: Ma
             )
 
 
-def _read_finished_runs(folder: Path, layout: Layout) -> tuple[NDArray[np.int64], list[str]]:
+def _read_finished_runs(folder: Path, layout: Layout) -> NDArray[np.int64]:
     with suppress(InputError):  # the session reports damaged shards later, and repeats their runs
-        return read_run_numbers_and_statuses(folder, layout)
-    return np.zeros(0, dtype=np.int64), []
+        return read_run_numbers_and_statuses(folder, layout)[0]
+    return np.zeros(0, dtype=np.int64)
 
 
-def _refuse_other_sizes(stored: StoredNetworks, plan: Plan, is_complete: bool) -> None:
+def _refuse_other_sizes(stored: StoredNetworks) -> None:
     difference = stored.find_difference()
     if difference is None:
         return
-    if not plan.origin.is_restored:  # the user's call has the typed levels
-        difference = difference._replace(is_mixed=True)
-
-    advice = difference.advise()
-    # a correct and complete folder needs no new runs, so a warning is enough
-    if difference.has_other_cause or (is_complete and not difference.is_mixed):
-        warn_at_user_line(f"{difference.description}; {advice}", SettingWarning)
-    else:
-        raise CannotContinueError(difference.description, advice, stored.folder)
+    if not difference.has_other_cause:
+        raise CannotContinueError(difference.description, difference.advise(), stored.folder)
+    warn_at_user_line(f"{difference.description}; {difference.advise()}", SettingWarning)
 
 
 def _refuse_retyped_networks(
@@ -110,7 +99,7 @@ def _refuse_retyped_networks(
         levels = plan.design.point(point)
         before = restore_typed_level(stored.manifest, "network", index)
         now = format_as_typed(levels.get("network"))
-        if before == now or not is_network_known(stored.manifest, index):
+        if before == now:
             continue
         try:
             earlier = vars(plan.model.Scenario(**{**levels, "network": before}))["network"]
@@ -132,15 +121,12 @@ def _warn_of_other_types(
     typed: Mapping[str, list[Any]],
 ) -> None:
     """Warn if a level is now a list in place of a tuple, for example. The user's code may well accept both."""
-    if "typed" not in manifest["plan"]:
-        return
     old_indices = layout.design.find_level_indices(np.arange(len(places)))[factor]
     new_indices = plan.design.find_level_indices(places)[factor]
     for old, new in sorted({*zip(old_indices.tolist(), new_indices.tolist(), strict=True)}):
         before = manifest["plan"]["typed"][factor][old] if factor in manifest["plan"]["typed"] else None
         now = typed[factor][new] if factor in typed else None
-        is_series = isinstance(now, Mapping) and "series" in now  # up to 0.11.0, it had no typed form
-        if before != now and not is_series:
+        if before != now:
             warn_at_user_line(
                 f"{factor}={shorten_text(layout.design.levels[factor][old])} now has another type than in the runs in "
                 f"{folder}, such as a list for a tuple; if this matters to your code, use another folder",

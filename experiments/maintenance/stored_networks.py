@@ -1,8 +1,7 @@
 """Stored networks: runs are added or repeated only with the networks that the stored runs had.
 
 The identity of a sweep has its levels, but not the sizes that a model derives from them. The columns `nodes` and
-`edges` show these in the folders of all versions. They also reveal a *mixed* folder, which a version up to 0.10.0 has
-resumed with other networks than the typed ones.
+`edges` show these. A folder without the typed levels can have runs on networks that its labels do not give.
 """
 
 from collections.abc import Callable, Mapping
@@ -44,18 +43,17 @@ class Difference(NamedTuple):
     description: str
     has_other_cause: bool
     """Whether a new version of a package, or the user's code, can explain it."""
-    is_mixed: bool
-    """Whether the stored runs are wrong. Otherwise, the folder may only lack the typed form of the network."""
+    is_typed_form_known: bool
 
     def advise(self) -> str:
         """Return what the user can do."""
         if self.has_other_cause:
             return "a new version of a package or of your code can cause this; to be safe, use another folder"
-        if self.is_mixed:
-            return "to compute all runs again, repeat the sweep with another folder"
+        remedy = "to compute all runs again, repeat the sweep with another folder"
         return (
-            "the folder does not say how this network was typed; repeat your call of sweep with this folder, which "
-            "completes it and keeps all runs"
+            remedy
+            if self.is_typed_form_known
+            else f"the folder does not say how this network was typed; {remedy}"
         )
 
 
@@ -86,22 +84,18 @@ class StoredNetworks:
             return None
 
         differences = {}
-        agreeing = set()
         for number, nodes, edges, session in self._sample_sizes(run):
             scenario = self.build_scenario(number // self.layout.replicates)
             if not self._is_size_derived(scenario):
                 continue
             if description := self._describe_other_size(scenario, number, nodes, edges):
                 differences[number] = description, _has_other_cause(scenario, session)
-            else:
-                agreeing.add(self._name_network(number))
         if not differences:
             return None
 
         first = min(differences, key=lambda number: differences[number][1])
         (place,) = self.layout.design.find_level_indices([first // self.layout.replicates])["network"]
-        has_both_sizes = not agreeing.isdisjoint(map(self._name_network, differences))
-        return Difference(*differences[first], is_network_known(self.manifest, place) or has_both_sizes)
+        return Difference(*differences[first], is_network_known(self.manifest, place))
 
     def _sample_sizes(self, run: int | None) -> list[tuple[int, int, int | None, Mapping[str, Any]]]:
         """Return the number, the nodes, the edges and the session of some runs. Failed runs have no sizes."""
@@ -166,11 +160,6 @@ class StoredNetworks:
             f"run {run} in {self.folder} had {stored_size}, but its settings now give "
             f"network={scenario.network} with {network.n} nodes and {network.m} links"
         )
-
-    def _name_network(self, run: int) -> str:
-        """Return the labels of the factors that describe the network of a run."""
-        point = self.layout.design.point(run // self.layout.replicates)
-        return repr([level for factor, level in point.items() if factor.partition(".")[0] == "network"])
 
 
 def _has_other_cause(scenario: PartyScenario, session: Mapping[str, Any]) -> bool:

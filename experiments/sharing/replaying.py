@@ -5,7 +5,6 @@ from collections.abc import Callable, Iterable, Mapping
 from logging import getLogger
 from typing import TYPE_CHECKING, Any
 
-from ...agents.messages.routing import Routing
 from ...core.debugging import interrupt_on_quit
 from ...core.errors import shorten_text
 from ...core.generator_states import STATE_COLUMNS
@@ -17,7 +16,6 @@ from ..executors.block import one_line, status_of
 from ..executors.packet import Outcome, Packet, RunStatus, is_hidden_column, unpack
 from ..folders.manifest_keys import Manifest
 from ..frames.unanswered import status_by_ending
-from ..maintenance.meanings import PARTIES
 from ..user_code.built_parts import Builder, list_changed_builders
 from ..user_code.model_types import has_network
 from ..user_code.origins import describe_differing_versions
@@ -31,10 +29,11 @@ __all__ = [
     "list_differing_columns",
     "replay_and_compare_run",
     "warn_of_changed_builders",
-    "warn_of_relayed_lies",
+    "warn_of_skipped_events",
 ]
 
 _LOG = getLogger(__name__)
+_PARTY_COLUMNS = ("biased_nodes", "odd_cycle", "traitor_nodes", "witnesses")
 _FLOAT = re.compile(
     r"""
     (?: ^ | (?<=[\s(\[{]) )    # after the start of the text, a blank, or an opening bracket
@@ -152,16 +151,12 @@ def warn_of_changed_builders(manifest: Manifest, builders: Iterable[Builder]) ->
     return bool(labels)
 
 
-def warn_of_relayed_lies(model: "MessageModel", name: str, verdict: Mapping[str, str]) -> None:
-    """Warn if a run with relayed lies has departed from the schedule or the verdict that another version recorded."""
-    if not any(isinstance(machine, Routing) for machine in model.simulation.machines):
-        return
-    has_skipped_events = model.script is not None and model.script.skipped > 0
-    if has_skipped_events or list_differing_columns(model, verdict):
+def warn_of_skipped_events(model: "MessageModel", name: str) -> None:
+    """Warn if a run has departed from the schedule that other code recorded. The verdict need not show this."""
+    if model.script is not None and model.script.skipped:
         warn_at_user_line(
-            f"{name} replays differently, even if its verdict is the same: up to accord 0.12.0, traitors chose their "
-            "relayed lies by the next hop, and not by the recipient; to see the recorded messages, use the version "
-            "that wrote the file",
+            f"{name} replays differently, even if its verdict is the same: {model.script.skipped} of its events "
+            "cannot happen today; to see the recorded messages, use the version that wrote the file",
             VersionWarning,
         )
 
@@ -199,7 +194,7 @@ def _restate_record(
     if "status" in record and status_by_ending(record):
         restated.update(status=RunStatus.OK, error=None)
     if model is not None and model.has_names:
-        for column in PARTIES:  # the columns that list parties
+        for column in _PARTY_COLUMNS:
             if column in record and record[column] != repeated[column]:
                 restated[column] = _name_parties(record[column], model)
     return restated
@@ -208,7 +203,7 @@ def _restate_record(
 def _name_parties(recorded: Any, model: AgreementModel) -> Any:
     """Return a recorded list of parties, such as "3 5", with names instead of node ids.
 
-    Earlier versions recorded ids. A text with anything else than ids is returned unchanged.
+    A record can have either form. A text with anything else than ids is returned unchanged.
     """
     assert has_network(model)
     assert model.network.labels is not None

@@ -45,7 +45,7 @@ from ..user_code.given_classes import collect_given_classes
 from ..user_code.loading import get_model_address, load_model, make_address_absolute, relative, way_out
 from ..user_code.own_parts import collect_part_origins, import_trusted_parts
 from ..user_code.stored_files import StoredFiles, contents
-from .replaying import replay_and_compare_run, warn_of_relayed_lies
+from .replaying import replay_and_compare_run, warn_of_skipped_events
 
 if TYPE_CHECKING:
     from ...models.messages.base import MessageModel
@@ -54,13 +54,11 @@ __all__ = ["read_run", "run_text", "write_run"]
 
 _MAX_BYTES = 2**30  # a run file can be large, because it has copies of the user's files and networks
 
-# The formats of run files. A file gets the lowest format that fits it, because earlier versions know only the low ones.
+# The formats of run files. A file gets the lowest format that fits it.
 _PLAIN = 1
 _WITH_FILES = 2
 _WITH_PARTS = 3
 _WITH_ANSWERS = 4
-
-_VERSIONS_WITH_LIES_BY_HOP = {f"0.{minor}.0" for minor in range(1, 13)}
 
 
 def write_run(model: AgreementModel, path: Path | str) -> Path:
@@ -228,9 +226,8 @@ def read_run(
             f"numbers 0 to {replayed.party_setup.parties - 1}"
         )
     replay_and_compare_run(replayed.run, str(path), then=made_by, now=identity, recorded=lambda: run.verdict)
-    has_other_code = made_by["code"].get("accord") != identity["code"]["accord"]
-    if has_other_code and made_by["versions"].get("accord") in _VERSIONS_WITH_LIES_BY_HOP:
-        warn_of_relayed_lies(replayed, str(path), run.verdict)
+    if made_by["code"].get("accord") != identity["code"]["accord"]:
+        warn_of_skipped_events(replayed, str(path))
     return replayed
 
 

@@ -26,7 +26,7 @@ from ..executors.interrupting import interrupted_after
 from ..executors.packet import CAUTIONS_COLUMN, Packet
 from ..executors.rounds import rounds
 from ..folders.layout import Layout
-from ..folders.manifest import has_means, read_manifest_and_layout
+from ..folders.manifest import read_manifest_and_layout
 from ..folders.manifest_keys import Manifest
 from ..folders.shard_tables import Tables, tables_of
 from ..folders.shards import read_run_numbers_and_statuses, read_table
@@ -91,7 +91,7 @@ def find_unrestorable_values(manifest: Manifest, plan: Plan) -> set[str]:
     values = plan.read_values()
     if "unrestorable" in manifest:
         names = [name for name in manifest["unrestorable"] if f"{VALUE}{name}" in values.checksums]
-    else:  # earlier versions recorded only which values the runs change
+    else:  # the manifest may still say which values the runs change
         code = manifest["identity"]["code"]
         changed = [key.removeprefix(VALUE) for key, checksum in code.items() if checksum == INCOMPLETE]
         names = [*filter(values.has_unrestorable_part, changed)]
@@ -255,8 +255,6 @@ def _choose_places(
 def _list_ignored_columns(manifest: Manifest, layout: Layout, *, follows_edit: bool) -> set[str]:
     """Return the columns in which a repeat may differ from its stored run."""
     ignored = {"seconds", "traceback", *STATE_COLUMNS.values(), *layout.design.levels}
-    if "mesa-seeds" not in manifest.get("corrections", ()):  # the column had another meaning
-        ignored.add("model_seed")
 
     # an edit can remove the cause of a caution, but other versions of accord word their cautions differently
     is_same_version = manifest["identity"]["code"]["accord"] == fingerprint_accord_code()
@@ -289,12 +287,8 @@ def _compare(
 
     first = results()
     ignored = _list_ignored_columns(manifest, layout, follows_edit=follows_edit)
-    added = () if has_means(manifest) else {*first["runs"].column_names} - layout.columns["runs"].keys()
-    may_lack_classes = "worst-in-classes" not in manifest.get("corrections", ())  # their columns came with it
     end = perf_counter() + _SECONDS
-    found.run, found.difference = find_difference(
-        stored, first, ignored, added, may_lack_classes=may_lack_classes
-    )
+    found.run, found.difference = find_difference(stored, first, ignored)
     for number in range(tries):
         if found.difference and found.is_reproducible and (number == 0 or perf_counter() < end):
             found.is_reproducible = not find_difference(first, results(), ignored)[1]

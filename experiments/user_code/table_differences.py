@@ -9,7 +9,6 @@ import pyarrow as pa
 from ...core.errors import shorten_text
 from ...models.deals.party_gains import GAINS_COLUMN, decode_gains
 from ...models.records import HONEST_MEAN_PREFIX, OBSERVERS_COLUMN
-from ...models.society.class_gains import is_class_column
 from ..designs.level_forms import make_repr_stable
 from ..executors.packet import CAUTIONS_COLUMN
 from ..folders.shard_tables import Tables
@@ -18,8 +17,6 @@ __all__ = ["are_close_floats", "find_difference", "is_missing_value"]
 
 _MESA_TIMES = "time", "mesa_time"
 """The names of the column with a model's time. Runs on Mesa 3.3 lack it, but have the same results."""
-_MAX_REMAINDER = 1e-6
-"""The greatest rounding error in a total of gains that cancel. Version 0.11.0 stored this error in place of 0."""
 
 
 class _CellPair(NamedTuple):
@@ -31,18 +28,9 @@ class _CellPair(NamedTuple):
     now: Any
 
 
-def find_difference(
-    recorded: Tables,
-    current: Tables,
-    ignored: Collection[str],
-    added: Collection[str] = (),
-    *,
-    may_lack_classes: bool = False,
-) -> tuple[int, str]:
+def find_difference(recorded: Tables, current: Tables, ignored: Collection[str]) -> tuple[int, str]:
     """Return a run and a text for a value that differs by more than rounding; an empty text if there is none.
 
-    Recorded runs may lack a decimal in the columns `added`. With `may_lack_classes`, they may also lack the columns on
-    the classes of a society. They may always lack the stored gains and the honest means, as those of 0.10.0 do.
     The number of observers is not a result, so it is not compared.
     """
     for (frame, old), new in zip(recorded.items(), current.values(), strict=True):
@@ -51,14 +39,11 @@ def find_difference(
         if len(old) == 0:
             continue
         for name, run, before, now in _pair_cells_of_unequal_columns(old, new, {*ignored, OBSERVERS_COLUMN}):
-            is_new = frame == "runs" and name in added and before is None and isinstance(now, float)
             lacks_time = frame != "runs" and name in _MESA_TIMES and (before is None or now is None)
-            lacks_class = may_lack_classes and before is None and is_class_column(name)
-            lacks_hidden = before is None and (name == GAINS_COLUMN or name.startswith(HONEST_MEAN_PREFIX))
-            if is_new or lacks_time or lacks_class or lacks_hidden or _is_close(before, now):
+            if lacks_time or _is_close(before, now):
                 continue
             if name == GAINS_COLUMN:
-                if now is not None and _are_close_gains(before, now):
+                if None not in (before, now) and _are_close_gains(before, now):
                     continue
                 return run, f"the parties of run {run} or their gains have changed"
             if name == CAUTIONS_COLUMN:
@@ -97,8 +82,7 @@ def _are_close_gains(before: str, now: str) -> bool:
     later = decode_gains(now)
     if earlier.checksum != later.checksum or len(earlier.numbers) != len(later.numbers):
         return False
-    is_remainder = (later.numbers == 0) & (abs(earlier.numbers) < _MAX_REMAINDER)
-    return _is_close(earlier.numbers[~is_remainder].tolist(), later.numbers[~is_remainder].tolist())
+    return _is_close(earlier.numbers.tolist(), later.numbers.tolist())
 
 
 def is_missing_value(value: Any) -> bool:
