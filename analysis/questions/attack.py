@@ -39,9 +39,9 @@ from ...models.scenario import Scenario
 from ..runs.level_names import name_levels_in_table
 from ..subjects.guarantees import guaranteed
 from .attack_answer import Attack
-from .attack_losses import add_points_without_traitors, choose_market_ranking
+from .attack_losses import MARKET_RANKING, add_points_without_traitors
 from .repeated_sweeps import claim, notes_once, overwritable
-from .response import Response, counts_deadlocks
+from .response import Response
 from .society_lies import drop_idle_conducts
 from .stages import FINALISTS, Stages, check_sizes, warn_of_settings
 from .strategies import Strategies, Strategy
@@ -134,7 +134,7 @@ def attack(
 
     # The tables report the `target`. It also ranks the strategies, except in the default search in a market.
     target = Response.of(model_class, response, simulate_trial_run)
-    ranking = choose_market_ranking(target, folder) if is_market_default else target
+    ranking = MARKET_RANKING if is_market_default else target
     # A change, such as `honest_change`, compares each run with a baseline: the same run without traitors.
     needs_baselines = ranking != target
     if not needs_baselines and target.name.startswith(tuple(CHANGES)):
@@ -264,9 +264,6 @@ class _Simulator:
             self.last_result = self.stages.sweep(strategies, sweep_name, replicates, stage)
         runs = self.last_result.runs
         self._compare_with_proofs(runs[runs["status"] == "ok"], sweep_name)
-        # Earlier versions left out runs that ended without a deal. The later sweeps get other names than theirs.
-        if counts_deadlocks(runs, self.response.name):
-            self.stages.suffix = "-deadlocks"
 
         outcome = self.ranking.outcome(runs)
         values = np.asarray(outcome.values, dtype=np.float64)
@@ -307,49 +304,21 @@ def _select_and_check(
     """Run the selection and the check, and return the three attempts of the check.
 
     These belong to the most harmful strategy, to the most harmful conduct of the catalogue, and to honest traitors.
-
-    Earlier versions counted undecided runs and broke no ties. They could choose other winners, whose runs stay in the
-    folder. The names of the sweeps therefore add "-decided" and "-ties" to the `label` in these cases.
     """
     sign = -1.0 if smallest else 1.0
     breaks_ties = simulator.response.is_property and not smallest
 
-    def choose_finalists(prefers_inconclusive: bool) -> list[_Attempt]:
-        catalogue_ranking = _sort_by_harm(from_catalogue, sign, prefers_inconclusive)
-        search_ranking = _sort_by_harm(from_search, sign, prefers_inconclusive)
-        return catalogue_ranking[:FINALISTS] + search_ranking[:FINALISTS]
+    catalogue_finalists = _sort_by_harm(from_catalogue, sign, breaks_ties)[:FINALISTS]
+    search_finalists = _sort_by_harm(from_search, sign, breaks_ties)[:FINALISTS]
+    finalists = [attempt.strategy for attempt in (*catalogue_finalists, *search_finalists)]
+    selection = simulator.simulate(finalists, f"selection-{label}", checks, stage=1)
 
-    def name_sweep(stage_name: str, attempts: Sequence[_Attempt], ties_matter: bool) -> str:
-        decided = "-decided" if any(count_undecided(attempt.tally) for attempt in attempts) else ""
-        ties = "-ties" if ties_matter else ""
-        return f"{stage_name}-{label}{decided}{ties}{simulator.stages.suffix}"
-
-    finalists = choose_finalists(breaks_ties)
-    ties_matter = not _are_same_attempts(finalists, choose_finalists(prefers_inconclusive=False))
-    sweep_name = name_sweep("selection", [*from_catalogue, *from_search], ties_matter)
-    final_strategies = [attempt.strategy for attempt in finalists]
-    selection = simulator.simulate(final_strategies, sweep_name, checks, stage=1)
-
-    def choose_winners(prefers_inconclusive: bool) -> list[_Attempt]:
-        """Return the most harmful of all finalists, and the most harmful of those from the catalogue."""
-        catalogue_finalists = selection[: min(FINALISTS, len(from_catalogue))]
-        overall_ranking = _sort_by_harm(selection, sign, prefers_inconclusive)
-        catalogue_ranking = _sort_by_harm(catalogue_finalists, sign, prefers_inconclusive)
-        return [overall_ranking[0], catalogue_ranking[0]]
-
-    winners = choose_winners(breaks_ties)
-    if not _are_same_attempts(winners, choose_winners(prefers_inconclusive=False)):
-        ties_matter = True
-    winner, catalogue_winner = winners
+    winner = _sort_by_harm(selection, sign, breaks_ties)[0]
+    catalogue_winner = _sort_by_harm(selection[: len(catalogue_finalists)], sign, breaks_ties)[0]
     control = {**winner.strategy, "conduct": Honest()}
-    sweep_name = name_sweep("check", [*from_catalogue, *from_search, *selection], ties_matter)
     return simulator.simulate(
-        [winner.strategy, catalogue_winner.strategy, control], sweep_name, checks, stage=2
+        [winner.strategy, catalogue_winner.strategy, control], f"check-{label}", checks, stage=2
     )
-
-
-def _are_same_attempts(attempts: Sequence[_Attempt], others: Sequence[_Attempt]) -> bool:
-    return all(attempt is other for attempt, other in zip(attempts, others, strict=True))
 
 
 def _check_question(response: Response, attempts: Sequence[_Attempt]) -> None:

@@ -5,10 +5,7 @@ The lowest `honest_gain` is often reached by making the best earner a traitor, w
 """
 
 from collections.abc import Sequence
-from logging import getLogger
-from pathlib import Path
 
-from ...experiments.folders.questions import QUESTION, read_search_file
 from ...experiments.frames.gain_changes import list_free_factors
 from ...experiments.user_code.loading import get_model_address
 from ...models.deals.party_gains import CHANGES
@@ -16,20 +13,10 @@ from ...models.shares import SHARE, has_traitor_share
 from .response import Response
 from .strategies import Strategies, Strategy
 
-__all__ = ["add_points_without_traitors", "choose_market_ranking"]
+__all__ = ["MARKET_RANKING", "add_points_without_traitors"]
 
-
-def choose_market_ranking(gain: Response, folder: Path | None) -> Response:
-    """Return the result that ranks the strategies in a market by default. A stored search keeps its `gain`."""
-    question = None if folder is None else folder / QUESTION
-    if question and question.is_file() and read_search_file(question).get("response") == gain.name:
-        getLogger(__name__).warning(
-            "the search in %s goes on to rank its strategies by honest_gain, which also falls if a rich trader merely "
-            "counts as a traitor; to rank them by honest_change, use another folder",
-            folder,
-        )
-        return gain
-    return Response("honest_change", CHANGES["honest_change"].unit)
+MARKET_RANKING = Response("honest_change", CHANGES["honest_change"].unit)
+"""The result that ranks the strategies in a market by default."""
 
 
 def add_points_without_traitors(strategies: Sequence[Strategy], space: Strategies) -> list[Strategy]:

@@ -76,11 +76,7 @@ class Optimiser:
 
         planned = self._space.starts[self._proposal_count : self._proposal_count + size]
         if file is not None and file.exists():
-            # A trial has a parameter "NAME is set" for each optional NAME. A file of an earlier version can lack it,
-            # and the option then keeps its default.
-            keys = [key for start in self._space.starts for key in start]
-            unset = {key: False for key in keys if key.endswith(" is set")}
-            planned = [unset | stored for stored in read_search_file(file)]
+            planned = read_search_file(file)
 
         all_trials: list[Any] = []  # includes the trials whose strategies the model refuses
         with self._silence_optuna():

@@ -46,7 +46,6 @@ __all__ = [
     "Response",
     "check_response",
     "check_statistic",
-    "counts_deadlocks",
     "list_derived_responses",
     "needed_record",
     "outcomes_of",
@@ -286,20 +285,6 @@ def statistic_outcome(result: "Result", name: str) -> Outcome:
     name = issues(runs.columns).get(name, name)  # an issue such as "price" has the column "issue_price"
     outcome_values(runs, name)  # this refuses unknown names and texts
     return read_outcome(runs, name)
-
-
-def counts_deadlocks(runs: pd.DataFrame, response: str) -> bool:
-    """Return whether a response counts some of these runs as failures, because they ended without a deal.
-
-    Versions up to 0.7 left such runs out, so their searches took another path from there on. The later sweeps of a
-    search therefore need other names than those that its folder may already have.
-    """
-    if response not in ("agreement", "agreement_held", "tolerated"):
-        return False
-    if with_failed_negotiations(runs) is runs:  # the runs of other models are returned unchanged
-        return False
-    stored = read_outcome(runs, response, keep_stored_verdicts=True)
-    return not stored.values.equals(read_outcome(runs, response).values)
 
 
 def with_steps(result: "Result", response: str) -> pd.DataFrame:

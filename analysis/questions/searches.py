@@ -27,7 +27,7 @@ from .conditions import list_names, success_of
 from .crossing import Crossing
 from .ranges import Range
 from .repeated_sweeps import round_seed
-from .response import counts_deadlocks, needed_record, with_steps
+from .response import needed_record, with_steps
 from .response_names import describe_covered_agents, resolve_response
 from .tally import count_undecided, marks_of, tally_of
 
@@ -112,7 +112,6 @@ def run_searches(
     """Run the searches. After each round, yield the number of runs so far."""
     run_count = 0
     round_number = 0
-    suffix = ""
     # A change, such as `honest_change`, compares each run with the same run without traitors.
     changes = select_possible_changes(plan.model, list_names(response))
     levels_without_traitors = _find_levels_without_traitors(plan)
@@ -133,18 +132,13 @@ def run_searches(
         if changes and levels_without_traitors:
             points += [point | levels_without_traitors for point in points]
 
-        # A folder can have rounds from earlier versions of accord, which chose other levels after a run without a
-        # result, or after a negotiation without a deal. The rounds after such a run therefore get other names.
-        name = f"{round_number:03}{suffix}"
-        if any(search.crossing.skipped.any() for search in searches):
-            name += "-decided"
         columns = {factor: [point[factor] for point in points] for factor in plan.design.levels}
         result = sweep(
             plan.model,
             paired(columns),
             replicates=replicates,
             seed=round_seed(plan.seed, round_number),
-            out=None if folder is None else folder / "rounds" / name,
+            out=None if folder is None else folder / "rounds" / f"{round_number:03}",
             record=needed_record([response]),
             progress=False,
             **options,
@@ -156,8 +150,6 @@ def run_searches(
             )
         result = result.only(range(len(active) * replicates))  # drops the added runs without traitors
         _add_outcomes(result, resolve_response(result, response), active, level_indices, replicates)
-        if counts_deadlocks(result.runs, response):
-            suffix = "-deadlocks"
         run_count += len(active) * replicates
         round_number += 1
         yield run_count

@@ -3,13 +3,11 @@
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import product
-from pathlib import Path
 from warnings import catch_warnings
 
 from ...agents.conducts.honest import Honest
 from ...core.errors import InputError, NoEffectWarning
 from ...core.user_line import warn_at_user_line
-from ...experiments.folders.manifest import read_manifest_and_layout
 from ...models.mesa_model.acts import can_act
 from ...models.society.run import SocietyRun
 from ...models.society.says import find_says_declaration
@@ -27,7 +25,7 @@ def drop_idle_conducts(stages: Stages, replicates: int, *, are_named: bool) -> S
     If none can act, the user's own code may play the traitors, so the strategies stay, with a warning.
     """
     space = stages.space
-    if not issubclass(space.model, SocietyRun) or _has_all_conducts(stages.folder):
+    if not issubclass(space.model, SocietyRun):
         return space
 
     occasions: set[str] = set()
@@ -72,10 +70,3 @@ def _run_societies(stages: Stages, replicates: int) -> Iterator[SocietyState]:
         model = result.replay(int(run))
         assert isinstance(model, SocietyRun)
         yield model.mesa_model
-
-
-def _has_all_conducts(folder: Path | None) -> bool:
-    """Return whether a version up to 0.4.0 has begun the search. It can continue only with the same conducts."""
-    if folder is None or not (folder / "catalogue" / "manifest.json").exists():
-        return False
-    return "truth-values" not in read_manifest_and_layout(folder / "catalogue")[0].get("corrections", ())

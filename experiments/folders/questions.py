@@ -17,7 +17,10 @@ SWEEP: Final = re.compile(
     r"rounds/\d+(?:-deadlocks)?(?:-decided|-[0-9a-f]{8})?|catalogue|search/\d+-\d+(?:-deadlocks)?"
     r"|(?:selection|check|curve)(?:-\d+)*(?:-decided)?(?:-ties)?(?:-deadlocks)?"
 )
-"""The path of a sweep in the folder of a question. Other names, such as those of copies, do not belong to it."""
+"""The path of a sweep in the folder of a question. Other names, such as those of copies, do not belong to it.
+
+Only searches of revision 0 have the endings "-deadlocks", "-decided" and "-ties".
+"""
 
 _GAME_STAGES: Final = ("table", "replies", "reply_checks", "regrets")
 

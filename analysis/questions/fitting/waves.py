@@ -259,7 +259,7 @@ def _choose_folder(parent: Path, plan: Plan, number: int) -> Path:
         if folder.exists():
             return folder
 
-    # A version of accord that lacked a parameter gave the same wave another checksum.
+    # A part can gain a parameter within a revision, which gives the same wave another checksum.
     for folder in sorted(parent.glob(f"{number:03}-*")):
         if _has_sweep(folder, identity):
             return folder
