@@ -26,8 +26,8 @@ def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) ->
 
     The command checks the files with the runs, the journal of an interrupted sweep, the recorded answers of
     language models, and the copies of your own files.
-    It lists those that are damaged, missing or duplicated. accord resume repairs them, and repeats lost runs. Files of
-    earlier versions of accord have no checksums. The command then only checks that it can read them, and says so.
+    It lists those that are damaged, missing or duplicated. accord resume repairs them, and repeats lost runs. If files
+    have no checksums, the command only checks that it can read them, and says so.
     In the folder of accord attack, incentives, fit or threshold, it checks all sweeps.
 
     The command also lists what the folder contains besides results: code, links, and files of other programs. accord

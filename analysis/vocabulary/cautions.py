@@ -76,7 +76,7 @@ def _describe_idle_conduct(whole: Result, idle: re.Match[str]) -> str:
         subject = f"the {idle['parameter']} of {subject}"
 
     if not scope:
-        # up to version 0.13.0, a stored caution had no key "plain", and did not name its levels
+        # a stored caution without the key "plain" does not name its levels either
         would_name_levels = any("plain" in stored for stored in whole.manifest.get("cautions", ()))
         return f"{subject} has no effect in {'these runs' if would_name_levels else _UNKNOWN_RUNS}"
     clauses = re.findall(r"(?: with | and )([\w.]+)=(.+?)(?= and [\w.]+=|$)", scope)

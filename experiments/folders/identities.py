@@ -158,7 +158,7 @@ def _describe_differing_key(recorded: Mapping[Any, Any], current: Mapping[Any, A
 def level_text(level: Any) -> str:
     """Return a recorded level as a text for comparisons, in which 1 and 1.0 differ.
 
-    Earlier versions recorded the memory addresses of functions. The text leaves them out.
+    A recorded level can have the memory addresses of functions. The text leaves them out.
     """
     return make_repr_stable(json.dumps(level, sort_keys=True))
 

@@ -1,7 +1,7 @@
 """Other programs: the files that git and file managers leave, and the file that tells git to change nothing.
 
-Git for Windows converts the line ends of text files in a clone. `protect` switches this off for a folder. Folders of
-earlier versions lack this file, so all readers also accept text files with other line ends.
+Git for Windows converts the line ends of text files in a clone. `protect` switches this off for a folder. A folder can
+lack this file, so all readers also accept text files with other line ends.
 """
 
 import os

@@ -33,7 +33,7 @@ def list_sessions_with_their_runs(manifest: Manifest, runs: NDArray[np.int64]) -
     `runs` has the numbers of the folder's finished runs, in the order in which they were written. In the result, the
     `runs` of a session are a list of ranges. Each range is a pair of its first and its last run number.
     """
-    # sessions in old folders have neither `runs` nor `code`; their code is in the manifest's identity
+    # a session without `code` has that of the manifest's identity
     sessions: list[Session] = [
         {"code": manifest["identity"]["code"], **session} for session in manifest["sessions"]
     ]
@@ -71,7 +71,7 @@ def count_finished(manifest: Manifest) -> int:
     """Return the number of finished runs that a manifest lists. Later runs can exist after a kill, but no fewer."""
     ranges = (pair for session in manifest["sessions"] for pair in session.get("runs", ()))
     listed_total = sum(int(last) - int(first) + 1 for first, last in ranges)
-    # The sessions of old folders list no runs, so also use "counts", the number of runs with each status.
+    # A session need not list its runs, so also use "counts", the number of runs with each status.
     counted_total = sum(map(int, manifest.get("counts", {}).values()))
     return max(listed_total, counted_total)
 

@@ -251,7 +251,7 @@ def has_rows(folder: Path, frame: str, number: int, layout: Layout) -> bool:
     if path.exists() or path.name in recorded_checksums(folder):
         return True
 
-    # Shards of earlier versions have no checksums that would reveal a lost file. But each successful run has rows of
+    # A shard can lack the checksums that would reveal a lost file. But each successful run has rows of
     # "steps". It also has rows of "parties" and "operations", if the model fills these frames at all.
     if frame != "steps":
         if frame not in ("parties", "operations"):

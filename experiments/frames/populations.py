@@ -49,7 +49,7 @@ class Populations:
         self._header_by_run = pd.Series(headers, index=texts.index, dtype=object)
 
     def describe_observers(self, runs: "pd.DataFrame", names: Collection[str]) -> list[str]:
-        """Return sentences on whom some results cover, if a run has had observers. Version 0.11.0 recorded none."""
+        """Return sentences on whom some results cover, if a run has recorded observers."""
         if not runs["run"].isin(self._runs_with_observers).any():
             return []
 

@@ -1,6 +1,6 @@
 """Negotiations that ended because a speaker made no decision. They have a separate status, and no results.
 
-The model ends such a session and goes on, so the stored row has values. Earlier versions also stored the status "ok".
+The model ends such a session and goes on, so the stored row has values. Its stored status can even be "ok".
 The frames apply the rule when they are read, so it holds for all folders, and no stored run changes.
 """
 

@@ -1,8 +1,8 @@
 """Verifying: find files of a results folder that are damaged, missing or duplicated.
 
 The file `checksums.txt` in a results folder has one line for each file of a shard, in the format of `sha256sum`. The
-store writes the line before the file. If a file has several lines, the last one counts. Shards of earlier versions have
-no lines, so accord can only check that it can read them.
+store writes the line before the file. If a file has several lines, the last one counts. If a file has no line,
+accord can only check that it can read it.
 """
 
 # A shard has some runs of a sweep, in one Parquet file for each frame, such as "runs" or "steps". Until these files are
@@ -392,7 +392,7 @@ def _find_faulty_copies(folder: Path, manifest: Manifest) -> Iterator[Fault]:
         yield Fault(_NO_SHARD, MANIFEST_COPY, "damaged")
     stored = get_stored_files(folder, manifest)
     expected_checksums: dict[Path, str] = {}  # by the path of the copy
-    if "files" in manifest:  # version 0.1.0-A wrote no such key, and made no copies
+    if "files" in manifest:  # a folder without this key has no copies
         for path, checksum in stored.checksums.items():
             copy = stored.copy(path)
             if copy.exists() or _needs_copy(path, checksum):

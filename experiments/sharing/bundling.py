@@ -415,7 +415,7 @@ class _Content:
         new_paths = {path: HERE + new for path, new in self.inputs.items()}
         plan = old["plan"]
         identity = old["identity"]
-        # earlier versions recorded commands with absolute paths
+        # a recorded command can have absolute paths
         sessions: list[Session] = [
             {**session, "command": self._remove_folders(session["command"])} for session in old["sessions"]
         ]

@@ -116,7 +116,7 @@ def find_builders(scenario: Scenario) -> Iterator[Builder]:
 
 
 def has_fingerprints(manifest: Manifest) -> bool:
-    """Return whether a folder has fingerprints. Those of versions up to 0.10.0 have none."""
+    """Return whether a folder has fingerprints of what the parts of the user have built."""
     return any(FINGERPRINTS in session for session in manifest["sessions"])
 
 

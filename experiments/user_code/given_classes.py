@@ -100,7 +100,7 @@ def read_given_classes(manifest: Mapping[str, Any], folder: Path | None = None) 
 
 
 def list_unlisted_code(manifest: Manifest) -> list[str]:
-    """Return the names of the user's definitions if a manifest has no address at all, as in earlier versions."""
+    """Return the names of the user's definitions if a manifest has no address at all."""
     if manifest.keys() & {"classes", "parts", "source"}:
         return []
     names = [key.removeprefix(LOADED) for key in manifest["identity"]["code"] if key.startswith(LOADED)]

@@ -189,7 +189,7 @@ def load_trusted_model(
 
     The folder may be of unknown origin. The function therefore imports code only if it has not changed since the sweep,
     and if this user has run it before. Otherwise it raises InputError, and the user must name the model. The recorded
-    `checksums` of the model's files are None if the folder comes from an earlier version of accord.
+    `checksums` of the model's files are None if the folder has none.
     """
     needs_no_import = ":" not in address or address.startswith("__main__:")
     if needs_no_import:  # the model is in the catalogue, or in the running script

@@ -136,7 +136,7 @@ def list_data_files(origin: Mapping[str, Any]) -> list[str]:
 
 
 def have_comparable_code_checksums(*origins: Mapping[str, Any]) -> bool:
-    """Return whether origins have comparable checksums of the loaded code. Earlier versions recorded none."""
+    """Return whether origins have comparable checksums of the loaded code. An origin can have none."""
     python_versions = {origin["code"].get(BYTECODE) for origin in origins}
     return len(python_versions) == 1 and None not in python_versions
 
@@ -193,8 +193,8 @@ def _choose_shown_checksums(origins: Sequence[Mapping[str, Any]]) -> dict[str, s
     """Return the keys in `origin["code"]` whose checksums a message can show, by their labels in this message."""
     key_by_label = {name: f"{VALUE}{name}" for name in list_changed_names(origins, VALUE)}
 
-    # The checksum of the model's source is shown if a definition was edited. Earlier versions recorded no checksums of
-    # definitions, and no key `BYTECODE`. If all origins are so old, the source is the only sign of an edit.
+    # The checksum of the model's source is shown if a definition was edited. An origin without the key `BYTECODE` has
+    # no checksums of definitions. If all origins lack them, the source is the only sign of an edit.
     codes = [origin["code"] for origin in origins]
     are_all_old = not any(BYTECODE in code for code in codes)
     if list_edited_user_code_names(origins) or are_all_old:
