@@ -8,7 +8,6 @@ import typer
 from accord.commands.options import Interval, check_writable
 from accord.commands.outcome_lines import show_result
 from accord.core.errors import shorten_text
-from accord.core.shell import format_shell_command
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -27,8 +26,8 @@ def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) ->
 
     The command checks the files with the runs, the journal of an interrupted sweep, the recorded answers of
     language models, and the copies of your own files.
-    It lists those that are damaged, missing or duplicated. accord resume repairs them, and repeats lost runs. Files of
-    earlier versions of accord have no checksums. The command then only checks that it can read them, and says so.
+    It lists those that are damaged, missing or duplicated. accord resume repairs them, and repeats lost runs. If files
+    have no checksums, the command only checks that it can read them, and says so.
     In the folder of accord attack, incentives, fit or threshold, it checks all sweeps.
 
     The command also lists what the folder contains besides results: code, links, and files of other programs. accord
@@ -56,10 +55,11 @@ def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) ->
 def _advise_on_repair(folder: Path, subfolder: str) -> str:
     """Return how to repair a subfolder, or the folder itself if `subfolder` is empty."""
     from accord.experiments.folders.questions import is_question
+    from accord.experiments.folders.revisions import format_resume_advice
 
     if not subfolder and is_question(folder):
         return "delete damaged JSON files, and repeat the command that made this folder"
-    return format_shell_command("accord", "resume", folder / subfolder)
+    return format_resume_advice(folder / subfolder)
 
 
 def _show_contents(folder: Path) -> None:

@@ -5,6 +5,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+from ...agents.language.answer_files import ANSWERS, AnswerFiles
+from ...core.former_defaults import REVISION
 from ..designs.parts import Part
 from ..designs.plan import Plan
 from ..user_code.origins import with_current_code
@@ -17,7 +19,7 @@ from .manifest_keys import Manifest
 from .other_programs import is_left_over
 from .refusal import ANOTHER_FOLDER, CannotContinueError
 
-__all__ = ["check_files", "claim_folder", "with_recorded_meanings"]
+__all__ = ["check_files", "claim_folder"]
 
 
 def claim_folder(folder: Path, plan: Plan) -> Manifest:
@@ -37,6 +39,7 @@ def claim_folder(folder: Path, plan: Plan) -> Manifest:
     _check_folder_is_empty(folder)
     return {
         "format": FORMAT,
+        "revision": REVISION,
         "identity": identity,
         "files": files,
         "plan": description,
@@ -46,11 +49,16 @@ def claim_folder(folder: Path, plan: Plan) -> Manifest:
 
 
 def _check_folder_is_empty(folder: Path) -> None:
-    """Refuse a folder without a manifest if it has files, except locks, temporary files and those such as .DS_Store."""
+    """Refuse a folder without a manifest if it has files.
+
+    Recorded answers do not count, nor do locks, temporary files and those such as .DS_Store.
+    """
     if Part.in_folder(folder) or shard_files(folder):
         raise without_manifest(folder)
     names = [path.name for path in folder.iterdir() if not is_left_over(path.name)]
     foreign_names = [name for name in names if name not in LOCK_FILES and not name.endswith(".tmp")]
+    if ANSWERS in foreign_names and any(AnswerFiles(folder).intact()):
+        foreign_names.remove(ANSWERS)
     if foreign_names:
         raise CannotContinueError(
             f"{folder} contains {min(foreign_names)}, but no sweep", ANOTHER_FOLDER, folder
@@ -82,7 +90,7 @@ def _continue_manifest(
     manifest["files"] = files
     recorded_plan["model"] = description["model"]  # the file of the model can have moved
     # "typed" and "ambiguous" describe the levels that cannot be rebuilt from their labels; see `describe_typed_levels`.
-    # An earlier manifest can lack them. Only the user's own call can supply them, not a plan restored from a folder.
+    # Only the user's own call can supply them, not a plan restored from a folder.
     if not plan.origin.is_restored:
         recorded_plan.update({"typed": description["typed"], "ambiguous": description["ambiguous"]})
     manifest["identity"]["code"] = with_current_code(manifest["identity"], identity)
@@ -111,11 +119,11 @@ def _describe_first_change(
 
 
 def _update_columns(recorded: dict[str, Any], present: Mapping[str, Any]) -> None:
-    """Give the recorded columns the dtypes of this version of accord, and add the frames that the manifest lacks.
+    """Give the recorded columns their present dtypes and meanings, and add the frames that the manifest lacks.
 
     Both arguments have the columns by frame. New columns of a recorded frame are added later, with the first new runs.
     """
-    for frame, columns in with_recorded_meanings(present, recorded).items():
+    for frame, columns in present.items():
         if frame not in recorded:
             recorded[frame] = columns
             continue
@@ -134,15 +142,3 @@ def check_files(folder: Path, stored: StoredFiles, files: Mapping[str, str]) -> 
             copy = stored.copy(recorded_path)
             remedy = "restore the file" + (f" from {copy}" if copy.exists() else "")
             raise CannotContinueError(f"{path} has changed since the first runs in {folder}", remedy, folder)
-
-
-def with_recorded_meanings(columns: Mapping[str, Any], recorded: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the columns of each frame, with the units and meanings that a manifest has recorded for them."""
-    frames: dict[str, Any] = {}
-    for frame, frame_columns in columns.items():
-        frames[frame] = {}
-        for name, column in frame_columns.items():
-            earlier = recorded.get(frame, {}).get(name, column)
-            # a column is [dtype, unit, meaning], and only the dtype is that of the present version
-            frames[frame][name] = [column[0], *earlier[1:]]
-    return frames

@@ -1,8 +1,8 @@
 """Verifying: find files of a results folder that are damaged, missing or duplicated.
 
 The file `checksums.txt` in a results folder has one line for each file of a shard, in the format of `sha256sum`. The
-store writes the line before the file. If a file has several lines, the last one counts. Shards of earlier versions have
-no lines, so accord can only check that it can read them.
+store writes the line before the file. If a file has several lines, the last one counts. If a file has no line,
+accord can only check that it can read it.
 """
 
 # A shard has some runs of a sweep, in one Parquet file for each frame, such as "runs" or "steps". Until these files are
@@ -43,6 +43,7 @@ from ..folders.manifest import NETWORKS, copy_is_damaged, get_stored_files, read
 from ..folders.manifest_keys import Manifest
 from ..folders.other_programs import is_left_over
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
+from ..folders.revisions import format_resume_advice
 from ..folders.sessions import count_finished
 from ..folders.shards import (
     DamageError,
@@ -122,8 +123,7 @@ def verify(folder: Path | str) -> list[Fault]:
     has_question = is_question(folder)
     problems, has_runs = _verify_question(folder) if has_question else _verify_sweep(folder)
     if not problems and not has_runs:
-        resume = format_shell_command("accord", "resume", folder)
-        remedy = "the call that made this folder" if has_question else resume
+        remedy = "the call that made this folder" if has_question else format_resume_advice(folder)
         raise InputError(
             f"{folder} has no finished runs, so there is nothing to verify; compute them with {remedy}"
         )
@@ -154,7 +154,7 @@ def _verify_sweep(folder: Path) -> tuple[list[Fault], bool]:
     if len(runs) == 0:
         return problems, False
     if missing := layout.count_missing_runs(runs):
-        command = format_shell_command("accord", "resume", folder)
+        command = format_resume_advice(folder)
         _LOG.warning("%s is unfinished, and lacks %d of its runs; %s computes them", folder, missing, command)
     return problems, True
 
@@ -392,7 +392,7 @@ def _find_faulty_copies(folder: Path, manifest: Manifest) -> Iterator[Fault]:
         yield Fault(_NO_SHARD, MANIFEST_COPY, "damaged")
     stored = get_stored_files(folder, manifest)
     expected_checksums: dict[Path, str] = {}  # by the path of the copy
-    if "files" in manifest:  # version 0.1.0-A wrote no such key, and made no copies
+    if "files" in manifest:  # a folder without this key has no copies
         for path, checksum in stored.checksums.items():
             copy = stored.copy(path)
             if copy.exists() or _needs_copy(path, checksum):
