@@ -64,7 +64,7 @@ class FormerValues:
         return changed
 
     def _list_other_resolutions(self, former: dict[str, dict[int, Any]]) -> list[str]:
-        """Return the further parameters that today's scenarios resolve differently, at the first point of each level."""
+        """Return the further parameters that today's scenarios resolve differently, at a point with each level."""
         names = [*self._settings["shared"], *self._settings["by_point"]]
         fields = self._model.Scenario.model_fields
         stored = {

@@ -7,6 +7,7 @@ is built, because it can need files or code that are missing.
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from copy import deepcopy
+from itertools import islice
 from typing import Any
 
 from ...core.catalogue import find_field_catalogue
@@ -92,22 +93,22 @@ class PartTexts:
     def _rewrite_call(self, text: str, catalogue: _Catalogue, varied: Collection[str]) -> str:
         name = text.partition("(")[0]
         part_class = catalogue.get(name)
-        if part_class is None or "#" in text.partition("=")[0]:  # a user's class, or an object made in Python
+        if (
+            part_class is None or part_class.__str__ is not Parameters.__str__
+        ):  # the user's class, graph or table
             return text
 
         stated = _split_arguments(text, part_class)
         today = read_plain_defaults(part_class)
         former = self._find_former_values(name, part_class, stated)
         arguments = {}
-        for field in part_class.model_fields:
-            if field in varied or not (field in stated or field in today):
-                continue
-            has_changed = field in former and former[field] != today.get(field)
-            value = former[field] if has_changed else today.get(field)
+        for field in dict.fromkeys([*part_class.model_fields, *stated]):
+            value = former.get(field, today.get(field))
             inner = find_field_catalogue(part_class, field)
-            argument = stated.get(field, str(value) if inner and isinstance(value, str) else written(value))
+            argument = stated.get(field, value if inner and isinstance(value, str) else written(value))
             rewritten = self.state_defaults(argument, inner)
-            if field in stated or has_changed or rewritten != argument:
+            is_needed = field in stated or value != today.get(field) or rewritten != argument
+            if is_needed and field not in varied:
                 arguments[field] = rewritten
 
         if arguments == stated:
@@ -119,14 +120,7 @@ class PartTexts:
         self, name: str, part_class: type[Parameters], stated: Mapping[str, str]
     ) -> dict[str, Any]:
         """Return the values that a part had for the parameters that its text omits."""
-        former = {}
-        namesakes = [part for part in _walk_parts(self._content) if part["name"] == name]
-        for field, value in namesakes[0].items() if namesakes else ():
-            # an inner part has a text of its own, and of two unequal namesakes either one can have the default
-            if not any(_walk_parts(value)) and all(part.get(field) == value for part in namesakes):
-                former[field] = value
-        former.update(self._stored.get(name, {}))
-
+        former = {**_read_shared_values(self._content, name), **self._stored.get(name, {})}
         typed = {field: text_to_value(argument) for field, argument in stated.items()}
         tabled = find_former_settings(part_class, self._revision, typed, former)
         self._added.setdefault(name, {}).update(tabled)
@@ -137,9 +131,20 @@ def _split_arguments(text: str, part_class: type[Parameters]) -> dict[str, str]:
     """Return the text of each argument in a text such as "ring(20, k=2)", by the name of its parameter."""
     _, positional, named = parse_text_form(text)
     arguments = split_outside_brackets(text.partition("(")[2].removesuffix(")"), ",")
-    fields = [*part_class.model_fields][: len(positional)] + [*named]
+    fields = [*islice(part_class.model_fields, len(positional)), *named]
     texts = [argument.strip() for argument in arguments]
     return {field: text.removeprefix(f"{field}=") for field, text in zip(fields, texts, strict=False)}
+
+
+def _read_shared_values(content: Any, name: str) -> dict[str, Any]:
+    """Return the values on which all parts with a name agree, without inner parts and the checksums of files."""
+    first, *others = [part for part in _walk_parts(content) if part["name"] == name] or [{}]
+    plain = {
+        field: value for field, value in first.items() if field != "sha256" and not any(_walk_parts(value))
+    }
+    return {
+        field: value for field, value in plain.items() if all(other.get(field) == value for other in others)
+    }
 
 
 def _walk_parts(content: Any) -> Iterator[dict[str, Any]]:
