@@ -78,7 +78,8 @@ def find_field_catalogue(owner: type[Parameters], name: str) -> Mapping[str, Any
         if isinstance(hint, WithJsonSchema) and "examples" in (schema := hint.json_schema or {}):
             return find_catalogue(str(schema.get("title")))
         is_container = isinstance(hint, type) and issubclass(hint, Parameters) and is_of_accord(hint)
-        waiting += read_annotations(hint).values() if is_container else get_args(hint)
+        inner_hints = read_annotations(hint).values() if is_container else get_args(hint)
+        waiting += [inner for inner in inner_hints if inner not in waiting]
     return {}
 
 

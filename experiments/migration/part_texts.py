@@ -68,8 +68,9 @@ class PartTexts:
     def _rewrite_text(self, text: str, catalogue: _Catalogue, varied: Collection[str] = ()) -> str:
         """Rewrite a part, parts joined with +, a list of parts, or a mapping with parts."""
         if text.startswith("["):
-            items = split_outside_brackets(text[1:-1], ",")
-            return f"[{', '.join(self._rewrite_text(item.strip(), catalogue) for item in items)}]"
+            items = text_to_value(text)
+            rewritten = [self.state_defaults(item, catalogue) for item in items]
+            return text if rewritten == items else f"[{', '.join(map(str, rewritten))}]"
         if text.startswith("{"):
             return self._rewrite_mapping(text, catalogue)
         calls = [call.strip() for call in split_outside_brackets(text, "+")]
@@ -93,16 +94,16 @@ class PartTexts:
     def _rewrite_call(self, text: str, catalogue: _Catalogue, varied: Collection[str]) -> str:
         name = text.partition("(")[0]
         part_class = catalogue.get(name)
-        if (
-            part_class is None or part_class.__str__ is not Parameters.__str__
-        ):  # the user's class, graph or table
+        if part_class is None or name == "given":  # the user's class, or an object made in Python
+            return text
+        stated = _split_arguments(text, part_class)
+        if not stated.keys() <= part_class.model_fields.keys():  # the part reads its text in its own way
             return text
 
-        stated = _split_arguments(text, part_class)
         today = read_plain_defaults(part_class)
         former = self._find_former_values(name, part_class, stated)
         arguments = {}
-        for field in dict.fromkeys([*part_class.model_fields, *stated]):
+        for field in part_class.model_fields:
             value = former.get(field, today.get(field))
             inner = find_field_catalogue(part_class, field)
             argument = stated.get(field, value if inner and isinstance(value, str) else written(value))

@@ -31,7 +31,7 @@ bargaining_power = Study(
     seed=1,
     record=("steps", "parties"),
     measures=("bargaining-power",),
-    figures=("power-network",),  # a synonym of network-gains, so that the files keep their names
+    figures=("network-gains",),
     answer=Answer(
         "In two real networks, the best position is worth more if parties leave after a deal than if they are "
         "replaced. In the karate club, it earns {replaced:.2f} of the pie with replacement and {leaving:.2f} without. "

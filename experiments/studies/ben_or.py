@@ -39,7 +39,7 @@ ben_or = Study(
     replicates=200,
     seed=1,
     record=(),
-    measures=("rounds",),  # a synonym of consensus-rounds, so that the files keep their names
-    figures=("rounds",),  # a synonym of consensus-rounds, so that the files keep their names
+    measures=("consensus-rounds",),
+    figures=("consensus-rounds",),
     small=Small(factors={"network.n": [5, 7]}, replicates=20),
 )

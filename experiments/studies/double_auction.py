@@ -31,8 +31,8 @@ double_auction = Study(
     replicates=3000,
     seed=1,
     record=(),
-    measures=("double-auction",),  # a synonym of bilateral-trade, so that the files keep their names
-    figures=("double-auction",),  # a synonym of bilateral-trade, so that the files keep their names
+    measures=("bilateral-trade",),
+    figures=("bilateral-trade",),
     answer=Answer(
         "In equilibrium, they realise {theory:.0%} of the gains from trade if the price is midway between bid and ask, "
         "and {one_sided:.0%} if the seller sets it. At the midway price, the runs give {measured:.0%} (confidence "

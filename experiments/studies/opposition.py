@@ -31,7 +31,7 @@ opposition = Study(
     seed=1,
     record=(),
     measures=("bargaining",),
-    figures=("efficiency",),  # a synonym of negotiation-welfare, so that the files keep their names
+    figures=("negotiation-welfare",),
     answer=Answer(
         "For parties that concede over time, the loss is largest with many issues and medium opposition. With "
         "5 issues, a deal's mean share of the possible welfare is {low!i:.0%} at low "

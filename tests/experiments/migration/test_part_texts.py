@@ -1,0 +1,106 @@
+"""The stored text of a part gains its former defaults, wherever the part is."""
+
+import json
+from importlib import import_module
+from pathlib import Path
+
+import pytest
+from accord.core.catalogue import _CATALOGUES
+from accord.core.former_defaults import FORMER_DEFAULTS, list_former_defaults
+from accord.core.parameters import Parameters
+from accord.experiments.designs.factors import accepts_level
+from accord.experiments.designs.resolved_settings import read_plain_defaults
+from accord.experiments.migration.part_texts import PartTexts, find_factor_catalogue
+from accord.models.catalogue import models
+
+STORED = {
+    "misreport": {"factor": 1.7},
+    "zip": {"rate": [0.2, 0.3]},
+    "ring": {"n": 7},
+    "highest-degree": {"ties": "random"},
+    "worst": {"of": "highest-degree"},
+    "random": {"unknown": 3},
+    "smith": {"buyers": 4},
+}
+
+
+@pytest.mark.parametrize(
+    ("factor", "stored", "expected"),
+    [
+        ("conduct", "misreport", "misreport(factor=1.7)"),
+        ("conduct", "misreport(factor=1.2)", "misreport(factor=1.2)"),
+        ("conduct", "misreport(1.2)", "misreport(1.2)"),
+        ("conduct", "breach + misreport", "breach + misreport(factor=1.7)"),
+        ("conduct", "mine.py:Thief + misreport", "mine.py:Thief + misreport(factor=1.7)"),
+        ("conduct", "ring", "ring"),  # the conduct, and not the network
+        ("traders", "{ann: zip, 3: truthful}", "{ann: zip(rate=[0.2, 0.3]), 3: truthful}"),
+        ("traders", "{zip: truthful}", "{zip: truthful}"),
+        ("mix", "{zip: 0.5, truthful: 0.25}", "{'zip(rate=[0.2, 0.3])': 0.5, truthful: 0.25}"),
+        ("network", "shuffled(of=ring)", "shuffled(of=ring(n=7))"),
+        ("network", "file(path=ring)", "file(path=ring)"),
+        ("network", "given(ring) (1#1a2b3c4d)", "given(ring) (1#1a2b3c4d)"),
+        ("network", None, None),
+        ("network.of", "ring", "ring(n=7)"),
+        ("placement", "worst(draws=3)", "worst(draws=3, of=highest-degree(ties=random))"),
+        ("valuation", "shocks([smith, uniform])", "shocks(valuations=[smith(buyers=4), uniform])"),
+        ("mix_side", "zip", "zip"),
+    ],
+)
+def test_a_text_gains_the_former_defaults(factor, stored, expected):
+    catalogue = find_factor_catalogue(models["market"].Scenario, factor)
+    texts = PartTexts(1, STORED)
+    assert texts.state_defaults(stored, catalogue) == expected
+    assert texts.state_defaults(expected, catalogue) == expected
+
+
+def test_a_parameter_that_is_a_factor_stays_out_of_the_text():
+    networks = find_factor_catalogue(models["market"].Scenario, "network")
+    assert PartTexts(1, STORED).state_defaults("ring", networks, varied=["n"]) == "ring"
+    assert PartTexts(1, {}).state_defaults("ring(n=9)", networks, varied=["n"]) == "ring"
+
+
+def test_the_content_of_a_level_shows_its_former_defaults_unless_two_parts_disagree():
+    conducts = find_factor_catalogue(models["market"].Scenario, "conduct")
+    former, typed = ({"name": "misreport", "factor": factor} for factor in (1.7, 2.0))
+    assert PartTexts(0, {}, former).state_defaults("misreport", conducts) == "misreport(factor=1.7)"
+    text = "misreport(factor=2.0) + misreport"
+    assert PartTexts(0, {}, {"name": "+", "parts": [typed, former]}).state_defaults(text, conducts) == text
+
+
+@pytest.mark.parametrize("row", FORMER_DEFAULTS, ids=lambda row: f"{row.owner}.{row.parameter}")
+def test_each_row_names_a_class_that_accepts_its_value(row):
+    module, _, name = row.owner.partition(":")
+    owner = getattr(import_module(f"accord.{module}"), name)
+    assert row in list_former_defaults(owner)
+    field, dot, _ = row.parameter.partition(".")
+    assert accepts_level(owner.model_fields[field], row.value) or dot
+
+
+def list_parts():
+    """Return the class of each part, by the names of its catalogue and its entry."""
+    assert list(models.values())  # their import creates the other catalogues
+    entries = {
+        f"{catalogue.noun}:{name}": entry for catalogue in _CATALOGUES for name, entry in catalogue.items()
+    }
+    return {
+        name: entry
+        for name, entry in entries.items()
+        if isinstance(entry, type) and issubclass(entry, Parameters)
+    }
+
+
+def test_each_default_of_a_part_that_has_changed_since_revision_0_has_a_row():
+    """The manifests of revision 0 lack the defaults of default parts, so only the table can restore them."""
+    released = json.loads(Path(__file__).with_name("part_defaults_of_revision_0.json").read_text())
+    parts = list_parts()
+    assert len(released) > 100
+    for name, defaults in released.items():
+        rows = {row.parameter for row in list_former_defaults(parts[name])}
+        today = read_plain_defaults(parts[name])
+        assert {field for field, default in defaults.items() if today.get(field) != default} <= rows, name
+
+
+def test_a_part_with_its_own_text_form_keeps_its_text():
+    openings = find_factor_catalogue(models["averaging"].Scenario, "initial")
+    texts = PartTexts(0, {}, {"name": "attribute", "attribute": "income"})
+    assert texts.state_defaults("attribute(name=income)", openings) == "attribute(name=income)"
