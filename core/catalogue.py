@@ -68,10 +68,17 @@ def find_catalogue(noun: str) -> Mapping[str, Any]:
 def find_field_catalogue(owner: type[Parameters], name: str) -> Mapping[str, Any]:
     """Return the catalogue of the parts that a field holds, also in a list or for each party; no entries if none.
 
+    A name such as "tactic.accept" stands for a field of the parts.
+
     >>> from accord.models import Market
     >>> ["zip" in find_field_catalogue(Market.Scenario, name) for name in ("trader", "mix", "periods")]
     [True, True, False]
     """
+    outer, _, inner_name = name.partition(".")
+    if inner_name:
+        entries = find_field_catalogue(owner, outer).values()
+        return next(filter(None, (find_field_catalogue(entry, inner_name) for entry in entries)), {})
+
     field = owner.model_fields.get(name)
     waiting = [] if field is None else [*field.metadata, field.annotation]
     for hint in waiting:  # the list grows by the hints inside a hint

@@ -7,8 +7,8 @@ paths of Windows, as in ``file(path='data\new.csv')``. Python would read both in
 import ast
 import json
 import re
-from collections.abc import Mapping
-from itertools import takewhile
+from collections.abc import Iterable, Mapping
+from itertools import islice, takewhile
 from typing import Any
 
 from .errors import InputError, quote_value, shorten_text
@@ -21,6 +21,7 @@ __all__ = [
     "is_path_parameter",
     "outermost",
     "parse_text_form",
+    "split_arguments",
     "split_outside_brackets",
     "text_to_value",
     "texts_in_quotes",
@@ -117,6 +118,19 @@ def parse_text_form(text: str) -> tuple[str, list[Any], dict[str, Any]]:
             is_path = name == "file" and not positional  # the first argument of file(...)
             positional.append(text_to_value(argument.strip(), is_path=is_path))
     return name, positional, named
+
+
+def split_arguments(text: str, parameters: Iterable[str]) -> dict[str, str]:
+    """Return the unparsed arguments of a text form by name. Positional ones fill the `parameters` in order.
+
+    >>> split_arguments("worst(3, of=local(most=1))", ["draws", "of"])
+    {'draws': '3', 'of': 'local(most=1)'}
+    """
+    _, positional, named = parse_text_form(text)
+    names = [*islice(parameters, len(positional)), *named]
+    arguments = split_outside_brackets(text.strip().partition("(")[2].removesuffix(")"), ",")
+    texts = [re.sub(r"\A\s*\w+\s*=", "", argument).strip() for argument in arguments]
+    return dict(zip(names, texts, strict=False))
 
 
 def _advise_quotes(setting: str, later_arguments: list[str]) -> str:

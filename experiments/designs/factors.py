@@ -35,6 +35,7 @@ __all__ = [
     "build_levels",
     "build_part",
     "check_names",
+    "describe_level",
     "find_field_of_factor",
 ]
 
@@ -296,6 +297,12 @@ def build_part(field: FieldInfo, level: Any) -> Any:
     except (ValueError, PydanticUserError):  # the scenario later raises an error with a clearer message
         return level
     return made if isinstance(made, Parameters | ClassAddress) else level
+
+
+def describe_level(owner: type[Parameters], factor: str, label: Any) -> Any:
+    """Return the content of a level, as the identity of a sweep has it."""
+    field = owner.model_fields.get(factor)
+    return level_to_json(label if field is None else build_part(field, label))
 
 
 def accepts_level(field: FieldInfo, level: Any) -> bool:

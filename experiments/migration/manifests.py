@@ -8,41 +8,36 @@
 
 import re
 from collections.abc import Mapping
+from itertools import chain
 from typing import Any
 
 from ...models.agreement import AgreementModel
-from ..designs.factors import build_part
-from ..designs.level_forms import level_to_json
+from ..designs.factors import describe_level
 from ..folders.layout import read_design
 from ..folders.manifest_keys import Manifest
 from ..frames.columns import build_factor_column
 from .former_values import FormerValues
-from .part_texts import PartTexts, find_factor_catalogue, list_varied_parameters
+from .part_texts import PartTexts
 
 __all__ = ["migrate_manifest"]
 
 _RENAMED = {
-    "figures": {
-        "double-auction": "bilateral-trade",
-        "efficiency": "negotiation-welfare",
-        "power-network": "network-gains",
-        "rounds": "consensus-rounds",
-    },
-    "measures": {
-        "double-auction": "bilateral-trade",
-        "rounds": "consensus-rounds",
-        "threshold": "protocol-threshold",
-    },
+    "double-auction": "bilateral-trade",
+    "efficiency": "negotiation-welfare",
+    "power-network": "network-gains",
+    "rounds": "consensus-rounds",
+    "threshold": "protocol-threshold",
 }
 """Today's names of the figures and measures in the studies of revision 0."""
 
 
 def migrate_manifest(manifest: Manifest, model: type[AgreementModel] | None) -> None:
     """Change a manifest in memory; a second call changes nothing. Without its `model`, today's defaults are unknown."""
+    revision = manifest.get("revision", 0)
     study = manifest.get("study") or {}
-    if not manifest.get("revision"):
-        for kind in _RENAMED.keys() & study.keys():
-            study[kind] = [_RENAMED[kind].get(name, name) for name in study[kind]]
+    if revision == 0:
+        for kind in study.keys() & {"figures", "measures"}:
+            study[kind] = [_RENAMED.get(name, name) for name in study[kind]]
     if model is None:
         return
 
@@ -56,51 +51,42 @@ def _rewrite_levels(manifest: Manifest, model: type[AgreementModel], factor: str
     """State the former defaults of a factor's parts wherever the manifest has their texts."""
     plan = manifest["plan"]
     labels = plan["factors"][factor]
-    if not any(isinstance(label, str) for label in labels):
-        return
-    catalogue = find_factor_catalogue(model.Scenario, factor)
-    varied = list_varied_parameters(factor, plan["factors"])
-    stored = plan["settings"]["parts"].get(factor.partition(".")[0], {}) if "settings" in plan else {}
     contents = manifest["identity"]["factors"][factor]
-    forms = plan.get("typed", {}).get(factor, [])
-
-    texts_by_label: dict[str, PartTexts] = {}  # paired levels can repeat a label often
-    for label, content in zip(labels, contents, strict=False):
-        if isinstance(label, str) and label not in texts_by_label:
-            texts_by_label[label] = PartTexts(manifest.get("revision", 0), stored, content)
-    new_labels = {
-        label: texts.state_defaults(label, catalogue, varied) for label, texts in texts_by_label.items()
-    }
-    new_labels = {old: new for old, new in new_labels.items() if new != old}
+    content_by_label = {label: contents[place] for place, label in enumerate(labels) if type(label) is str}
+    stored = plan["settings"]["parts"] if "settings" in plan else {}
+    texts = PartTexts(model.Scenario, factor, plan["factors"], manifest.get("revision", 0), stored)
+    rewritten = {old: texts.state_defaults(old, content) for old, content in content_by_label.items()}
+    new_labels = {old: new for old, new in rewritten.items() if new != old}
     if not new_labels or not _replace_labels(manifest, factor, new_labels):
         return
 
+    forms = plan.get("typed", {}).get(factor, [])
     for place, label in enumerate(labels):
-        if isinstance(label, str) and label in new_labels:
-            texts = texts_by_label[label]
-            contents[place] = (
-                texts.complete_content(contents[place]) if contents[place] != label else new_labels[label]
-            )
+        if type(label) is str and label in new_labels:
+            # the content of a dotted factor is only its label
+            is_text = contents[place] == label
+            contents[place] = new_labels[label] if is_text else texts.complete_content(contents[place])
             if len(forms) == len(labels):
-                forms[place] = texts.state_defaults(forms[place], catalogue, varied)
-    for kind, pairs in manifest.get("wording", {}).get(factor, {}).items():
-        for pair in (pair for pair in pairs if pair[0] in new_labels):
-            is_name = kind == "names" or pair in manifest["wording"][factor].get("names", ())
-            words = pair[1] if is_name else texts_by_label[pair[0]].state_defaults(pair[1], catalogue, varied)
-            pair[:] = new_labels[pair[0]], words
+                forms[place] = texts.state_defaults(forms[place], content_by_label[label])
+
+    wording = manifest.get("wording", {}).get(factor, {})
+    names = dict(wording.get("names", ()))
+    for pair in chain.from_iterable(wording.values()):
+        label, words = pair
+        if label in new_labels:
+            new_words = words if label in names else texts.state_defaults(words, content_by_label[label])
+            pair[:] = new_labels[label], new_words
 
 
 def _replace_labels(manifest: Manifest, factor: str, new_labels: Mapping[str, str]) -> bool:
     """Replace labels in the levels and in the condition. Return False instead if this would select other points."""
     plan = manifest["plan"]
-    labels = [
-        new_labels.get(label, label) if isinstance(label, str) else label for label in plan["factors"][factor]
-    ]
+    labels = [new_labels.get(str(label), label) for label in plan["factors"][factor]]
     new_plan = plan.copy()
     new_plan["factors"] = {**plan["factors"], factor: labels}
-    if plan.get("where"):
+    if where := plan.get("where"):
         in_quotes = rf"""(?<=['"])(?:{"|".join(map(re.escape, new_labels))})(?=['"])"""
-        new_plan["where"] = re.sub(in_quotes, lambda match: new_labels[match[0]], str(plan["where"]))
+        new_plan["where"] = re.sub(in_quotes, lambda match: new_labels[match[0]], where)
         if read_design(new_plan).kept.tolist() != read_design(plan).kept.tolist():
             return False
         manifest["identity"]["where"] = new_plan["where"]
@@ -108,30 +94,23 @@ def _replace_labels(manifest: Manifest, factor: str, new_labels: Mapping[str, st
     return True
 
 
-def _add_setting(
-    manifest: Manifest, model: type[AgreementModel], name: str, value_by_point: Mapping[int, Any]
-) -> None:
-    """Give some points of the design a value for a parameter."""
+def _add_setting(manifest: Manifest, model: type[AgreementModel], name: str, values: dict[int, Any]) -> None:
+    """Give a parameter a value at some points of the design."""
     plan = manifest["plan"]
     point_count = len(read_design(plan))
-    value = next(iter(value_by_point.values()))
-    is_shared = len(value_by_point) == point_count and all(
-        other == value for other in value_by_point.values()
-    )
-    if (
-        not is_shared or name in plan["columns"]["runs"]
-    ):  # the column can hold the values that the runs derived
-        settings = plan.setdefault("former_settings", [{} for _ in range(point_count)])
-        for point, own_value in value_by_point.items():
-            settings[point][name] = own_value
+    first = next(iter(values.values()))
+    is_shared = [*values.values()] == [first] * point_count
+    has_column = name in plan["columns"]["runs"]  # it holds the stored values that the runs derived
+    if has_column or not is_shared:
+        by_point = plan.setdefault("former_settings", [{} for _ in range(point_count)])
+        for point, value in values.items():
+            by_point[point][name] = value
         return
 
-    field = model.Scenario.model_fields.get(name)
-    plan["factors"][name] = [value]
-    manifest["identity"]["factors"][name] = [level_to_json(build_part(field, value) if field else value)]
-    # the columns of factors come before `replicate`
-    column = build_factor_column(model, name, [value])
+    plan["factors"][name] = [first]
+    manifest["identity"]["factors"][name] = [describe_level(model.Scenario, name, first)]
+    column = build_factor_column(model, name, [first])
     columns = [*plan["columns"]["runs"].items()]
-    place = [*plan["columns"]["runs"]].index("control" if plan.get("control") else "replicate")
-    columns.insert(place, (name, [column.dtype, column.unit, column.meaning]))
+    after_factors = [*plan["columns"]["runs"]].index("control" if plan.get("control") else "replicate")
+    columns.insert(after_factors, (name, [column.dtype, column.unit, column.meaning]))
     plan["columns"]["runs"] = dict(columns)

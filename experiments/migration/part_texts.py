@@ -7,69 +7,66 @@ is built, because it can need files or code that are missing.
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from copy import deepcopy
-from itertools import islice
 from typing import Any
 
 from ...core.catalogue import find_field_catalogue
 from ...core.errors import InputError
 from ...core.former_defaults import find_former_settings
 from ...core.parameters import Parameters
-from ...core.text_form import parse_text_form, split_outside_brackets, text_to_value, written
-from ..designs.resolved_settings import read_plain_defaults
+from ...core.text_form import split_arguments, split_outside_brackets, text_to_value, written
+from ..designs.resolved_settings import PartDefaults, read_plain_defaults
 
-__all__ = ["PartTexts", "find_factor_catalogue", "list_varied_parameters"]
+__all__ = ["PartTexts"]
 
 _Catalogue = Mapping[str, Any]
 
 
-def find_factor_catalogue(scenario_class: type[Parameters], factor: str) -> _Catalogue:
-    """Return the catalogue of the parts that a factor such as `tactic` or `tactic.accept` takes; empty if none."""
-    field, _, parameter = factor.partition(".")
-    catalogue = find_field_catalogue(scenario_class, field)
-    if not parameter:
-        return catalogue
-    inner = (find_field_catalogue(entry, parameter) for entry in catalogue.values())
-    return next(filter(None, inner), {})
-
-
-def list_varied_parameters(part: str, factors: Collection[str]) -> list[str]:
-    """Return the parameters of a part that factors set, such as `n` for the factor `network.n`."""
-    return [factor.removeprefix(f"{part}.") for factor in factors if factor.startswith(f"{part}.")]
-
-
 class PartTexts:
-    """Rewrites the texts of one level.
+    """Rewrites the levels of one of the `factors` of a scenario, and drops the parameters that other factors set.
 
-    The former default of a parameter comes from the table of former defaults, from the `stored` defaults of each part,
-    or from the level's `content`, which has the values of all parameters.
+    The former default of a parameter comes from the table of former defaults, from the `stored` defaults of the parts,
+    or from the content of the level, which has the values of all parameters.
     """
 
-    def __init__(self, revision: int, stored: Mapping[str, Mapping[str, Any]], content: Any = None) -> None:
+    def __init__(
+        self,
+        owner: type[Parameters],
+        factor: str,
+        factors: Collection[str],
+        revision: int,
+        stored: PartDefaults,
+    ) -> None:
+        self._catalogue = find_field_catalogue(owner, factor)
+        self._varied = [name.removeprefix(f"{factor}.") for name in factors if name.startswith(f"{factor}.")]
         self._revision = revision
-        self._stored = stored
-        self._content = content
+        self._stored = stored.get(factor.partition(".")[0], {})
+        self._content: Any = None  # of the level that is being rewritten
         self._added: dict[str, dict[str, Any]] = {}  # the values from the table, by the name of the part
 
-    def state_defaults(self, level: Any, catalogue: _Catalogue, varied: Collection[str] = ()) -> Any:
-        """Return a level with its former defaults, but without the `varied` parameters, which other factors set."""
-        if isinstance(level, str) and catalogue:
-            with suppress(InputError):  # the label of a graph can have any brackets
-                return self._rewrite_text(level, catalogue, varied)
-        return level
+    def state_defaults(self, level: Any, content: Any = None) -> Any:
+        """Return a level with its former defaults."""
+        self._content = content
+        return self._rewrite_value(level, self._catalogue, self._varied)
 
     def complete_content(self, content: Any) -> Any:
-        """Return the level's content with the values that its rewritten texts have taken from the table."""
+        """Return the content of a rewritten level with the values that its text has taken from the table."""
         completed = deepcopy(content)
         for part in _walk_parts(completed):
             added = self._added.get(part["name"], {})
             part.update({field: value for field, value in added.items() if part.get(field) is None})
         return completed
 
+    def _rewrite_value(self, value: Any, catalogue: _Catalogue, varied: Collection[str] = ()) -> Any:
+        if isinstance(value, str) and catalogue:
+            with suppress(InputError):  # the label of a graph can have any brackets
+                return self._rewrite_text(value, catalogue, varied)
+        return value
+
     def _rewrite_text(self, text: str, catalogue: _Catalogue, varied: Collection[str] = ()) -> str:
         """Rewrite a part, parts joined with +, a list of parts, or a mapping with parts."""
         if text.startswith("["):
             items = text_to_value(text)
-            rewritten = [self.state_defaults(item, catalogue) for item in items]
+            rewritten = [self._rewrite_value(item, catalogue) for item in items]
             return text if rewritten == items else f"[{', '.join(map(str, rewritten))}]"
         if text.startswith("{"):
             return self._rewrite_mapping(text, catalogue)
@@ -87,7 +84,7 @@ class PartTexts:
             if isinstance(value, str):
                 rewritten[key] = self._rewrite_text(value, catalogue)
             else:
-                rewritten[self.state_defaults(key, catalogue)] = value
+                rewritten[self._rewrite_value(key, catalogue)] = value
         pairs = (f"{written(key)}: {value}" for key, value in rewritten.items())
         return text if rewritten == mapping else f"{{{', '.join(pairs)}}}"
 
@@ -96,7 +93,7 @@ class PartTexts:
         part_class = catalogue.get(name)
         if part_class is None or name == "given":  # the user's class, or an object made in Python
             return text
-        stated = _split_arguments(text, part_class)
+        stated = split_arguments(text, part_class.model_fields)
         if not stated.keys() <= part_class.model_fields.keys():  # the part reads its text in its own way
             return text
 
@@ -107,7 +104,7 @@ class PartTexts:
             value = former.get(field, today.get(field))
             inner = find_field_catalogue(part_class, field)
             argument = stated.get(field, value if inner and isinstance(value, str) else written(value))
-            rewritten = self.state_defaults(argument, inner)
+            rewritten = self._rewrite_value(argument, inner)
             is_needed = field in stated or value != today.get(field) or rewritten != argument
             if is_needed and field not in varied:
                 arguments[field] = rewritten
@@ -126,15 +123,6 @@ class PartTexts:
         tabled = find_former_settings(part_class, self._revision, typed, former)
         self._added.setdefault(name, {}).update(tabled)
         return former | tabled
-
-
-def _split_arguments(text: str, part_class: type[Parameters]) -> dict[str, str]:
-    """Return the text of each argument in a text such as "ring(20, k=2)", by the name of its parameter."""
-    _, positional, named = parse_text_form(text)
-    arguments = split_outside_brackets(text.partition("(")[2].removesuffix(")"), ",")
-    fields = [*islice(part_class.model_fields, len(positional)), *named]
-    texts = [argument.strip() for argument in arguments]
-    return {field: text.removeprefix(f"{field}=") for field, text in zip(fields, texts, strict=False)}
 
 
 def _read_shared_values(content: Any, name: str) -> dict[str, Any]:

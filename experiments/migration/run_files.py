@@ -4,9 +4,8 @@ from typing import Any
 
 from ...core.former_defaults import find_former_settings
 from ...models.scenario import Scenario
-from ..designs.factors import build_part
-from ..designs.level_forms import level_to_json
-from .part_texts import PartTexts, find_factor_catalogue
+from ..designs.factors import describe_level
+from .part_texts import PartTexts
 
 __all__ = ["migrate_run_settings"]
 
@@ -16,12 +15,10 @@ def migrate_run_settings(
 ) -> None:
     """Change the `labels` of a run's parameters in memory, and their `contents`, which are lists with one level."""
     for name, value in find_former_settings(scenario_class, revision, labels).items():
-        field = scenario_class.model_fields.get(name)
         labels[name] = value
-        if field is not None:
-            contents[name] = [level_to_json(build_part(field, value))]
+        contents[name] = [describe_level(scenario_class, name, value)]
 
     for name in labels.keys() & contents.keys():
-        texts = PartTexts(revision, {}, contents[name])
-        labels[name] = texts.state_defaults(labels[name], find_factor_catalogue(scenario_class, name))
+        texts = PartTexts(scenario_class, name, (), revision, {})
+        labels[name] = texts.state_defaults(labels[name], contents[name])
         contents[name] = texts.complete_content(contents[name])

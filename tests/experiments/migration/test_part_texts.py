@@ -10,9 +10,10 @@ from accord.core.former_defaults import FORMER_DEFAULTS, list_former_defaults
 from accord.core.parameters import Parameters
 from accord.experiments.designs.factors import accepts_level
 from accord.experiments.designs.resolved_settings import read_plain_defaults
-from accord.experiments.migration.part_texts import PartTexts, find_factor_catalogue
+from accord.experiments.migration.part_texts import PartTexts
 from accord.models.catalogue import models
 
+MARKET = models["market"].Scenario
 STORED = {
     "misreport": {"factor": 1.7},
     "zip": {"rate": [0.2, 0.3]},
@@ -47,24 +48,28 @@ STORED = {
     ],
 )
 def test_a_text_gains_the_former_defaults(factor, stored, expected):
-    catalogue = find_factor_catalogue(models["market"].Scenario, factor)
-    texts = PartTexts(1, STORED)
-    assert texts.state_defaults(stored, catalogue) == expected
-    assert texts.state_defaults(expected, catalogue) == expected
+    texts = PartTexts(MARKET, factor, (), 1, {factor.partition(".")[0]: STORED})
+    assert texts.state_defaults(stored) == expected
+    assert texts.state_defaults(expected) == expected
 
 
 def test_a_parameter_that_is_a_factor_stays_out_of_the_text():
-    networks = find_factor_catalogue(models["market"].Scenario, "network")
-    assert PartTexts(1, STORED).state_defaults("ring", networks, varied=["n"]) == "ring"
-    assert PartTexts(1, {}).state_defaults("ring(n=9)", networks, varied=["n"]) == "ring"
+    texts = PartTexts(MARKET, "network", ["network.n"], 1, {"network": STORED})
+    assert texts.state_defaults("ring") == texts.state_defaults("ring(n = 9)") == "ring"
 
 
 def test_the_content_of_a_level_shows_its_former_defaults_unless_two_parts_disagree():
-    conducts = find_factor_catalogue(models["market"].Scenario, "conduct")
+    texts = PartTexts(MARKET, "conduct", (), 0, {})
     former, typed = ({"name": "misreport", "factor": factor} for factor in (1.7, 2.0))
-    assert PartTexts(0, {}, former).state_defaults("misreport", conducts) == "misreport(factor=1.7)"
+    assert texts.state_defaults("misreport", former) == "misreport(factor=1.7)"
     text = "misreport(factor=2.0) + misreport"
-    assert PartTexts(0, {}, {"name": "+", "parts": [typed, former]}).state_defaults(text, conducts) == text
+    assert texts.state_defaults(text, {"name": "+", "parts": [typed, former]}) == text
+
+
+def test_a_part_with_its_own_text_form_keeps_its_text():
+    texts = PartTexts(models["averaging"].Scenario, "initial", (), 0, {})
+    text = "attribute(name=income)"
+    assert texts.state_defaults(text, {"name": "attribute", "attribute": "income"}) == text
 
 
 @pytest.mark.parametrize("row", FORMER_DEFAULTS, ids=lambda row: f"{row.owner}.{row.parameter}")
@@ -98,9 +103,3 @@ def test_each_default_of_a_part_that_has_changed_since_revision_0_has_a_row():
         rows = {row.parameter for row in list_former_defaults(parts[name])}
         today = read_plain_defaults(parts[name])
         assert {field for field, default in defaults.items() if today.get(field) != default} <= rows, name
-
-
-def test_a_part_with_its_own_text_form_keeps_its_text():
-    openings = find_factor_catalogue(models["averaging"].Scenario, "initial")
-    texts = PartTexts(0, {}, {"name": "attribute", "attribute": "income"})
-    assert texts.state_defaults("attribute(name=income)", openings) == "attribute(name=income)"
