@@ -10,7 +10,6 @@ import numpy as np
 from pydantic.json_schema import GenerateJsonSchema
 
 from ...core.errors import InputError, quote_value, shorten_text
-from ...core.former_defaults import REVISION
 from ...core.parameters import get_public_name, has_own_code
 from ...core.side_effects import guard_repeat
 from ...models.agreement import AgreementModel
@@ -233,7 +232,6 @@ class Plan:
             "model": get_public_name(self.model),
             "factors": factors,
             **self._shared_entries,
-            "revision": REVISION,
             "code": self.hash_code(),
             "versions": {
                 name: version for name, version in read_package_versions().items() if name in DECISIVE

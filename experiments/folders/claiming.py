@@ -40,7 +40,8 @@ def claim_folder(folder: Path, plan: Plan) -> Manifest:
     return {
         "format": FORMAT,
         "revision": REVISION,
-        "identity": identity,
+        # a version that reads no revision still compares identities, and so adds no runs
+        "identity": {**identity, "revision": REVISION},
         "files": files,
         "plan": description,
         "sessions": [],

@@ -34,7 +34,9 @@ class Identity(_Design):
     code: dict[str, Any]
     versions: dict[str, str]
 
-    revision: NotRequired[int]  # repeats that of the manifest, for versions that compare only identities
+    revision: NotRequired[
+        int
+    ]  # a copy of that of the manifest, which only versions without revisions compare
 
 
 class PlanDescription(_Design):

@@ -55,6 +55,7 @@ from .journal import Journal
 from .locking import Lock
 from .manifest import get_original_defaults, get_stored_files, restore_manifest, write_manifest
 from .manifest_keys import Doubts, Session
+from .revisions import refuse_other_revision
 from .sessions import get_doubts, list_sessions_with_their_runs, now
 from .shards import read_run_numbers_and_statuses, write_shards
 from .stored_cautions import serialise_plan_cautions
@@ -116,6 +117,7 @@ class Store:
             self._lock = Lock(folder)
         try:
             self._recover_folder()
+            refuse_other_revision(folder)  # an interrupted merge shows its manifest only now
             with plan.search_code_once() as values:
                 self._values = values
                 has_manifest = (folder / MANIFEST).exists()

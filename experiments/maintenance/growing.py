@@ -20,6 +20,7 @@ import numpy as np
 import pyarrow as pa
 from numpy.typing import NDArray
 
+from ...core.former_defaults import REVISION
 from ..designs.design import Design
 from ..designs.plan import Plan
 from ..expected_cautions import EXPECTED_CAUTIONS_KEY
@@ -90,7 +91,12 @@ def grow(folder: Path, plan: Plan) -> bool:
     code = with_current_code(old_identity, new_identity)
     new_manifest: Manifest = {
         **manifest,
-        "identity": {**new_identity, "code": code, "versions": old_identity["versions"]},
+        "identity": {
+            **new_identity,
+            "code": code,
+            "versions": old_identity["versions"],
+            "revision": REVISION,
+        },
         "files": stored_files.original_text(file_checksums),  # with the user's paths, not those of the copies
         "plan": description,
         "sessions": sessions,

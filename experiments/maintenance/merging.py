@@ -72,8 +72,8 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
     Raises
     ------
     InputError
-        If there are no parts, if they belong to different sweeps or revisions, or if one of them is damaged. Also if they
-        have different answers of a language model to one request. Nothing has changed then.
+        If there are no parts, if they belong to different sweeps or revisions, or if one of them is damaged. Also if
+        they have different answers of a language model to one request. Nothing has changed then.
     """
     folder = Path(folder)
     sources = [Path(part) for part in parts] or _list_started_parts(folder)

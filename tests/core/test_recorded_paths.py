@@ -1,11 +1,11 @@
-"""Folders of version 0.11.0 continue, although the classes of their levels are now in other modules."""
+"""Folders of version 0.11.0 match new ones, although the classes of their levels are now in other modules."""
 
 import tarfile
 from functools import partial
 from pathlib import Path
 
 import pytest
-from accord import Result, Says, Society, sweep
+from accord import Result, Says, Society, compare, sweep
 from accord.core.parameters import get_public_name
 from accord.models import Averaging
 
@@ -16,24 +16,19 @@ LEVELS = {
 }
 
 
-def run_sweep(name, replicates):
-    return sweep("gossip.py:Gossip", setting=LEVELS[name], max_steps=2, replicates=replicates, out=name)
-
-
 @pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
 @pytest.mark.parametrize("name", LEVELS)
-def test_a_released_folder_grows(name, tmp_path, monkeypatch):
+def test_a_released_folder_equals_a_new_one(name, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     with tarfile.open(Path(__file__).with_name("released_0110_moved.tar.xz")) as archive:
         for member in filter(tarfile.TarInfo.isfile, archive):
             Path(member.name).parent.mkdir(exist_ok=True, parents=True)
             Path(member.name).write_bytes(archive.extractfile(member).read())
-    labels = Result(name).runs["setting"].tolist()
 
-    grown = run_sweep(name, replicates=2)
+    new = sweep("gossip.py:Gossip", setting=LEVELS[name], max_steps=2)
 
-    assert sorted(grown.runs["setting"]) == sorted(labels * 2)
-    assert not grown.cautions
+    assert Result(name).manifest["identity"]["factors"] == new.manifest["identity"]["factors"]
+    assert compare(name, new).empty
 
 
 def test_moved_classes_keep_their_public_names():

@@ -11,7 +11,6 @@ from accord.__main__ import app
 from accord.analysis.reports.catalogue_entries import load_catalogue
 from accord.core.cautions import CautionKind
 from accord.experiments.designs.sampling import METHODS
-from accord.experiments.past_faults.corrections import CORRECTIONS
 from accord.models.declarations import Feature
 from typer.main import get_command
 
@@ -58,7 +57,6 @@ TABLES: list[tuple[str, str, Callable[[], Iterable[str]]]] = [
     ("biased-averaging.md", "`controller`", kind("controller")),
     ("cautions.md", "Kind", lambda: map(str, CautionKind)),
     ("designs.md", "Design", lambda: ["grid", "paired", *METHODS]),
-    ("upgrading/*.md", "Correction", lambda: CORRECTIONS),
     ("../agents/README.md", "Folder", folders("agents")),
     ("../models/README.md", "Folder", lambda: folders("models")() - {*SHARED, "catalogue", "mesa_bridge"}),
     ("../experiments/README.md", "Folder", folders("experiments")),

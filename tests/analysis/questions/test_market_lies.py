@@ -1,13 +1,10 @@
 """A search tries the lies that can act in a market, and no others."""
 
-import json
-from pathlib import Path
 from typing import Any
 
 import pytest
 from accord.analysis.questions.attack import attack
 from accord.analysis.questions.conduct_space import ConductSpace
-from accord.analysis.questions.optimiser import Optimiser
 from accord.analysis.questions.strategies import Strategies
 from accord.core.errors import NoEffectWarning
 from accord.models import Market, Negotiation
@@ -90,11 +87,3 @@ def test_a_setting_that_no_conduct_uses_gets_a_warning() -> None:
             replicates=1,
             checks=2,
         )
-
-
-def test_the_proposals_of_an_earlier_version_keep_their_meaning(tmp_path: Path) -> None:
-    stored = {f"breach.{name} is set": False for name in ("p", "start", "above", "prey", "rename", "lure")}
-    (file := tmp_path / "proposals.json").write_text(json.dumps([{"conduct": "breach", **stored}] * 5))
-    found = space(reputation="accusers")
-    assert {str(lie["conduct"]) for lie in Optimiser(found, 0).propose(5, file)} == {"breach"}
-    assert [str(lie["conduct"]) for lie in found.defaults][-2:] == ["slander", "breach + slander"]

@@ -140,7 +140,7 @@ def test_a_mesa_model_has_the_means_of_its_last_agents(record: tuple[str, ...]) 
 
 def test_a_reporter_that_an_earlier_version_did_not_record_gets_advice() -> None:
     result = accord.sweep("averaging", FACTORS)
-    result.manifest["corrections"].remove("agent-means")
+    del result.manifest["revision"]
     for show in (result.summary, result.plot):
         with pytest.raises(accord.InputError, match="repeat the sweep in another folder"):
             show("savings")

@@ -1,6 +1,5 @@
 """Planning: sweeps with every design, and their arguments."""
 
-from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -188,19 +187,6 @@ def test_intervals_over_a_sample_cover_the_mean() -> None:
     # 2.13 is the quantile for 15 degrees of freedom; common numbers would cover about 30 %
     covered = [abs(each.mean() - 0.5) < 2.13 * each.std(ddof=1) / 4 for each in means]
     assert sum(covered) >= 48  # binomial with 60 trials and 0.95: fails with a probability of 1e-5
-
-
-def test_a_sample_of_an_earlier_version_continues_as_it_began(walk: Any, tmp_path: Path) -> None:
-    arguments: Any = {"design": "random", "points": 4, "seed": 2}
-    old = replace(
-        build_plan(walk, {"drift": "0..1"}, replicates=1, record=(), **arguments).design, own_seeds=False
-    )
-    first = sweep(walk, old, seed=2, out=tmp_path)
-    assert "seeds" not in first.manifest["identity"]
-    assert set(first.runs["seed"]) == {2}
-    more = sweep(walk, {"drift": "0..1"}, replicates=2, out=tmp_path, **arguments)
-    assert set(more.runs["seed"]) == {2}
-    assert set(resume(tmp_path).runs["seed"]) == {2}
 
 
 def test_parts_of_a_sample_can_be_merged(walk: Any, tmp_path: Path) -> None:

@@ -4,14 +4,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord import Result, resume, sweep
+from accord import sweep
 from accord.core.errors import InputError, SettingWarning
 from accord.experiments.designs.plan_cautions import warn_of_settings
 from accord.experiments.designs.planning import build_plan
 from accord.models import Averaging, PriceLedger
 from accord.models.networks import topologies
-
-from ..past_faults.test_released_folders import released
 
 
 def sizes(networks: list[str], others: dict[str, Any], **options: Any) -> list[int]:
@@ -88,18 +86,6 @@ def test_a_note_names_the_levels_that_another_factor_misses(caplog: pytest.LogCa
 
 def test_conditions_accept_synonyms() -> None:
     assert sizes(["ring(n=5)", "small-world(n=9)"], {}, where="network == 'small-world(n=9)'") == [9]
-
-
-def test_released_folders_continue_unless_their_grid_was_skipped(tmp_path: Path) -> None:
-    factors = {"network": ["ring", "hypercube"], "network.n": 16, "max_steps": 2}
-    more = sweep("averaging", factors, replicates=2, record=(), out=released("equal-sizes", tmp_path))
-    assert more.runs["network"].tolist() == ["ring(n=16)"] * 2 + ["hypercube"] * 2
-    folder = released("skipped-grid", tmp_path)
-    with pytest.raises(InputError, match="grid"):
-        sweep("averaging", factors | {"network": ["ring", "grid"]}, record=(), out=folder)
-    with pytest.warns(SettingWarning, match="grid has its default of 100 nodes"):
-        resumed = resume(folder)
-    assert resumed.runs["nodes"].tolist() == Result.open(folder).runs["nodes"].tolist() == [16, 100]
 
 
 WRAPPERS = [

@@ -68,24 +68,6 @@ def test_conditions_and_controls_use_the_rounded_values() -> None:
 
 
 @pytest.mark.heavy
-def test_a_folder_with_unrounded_points_still_grows(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    def sample(folder: str, points: int) -> pd.DataFrame:
-        factors = {**CALL, "ceiling": "1..3"}
-        return accord.sweep("market", factors, design="sobol", points=points, out=tmp_path / folder).runs
-
-    with monkeypatch.context() as earlier:
-        earlier.setattr(Market.Scenario, "sample_steps", lambda point: {})
-        first = sample("old", 4)
-    sample("new", 4)
-    old, new = sample("old", 8), sample("new", 8)
-    assert old["ceiling"][:4].tolist() == first["ceiling"].tolist()
-    assert (
-        new["ceiling"].tolist() == (np.floor(100 * old["ceiling"]) / 100).tolist() != old["ceiling"].tolist()
-    )
-    assert old["surplus"].tolist() == new["surplus"].tolist()
-
-
-@pytest.mark.heavy
 def test_sensitivity_and_fit_round_too(tmp_path: Path) -> None:
     (setting,) = settings_of(Market, {"tax": "0..1"}, (), {})
     assert setting.design(Market, np.array([[0.123], [0.5]]), [{}]).levels["tax"] == (0.12, 0.5)

@@ -1,15 +1,12 @@
 """The declared keys are those of the manifests that all releases have written."""
 
-import inspect
 import json
-import re
 import tarfile
 from pathlib import Path
-from typing import Any, NotRequired, get_origin
+from typing import Any
 
 import pytest
 from accord import sweep
-from accord.experiments.folders import manifest_keys
 from accord.experiments.folders.manifest_keys import Identity, Manifest, PlanDescription, Session
 
 TESTS = Path(__file__).parents[2]
@@ -47,16 +44,6 @@ def read_minor_version(manifest: dict[str, Any]) -> int:
 def test_the_folders_of_all_releases_have_the_declared_keys(released) -> None:
     assert set(map(read_minor_version, released)) >= set(range(1, 14))
     assert set().union(*map(list_wrong_keys, released)) == set()
-
-
-def test_no_folder_has_a_key_before_its_stated_release(released) -> None:
-    comments = re.findall(r"(\w+): NotRequired.*# since 0\.(\d+)\.0", inspect.getsource(manifest_keys))
-    first_versions = {key: int(minor) for key, minor in comments}
-    for manifest in released:
-        for kind, entry in list_entries(manifest):
-            for key, annotation in kind.__annotations__.items():
-                if get_origin(annotation) is NotRequired:
-                    assert first_versions[key] <= read_minor_version(manifest) or key not in entry
 
 
 def test_a_new_folder_has_the_declared_keys() -> None:

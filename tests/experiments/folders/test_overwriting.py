@@ -152,10 +152,10 @@ def test_an_edited_model_starts_afresh_and_resume_does_not_name_the_option() -> 
     assert Result.open(OLD).runs["count"].tolist() == [7]
 
 
-def test_a_model_keeps_its_parameter_overwrite() -> None:
+def test_a_parameter_with_the_name_overwrite_is_given_among_the_factors() -> None:
     Path("own.py").write_text(MODEL)
-    assert sweep("own.py:Counter", max_steps=1, overwrite=[False, True]).runs["count"].tolist() == [7, 8]
-    assert sweep("own.py:Counter", max_steps=1, overwrite=True, out=OUT).runs["count"].tolist() == [8]
+    assert sweep("own.py:Counter", {"overwrite": [False, True]}, max_steps=1).runs["count"].tolist() == [7, 8]
+    assert sweep("own.py:Counter", {"overwrite": True}, max_steps=1, out=OUT).runs["count"].tolist() == [8]
     result = sweep("own.py:Counter", {"overwrite": False}, max_steps=1, overwrite=True, out=OUT)
     assert result.runs["count"].tolist() == [7]
     assert renamed() == [OLD]
@@ -189,8 +189,8 @@ def test_a_folder_without_a_usable_manifest_is_renamed(damage: str, options: dic
 
 
 @pytest.mark.parametrize("replicates", [3, 4])
-def test_wrong_runs_of_a_released_version_are_replaced(replicates: int) -> None:
-    with tarfile.open(Path(__file__).parents[1] / "past_faults" / "released_714d4108.tar.xz") as archive:
+def test_the_runs_of_a_released_version_are_replaced(replicates: int) -> None:
+    with tarfile.open(Path(__file__).parents[1] / "old_folders" / "released_714d4108.tar.xz") as archive:
         OUT.mkdir()
         for member in archive:
             if member.isfile() and member.name.startswith("vector-links/"):

@@ -1,5 +1,6 @@
 """Verifying: damaged, missing and duplicated shards are found, and their runs are repeated."""
 
+import json
 import shutil
 import subprocess
 from pathlib import Path
@@ -319,3 +320,14 @@ def test_a_journal_replaces_a_damaged_shard_that_was_made_from_it(
     (tmp_path / "runs-00000.parquet").write_bytes(b"")
     mending.mend(tmp_path, *read_manifest_and_layout(tmp_path))
     assert Result.open(tmp_path).runs.equals(runs)
+
+
+def test_a_folder_without_the_key_files_lacks_no_copies(tmp_path: Path) -> None:
+    (tmp_path / "links.csv").write_text("source,target\na,b\n")
+    folder = sweep("averaging", {"network": tmp_path / "links.csv"}, out=tmp_path / "sweep").folder
+    shutil.rmtree(folder / "files")
+    assert [fault.problem for fault in verify(folder)] == ["missing"]
+    manifest = json.loads((folder / "manifest.json").read_text())
+    del manifest["files"], manifest["checksum"]
+    (folder / "manifest.json").write_text(json.dumps(manifest))
+    assert not verify(folder)

@@ -2,13 +2,11 @@
 
 import importlib
 import sys
-import tarfile
 from pathlib import Path
 from types import ModuleType
 
 import pytest
 from accord import InputError, sweep
-from accord.agents import SettingWarning
 from accord.core.code_owners import is_user_code
 from accord.core.error_places import place_in
 
@@ -98,26 +96,3 @@ def test_a_failure_in_an_installed_package_has_its_place(load_town):
 def test_libraries_are_no_code_of_the_user(name):
     importlib.import_module(name)
     assert not is_user_code(name)
-
-
-def unpack_released_folders():
-    with tarfile.open(Path(__file__).with_name("released_050_installed.tar.xz")) as archive:
-        for member in filter(tarfile.TarInfo.isfile, archive):
-            Path(member.name).parent.mkdir(exist_ok=True, parents=True)
-            Path(member.name).write_bytes(archive.extractfile(member).read())
-
-
-def test_a_released_folder_with_fewer_checksums_continues(load_town):
-    town, _ = load_town("site-packages", TOWN.replace("Firm(self).pay()", "add_tax(3)"))
-    unpack_released_folders()
-    assert sweep(town, max_steps=1, seed=1, out="taxed", replicates=2).runs["paid"].tolist() == [3, 3]
-
-
-def test_a_released_folder_whose_workers_missed_a_value_names_the_correction(load_town):
-    town, firms = load_town("site-packages")
-    firms.RENT = 700
-    unpack_released_folders()
-    with pytest.warns(SettingWarning) as warned:
-        sweep(town, max_steps=1, seed=1, out="missed", replicates=3)
-    assert "paid was 100 and is now 700" in str(warned[-1].message)
-    assert "correction installed-code" in str(warned[-1].message)

@@ -1,13 +1,10 @@
 """A folder notices a new version of the installed package that defines an agent or a tactic."""
 
 import importlib
-import json
 import sys
-from pathlib import Path
 
 import accord
 import pytest
-from accord.agents import SettingWarning
 
 PACKAGE = """
 import accord
@@ -58,15 +55,3 @@ def test_a_new_version_is_refused_by_its_checksums(sweep_version, name, monkeypa
     assert sweep_version(name, "0.2  # the same code", replicates=3).counts == {"ok": 3}
     with pytest.raises(accord.InputError, match=r"^find_rate has changed"):
         sweep_version(name, 0.7, replicates=3)
-
-
-def test_a_folder_without_checksums_of_the_package_is_checked_by_repeats(sweep_version):
-    sweep_version("Mover", 0.2)
-    manifest = json.loads(Path("out/manifest.json").read_text())
-    del manifest["checksum"]
-    for origin in (manifest["identity"], *manifest["sessions"]):
-        origin["code"] = {"accord": origin["code"]["accord"], "model": None, "model_source": None}
-    Path("out/manifest.json").write_text(json.dumps(manifest))
-    with pytest.warns(SettingWarning) as warned:
-        sweep_version("Mover", 0.7)
-    assert "a repeated run gives different results" in str(warned[-1].message)

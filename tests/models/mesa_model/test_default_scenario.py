@@ -1,13 +1,9 @@
 """The default scenario of a Mesa model. Version 0.6.0 wrote the folders in the archive, with Mesa 3.5."""
 
-import tarfile
-from pathlib import Path
-
 import mesa
 import pytest
-from accord import InputError, Result, sweep
+from accord import sweep
 from accord.core.errors import SettingWarning
-from accord.experiments.past_faults.corrections import CORRECTIONS
 from accord.models.mesa_bridge.versions import MesaScenario
 
 pytestmark = [
@@ -63,17 +59,6 @@ def test_a_fallback_causes_a_caution_unless_its_fields_are_factors():
     with pytest.warns(SettingWarning, match="value of n in your constructor's fallback"):
         assert sweep_prices(Fallback)["profit"].tolist() == [20, 30]
     assert sweep_prices(Fallback, n=7)["profit"].tolist() == [14, 21]
-
-
-def test_an_old_folder_grows_only_if_its_factors_replaced_the_default(tmp_path):
-    with tarfile.open(Path(__file__).with_name("released_060_farms.tar.xz")) as archive:
-        archive.extractall(tmp_path, filter="data")
-    farm = f"{tmp_path / 'farms.py'}:Farm"
-
-    assert Result.open(tmp_path / "wrong").runs["revenue"].tolist() == [20, 30]
-    with pytest.raises(InputError, match=CORRECTIONS["default-scenario"].meaning):
-        sweep_prices(farm, 2, tmp_path / "wrong")
-    assert sweep_prices(farm, 2, tmp_path / "right", n=7)["revenue"].tolist() == [14, 14, 21, 21]
 
 
 def test_a_default_needs_no_annotation():

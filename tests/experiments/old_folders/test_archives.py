@@ -1,0 +1,64 @@
+"""The folders of all releases open whole, whatever today's version would compute for their settings."""
+
+from pathlib import Path
+
+import pandas as pd
+import pyarrow.parquet as pq
+import pytest
+from accord import Result, verify
+
+from .archives import unpack_archive
+
+ARCHIVES = sorted(Path(__file__).parents[2].rglob("*.tar.xz"))
+FRAMES = ("runs", "steps", "parties", "deals", "offers", "operations", "leaders")
+DERIVED = {("played-rivals", "runs"): ["rivals"]}  # the frame names the rival that played
+
+
+def read_shards(folder, frame):
+    tables = [pq.read_table(file).to_pandas() for file in sorted(folder.glob(f"{frame}-*.parquet"))]
+    return pd.concat(tables).sort_values("run", kind="stable") if tables else None
+
+
+def list_values(column):
+    """Return the cells in a form that does not depend on the dtype."""
+    cells = (cell.tolist() if hasattr(cell, "tolist") else cell for cell in column)
+    return [None if not isinstance(cell, list) and pd.isna(cell) else cell for cell in cells]
+
+
+def list_changed_columns(shown, stored):
+    """Return the columns in which a stored value is not shown. A frame can fill gaps, and omits hidden columns."""
+    changed = []
+    for name in stored.filter(regex="^[^_]"):
+        pairs = zip(list_values(shown[name]), list_values(stored[name]), strict=True)
+        if any(before is not None and now != before for now, before in pairs):
+            changed.append(name)
+    return changed
+
+
+@pytest.mark.filterwarnings("ignore:.*no value in 1 runs without deals")
+@pytest.mark.heavy_except(
+    "released_commits", "released_own_code", "released_090_classes", "released_0130_runs"
+)
+@pytest.mark.parametrize("archive", ARCHIVES, ids=lambda path: path.name.removesuffix(".tar.xz"))
+def test_all_folders_open_with_their_stored_values_and_one_caution(archive):
+    unpack_archive(archive)
+    folders = sorted(file.parent for file in Path().rglob("manifest.json"))
+    assert folders
+
+    for folder in folders:
+        result = Result.open(folder)
+        unanswered = result.runs["run"][result.runs["status"] == "invalid"]  # such runs show no results
+        for frame in FRAMES:
+            stored = read_shards(folder, frame)
+            if stored is None:
+                continue
+            shown = getattr(result, frame)
+            if frame == "runs":
+                assert shown["run"].tolist() == stored["run"].tolist()
+            shown, stored = (rows[~rows["run"].isin(unanswered)] for rows in (shown, stored))
+            assert list_changed_columns(shown, stored) == DERIVED.get((folder.name, frame), []), (
+                folder,
+                frame,
+            )
+        assert repr(result.summary()).count("CHANGELOG.md") == 1, folder
+        assert verify(folder) == []
