@@ -108,15 +108,6 @@ class Design:
             factor: self.levels[factor][place] for factor, place in self.find_level_indices(number).items()
         }
 
-    def find_first_points(self, factors: Iterable[str]) -> list[int]:
-        """Return point 0, and the first point with each level of these factors, in ascending order."""
-        level_indices = self.find_level_indices(np.arange(len(self)))
-        points = {0}
-        for factor in factors:
-            _, first_points = np.unique(level_indices[factor], return_index=True)
-            points.update(first_points.tolist())
-        return sorted(points)
-
     def find_control_points(self, points: ArrayLike) -> NDArray[np.intp]:
         """Return the number of the control point of each given point. A control point is its own control."""
         assert self._kept is not None  # a design with control points always selects points

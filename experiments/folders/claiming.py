@@ -37,11 +37,12 @@ def claim_folder(folder: Path, plan: Plan) -> Manifest:
         return _continue_manifest(folder, plan, identity, description, files)
 
     _check_folder_is_empty(folder)
+    # a version that reads no revision still compares identities, and so adds no runs
+    identity["revision"] = REVISION
     return {
         "format": FORMAT,
         "revision": REVISION,
-        # a version that reads no revision still compares identities, and so adds no runs
-        "identity": {**identity, "revision": REVISION},
+        "identity": identity,
         "files": files,
         "plan": description,
         "sessions": [],

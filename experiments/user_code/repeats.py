@@ -21,7 +21,6 @@ from ...core.generator_states import STATE_COLUMNS
 from ...core.side_effects import SideEffectError
 from ..designs.design import Design
 from ..designs.plan import Plan
-from ..executors.block import isolate_repeat
 from ..executors.interrupting import interrupted_after
 from ..executors.packet import CAUTIONS_COLUMN, Packet
 from ..executors.rounds import rounds
@@ -35,7 +34,7 @@ from .provenance import fingerprint_accord_code
 from .repeat_order import count_levels, cover_levels
 from .table_differences import find_difference
 
-__all__ = ["Repeat", "chosen_runs", "find_unrestorable_values", "guard_runs", "repeat_stored_runs"]
+__all__ = ["Repeat", "find_unrestorable_values", "repeat_stored_runs"]
 
 Numbers = NDArray[np.int64]
 Amount = Literal["few", "all or few", "all or none"]
@@ -124,7 +123,7 @@ def repeat_stored_runs(
         kept = numbers[np.array([status not in retry for status in statuses], dtype=bool)]
         wanted = int(plan.layout.wanted.sum())
         new_runs = wanted if may_restart else wanted - len(kept)
-        runs = chosen_runs(folder, plan, places, every=amount != "few", insists=True, new_runs=new_runs)
+        runs = _choose_runs(folder, plan, places, every=amount != "few", new_runs=new_runs)
         found.is_complete = len(runs) == len(kept)
         found.precedes_new_runs = wanted > len(kept)
         if not runs or (amount == "all or none" and not found.is_complete):
@@ -164,19 +163,6 @@ def _explain_stop(error: InputError) -> str:
 
 
 @contextmanager
-def guard_runs(plan: Plan, changed: set[str]) -> Iterator[None]:
-    """Guard runs that the caller makes itself, as `repeat_stored_runs` does.
-
-    An InputError says why they were stopped.
-    """
-    try:
-        with _limit_and_undo(plan, Repeat(changed=changed), _STOP), isolate_repeat():
-            yield
-    except SideEffectError as error:
-        raise InputError(_explain_stop(error)) from None
-
-
-@contextmanager
 def _limit_and_undo(plan: Plan, found: Repeat, seconds: float) -> Iterator[None]:
     """Raise InputError if the block takes too long.
 
@@ -193,21 +179,11 @@ def _limit_and_undo(plan: Plan, found: Repeat, seconds: float) -> Iterator[None]
         found.lasting |= before.find_lasting_changes(later) | before.errors.keys()
 
 
-def chosen_runs(
-    folder: Path,
-    plan: Plan,
-    places: Numbers,
-    *,
-    every: bool = False,
-    few: int = _FEW,
-    insists: bool = False,
-    new_runs: int = 0,
-) -> dict[int, int]:
+def _choose_runs(folder: Path, plan: Plan, places: Numbers, *, every: bool, new_runs: int) -> dict[int, int]:
     """Return successful runs without speakers: the number in the folder for each number in the plan.
 
     Points with a negative number in `places` are left out. Raises InputError if the runs must not be repeated.
-    With `insists`, a value that accord cannot restore is no obstacle. The repeats may take as long as the
-    `new_runs` that follow them, whose time is estimated from the slowest stored run.
+    The repeats may take as long as the `new_runs` that follow them, whose time is estimated from the slowest run.
     """
     manifest, layout = read_manifest_and_layout(folder)
     if not len(table := read_table(folder, "runs", layout, None, ("run", "status", "seconds"))):
@@ -217,20 +193,17 @@ def chosen_runs(
     usable = (statuses == "ok") & (points >= 0) & ~np.isin(points, [*plan.points.speakers])
     new_work = new_runs * seconds[usable].max(initial=0)
     budget = max(_SECONDS, min(new_work, _BEFORE_NEW_RUNS))
-    chosen = _choose_places(np.where(usable, seconds, np.inf), points, plan.design, few, budget, every=every)
+    chosen = _choose_places(np.where(usable, seconds, np.inf), points, plan.design, budget, every=every)
     written = [
         name for name in list_names_without_full_checksum(manifest["identity"]) if name.startswith(FILE)
     ]
     if usable.any() and (written or not chosen):
         raise InputError(f"they write {written[0]}" if written else "they take too long")
-    lasting = set() if insists or not chosen else find_unrestorable_values(manifest, plan)
-    if lasting:
-        raise InputError(_explain_lasting(lasting))
     return {int(points[k] * plan.replicates + runs[k] % layout.replicates): int(runs[k]) for k in chosen}
 
 
 def _choose_places(
-    seconds: NDArray[np.float64], points: Numbers, design: Design, few: int, budget: float, *, every: bool
+    seconds: NDArray[np.float64], points: Numbers, design: Design, budget: float, *, every: bool
 ) -> list[int]:
     """Return the places of the runs to repeat: all, one of each setting, or as many levels as the budget allows."""
     usable = np.flatnonzero(seconds <= max(budget, _LONGEST))
@@ -246,7 +219,7 @@ def _choose_places(
 
     queue = candidates[cover_levels(design, points[candidates])]
     if len(queue) > _MOST // 5:  # in a sample, each point has its own levels
-        queue = queue[np.unique(np.linspace(0, len(queue) - 1, few).round().astype(int))]
+        queue = queue[np.unique(np.linspace(0, len(queue) - 1, _FEW).round().astype(int))]
     queue = np.append(queue, candidates[0])  # the first run reveals a state that carries over between runs
     in_time = queue[seconds[queue].cumsum() <= budget]
     return sorted({queue[0], *in_time})

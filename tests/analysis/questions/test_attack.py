@@ -12,7 +12,6 @@ from accord.analysis.questions import stages
 from accord.analysis.questions.attack import Attack, attack
 from accord.analysis.questions.strategies import _list_placements
 from accord.core.errors import InputError
-from accord.experiments import verify
 from accord.models import Averaging
 
 Searched = Callable[..., Attack]
@@ -158,22 +157,3 @@ def test_a_parameter_of_the_conduct_can_be_a_factor(shares: Any) -> None:
     found = attack("negotiation", factors, "honest_gain", smallest=True, budget=2, replicates=1, checks=2)
     assert {*found.strategies["conduct"]} == {f"bluff(share={share})" for share in np.atleast_1d(shares)}
     assert str(found.check.replay(0).scenario.conduct) == found.table["conduct"][0]
-
-
-@pytest.mark.heavy
-def test_a_search_that_left_deadlocks_out_continues_like_a_new_one(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    factors = {"domain": "trade(value=80, cost=30)", "traitors": 1, "conduct": "bluff(share=0.1..0.9)"}
-
-    def search(out: Path | None) -> Attack:
-        return attack("negotiation", factors, "agreement", budget=14, replicates=1, checks=2, out=out)
-
-    with monkeypatch.context() as earlier:
-        earlier.setattr("accord.analysis.questions.response.with_failed_negotiations", lambda runs: runs)
-        assert search(tmp_path).table["mean"][0] != 1
-
-    continued = search(tmp_path)
-    assert continued.table["mean"][0] == 1
-    assert continued.strategies.equals(search(None).strategies)
-    assert not verify(tmp_path)
