@@ -86,7 +86,7 @@ CONTRACTS = tests/contracts/test_models.py tests/contracts/test_mesa_habits.py t
 	tests/models/test_mesa_bridge.py tests/models/mesa_model tests/models/society tests/experiments/test_sweeps.py
 # These reach the remaining code that differs for Mesa 3.3, or for an installation without numba.
 FALLBACKS = tests/agents/party/test_lies.py tests/analysis/browser/test_mesa_page.py tests/analysis/runs/test_reporters.py \
-	tests/compat/test_grid.py tests/contracts/test_defaults.py tests/contracts/test_present_links.py \
+	tests/contracts/test_defaults.py tests/contracts/test_present_links.py \
 	tests/models/price_ledger/test_arrays.py tests/models/test_batch_run.py
 
 test-oldest: $(VENV)-oldest/ready

@@ -2,8 +2,8 @@
 
 To add a rule, a topology or a study, add a file. Users type the file's name with hyphens: ``w_msr.py`` is ``w-msr``.
 The file's ``__all__`` names the public object, and nothing else. A catalogue imports a file only when its entry is
-used, so it lists and completes names quickly. If `accord.compat.moved` has an earlier name of the file, this name is a
-synonym: it works everywhere, but the catalogue does not list it. A catalogue can declare further synonyms.
+used, so it lists and completes names quickly. A catalogue can declare synonyms, which work everywhere but are not
+listed.
 """
 
 import os
@@ -18,7 +18,6 @@ from typing import Any, Generic, TypeVar
 
 from pydantic import BeforeValidator, Field, PlainSerializer, WithJsonSchema
 
-from ..compat.moved import MOVED, current_name
 from . import name_search
 from .errors import InputError, UnknownNameError, quote_value, shorten_text
 from .hints import find_similar_names
@@ -152,25 +151,17 @@ class Catalogue(Mapping[str, T], Generic[T]):
                         modules[file.stem.replace("_", "-")] = f"{package}.{file.stem}"
         return dict(sorted(modules.items()))
 
-    @cached_property
-    def synonyms(self) -> dict[str, str]:
-        """The listed name for each declared synonym, and for the earlier name of each renamed entry."""
-        name_by_module = {module: name for name, module in self.modules.items()}
-        synonyms = dict(self._synonyms)
-        for old_module in MOVED:  # the earlier import names of moved files, without "accord."
-            package, _, stem = f"accord.{old_module}".rpartition(".")
-            if package in self._packages:
-                module = current_name(f"{package}.{stem}")
-                if module in name_by_module:
-                    synonyms[stem.replace("_", "-")] = name_by_module[module]
-        return synonyms
+    @property
+    def synonyms(self) -> Mapping[str, str]:
+        """The listed name for each synonym."""
+        return self._synonyms
 
     def listed_name(self, name: str) -> str:
         """Return the name under which the catalogue lists an entry.
 
-        >>> from accord.analysis.figures import figures
-        >>> figures.listed_name("efficiency"), figures.listed_name("lorenz")
-        ('negotiation-welfare', 'lorenz')
+        >>> from accord.models.networks.topologies import topologies
+        >>> topologies.listed_name("small-world"), topologies.listed_name("ring")
+        ('watts-strogatz', 'ring')
         """
         return self.synonyms.get(name, name)
 

@@ -6,11 +6,13 @@ model, define its `Scenario`, the `properties` by which its runs are judged, and
 and `outcome`.
 """
 
+import sys
 from abc import abstractmethod
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
 from functools import wraps
+from importlib import import_module
 from math import inf
 from typing import TYPE_CHECKING, Any, ClassVar, Generic, Self
 
@@ -355,7 +357,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         """Return the cautions about the outcomes of a sweep; usually none.
 
         `runs` is the frame of the runs that did not fail, and has at least one row. Its factor columns show which
-        parameters the user has set. The frame of an old folder can lack newer outcomes.
+        parameters the user has set. A stored frame can lack some of the `outcomes`.
         """
         return []
 
@@ -592,6 +594,22 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
                     f"new model with {kind}({changed}, rng=model.seed)"
                 )
             super().__setattr__(name, value)
+
+    def __setstate__(self, state: Any) -> None:
+        """Restore a pickled or copied model, and upgrade it if its state has no `_call_id`."""
+        inherited: Any = super()
+        if hasattr(inherited, "__setstate__"):  # of a user's mixin
+            inherited.__setstate__(state)
+        else:
+            attributes, slots = state if isinstance(state, tuple) else (state, {})
+            # interned names keep the attributes fast
+            vars(self).update({sys.intern(name): value for name, value in attributes.items()})
+            for name, value in slots.items():
+                setattr(self, name, value)
+
+        if "_call_id" not in vars(self):
+            # The migration imports this file and several subjects, so it is loaded only when it is needed.
+            import_module(".old_pickles.upgrading", __package__).upgrade_model(self)
 
     def __repr__(self) -> str:
         state = "running" if self.running else "ended"

@@ -1254,7 +1254,6 @@ class Settlement(_Settlement):
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         valuation: Valuation | str | Mapping[Any, Any] | PathLike[str] | DataFrame | Any | type[Valuation] = 'smith',
         network: Topology | None | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = None,
-        weights: Scheme | str | Mapping[Any, Any] | PathLike[str] | Any | type[Scheme] = 'metropolis',
         rule: Rule | str | Mapping[Any, Any] | type[Party] | type[Rule] = 'w-msr',
         quorum: bool = True,
         proofs: bool = True,
@@ -1284,7 +1283,6 @@ class Settlement(_Settlement):
             placement: choice of the traitors' nodes
             valuation: values of the buyers' units and costs of the sellers' units
             network: network in which neighbours make deals and forward messages, with one node for each trader; none: all traders are neighbours; directions are ignored
-            weights: no longer used: all prices have the same weight in the average
             rule: rule by which a trader averages the prices of all traders; by default, w-msr ignores the f lowest and the f highest prices, where f is the greatest number below a third of the traders; linear: no price is ignored; w-msr(f=n-1) with n traders: no averaging
             quorum: whether the servers vote on each block; false: one server, drawn for each block, commits it alone
             proofs: whether parties check proofs of ownership, signatures of transfers, and receipts of servers

@@ -11,7 +11,7 @@ import pytest
 from accord.core.signatures import read_annotations, read_members
 
 LAYERS = ("core", "agents", "models", "experiments", "analysis", "commands")
-MODULES = ["accord", "accord.compat.moved"] + [
+MODULES = ["accord"] + [
     module.name
     for layer in LAYERS
     for module in pkgutil.walk_packages(import_module(f"accord.{layer}").__path__, f"accord.{layer}.")

@@ -20,7 +20,7 @@ PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())
 
 
 def sources() -> list[Path]:
-    return sorted(file for folder in (*LAYERS, "compat") for file in (ROOT / folder).rglob("*.py"))
+    return sorted(file for folder in LAYERS for file in (ROOT / folder).rglob("*.py"))
 
 
 def statements(node: ast.AST, *, typing: bool = False) -> Iterator[tuple[ast.AST, bool]]:
@@ -52,17 +52,14 @@ def every_import(file: Path) -> list[tuple[tuple[str, ...], bool]]:
 
 
 def test_layers_import_no_layer_above() -> None:
-    """The code for released names may use all layers. Only the paths of moved modules are known to `core`."""
-    order = (*LAYERS, "compat")
-    allowed = {layer: order[: place + 1] for place, layer in enumerate(order)}
+    allowed = {layer: LAYERS[: place + 1] for place, layer in enumerate(LAYERS)}
     wrong = {
         (str(file.relative_to(ROOT)), ".".join(path))
         for file in sources()
         for path in imports(file)
         if path[:1] == ("accord",)
         and path[1:2]
-        and path[1] in order
-        and not (path[1:3] == ("compat", "moved") and file.parent.name == "core")
+        and path[1] in LAYERS
         and path[1] not in allowed[file.relative_to(ROOT).parts[0]]
     }
     assert not wrong

@@ -5,7 +5,6 @@ from enum import Enum
 from typing import Any
 
 from accord.agents.party.acting import Acting
-from accord.compat.calls import OLD_KEYWORD
 from accord.core.parameters import Parameters, is_of_accord
 from accord.models.agreement import AgreementModel
 from accord.models.catalogue import models
@@ -32,8 +31,6 @@ def _parameters(function: Any) -> list[str]:
     shown: list[str] = []
     for name, each in inspect.signature(function).parameters.items():
         stars = {"VAR_POSITIONAL": "*", "VAR_KEYWORD": "**"}.get(each.kind.name, "")
-        if each.default is OLD_KEYWORD:
-            continue
         if each.kind is each.KEYWORD_ONLY and not any(part[0] == "*" for part in shown):
             shown.append("*")
         if name != "self":

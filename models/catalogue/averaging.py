@@ -13,7 +13,6 @@ to rest, which can be later than their first agreement; `range` in the frame `st
 """
 
 from collections.abc import Collection, Sequence
-from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property, partial
 from math import inf
@@ -40,7 +39,6 @@ from ..opinions.equal_weights import EqualWeights
 from ..opinions.finality import has_own_steps
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
-from ..opinions.padding import Padding, PaddingInBatchError
 from ..opinions.robustness import ALTERNATIVES
 from ..opinions.scenario import SETTLES_ADVICE, AveragingScenario
 from ..opinions.setup import Setting, draw_initial_settings
@@ -112,7 +110,6 @@ class Averaging(AgreementModel[AveragingScenario]):
             opinions = initialise_agents_and_read_opinions(self.stage, setting.opinions)
             setting = replace(setting, opinions=opinions)
         self._setting = setting
-        self._padding = Padding(scenario.rule.facing(scenario.traitors), warns=self.issues_warnings)
 
     def _choose_setting(self, *, has_acting_agents: bool) -> Setting:
         """Return the initial state of the run, with the most harmful candidate placement of the traitors."""
@@ -176,7 +173,6 @@ class Averaging(AgreementModel[AveragingScenario]):
             self.record,
             self.stage,
             may_be_disturbed=has_own_steps(type(self)),
-            padding=self._padding,
         )
 
     @property
@@ -269,8 +265,8 @@ class Averaging(AgreementModel[AveragingScenario]):
 
     def cautions_of_run(self) -> tuple[str, ...]:
         if self.stage is None:
-            return self._padding.cautions
-        return (*self._padding.cautions, *self.stage.cautions, *self._list_rest_cautions(self.stage))
+            return ()
+        return (*self.stage.cautions, *self._list_rest_cautions(self.stage))
 
     def _list_rest_cautions(self, stage: Stage["Averaging"]) -> list[Caution]:
         """Return a caution if the run reached its limit only because some classes do not say that they settle."""
@@ -308,9 +304,7 @@ class Averaging(AgreementModel[AveragingScenario]):
         if cls is not Averaging or find_parts_with_agents(scenario, scenario.rule):
             return super().run_many(scenario, seeds, record)
 
-        with suppress(PaddingInBatchError):
-            return cls._run_in_batches(scenario, seeds, frozenset(map(Detail, record)))
-        return super().run_many(scenario, seeds, record)
+        return cls._run_in_batches(scenario, seeds, frozenset(map(Detail, record)))
 
     @classmethod
     def _run_in_batches(
@@ -341,8 +335,7 @@ class Averaging(AgreementModel[AveragingScenario]):
     ) -> dict[int, Record]:
         """Run networks of one size as a batch, and keep the worst candidate placement of each run."""
         settings = [setting for _, candidates in group for setting in candidates]
-        padding = Padding(scenario.rule.facing(scenario.traitors), is_for_batch=True)
-        batch = _build_batch(scenario, settings, details, padding=padding)
+        batch = _build_batch(scenario, settings, details)
         batch.run()
 
         has_parties = details & {Detail.PARTIES, Detail.TRAJECTORIES}
@@ -369,7 +362,6 @@ def _build_batch(
     stage: Stage[Averaging] | None = None,
     *,
     may_be_disturbed: bool = False,
-    padding: Padding | None = None,
 ) -> Batch:
     """Return one simulation of several runs, at its start."""
     conserves = None if settings[0].network.directed else scenario.weights.conserves_average
@@ -387,7 +379,6 @@ def _build_batch(
         conserves=conserves,
         record=record,
         may_be_disturbed=may_be_disturbed,
-        padding=padding,
     )
 
 

@@ -45,7 +45,7 @@ from ..dispatch.supply import Supply
 from ..dispatch.units import Units
 from ..networks.built import build, build_undirected_network
 from ..networks.network import Network
-from ..opinions.padding import NeighbourTable, Padding
+from ..opinions.neighbour_table import NeighbourTable
 from ..records import Column, has_traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
@@ -176,8 +176,6 @@ class Dispatch(DealingModel[DispatchScenario]):
         self._luck = self.seed.stream(Purpose.CONDUCT)
         self._delivery_draws = self._luck.random(len(self.liars))  # decide which liars deliver
         self._rule: Rule = scenario.rule.facing(scenario.traitors)  # set up for this number of traitors
-        # `_padding` decides whether the rule sees the entries of NaN that fill the table of heard prices
-        self._padding = Padding(self._rule, warns=self.issues_warnings)
         self._feedback = scenario.gentle(self.course)  # change of a price for each MW of missing power
         self._leader = scenario.find_leader(network)  # None if all units estimate the mismatch together
         self._supply = Supply(units)  # turns prices into powers
@@ -233,7 +231,7 @@ class Dispatch(DealingModel[DispatchScenario]):
         # without a quote. Arrange the weights in the same way, and give these entries no weight.
         weights = csr_array(self._matrix[np.arange(network.n), self._quotes.neighbours]).toarray()
         self._quote_weights = np.where(self._quotes.silent, 0.0, weights)
-        self._averaging = NeighbourTable(self._rule, self._quotes.silent, self._padding)
+        self._averaging = NeighbourTable(self._rule, self._quotes.silent)
 
     def _choose_default_limit(self) -> int:
         """Return the step limit for the final situation. Large cases on a ring need many rounds."""
@@ -420,7 +418,7 @@ class Dispatch(DealingModel[DispatchScenario]):
         return false_quotes or dict.fromkeys(map(int, self.neighbours(node)), own_price)
 
     def cautions_of_run(self) -> tuple[str, ...]:
-        cautions = (*super().cautions_of_run(), *self._padding.cautions)
+        cautions = super().cautions_of_run()
         needs_more_rounds = not self._at_rest and not len(self.liars)  # the step limit has its own caution
         if self.scenario.payment != "vcg" or needs_more_rounds:
             return cautions

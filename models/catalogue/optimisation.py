@@ -34,7 +34,6 @@ from ..networks.network import Network
 from ..networks.schemes import Scheme, schemes
 from ..networks.topologies import Topology, topologies
 from ..openings import Opening, openings
-from ..opinions.padding import Padding
 from ..opinions.reductions import disagreement
 from ..optimisation.data_sets import DataSet, data_sets
 from ..optimisation.exchange import Exchange
@@ -316,7 +315,6 @@ class Optimisation(AgreementModel[OptimisationScenario]):
             [scenario.initial.opinions(self.network, initial) for _ in self.best.coefficients]
         ).astype(float)
         rule = scenario.rule.facing(scenario.traitors)
-        self._padding = Padding(rule, warns=self.issues_warnings)
         self._exchange = Exchange(
             self.losses,
             self.network,
@@ -325,7 +323,6 @@ class Optimisation(AgreementModel[OptimisationScenario]):
             self.traitors,
             scenario.conduct,
             self.seed.stream(Purpose.CONDUCT),
-            self._padding,
         )
         self._state: State = scenario.algorithm.start(self._first, self._exchange)
         self._still = 0  # number of the last steps in which the estimates did not change
@@ -394,9 +391,6 @@ class Optimisation(AgreementModel[OptimisationScenario]):
             lied=self._exchange.lied,
         )
         return judge(account)
-
-    def cautions_of_run(self) -> tuple[str, ...]:
-        return self._padding.cautions
 
     # Columns ------------------------------------------------------------------------------------
 

@@ -37,7 +37,6 @@ from ..deals.frame import build_deal_columns, deal_outcomes
 from ..declarations import Feature, Theory
 from ..market.supply_demand import Schedules, dues, equilibrium
 from ..networks.built import build
-from ..opinions.padding import Padding
 from ..records import Column, by_column
 from ..seeds import Purpose
 from ..settlement.book import Book, Broken
@@ -246,11 +245,9 @@ class Settlement(DealingModel[SettlementScenario]):
 
         max_liars = tolerated(network.n)  # the greatest number below a third of the traders
         self._rule: Rule = scenario.rule.facing(max_liars)
-        # `_padding` decides whether the rule sees the entries of NaN that fill the table of heard prices
-        self._padding = Padding(self._rule, warns=self.issues_warnings)
         first_prices = np.array([float(np.mean(worths)) for worths in self.endowments.worths])
         self.search: PriceSearch = PriceSearch(
-            self.endowments.buys, price_range, self._rule, forwarding, first_prices, self._padding
+            self.endowments.buys, price_range, self._rule, forwarding, first_prices
         )
 
     def _prepare_ledger(self) -> None:
@@ -465,9 +462,6 @@ class Settlement(DealingModel[SettlementScenario]):
         for node, buys in enumerate(self.endowments.buys.tolist()):
             agent_class = Buyer if buys else Seller
             agent_class(self, node)
-
-    def cautions_of_run(self) -> tuple[str, ...]:
-        return (*super().cautions_of_run(), *self._padding.cautions)
 
     def gains(self) -> Values:
         """Return the gain of each trader so far, (n,)."""

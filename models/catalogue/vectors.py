@@ -30,7 +30,6 @@ from ..opinions.batch import Batch
 from ..opinions.finality import has_own_steps
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
-from ..opinions.padding import Padding
 from ..opinions.scenario import AveragingScenario
 from ..opinions.setup import Setting, draw_initial_settings
 from ..opinions.sizes import estimate_run_sizes
@@ -174,7 +173,6 @@ class Vectors(AgreementModel[VectorsScenario]):
             record=self.record,
             joined=True,
             may_be_disturbed=has_own_steps(type(self)),
-            padding=Padding(rule, warns=self.issues_warnings),
         )
 
     def _predict_conservation_of_mean(self) -> bool | None:
@@ -266,9 +264,6 @@ class Vectors(AgreementModel[VectorsScenario]):
             widest_axis = max(open_axes, key=self._batch.measure_honest_opinion_range)
             agreement, *_ = by_axis[widest_axis]
         return [agreement, *others]
-
-    def cautions_of_run(self) -> tuple[str, ...]:
-        return self._batch.opinions.padding.cautions
 
     def outcome(self) -> dict[str, Any]:
         outcomes = [self._batch.outcome(axis) for axis in self._axes]

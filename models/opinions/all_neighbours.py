@@ -7,11 +7,11 @@ import numpy as np
 
 from ...agents.opinions.rules import Coordinates, Rule
 from ...core.array_types import Indices, Values
+from ...core.parameters import has_own_code
 from .equal_weights import EqualWeights, Weights
 from .isolation import mark_isolated_parties, update_isolated_parties
 from .layout import Layout
 from .neighbourhoods import Crowd, LinksByDegree, Neighbourhoods
-from .padding import Padding
 from .replacements import Replacements
 
 __all__ = ["AllNeighbours"]
@@ -39,10 +39,8 @@ class AllNeighbours:
         replaced: Replacements,
         complete: Sequence[int],
         joined: bool,
-        padding: Padding | None = None,
     ) -> None:
         self._rule = rule
-        self._padding = padding or Padding(rule)
         self._layout = layout
         self._complete = complete
         self._orders: dict[int, Indices] = {}  # the parties of complete runs in the order of their opinions
@@ -134,12 +132,14 @@ class AllNeighbours:
     def _apply_rule_to_listeners(self, before: Values, said: Values, extras: Mapping[str, Values]) -> Values:
         """Return the state in which all parties with neighbours have applied the rule."""
         links = self._neighbourhoods
-        if self._padding.is_used or not isinstance(links, Neighbourhoods) or links.is_regular:
-            return self._apply_rule_to_buckets(before, said, extras)
-        return self._padding.update_opinions(
-            partial(self._apply_rule_by_degree, links.by_degree, before, said, extras),
-            partial(self._apply_rule_to_buckets, before, said, extras),
-        )
+        if self._may_count_padding and isinstance(links, Neighbourhoods) and not links.is_regular:
+            return self._apply_rule_by_degree(links.by_degree, before, said, extras)
+        return self._apply_rule_to_buckets(before, said, extras)
+
+    @cached_property
+    def _may_count_padding(self) -> bool:
+        """Whether the rule is a user's. Only the built-in rules are known to ignore further entries of NaN."""
+        return has_own_code(self._rule)
 
     def _apply_rule_by_degree(
         self, links: LinksByDegree, before: Values, said: Values, extras: Mapping[str, Values]

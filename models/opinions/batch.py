@@ -36,7 +36,6 @@ from .engine import Lies, Opinions
 from .equal_weights import EqualWeights
 from .judge import Account
 from .monitor import CONSERVED, Monitor
-from .padding import Padding
 from .setup import Setting
 from .stretch import Stretch
 
@@ -68,7 +67,7 @@ class Batch:
 
     Parameters
     ----------
-    settings, rule, conduct, padding
+    settings, rule, conduct
         See `Opinions`.
     tolerance
         Largest range of honest opinions that counts as agreement.
@@ -101,7 +100,6 @@ class Batch:
         joined: bool = False,
         engine: Opinions | None = None,
         may_be_disturbed: bool = False,
-        padding: Padding | None = None,
     ) -> None:
         self._settings = list(settings)
         self._rule = rule
@@ -112,7 +110,7 @@ class Batch:
         self._joined = joined
 
         self.clock = 0
-        self.opinions = engine or Opinions(settings, rule, conduct, joined=joined, padding=padding)
+        self.opinions = engine or Opinions(settings, rule, conduct, joined=joined)
         self._endings = Endings(
             self.opinions, rule, conduct, self._tolerance, may_be_disturbed=may_be_disturbed
         )

@@ -79,8 +79,15 @@ class DegreeGroups:
             heard_here = heard[of_links].reshape(degree, size, *heard.shape[1:])
             weights_here = weights[of_links].reshape(degree, size, *weights.shape[1:])
             more = {name: values[self._hearers[of_hearers]] for name, values in extras.items()}
+            try:
+                opinions = update(own[of_hearers], heard_here, weights_here, **more)
+            except (IndexError, ValueError) as error:  # the usual errors if an array is shorter than expected
+                error.args = (
+                    f"{error}; the rule failed with len(heard)={degree}, and must work with any number of neighbours",
+                )
+                raise
             # the slice fails for a single number, which a rule returns if it forgets `axis=0`
-            moved[of_hearers] = update(own[of_hearers], heard_here, weights_here, **more)[:size]
+            moved[of_hearers] = opinions[:size]
 
         after = before.copy()
         after[self._nodes] = moved.take(self._places_of_nodes, axis=0)

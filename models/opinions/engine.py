@@ -43,7 +43,6 @@ from .all_neighbours import AllNeighbours
 from .averages import Averages
 from .layout import Layout
 from .odds import Odds
-from .padding import Padding
 from .pending_faults import PendingFaults
 from .random_contacts import RandomContacts
 from .replacements import Replacements
@@ -90,11 +89,9 @@ class Opinions:
         conduct: Conduct,
         *,
         joined: bool = False,
-        padding: Padding | None = None,
     ) -> None:
         self._settings = list(settings)
         self._rule = rule
-        self.padding = padding or Padding(rule)
         self._conduct = conduct.under(str(rule)) if conduct.needs_briefing else conduct
         self._quote_pattern = self._conduct._find_quote_pattern()
         self.is_joined = joined
@@ -167,9 +164,7 @@ class Opinions:
         if rule.contact is Contact.ALL and rule.is_linear:
             self._averages = Averages(layout, matrices, replaced)
         elif rule.contact is Contact.ALL:
-            self._neighbours = AllNeighbours(
-                rule, layout, matrices, replaced, self._complete, self.is_joined, self.padding
-            )
+            self._neighbours = AllNeighbours(rule, layout, matrices, replaced, self._complete, self.is_joined)
 
         # a random rule that hears all neighbours needs the contacts too, but only for `are_absorbed`
         self._contacts: RandomContacts | None = None

@@ -24,7 +24,6 @@ from ...core.errors import InputError
 from ..records import Detail
 from .batch import Batch
 from .engine import Opinions
-from .padding import Padding
 from .setup import Setting
 
 if TYPE_CHECKING:
@@ -67,7 +66,6 @@ class _Engine(Opinions):
         settings: Sequence[Setting],
         rule: Rule,
         conduct: Conduct,
-        padding: Padding | None,
     ) -> None:
         self._stage = stage
         self.ahead: list[list[float]] = []  # the states after the last one that has statistics
@@ -75,7 +73,7 @@ class _Engine(Opinions):
         # an agent with memory can move again after any time at rest
         self.settles = all(kind.settles for kind in stage.classes) or stage.has_fixed_steps
         self.has_new_quotes = False
-        super().__init__(settings, rule, conduct, padding=padding)
+        super().__init__(settings, rule, conduct)
 
         # a traitor with a step of its own can lie by choosing its opinion
         honest_classes: Iterable[Any] = rule.classes if isinstance(rule, Agents) else ()
@@ -221,11 +219,9 @@ class SteppedRun(Batch):
         settings: Sequence[Setting],
         rule: Rule,
         conduct: Conduct,
-        *,
-        padding: Padding | None = None,
         **options: Any,
     ) -> None:
-        engine = _Engine(stage, settings, rule, conduct, padding)
+        engine = _Engine(stage, settings, rule, conduct)
         super().__init__(settings, rule, conduct, engine=engine, **options)
         self._stage = stage
 

@@ -10,7 +10,7 @@ from ...agents.opinions.rules import Coordinates, Rule
 from ...core.array_types import Indices, Values
 from ..deals.quotes import Quotes, average_quotes
 from ..networks.network import Network
-from ..opinions.padding import NeighbourTable, Padding
+from ..opinions.neighbour_table import NeighbourTable
 from .private_losses import PrivateLosses
 
 __all__ = ["Exchange"]
@@ -35,8 +35,6 @@ class Exchange:
         honest parties.
     luck
         Random generator of the traitors.
-    padding
-        The padding of this run's rule; by default, one that issues no warning.
 
     Attributes
     ----------
@@ -55,7 +53,6 @@ class Exchange:
         traitors: Indices,
         conduct: Conduct,
         luck: np.random.Generator,
-        padding: Padding | None = None,
     ) -> None:
         self.gradient, self.minimum = losses.gradient, losses.minimum
         self.messages = 0
@@ -63,7 +60,7 @@ class Exchange:
         self._links, self._rule, self._matrix = len(network.indices), rule, matrix
         self._honest = np.setdiff1d(np.arange(network.n), traitors)
         self._quotes = Quotes(network, traitors, conduct, (0.0, 0.0), luck)
-        self._table = NeighbourTable(rule, self._quotes.silent, padding or Padding(rule))
+        self._table = NeighbourTable(rule, self._quotes.silent)
         self.influence: Values = 1 - matrix.diagonal()[:, None]
         # in the order of network.indices; an old csr_matrix returns the same type in all versions of scipy
         self._given = np.asarray(csr_matrix(matrix)[network.rows, network.indices]).ravel()

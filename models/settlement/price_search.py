@@ -29,7 +29,7 @@ from ...agents.opinions.resilient import ResilientRule
 from ...agents.opinions.rules import Rule
 from ...core.array_types import Flags, Values
 from ..deals.quotes import average_quotes
-from ..opinions.padding import NeighbourTable, Padding
+from ..opinions.neighbour_table import NeighbourTable
 from .forwarding import Forwarding
 
 __all__ = ["ROUNDS", "PriceSearch", "ignored", "tolerated"]
@@ -52,7 +52,7 @@ class PriceSearch:
     """Traders that search for the price at which supply meets demand.
 
     `ends` has the lowest and the highest permitted price. `opening` has the price that each trader expects before it
-    hears any bid. All prices have the same weight in the rule. By default, the `padding` issues no warning.
+    hears any bid. All prices have the same weight in the rule.
 
     Attributes
     ----------
@@ -77,7 +77,6 @@ class PriceSearch:
         rule: Rule,
         forwarding: Forwarding,
         opening: Values,
-        padding: Padding | None = None,
     ) -> None:
         self._buys = buys
         self._price_range = ends
@@ -86,7 +85,7 @@ class PriceSearch:
         self._forwarding = forwarding
         # `_table` applies the rule for all traders at once. Each trader hears all others, with the weight 1/n.
         is_self = np.eye(len(buys), dtype=np.bool_)
-        self._table = NeighbourTable(rule, is_self, padding or Padding(rule))
+        self._table = NeighbourTable(rule, is_self)
         self._weights = (1 - np.eye(len(buys))) / len(buys)
         self._opening = opening
 

@@ -25,7 +25,6 @@ from .test_figures import FACTORS, SHOWN, in_memory, marks
 from .test_measures import _POINTS, _sweep
 
 pytestmark = [
-    pytest.mark.filterwarnings("ignore:weights=.* has no effect:FutureWarning"),
     pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning"),
 ]
 

@@ -14,7 +14,6 @@ from accord.models.networks.topologies import topologies
 
 pytestmark = pytest.mark.filterwarnings(
     "ignore::accord.core.errors.NoEffectWarning",
-    "ignore:.*has no effect:FutureWarning",
     "ignore:.*the negotiators closed no deal",
 )
 

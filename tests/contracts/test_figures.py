@@ -24,9 +24,6 @@ from accord.models.catalogue import models
 from matplotlib.collections import LineCollection, PathCollection, QuadMesh
 from matplotlib.figure import Figure as Page
 
-# a settlement accepts the weights of earlier versions with a warning
-pytestmark = pytest.mark.filterwarnings("ignore:weights=.* has no effect:FutureWarning")
-
 TRAITORS = {"traitors": (1, 2), "placement": ("first", "last")}
 MESSAGES = {
     "traitors": (1, 2),

@@ -23,9 +23,6 @@ from accord.analysis.statistics.summary_tables import list_key_columns
 from accord.core.errors import InputError
 from accord.models import models
 
-# a settlement accepts the weights of earlier versions with a warning
-pytestmark = pytest.mark.filterwarnings("ignore:weights=.* has no effect:FutureWarning")
-
 _SEALED = "chatterjee-samuelson"
 _UNITS = "given(units=[[0.01, 2, 0, 0, 900], [0.02, 1, 0, 0, 900], [0.03, 1, 0, 0, 900]], demand=850)"
 

@@ -8,7 +8,6 @@ import numpy as np
 import pytest
 from accord import sweep
 from accord.agents.opinions.rules import Rule, rules
-from accord.core.errors import SettingWarning
 from accord.models import Averaging, models
 from accord.models.networks.topologies import topologies
 from accord.models.seeds import Seed
@@ -44,22 +43,10 @@ class Census(Rule):
 
 
 class Third(Rule):
-    """Move a little towards the third neighbour, if there is one."""
+    """Move a little towards the third neighbour."""
 
     def __call__(self, own, heard, weights):
         return own + 0.3 * np.nan_to_num(heard[2] - own)
-
-
-class CarefulThird(Third):
-    def __call__(self, own, heard, weights):
-        return super().__call__(own, heard, weights) if len(heard) > 2 else own
-
-
-class CountingThird(Third):
-    """Show the padding in the opinions."""
-
-    def __call__(self, own, heard, weights):
-        return super().__call__(own, heard, weights) + 0.01 * len(heard)
 
 
 def copy_as_own_rule(name, calls):
@@ -141,39 +128,18 @@ def test_the_number_of_entries_is_the_degree_alone_and_in_a_batch(network):
 
 
 @pytest.mark.parametrize("model", sorted(set(MODELS) - HEARING_EVERYBODY))
-def test_a_rule_that_needs_padding_gets_it_with_one_warning(model):
-    expected = list_numbers_of_parties(run_model(model, rule=CarefulThird()))
-    for _ in range(2):  # the first run changes nothing for the second
-        with pytest.warns(SettingWarning, match="raised IndexError .* entries of NaN") as warned:
-            padded = run_model(model, rule=Third())
-        assert [warning.message.args[0] for warning in warned] == list(padded.recorded().cautions)
-        assert len(warned) == 1
-        assert np.array_equal(list_numbers_of_parties(padded), expected, equal_nan=True)
+def test_the_error_of_a_rule_names_the_number_of_neighbours(model):
+    with pytest.raises(IndexError, match=r"index 2 .* len\(heard\)=2, and must work with any number"):
+        run_model(model, rule=Third())
 
 
-def test_each_run_of_a_batch_decides_alone_whether_it_needs_padding():
-    scenario = Averaging.Scenario(network="gnm(n=8, m=18)", rule=CountingThird(), max_steps=3)
-    seeds = [Seed(2, replicate) for replicate in range(8)]
-    runs = [run_by_steps(Averaging(scenario, rng=seed)) for seed in seeds]
-    singles = [run.recorded() for run in runs]
-
-    assert Averaging.run_many(scenario, seeds) == singles
-    is_padded = [bool(record.cautions) for record in singles]
-    assert is_padded == [run.network.degrees.min() < 3 for run in runs]
-    assert set(is_padded) == {False, True}
-
-
-def test_a_sweep_warns_once_of_the_padding():
-    with pytest.warns(SettingWarning, match="entries of NaN") as warned:
-        result = sweep(
-            "averaging", {"rule": [Third()]}, network=NETWORK, max_steps=2, replicates=3, seed=1, workers=1
-        )
-    assert (len(warned), result.counts) == (1, {"ok": 3})
-
-
-def test_a_rule_that_also_fails_with_padding_shows_its_own_error():
-    with pytest.raises(IndexError, match="index 2"):
-        Averaging(network="star(n=5)", rule=Third(), rng=1).run()
+def test_a_sweep_loses_only_the_runs_in_which_a_rule_fails():
+    networks = ["gnm(n=7, m=20)", "star(n=5)"]
+    result = sweep(
+        "averaging", {"network": networks}, rule=Third(), max_steps=2, replicates=2, seed=1, workers=1
+    )
+    assert result.runs["status"].tolist() == ["ok", "ok", "failed", "failed"]
+    assert "len(heard)=1" in result.runs["error"].iloc[2]
 
 
 @pytest.mark.filterwarnings("ignore:dispatch cannot converge")

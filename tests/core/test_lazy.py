@@ -12,7 +12,7 @@ import pytest
 from accord.core.lazy import public_names
 
 ROOT = Path(accord.__file__).parent
-FOLDERS = "core", "agents", "models", "experiments", "analysis", "commands", "compat"
+FOLDERS = "core", "agents", "models", "experiments", "analysis", "commands"
 PACKAGES = ["accord"] + [
     ".".join(("accord", *file.relative_to(ROOT).parts[:-1]))
     for folder in FOLDERS

@@ -28,6 +28,7 @@ def test_the_same_share_of_servers_as_of_traders_lies(servers: int, traitors: in
         ({"faulty_servers": 4}, "must be less than servers=4"),
         ({"rule": "voter"}, "random neighbours"),
         ({"traitors": 23}, "traitors <= 22"),
+        ({"weights": "uniform"}, "unknown settlement parameter 'weights'"),
         ({"protocol": "bracha"}, "not for this model; use one of"),
         ({"traitors": 1, "conduct": "forging"}, "makes no deals"),
     ],
@@ -35,11 +36,6 @@ def test_the_same_share_of_servers_as_of_traders_lies(servers: int, traitors: in
 def test_invalid_input_is_rejected_before_the_run(parameters: Any, reason: str) -> None:
     with pytest.raises(InputError, match=reason):
         SettlementScenario(**parameters)
-
-
-def test_weights_from_earlier_versions_are_accepted_with_a_warning() -> None:
-    with pytest.warns(FutureWarning, match="weights=uniform has no effect"):
-        SettlementScenario(weights="uniform")
 
 
 @pytest.mark.parametrize(

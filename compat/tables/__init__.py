@@ -1,1 +1,0 @@
-"""The released names of each layer, by the current path of their module."""

@@ -1,0 +1,55 @@
+"""The modules that pickles name, but that no longer exist.
+
+pickle finds a module in `sys.modules` once it has imported the module's package. The stand-ins there import nothing
+until a class is asked for.
+"""
+
+import sys
+from importlib import import_module
+from types import ModuleType
+from typing import Any
+
+__all__ = ["MOVED", "Padding", "add_moved_modules"]
+
+MOVED = {
+    # up to 0.11.0
+    "mesa_model.copying": "society.copying",
+    "mesa_model.declared_topic": "society.declared_topic",
+    "mesa_model.guessed_topic": "society.guessed_topic",
+    "mesa_model.honest_values": "society.honest_values",
+    "mesa_model.says": "society.says",
+    "mesa_model.server_room": "society.server_room",
+    "mesa_model.society": "society.society",
+    "mesa_model.society_channel": "society.channel",
+    "mesa_model.society_run": "society.run",
+    "mesa_model.society_scenario": "society.scenario",
+    "mesa_model.society_state": "society.state",
+    "mesa_model.topic": "society.topic",
+    "mesa_model.undeclared_topics": "society.undeclared_topics",
+    # up to 0.14.0
+    "opinions.padding": "opinions.neighbour_table",
+}
+"""Today's module for each former one. Both paths omit the leading ``accord.models``."""
+
+
+class Padding:
+    """Takes the state of the former class with this name, which nothing reads."""
+
+
+class _MovedModule(ModuleType):
+    """The stand-in for a former module."""
+
+    def __getattr__(self, name: str) -> Any:
+        # Tools search all modules for `__file__` or for a function, and this must not import anything.
+        if not name.lstrip("_")[:1].isupper():
+            raise AttributeError(f"module {self.__name__!r} has no attribute {name!r}")
+        path = MOVED[self.__name__.removeprefix("accord.models.")]
+        return getattr(import_module(f"accord.models.{path}"), name)
+
+
+def add_moved_modules() -> None:
+    """Put a stand-in for each former module into `sys.modules`."""
+    for path in MOVED:
+        name = f"accord.models.{path}"
+        sys.modules[name] = _MovedModule(name)
+    vars(sys.modules["accord.models.opinions.padding"])["Padding"] = Padding
