@@ -23,9 +23,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.opinions.rules import Contact, Rule, rules
 from ...agents.optimisation.algorithms import Algorithm, State, algorithms
 from ...agents.optimisation.losses import Loss, losses
-from ...core.cautions import Caution
 from ...core.errors import InputError
-from ...core.parameters import get_public_name
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, Theory
 from ..limits import HEARD, PRODUCTS, Sizes
@@ -122,17 +120,6 @@ class OptimisationScenario(PartyScenario):
     def _describe_use_of_link_weights(self) -> str:
         return "" if self.weights.reads_link_weights else "weights not used"
 
-    def idle_settings(self) -> list[str]:
-        """Return a sentence if the rule expects random neighbours. Earlier versions accepted such rules."""
-        if self.rule.contact is Contact.ALL:
-            return super().idle_settings()
-        instead = "all neighbours" if self.rule.contact is Contact.PUSH else "its first neighbour"
-        sentence = (
-            f"rule={get_public_name(type(self.rule))} chooses no random neighbours in optimisation, so a party "
-            f"always hears {instead}; use one of {', '.join(self.choices('rule'))}"
-        )
-        return [*super().idle_settings(), Caution.idle("rule", sentence)]
-
     def limited_sizes(self) -> Sizes:
         nodes, edges = count_nodes_and_edges(self.network)
         rows, coefficients = self.data.shape(int(nodes))
@@ -142,7 +129,7 @@ class OptimisationScenario(PartyScenario):
     def _fits(self) -> "OptimisationScenario":
         """Check all parameters that do not depend on random numbers."""
         self.conduct.check(opinions=True)
-        if self.rule.requires() or self.rule.contact is Contact.CHAIN:
+        if self.rule.requires() or self.rule.contact is not Contact.ALL:
             raise InputError(
                 f"rule={self.rule} needs random neighbours, random numbers or earlier opinions, which optimisation "
                 f"does not have; use one of {', '.join(self.choices('rule'))}"

@@ -197,8 +197,8 @@ class AveragingScenario(PartyScenario):
 
     def _check_contacts(self, fixed: Network | None) -> None:
         """Raise InputError if the rule's meetings do not fit the network, which is None if it is random."""
-        # released versions accepted ignored weights under random delays, so `idle_settings` only warns of those
-        if fixed is not None and not self.network.is_random and self._ignores_link_weights():
+        ignores_link_weights = self.rule.contact is not Contact.ALL and not self.rule.uses_weights
+        if ignores_link_weights and fixed is not None and fixed.edge_weights is not None:
             raise InputError(
                 f"rule={self.rule} gives all neighbours the same probability, but the links of {fixed.name} have "
                 f"weights; {_WEIGHTS_ADVICE}"
@@ -209,13 +209,6 @@ class AveragingScenario(PartyScenario):
                 f"rule={self.rule} divides all parties into groups, in which everybody hears everybody; use a complete "
                 f"network, such as network='complete(n={99 if fixed is None else fixed.n})'"
             )
-
-    def _ignores_link_weights(self) -> bool:
-        """Return whether the rule picks all neighbours with the same probability although the links have weights."""
-        if self.rule.contact is Contact.ALL or self.rule.uses_weights:
-            return False
-        fixed = self._build_fixed_links()
-        return fixed is not None and fixed.edge_weights is not None
 
     def _check_pairs(self, fixed: Network | None, *, has_matrix: bool) -> None:
         """Raise InputError unless all neighbours in a directed network hear each other. It is None if it is random."""
@@ -289,15 +282,6 @@ class AveragingScenario(PartyScenario):
         sentences = super().idle_settings()
         if self.rule.has_groups:
             sentences += self._describe_links_that_groups_ignore()
-        if self._ignores_link_weights():
-            sentences.append(
-                Finding(
-                    f"the weights of the links have no effect, because rule={self.rule} gives all neighbours the same "
-                    f"probability; {_WEIGHTS_ADVICE}",
-                    plain="the weights of the links have no effect on a rule that gives all neighbours the same "
-                    "probability",
-                )
-            )
         if any(inner.high for inner in list_delay_wrappers(self.network)[1:]):
             sentences.append(
                 Finding(

@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 from accord.analysis.theory.optimisation import gradient_descent_limit
-from accord.core.errors import InputError, NoEffectWarning
+from accord.core.errors import InputError
 from accord.models import Optimisation
 
 # party i has the loss (x - i)² / 2 on Petersen's graph, with W = I - L / 4, whose smallest eigenvalue is -1/4
@@ -149,22 +149,13 @@ def test_larger_networks_have_the_same_smallest_eigenvalue_by_both_methods(
     assert optimisation.smallest_eigenvalue(matrix) == pytest.approx(dense, abs=1e-9)
 
 
-@pytest.mark.parametrize("rule", ["friedkin-johnsen", "galam", "momentum", "q-voter", "sznajd"])
+@pytest.mark.parametrize(
+    "rule", ["friedkin-johnsen", "galam", "momentum", "push-sum", "q-voter", "sznajd", "voter"]
+)
 def test_rules_that_need_more_than_the_estimates_are_refused(rule: str) -> None:
     assert rule not in Optimisation.Scenario.choices("rule")
     with pytest.raises(InputError, match=f"rule={rule} needs .*; use one of geometric-median, "):
         Optimisation(rule=rule)
-
-
-@pytest.mark.parametrize(
-    ("rule", "heard"), [("voter", "its first neighbour"), ("push-sum", "all neighbours")]
-)
-def test_rules_with_random_neighbours_say_whom_parties_hear(rule: str, heard: str) -> None:
-    assert rule not in Optimisation.Scenario.choices("rule")
-    with pytest.warns(
-        NoEffectWarning, match=f"rule={rule} chooses no random neighbours.* hears {heard}; use"
-    ):
-        Optimisation(rule=rule, max_steps=2, rng=1).run()
 
 
 def test_the_geometric_median_combines_the_vectors_of_neighbours() -> None:

@@ -157,7 +157,6 @@ def test_valid_calls_run_without_a_warning(settings):
 @pytest.mark.parametrize(
     ("network", "rule", "finding"),
     [
-        (Delayed(of=WEIGHTED), "push-sum", "weights of the links"),
         ("failing(of=complete(n=6))", "galam(shared=true)", "failed or inactive links"),
         ("switching(of=delayed(of=complete(n=6)))", "galam(shared=true)", "failed or inactive links"),
         ("failing(of=delayed(of=delayed(of=ring(n=5))))", "linear", "inner delays"),
@@ -166,3 +165,8 @@ def test_valid_calls_run_without_a_warning(settings):
 def test_ignored_properties_of_links_cause_a_warning(network, rule, finding):
     with pytest.warns(NoEffectWarning, match=finding):
         Averaging(network=network, rule=rule, max_steps=1, rng=1).run()
+
+
+def test_a_rule_that_would_ignore_the_weights_of_delayed_links_is_refused():
+    with pytest.raises(InputError, match="gives all neighbours the same probability, but the links"):
+        Averaging(network=Delayed(of=WEIGHTED), rule="push-sum")
