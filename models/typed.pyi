@@ -386,7 +386,7 @@ class Disks(_Disks):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the faulty servers
             placement: placement of the traitors in the network
-            f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers, which was the default in earlier versions
+            f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers
             channel: delays and faults of the network
             scheduler: order in which pending events happen
             pace: length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds
@@ -1084,7 +1084,7 @@ class Registers(_Registers):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the faulty servers
             placement: placement of the traitors in the network
-            f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers, which was the default in earlier versions
+            f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers
             channel: delays and faults of the network
             scheduler: order in which pending events happen
             pace: length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds
@@ -1210,7 +1210,7 @@ class Servers(_Servers):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the faulty servers
             placement: placement of the traitors in the network
-            f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers, which was the default in earlier versions
+            f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers
             channel: delays and faults of the network
             scheduler: order in which pending events happen
             pace: length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds

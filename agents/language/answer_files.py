@@ -48,7 +48,7 @@ EDITION: Final = "edition"
 INVALID: Final = "invalid"
 """The key that marks an answer as invalid whatever its text, because it was cut off or the server rejected it.
 
-Up to version 0.13.0, cut answers did not get this mark. Their text still decides, so that their runs repeat.
+If a recorded answer was cut off but lacks this mark, its text decides, so that its run repeats.
 """
 _KEY_LENGTH: Final = 64  # hexadecimal digits in the checksum of a request, with which each record begins
 _SINGLE_FILE_NAME: Final = re.compile(r"[0-9a-f]{64}\.txt")  # the name of a file with a single record

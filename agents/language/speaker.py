@@ -141,7 +141,7 @@ class Speaker(Parameters):
     def canonical(self) -> dict[str, Any]:
         """Return the parameters as plain JSON values, with the checksum of a user's file of prompts.
 
-        Unused settings of requests are left out, because earlier versions did not have them.
+        Unused settings of requests are left out, so that they do not change the identity of a stored sweep.
         """
         parameters = dict(super().canonical())
         for name in _REQUEST_SETTINGS:
@@ -155,7 +155,7 @@ class Speaker(Parameters):
 
     @property
     def wording(self) -> Prompts:
-        """The set of prompts. Without a choice, it depends on the records, so that those of earlier versions apply."""
+        """The set of prompts. Without a choice, it depends on the records, so that their answers are found."""
         # `current()` returns the recorded answers. Their edition, from 1 to 3, is the number of the set of prompts
         # with which they began. An answer is found only if the same prompt is used again. Answers of edition 1 do not
         # name their set, so the name stays empty.

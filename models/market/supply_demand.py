@@ -207,7 +207,7 @@ class Schedules:
         """SHA-256 of all parameters, in hexadecimal digits."""
         content = (self.values, self.costs, float(self.low), float(self.high), self.name, self.labels)
         shocks = tuple((period, shock.digest) for period, shock in self.shocks)
-        # empty fields are left out, so that results folders of earlier versions have the same digest
+        # empty fields are left out, as in the digests that results folders have stored
         return sha256(repr((*content, *filter(None, (self.signals, shocks)))).encode()).hexdigest()
 
     @property

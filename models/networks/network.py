@@ -659,7 +659,7 @@ class Network:
         for array in (self.indptr, self.indices, self.edge_weights):
             content.update(b"-" if array is None else np.ascontiguousarray(array).tobytes())
         content.update(json.dumps(None if self.labels is None else list(self.labels)).encode())
-        if self.directed:  # undirected networks keep the digests that older versions of accord stored
+        if self.directed:  # the stored digests of undirected networks have no mark
             content.update(b"directed")
         return content.hexdigest()
 

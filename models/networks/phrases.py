@@ -6,7 +6,7 @@ MATRIX_WEIGHTS = "weights from the matrix"
 """The note on a weighted matrix. It also shows that the numbers of the nodes may not be ids."""
 
 ONE_WAY_LINKS = "needs neighbours that hear each other"
-"""The reason why a rule for pairs is refused on arcs. It also identifies old folders with such runs."""
+"""The reason why a rule for pairs is refused on arcs."""
 
 
 def count(number: int, noun: str) -> str:

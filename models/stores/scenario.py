@@ -48,7 +48,7 @@ class StoreScenario(MessageScenario):
         title="Configured fault threshold f",
         description="number of faulty servers that the protocol is configured to tolerate; None: for ledgers and "
         "registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; "
-        "traitors: always the number of faulty servers, which was the default in earlier versions",
+        "traitors: always the number of faulty servers",
     )
     clients: int = Field(2, ge=1, le=10_000, title="Number of clients", description="number of clients")
     liars: int = Field(

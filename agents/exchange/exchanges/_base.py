@@ -42,7 +42,7 @@ class TradingPairs:
     luck: Values
 
 
-Meeting = TradingPairs  # the name in earlier versions
+Meeting = TradingPairs  # the API has both names
 
 
 class ExchangeRule(Parameters, ABC):

@@ -78,7 +78,7 @@ class File(Domain):
     def canonical(self) -> dict[str, Any]:
         """Return the parameters, and the checksums of the files' current content.
 
-        Unused parameters that folders of earlier versions do not have are left out.
+        Unused reservation values are left out, as in the identities of stored sweeps.
         """
         unused = {name for name in ("reservation", "reservation_of") if getattr(self, name) is None}
         used = {name: value for name, value in super().canonical().items() if name not in unused}

@@ -38,5 +38,5 @@ class Drawn(Valuation):
         return str(self)
 
     def canonical(self) -> dict[str, Any]:
-        """Leave out `redraw=false`, so that results folders of earlier versions keep their identity."""
+        """Leave out `redraw=false`, as in the identities of stored sweeps."""
         return {name: value for name, value in super().canonical().items() if name != "redraw" or value}

@@ -134,7 +134,7 @@ class Trust(Scheme):
         return weights
 
     def canonical(self) -> dict[str, Any]:
-        """Return all parameters. `sheet` and `where` count only if they are used, because old folders lack them."""
+        """Return all parameters. `sheet` and `where` count only if they are used, as in stored identities."""
         unused = {name for name in ("sheet", "where") if getattr(self, name) is None}
         used = {name: value for name, value in super().canonical().items() if name not in unused}
         return {**used, "sha256": None if self.path is None else digest(self.path)}

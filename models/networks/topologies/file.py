@@ -96,7 +96,7 @@ class File(Topology):
             return held_connected(network, self.connected, reverse=self.reverse, undirected=self.undirected)
 
     def canonical(self) -> dict[str, Any]:
-        """Return all parameters, except the unused ones that folders of earlier versions do not have."""
+        """Return all parameters, except the unused ones that the identities of stored sweeps leave out."""
         unused = {name for name in (*_OF_TABLES, "encoding") if getattr(self, name) is None}
         used = {name: value for name, value in super().canonical().items() if name not in unused}
         return {**used, "sha256": digest(self.path)}
