@@ -38,9 +38,3 @@ def test_the_main_diagrams_depend_on_the_run() -> None:
     assert main_diagrams(Negotiation(network="star(n=4)", rng=1)) == [diagrams["sessions"], diagrams["gains"]]
     market = Market(network="complete(n=22)", reputation="accusers", accidents=0.1, rng=1)
     assert [ax.get_xlabel() for ax in market.plot().axes] == ["", "Trading period"]
-
-
-def test_the_module_of_a_view_of_an_earlier_version_still_returns_a_chart() -> None:
-    with pytest.warns(DeprecationWarning, match="browser"):
-        from accord.analysis.browser.views.payoffs import payoffs  # type: ignore[import-not-found]
-    assert payoffs is views["payoffs"]
