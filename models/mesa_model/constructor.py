@@ -117,17 +117,6 @@ class Constructor:
             model = self.kind(**arguments)
         return model, simulator, seeding
 
-    def depends_on_default_scenario(self, given: Collection[str]) -> bool:
-        """Return whether the default scenario in the signature changes a run with the `given` parameters."""
-        # The question is whether a run differs from that of earlier versions of accord. They ignored this default,
-        # unless it was the only sign of the scenario's class.
-        if self._default_scenario is None or self.infers_scenario:
-            return False
-        given_fields = {name for name in given if self._belongs_to_scenario(name)}
-        supplies_values = bool(self._changed_defaults.keys() - given_fields)
-        has_other_class = type(self._default_scenario) is not self.scenario
-        return supplies_values or has_other_class
-
     def list_ignored_fallbacks(self, given: Collection[str]) -> list[str]:
         """Return the fields that code such as ``scenario or Harvest(n=500)`` sets in vain, unless they are `given`."""
         # accord always passes a scenario, so the part after `or` never runs.

@@ -37,11 +37,6 @@ class Contact(StrEnum):
     """All parties speak at the same time, each to itself and to one random party that hears it. A party moves to the
     weighted mean of what it hears. The weight of an opinion is half of the speaker's mass."""
 
-    @property
-    def is_sequential(self) -> bool:
-        """Whether parties update one after another, so that an opinion can change several times in a step."""
-        return self in (Contact.ONE, Contact.CHAIN, Contact.PAIR, Contact.BROADCAST)
-
 
 class Coordinates(StrEnum):
     """How a rule treats opinions that are vectors."""
