@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from types import NoneType, UnionType
 from typing import Annotated, Any, Literal, Union, get_args, get_origin
 
-from pydantic import AfterValidator, Field, WithJsonSchema
+from pydantic import AfterValidator, ConfigDict, Field, TypeAdapter, WithJsonSchema
 from pydantic.fields import FieldInfo
 
 __all__ = [
@@ -17,6 +17,7 @@ __all__ = [
     "form",
     "index_names",
     "list_entry_names",
+    "validate_value",
 ]
 
 BOUNDS = {"ge": "at least", "gt": "greater than", "le": "at most", "lt": "less than"}
@@ -86,6 +87,14 @@ def list_entry_names(info: FieldInfo) -> tuple[str, ...]:
         if isinstance(annotation, WithJsonSchema) and annotation.json_schema:
             names += annotation.json_schema.get("examples", ())
     return tuple(names)
+
+
+def validate_value(field: FieldInfo, value: Any) -> Any:
+    """Return a value as its field holds it, such as the part for a text."""
+    # pydantic accepts a configuration only if the type is no model, hence the list
+    annotation: Any = field.rebuild_annotation()
+    adapter = TypeAdapter(list[annotation], config=ConfigDict(arbitrary_types_allowed=True))
+    return adapter.validate_python([value])[0]
 
 
 def explained(fields: Mapping[str, FieldInfo]) -> Iterator[tuple[str, str, str]]:

@@ -6,7 +6,7 @@ When you change a default, or add a parameter whose default changes the runs, ra
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from .parameters import Parameters, is_of_accord
+from .parameters import Parameters, list_class_addresses
 
 __all__ = ["FORMER_DEFAULTS", "REVISION", "FormerDefault", "find_former_settings", "list_former_defaults"]
 
@@ -59,8 +59,7 @@ FORMER_DEFAULTS = [
 
 def list_former_defaults(owner: type, revision: int = 0) -> list[FormerDefault]:
     """Return the rows for a class in data of a revision. Of two rows that apply to a parameter, the first counts."""
-    bases = filter(is_of_accord, owner.__mro__)
-    addresses = {f"{base.__module__.removeprefix('accord.')}:{base.__name__}" for base in bases}
+    addresses = list_class_addresses(owner)
     return [row for row in FORMER_DEFAULTS if row.owner in addresses and revision <= row.last_revision]
 
 

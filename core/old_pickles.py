@@ -2,10 +2,8 @@
 
 from typing import Any
 
-from pydantic import ConfigDict, TypeAdapter
-from pydantic.fields import FieldInfo
-
-from .former_defaults import list_former_defaults
+from .fields import validate_value
+from .former_defaults import find_former_settings
 from .parameters import Parameters, collect_fields
 
 __all__ = ["complete_parameters"]
@@ -25,27 +23,15 @@ def complete_parameters(part: Parameters) -> None:
         values.pop(name, None)
 
     missing = {name: field for name, field in fields.items() if name not in values}
-    if not missing:
-        return
-
     stored = {name: _part_to_text(value) for name, value in values.items() if name in fields}
-    rows = list_former_defaults(kind)
+    former = find_former_settings(kind, revision=0, typed=stored)  # a pickle does not name its revision
     for name, field in missing.items():
-        former = next((row for row in rows if row.parameter == name and row.applies(stored)), None)
-        if former is not None:
-            values[name] = _validate_value(field, former.value)
+        if name in former:
+            values[name] = validate_value(field, former[name])
             part.model_fields_set.add(name)
         elif not field.is_required():
-            values[name] = _validate_value(field, field.get_default(call_default_factory=True))
+            values[name] = validate_value(field, field.get_default(call_default_factory=True))
 
 
 def _part_to_text(value: Any) -> Any:
     return str(value) if isinstance(value, Parameters) else value
-
-
-def _validate_value(field: FieldInfo, value: Any) -> Any:
-    """Return a value as its field holds it, such as the part for a text."""
-    # pydantic accepts a configuration only if the type is no model, hence the list
-    annotation: Any = field.rebuild_annotation()
-    adapter = TypeAdapter(list[annotation], config=ConfigDict(arbitrary_types_allowed=True))
-    return adapter.validate_python([value])[0]

@@ -19,8 +19,9 @@ import numpy as np
 from ...core.shell import format_shell_command
 from ...experiments.folders.identities import get_seed_argument
 from ...experiments.folders.restored_levels import restore_factors
+from ...experiments.folders.revisions import has_other_revision, name_first_version
 from ...experiments.user_code.provenance import is_launcher
-from .escaping import format_code, format_code_block
+from .escaping import escape_markdown, format_code, format_code_block
 
 if TYPE_CHECKING:
     from ...experiments.result import Result
@@ -44,6 +45,9 @@ def describe_commands(result: "Result", *, of_question: bool) -> Iterator[str]:
     `of_question` means that the sweep is one step of a larger analysis, such as an attack. A script is then always
     shown, because the sweep alone would not repeat the analysis.
     """
+    if has_other_revision(result.manifest):
+        version = escape_markdown(name_first_version(result.manifest))
+        yield from (f"To get the same runs, use {version}.", "")
     commands = _list_commands(result)
     last_command = commands[-1]
     if _find_subcommand(last_command):

@@ -175,21 +175,19 @@ def judge_properties(runs: pd.DataFrame, *properties: str, fails: Marks | None =
     return Outcome(values, is_share=True, gaps=gaps, bounds=(0, 1))
 
 
-def read_outcome(runs: pd.DataFrame, name: str, *, keep_stored_verdicts: bool = False) -> Outcome:
+def read_outcome(runs: pd.DataFrame, name: str) -> Outcome:
     """Return the result with this name as an `Outcome`.
 
     It can be a column of the runs, one of the `quantities` that accord derives from several columns, or an issue of a
     negotiation, such as "price" for the column `issue_price`.
 
-    With `keep_stored_verdicts`, the agreement of a negotiation without a deal stays inconclusive. Raises InputError if
-    the runs have no such result, or if it has texts.
+    Raises InputError if the runs have no such result, or if it has texts.
 
     >>> runs = pd.DataFrame({"termination": ["held", "inconclusive"], "steps": [3, 9]})
     >>> read_outcome(runs, "steps").gaps["unfinished"].tolist()
     [False, True]
     """
-    may_depend_on_agreement = name in ("agreement", "agreement_held") or name in quantities
-    if may_depend_on_agreement and not keep_stored_verdicts:
+    if name in ("agreement", "agreement_held") or name in quantities:
         # no protocol guarantees a deal, so ending without one is stored as inconclusive; here it counts as "no"
         runs = with_failed_negotiations(runs)
 

@@ -44,9 +44,9 @@ _INTRODUCTION = """\
 # Python API
 
 This page lists all public names by task. A base class lists the methods that your subclass defines.
-`help(accord.sweep)` shows the whole description of a name. Later versions keep these names, their parameters and the
-attributes that the manual describes. All other names are internal and can move. `make generate` writes this page
-from the code.
+`help(accord.sweep)` shows the whole description of a name. The [promise to programs](upgrading.md#two-promises) covers
+these names, their parameters and the attributes that the manual describes. All other names are internal and can move.
+`make generate` writes this page from the code.
 
 All parameters of a model are optional and are given by name. Every model also has the parameters and methods of
 `AgreementModel`. Most parts need no import, because a text stands for them: `rule="w-msr(f=2)"`.

@@ -22,7 +22,7 @@ The commands below that have `--workers 2` can take several minutes.
 """
 # A table is the only grid that GitHub shows. On the site, docs/site/static/manual.css fits its cells to the window.
 COLUMNS = 3
-CARD = """<td width="33%" valign="top"><a id="{anchor}"></a>
+CARD = """<td width="33%" valign="top">
 
 [<img src="{figure}" width="250" class="no-scaled-link" alt="{alt}">]({path})
 
@@ -57,13 +57,9 @@ def gallery() -> str:
     """Return the text of the index."""
     parts = [HEAD]
     for group, names in GROUPS.items():
-        cards = [
-            _write_card(f"studies/{name}.md", _read_command(name), f"accord-run-{name}")
-            for name in names.split()
-        ]
+        cards = [_write_card(f"studies/{name}.md", _read_command(name)) for name in names.split()]
         cards += [
-            _write_card(f"{name}.md", f"python docs/examples/{name}.py", f"example-{name}")
-            for name in EXAMPLES.get(group, [])
+            _write_card(f"{name}.md", f"python docs/examples/{name}.py") for name in EXAMPLES.get(group, [])
         ]
         parts.append(f'## {group}\n\n<table class="gallery">')
         for first in range(0, len(cards), COLUMNS):
@@ -81,9 +77,9 @@ def _read_command(study: str) -> str:
     return command[0]
 
 
-def _write_card(path: str, command: str, anchor: str) -> str:
+def _write_card(path: str, command: str) -> str:
     page = START.match((PAGES.parent / path).read_text(encoding="utf-8"))
     if page is None:
         raise ValueError(f"docs/{path} must begin with a title, a paragraph and a figure")
     fields = page.groupdict() | {"alt": escape(page["alt"])}
-    return CARD.format(path=path, command=command, anchor=anchor, **fields)
+    return CARD.format(path=path, command=command, **fields)

@@ -3,7 +3,7 @@
 import json
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from enum import Enum
 from itertools import chain
@@ -38,6 +38,7 @@ __all__ = [
     "list_possible_levels_of_cell",
     "make_repr_stable",
     "restore_level",
+    "walk_content_parts",
 ]
 
 INFINITIES = {"inf": inf, "-inf": -inf}
@@ -252,6 +253,17 @@ def level_to_json(level: Any, checksum_of: Callable[[Any], str] = compute_object
             # the text of an object can differ between processes, but recorded levels have it
             return make_repr_stable(f"{level} #{compute_object_checksum(level)}")
     return f"{type(level).__name__} #{compute_value_checksum(level)}"
+
+
+def walk_content_parts(content: Any) -> Iterator[dict[str, Any]]:
+    """Yield the content of each part in a result of `level_to_json`."""
+    if isinstance(content, dict):
+        if isinstance(content.get("name"), str):
+            yield content
+        content = [*content.values()]
+    if isinstance(content, list):
+        for item in content:
+            yield from walk_content_parts(item)
 
 
 def make_repr_stable(text: str) -> str:

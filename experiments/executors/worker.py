@@ -28,9 +28,8 @@ def main() -> None:
     The first message to the parent is the text of an error, or a tuple with the names of the user's values that differ.
     """
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent handles Ctrl-C
-    # the parent has shown these warnings about parameters
+    # the parent has shown this warning about parameters
     warnings.filterwarnings("ignore", "dispatch cannot converge", RuntimeWarning)
-    warnings.filterwarnings("ignore", ".* has no effect: ", FutureWarning)
     source, sink = _pipes()
     gc.disable()  # the imports create many objects, which live until the worker ends
     try:

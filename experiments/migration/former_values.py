@@ -5,6 +5,8 @@ from collections.abc import Collection
 from contextlib import suppress
 from typing import Any
 
+import numpy as np
+
 from ...core.errors import InputError
 from ...core.former_defaults import REVISION, find_former_settings, list_former_defaults
 from ...core.parameters import is_of_accord
@@ -64,14 +66,14 @@ class FormerValues:
         return changed
 
     def _find_other_derivations(self, former: dict[str, dict[int, Any]]) -> dict[str, dict[int, Any]]:
-        """Return the further stored values that today's scenarios lack. This tries a point with each level."""
+        """Return the further stored values that today's scenarios lack. Of a large design, this tries a sample."""
         fields = self._owner.model_fields
         names = {*self._settings["shared"], *self._settings["by_point"]} - former.keys()
         stored = {name: self._read_values(name) for name in fields if name in names}
         factors = restore_factors(self._manifest)
-        points = self._design.find_first_points(factors)
+        points = np.random.default_rng(0).permutation(len(self._design))[:_MAX_REBUILT_POINTS].tolist()
         differing = {}
-        for point in points[:: len(points) // _MAX_REBUILT_POINTS + 1]:
+        for point in points:
             places = self._design.find_level_indices(point)
             typed = {factor: levels[places[factor]] for factor, levels in factors.items()}
             typed |= {name: values[point] for name, values in former.items() if point in values}

@@ -4,7 +4,7 @@ If the default of `factor` was 1.1 and is now 1.4, the stored text "misreport" b
 is built, because it can need files or code that are missing.
 """
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from copy import deepcopy
 from typing import Any
@@ -14,6 +14,7 @@ from ...core.errors import InputError
 from ...core.former_defaults import find_former_settings
 from ...core.parameters import Parameters
 from ...core.text_form import split_arguments, split_outside_brackets, text_to_value, written
+from ..designs.level_forms import walk_content_parts
 from ..designs.resolved_settings import PartDefaults, read_plain_defaults
 
 __all__ = ["PartTexts"]
@@ -51,7 +52,7 @@ class PartTexts:
     def complete_content(self, content: Any) -> Any:
         """Return the content of a rewritten level with the values that its text has taken from the table."""
         completed = deepcopy(content)
-        for part in _walk_parts(completed):
+        for part in walk_content_parts(completed):
             added = self._added.get(part["name"], {})
             part.update({field: value for field, value in added.items() if part.get(field) is None})
         return completed
@@ -127,21 +128,12 @@ class PartTexts:
 
 def _read_shared_values(content: Any, name: str) -> dict[str, Any]:
     """Return the values on which all parts with a name agree, without inner parts and the checksums of files."""
-    first, *others = [part for part in _walk_parts(content) if part["name"] == name] or [{}]
+    first, *others = [part for part in walk_content_parts(content) if part["name"] == name] or [{}]
     plain = {
-        field: value for field, value in first.items() if field != "sha256" and not any(_walk_parts(value))
+        field: value
+        for field, value in first.items()
+        if field != "sha256" and not any(walk_content_parts(value))
     }
     return {
         field: value for field, value in plain.items() if all(other.get(field) == value for other in others)
     }
-
-
-def _walk_parts(content: Any) -> Iterator[dict[str, Any]]:
-    """Yield the content of each part in the content of a level."""
-    if isinstance(content, dict):
-        if isinstance(content.get("name"), str):
-            yield content
-        content = [*content.values()]
-    if isinstance(content, list):
-        for item in content:
-            yield from _walk_parts(item)

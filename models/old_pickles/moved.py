@@ -11,21 +11,13 @@ from typing import Any
 
 __all__ = ["MOVED", "Padding", "add_moved_modules"]
 
+_SOCIETY = (
+    "copying declared_topic guessed_topic honest_values says server_room society topic undeclared_topics"
+)
 MOVED = {
     # up to 0.11.0
-    "mesa_model.copying": "society.copying",
-    "mesa_model.declared_topic": "society.declared_topic",
-    "mesa_model.guessed_topic": "society.guessed_topic",
-    "mesa_model.honest_values": "society.honest_values",
-    "mesa_model.says": "society.says",
-    "mesa_model.server_room": "society.server_room",
-    "mesa_model.society": "society.society",
-    "mesa_model.society_channel": "society.channel",
-    "mesa_model.society_run": "society.run",
-    "mesa_model.society_scenario": "society.scenario",
-    "mesa_model.society_state": "society.state",
-    "mesa_model.topic": "society.topic",
-    "mesa_model.undeclared_topics": "society.undeclared_topics",
+    **{f"mesa_model.{name}": f"society.{name}" for name in _SOCIETY.split()},
+    **{f"mesa_model.society_{name}": f"society.{name}" for name in ("channel", "run", "scenario", "state")},
     # up to 0.14.0
     "opinions.padding": "opinions.neighbour_table",
 }

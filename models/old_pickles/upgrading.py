@@ -3,7 +3,7 @@
 from typing import Any
 
 from ...core.errors import InputError
-from ...core.parameters import is_of_accord
+from ...core.parameters import list_class_addresses
 from ...core.user_line import warn_at_user_line
 from ..agreement import AgreementModel
 from .new_state import ADDITIONS
@@ -17,7 +17,7 @@ _REPEAT = "repeat the run with type(model)(model.scenario, rng=model.seed)"
 
 def upgrade_model(model: AgreementModel) -> None:
     """Give a model and its parts today's attributes. Warn if its remaining steps can differ from those of 0.10.0."""
-    parts = [(part, address) for part in _list_parts(model) for address in _list_addresses(type(part))]
+    parts = [(part, address) for part in _list_parts(model) for address in list_class_addresses(type(part))]
     for part, address in parts:
         _rename_attributes(vars(part), RENAMED.get(address, {}))
 
@@ -49,16 +49,10 @@ def _list_parts(model: AgreementModel) -> list[Any]:
             waiting.extend(thing.values())
         elif isinstance(thing, list | tuple):
             waiting.extend(thing)
-        elif _list_addresses(type(thing)) and hasattr(thing, "__dict__"):
+        elif list_class_addresses(type(thing)) and hasattr(thing, "__dict__"):
             parts.append(thing)
             waiting.extend(vars(thing).values())
     return parts
-
-
-def _list_addresses(kind: type) -> list[str]:
-    """Return the addresses of accord's classes among a class and its bases, beginning with the most general."""
-    bases = filter(is_of_accord, reversed(kind.__mro__))
-    return [f"{base.__module__.removeprefix('accord.')}:{base.__name__}" for base in bases]
 
 
 def _rename_attributes(attributes: dict[str, Any], new_names: dict[str, str]) -> None:

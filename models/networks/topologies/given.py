@@ -35,7 +35,7 @@ from ..formats.checks import without_errors
 from ..formats.columns import Asked, Nobody, Source, Target, Weight
 from ..formats.data_frames import of_frame
 from ..formats.numbering import numbered
-from ..laplacian import drop_own_weights, own_weights
+from ..laplacian import drop_own_weights
 from ..network import Network
 from ..stored import find
 from . import Held, Reverse, Topology, Undirected, held_connected
@@ -207,11 +207,6 @@ class Given(Topology):
         """The network with the directions that the user chose."""
         # `held_connected` changes the directions, and then applies a setting of `connected`. "any" keeps all nodes.
         return held_connected(self.network, "any", reverse=self.reverse, undirected=self.undirected)
-
-    @property
-    def has_symmetric_diagonal(self) -> bool:
-        """Whether the network comes from a symmetric matrix whose diagonal is not zero."""
-        return self.network.has_symmetric_source and bool(own_weights(self.network).any())
 
     @property
     def size(self) -> tuple[float, float]:

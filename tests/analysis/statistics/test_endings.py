@@ -122,7 +122,6 @@ def test_a_negotiation_that_ended_without_a_deal_is_no_agreement(model: dict[str
     runs = pd.DataFrame({"group": 0, **verdicts, "agreement_step": np.nan, **model})
     row = summarise(runs, ["group"], outcomes=["agreement"]).iloc[0]
     assert row[["agreement", "agreement_upper", "agreement_inconclusive"]].tolist() == [0.25, 0.5, 1]
-    assert read_outcome(runs, "agreement", keep_stored_verdicts=True).values.count() == 1
 
 
 def test_a_cut_run_keeps_the_deals_that_it_has() -> None:

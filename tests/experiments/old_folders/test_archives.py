@@ -25,11 +25,20 @@ def list_values(column):
     return [None if not isinstance(cell, list) and pd.isna(cell) else cell for cell in cells]
 
 
+def drop_former_defaults(cell):
+    """Return a label without the defaults that `trade` and `chatterjee-samuelson` had up to 0.2.0."""
+    if not isinstance(cell, str):
+        return cell
+    return cell.replace("trade(low=0.0, high=100.0, ", "trade(").replace("samuelson(k=0.5)", "samuelson")
+
+
 def list_changed_columns(shown, stored):
     """Return the columns in which a stored value is not shown. A frame can fill gaps, and omits hidden columns."""
     changed = []
     for name in stored.filter(regex="^[^_]"):
-        pairs = zip(list_values(shown[name]), list_values(stored[name]), strict=True)
+        pairs = zip(
+            map(drop_former_defaults, list_values(shown[name])), list_values(stored[name]), strict=True
+        )
         if any(before is not None and now != before for now, before in pairs):
             changed.append(name)
     return changed
