@@ -366,10 +366,17 @@ def check_sweep(folder: Path) -> None:
     """Raise InputError if a folder has the many sweeps of a question, and is no sweep itself."""
     # A question is what accord attack, incentives, fit or threshold answers. It is stored in search.json.
     if (folder / "search.json").exists():
+        from accord.experiments.folders.manifest import peek_at_manifest
+        from accord.experiments.folders.revisions import has_other_revision, name_first_version
+
         sweeps = sorted(manifest.parent for manifest in folder.rglob("manifest.json"))
         alternative = f", or give one sweep, such as {sweeps[0]}" if sweeps else ""
+        manifest = peek_at_manifest(sweeps[0]) if sweeps else {}
+        version = (
+            f" under {name_first_version(manifest)}" if manifest and has_other_revision(manifest) else ""
+        )
         raise InputError(
-            f"{folder} belongs to accord attack, incentives, fit or threshold; repeat that command to "
+            f"{folder} belongs to accord attack, incentives, fit or threshold; repeat that command{version} to "
             f"continue it and to write its report{alternative}"
         )
 

@@ -20,7 +20,8 @@ class FormerDefault(NamedTuple):
     Parameters
     ----------
     owner
-        The class of a scenario or a part, as "module:Class" without the leading ``accord``. Subclasses share the row.
+        The class of a scenario or a part, as "module:Class" without the leading ``accord``. Scenarios that inherit
+        from the class share the row.
     parameter, value
         What the author would type today.
     last_revision

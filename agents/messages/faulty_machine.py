@@ -361,7 +361,3 @@ def taken_over(machine: Machine, state: State, effects: Sequence[Effect], kept: 
 
 _OF_HONEST = (Accuse,)
 _OF_TRUTHFUL = (*_OF_HONEST, Decide)
-
-
-# names of version 0.1, for extensions that use them
-Possessed, Voice, unpossessed = FaultyState, HonestCopy, honest_state

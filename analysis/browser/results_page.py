@@ -11,6 +11,7 @@ from solara.alias import rv
 
 from ...core.errors import InputError
 from ...experiments.expected_cautions import list_unexpected_cautions
+from ...experiments.folders.revisions import has_other_revision
 from ...experiments.result import Result
 from ..figures import figures
 from ..labels import heading, plural
@@ -115,7 +116,7 @@ def About(result: Result, reload: Callable[[], None]) -> None:
         if note:
             solara.Info(note, dense=True)
         other_versions = solara.use_memo(lambda: changed_since(result), [id(result)])
-        if other_versions:
+        if other_versions and not has_other_revision(result.manifest):  # which has its caution above
             solara.Warning(
                 f"These runs were computed with {other_versions}. "
                 "If you open a run, it may differ from its row in the list.",

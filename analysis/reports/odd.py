@@ -34,6 +34,7 @@ from ...experiments.designs.plan import Plan
 from ...experiments.designs.typed_levels import describe_typed_levels
 from ...experiments.folders.links import check_destination
 from ...experiments.folders.manifest import get_stored_files
+from ...experiments.folders.revisions import format_resume_advice
 from ...experiments.frames.columns import factor_dtype
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model, get_model_address
@@ -209,7 +210,7 @@ def _read_sweep(result: Result) -> _Subject:
             f"{format_shell_command('--model', result.model)} on the command line"
         )
     if result.runs.empty:
-        resume = format_shell_command("accord", "resume", result.folder)
+        resume = format_resume_advice(result.folder)
         raise InputError(f"{result.folder} has no finished runs; compute them with {resume}")
 
     question = (result.manifest.get("study") or {}).get("question")

@@ -36,6 +36,8 @@ def list_paper_cautions(result: Result, names: Collection[str]) -> list[str]:
     gains = [find_pooled_gain(result.runs, name) for name in names]  # their cautions also concern the changes
     sentences = []
     for caution in list_unexpected_cautions(result):
+        if caution.kind == CautionKind.OUTDATED_RUNS:  # it concerns later runs, and not those shown
+            continue
         concerns_shown_column = not set(caution.results).isdisjoint([*names, *gains])
         if concerns_shown_column or not caution.results:
             sentences.append(escape_control_characters(caution.plain or _write_plainly(result, caution)))

@@ -76,6 +76,8 @@ class Design:
         The notes on a table of points, and on the sizes of networks, for the report.
     named
         The levels to which the user gave names, by factor.
+    labels_in_where
+        For each factor of a stored design, the label that `where` sees in place of one that has gained former defaults.
     """
 
     levels: Mapping[str, tuple[Any, ...]]
@@ -88,6 +90,7 @@ class Design:
     sources: tuple[str, ...] = field(default=(), repr=False, compare=False)
     block: int = field(default=1, repr=False)
     named: Mapping[str, NamedLevels] = field(default_factory=dict, repr=False, compare=False)
+    labels_in_where: Mapping[str, Mapping[str, str]] = field(default_factory=dict, repr=False, compare=False)
 
     def __len__(self) -> int:
         return self._size if self._kept is None else len(self._kept)
@@ -257,6 +260,8 @@ class Design:
 
         # compare labels: a design that is read from a manifest has only these, and must keep the same points
         levels = {factor: pd.Series(levels_to_cells(given)) for factor, given in self.levels.items()}
+        for factor, former_labels in self.labels_in_where.items():
+            levels[factor] = levels[factor].replace(dict(former_labels))
         expression = replace_network_synonyms(where, levels.get("network", ()))
         parts = np.array_split(np.arange(self._size), self._size // _MAX_POINTS_AT_ONCE + 1)
         try:

@@ -10,9 +10,13 @@ from typing import Any, TypedDict
 
 from ...core.by_party import walk_named_parts
 from ...core.parameters import Parameters, get_public_name, is_of_accord
+from ...core.signatures import read_annotations
 from .level_forms import level_to_manifest
 
-__all__ = ["PartDefaults", "ResolvedSettings", "StoredSettings", "read_plain_defaults"]
+__all__ = ["BASE", "PartDefaults", "ResolvedSettings", "StoredSettings", "read_plain_defaults"]
+
+BASE = "base class"
+"""The key that names the built-in part from which a user's class inherits the stored defaults."""
 
 PartDefaults = dict[str, dict[str, dict[str, Any]]]
 """The defaults of the parts in each parameter of a scenario, as in ``{"conduct": {"misreport": {"factor": 1.1}}}``."""
@@ -40,9 +44,8 @@ class ResolvedSettings:
         self._typed = {factor.partition(".")[0] for factor in factors}
         self._point_count = 0
         self._latest: dict[str, Any] = {}
-        self._changes: dict[
-            str, dict[int, Any]
-        ] = {}  # each parameter's values, by the point where they begin
+        # each parameter's values, by the point where they begin
+        self._changes: dict[str, dict[int, Any]] = {}
         self._part_classes: dict[tuple[str, type[Parameters]], None] = {}  # an ordered set
         self._unstorable: set[str] = set()
 
@@ -67,17 +70,16 @@ class ResolvedSettings:
         else:  # an object of the user, which only the user's code can make again
             self._unstorable.add(name)
 
-    def describe_parts(self) -> PartDefaults:
-        """Return the defaults of accord's parts that the scenarios have."""
+    def _describe_parts(self) -> PartDefaults:
         described: PartDefaults = {}
         for name, part_class in self._part_classes:
-            if is_of_accord(part_class) and (defaults := read_plain_defaults(part_class)):
-                described.setdefault(name, {}).setdefault(get_public_name(part_class), {}).update(defaults)
+            defaults = described.setdefault(name, {}).setdefault(get_public_name(part_class), {})
+            defaults.update(_read_defaults_of_accord(part_class))
         return described
 
     def to_json(self) -> StoredSettings:
         """Return the entry for a manifest."""
-        stored: StoredSettings = {"shared": {}, "by_point": {}, "parts": self.describe_parts()}
+        stored: StoredSettings = {"shared": {}, "by_point": {}, "parts": self._describe_parts()}
         for name, changes in self._changes.items():
             if name in self._unstorable:
                 continue
@@ -98,6 +100,18 @@ def read_plain_defaults(owner: type[Parameters]) -> dict[str, Any]:
     """Return the declared defaults of a class as JSON values. Those that JSON cannot express are left out."""
     defaults = {name: field.default for name, field in owner.model_fields.items()}
     return {name: level_to_manifest(default) for name, default in defaults.items() if _is_plain(default)}
+
+
+def _read_defaults_of_accord(part_class: type[Parameters]) -> dict[str, Any]:
+    """Return the defaults of a built-in part, or those that a user's class inherits from one."""
+    defaults = read_plain_defaults(part_class)
+    if is_of_accord(part_class):
+        return defaults
+    base = next(base for base in part_class.__mro__ if is_of_accord(base) and issubclass(base, Parameters))
+    own_classes = [kind for kind in part_class.__mro__ if not is_of_accord(kind)]
+    redeclared = {name for kind in own_classes for name in read_annotations(kind)}
+    inherited = {name: defaults[name] for name in base.model_fields if name in defaults.keys() - redeclared}
+    return {BASE: get_public_name(base), **inherited} if inherited else {}
 
 
 def _is_plain(value: Any) -> bool:

@@ -82,6 +82,7 @@ def _continue_manifest(
     files = {path: stored.recorded_checksum(path, checksum) for path, checksum in files.items()}
     check_files(folder, stored, files)
 
+    _check_former_defaults_are_typed(folder, manifest, plan)
     change = _describe_first_change(manifest, identity, description)
     if change:
         remedy = ANOTHER_FOLDER
@@ -98,6 +99,16 @@ def _continue_manifest(
     manifest["identity"]["code"] = with_current_code(manifest["identity"], identity)
     _update_columns(recorded_plan["columns"], description["columns"])
     return manifest
+
+
+def _check_former_defaults_are_typed(folder: Path, manifest: Manifest, plan: Plan) -> None:
+    """Refuse a sweep that would give a parameter another default than the stored runs had."""
+    recorded = manifest["plan"]
+    untyped_then = recorded["settings"]["shared"] if "settings" in recorded else {}
+    for name, levels in recorded["factors"].items():
+        if name in untyped_then and name not in plan.design.levels:
+            reason = f"the default of {name} has changed since the first runs in {folder}"
+            raise CannotContinueError(reason, f"add {name}={levels[0]!r} to continue them", folder)
 
 
 def _describe_first_change(

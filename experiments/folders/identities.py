@@ -33,9 +33,7 @@ def describe_identity_difference(there: Mapping[str, Any], here: Mapping[str, An
         return f"seed was {before} and is now {now}" if before != now else "the list of seeds has changed"
 
     factors_there, factors_here = there["factors"], here["factors"]
-    ignored = dict.fromkeys(
-        ("code", "versions", "revision")
-    )  # these entries get the same value on both sides
+    ignored = {"code": None, "versions": None, "revision": None}  # both sides get the same value
     change = difference(
         {**there, "factors": common(factors_there, factors_here), **ignored},
         {**here, "factors": common(factors_here, factors_there), **ignored},

@@ -161,4 +161,5 @@ def read_design(plan: PlanDescription) -> Design:
         tuple(plan.get("control", ())),
         own_seeds=plan.get("seeds", "common") == "own",
         block=max(require_integer(plan.get("block", 1)), 1),
+        labels_in_where=plan.get("labels_in_where", {}),
     )

@@ -32,7 +32,7 @@ from ..designs.parts import Needed, Part
 from ..frames.columns import MODEL, RESULTS_FOLDER
 from ..maintenance.rewriting import check_complete, complete, is_interrupted
 from ..migration.manifests import migrate_manifest
-from ..user_code.file_paths import with_absolute_paths, with_relative_paths
+from ..user_code.file_paths import drop_absolute_defaults, with_absolute_paths, with_relative_paths
 from ..user_code.loading import find_known_model, make_address_absolute, name_model_for_results, relative
 from ..user_code.stored_files import NO_FILES, StoredFiles
 from .file_names import MANIFEST, MANIFEST_COPY, shard_files
@@ -78,6 +78,7 @@ def write_manifest(folder: Path, manifest: Manifest, draft: Path | None = None) 
     """
     plan = {**manifest["plan"], "model": relative(manifest["plan"]["model"], folder)}
     movable_manifest = with_relative_paths({**manifest, "plan": plan}, folder)
+    movable_manifest["plan"] = drop_absolute_defaults(movable_manifest["plan"])
     content = manifest_text(movable_manifest).encode()
     destination = draft or folder
     write_file_atomically(destination / MANIFEST, lambda file: file.write(content))

@@ -36,9 +36,7 @@ class Identity(_Design):
     code: dict[str, Any]
     versions: dict[str, str]
 
-    revision: NotRequired[
-        int
-    ]  # a copy of that of the manifest, which only versions without revisions compare
+    revision: NotRequired[int]  # a copy, which only versions without revisions compare
 
 
 class PlanDescription(_Design):
@@ -48,7 +46,10 @@ class PlanDescription(_Design):
     columns: dict[str, dict[str, list[Any]]]  # the dtype, unit and meaning of each column, by frame
     scenario: dict[str, Any]  # the JSON schema, with the defaults of the first session
     settings: NotRequired[StoredSettings]  # the resolved values of all other parameters
-    former_settings: NotRequired[list[dict[str, Any]]]  # from the migration; further values for each point
+
+    # The migration adds these.
+    former_settings: NotRequired[list[dict[str, Any]]]  # further values for each point
+    labels_in_where: NotRequired[dict[str, dict[str, str]]]  # see `Design`
 
     has: NotRequired[list[str] | None]  # None until a run has shown the features
     theory: NotRequired[list[str]]
@@ -80,7 +81,6 @@ class Session(Doubts):
 
     code: NotRequired[dict[str, Any]]
     runs: NotRequired[list[list[int]]]  # ranges of run numbers, which a killed session lacks
-    keeps_typed: NotRequired[bool]  # only in revision 0, and not read
 
     # Only some sessions have these.
     cautions: NotRequired[list[Any]]

@@ -102,9 +102,10 @@ def refuse_other_revision(folder: Path, sweeps: Iterable[str] = (".",)) -> None:
         manifest = peek_at_manifest(folder / name)
         if manifest and has_other_revision(manifest):
             age = "an older" if get_revision(manifest) < REVISION else "a newer"
+            one_sweep = "them" if name == "." else "each of its sweeps, such as this one,"
             raise OtherRevisionError(
                 f"{folder} has runs of {age} revision, which today's version may compute differently",
-                f"read them with Result.open({str(folder / name)!r}), finish them with "
+                f"read {one_sweep} with Result.open({str(folder / name)!r}), continue or finish them with "
                 f"{name_first_version(manifest)}, which began them",
                 folder,
                 sweeps,

@@ -129,8 +129,7 @@ def _build_identity(plan: Plan, stored_files: StoredFiles) -> Identity:
 def _describe_larger_plan(plan: Plan, old_description: PlanDescription) -> PlanDescription:
     """Return the entry "plan" of the new manifest."""
     description = json.loads(json.dumps(plan.description(), default=str))
-    # other versions of accord can have other defaults, and all runs use those of the first session
-    description["scenario"] = old_description.get("scenario")
+    description["labels_in_where"] = {}  # the new condition sees today's labels
     # A plan that was restored from the folder has gained only replicates. The old entries on how the user wrote the
     # levels therefore stay.
     if plan.origin.is_restored:

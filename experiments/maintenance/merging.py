@@ -15,7 +15,6 @@ import pyarrow as pa
 from numpy.typing import NDArray
 
 from ...core.errors import InputError
-from ...core.shell import format_shell_command
 from ..designs.parts import Part
 from ..folders.file_names import MANIFEST, MANIFEST_COPY, shard_files, shard_numbers
 from ..folders.identities import describe_identity_difference
@@ -31,7 +30,7 @@ from ..folders.manifest import (
 )
 from ..folders.manifest_keys import Manifest, Session
 from ..folders.other_programs import is_left_over
-from ..folders.revisions import get_revision, name_first_version
+from ..folders.revisions import format_resume_advice, get_revision, name_first_version
 from ..folders.separators import unify_paths
 from ..folders.sessions import list_sessions_with_their_runs, renumbered
 from ..folders.shards import read_run_numbers_and_statuses, read_shards
@@ -166,8 +165,7 @@ def _check_no_lost_answers(folder: Path, manifest: Manifest | None) -> None:
     if lost:
         name, problem, _ = lost[0]
         raise InputError(
-            f"{folder / name} is {problem}; "
-            f"restore it, or repair it with {format_shell_command('accord', 'resume', folder)}"
+            f"{folder / name} is {problem}; restore it, or repair it with {format_resume_advice(folder)}"
         )
 
 

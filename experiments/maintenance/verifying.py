@@ -22,7 +22,6 @@ from numpy.typing import NDArray
 
 from ...core.array_types import Flags
 from ...core.errors import InputError
-from ...core.shell import format_shell_command
 from ...models.files import has_checksum
 from ...models.networks.stored import is_network_file_intact
 from ..executors.packet import count_runs
@@ -259,7 +258,7 @@ def _refuse_faults(folder: Path, problems: Sequence[Fault]) -> None:
         more = f", and {len(problems) - 1} more files are faulty" if len(problems) > 1 else ""
         raise InputError(
             f"{folder / problems[0].file} is {problems[0].problem}{more}; repair it with "
-            f"{format_shell_command('accord', 'resume', folder)}"
+            f"{format_resume_advice(folder)}"
         )
 
 
@@ -437,13 +436,9 @@ def report_lost_runs(folder: Path, manifest: Manifest, number: int) -> None:
         present_files = files.get(shard, set())
         is_lost = name not in present_files and journal_file(shard) not in present_files
         if name.startswith("runs-") and is_lost:
-            _report(
-                f"{folder / name} is missing; {format_shell_command('accord', 'resume', folder)} repeats its runs"
-            )
+            _report(f"{folder / name} is missing; {format_resume_advice(folder)} repeats its runs")
     for fault in _find_vanished_runs(folder, manifest, number):
-        _report(
-            f"{folder} has lost {fault.lost}; {format_shell_command('accord', 'resume', folder)} repeats them"
-        )
+        _report(f"{folder} has lost {fault.lost}; {format_resume_advice(folder)} repeats them")
 
 
 @lru_cache(maxsize=256)  # one message is enough, although several functions read a folder

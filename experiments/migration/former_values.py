@@ -1,27 +1,21 @@
 """Find the parameters of a model for which the runs of a folder had other values than they would get today."""
 
-import warnings
 from collections.abc import Collection
-from contextlib import suppress
 from typing import Any
 
-import numpy as np
-
-from ...core.errors import InputError
 from ...core.former_defaults import REVISION, find_former_settings, list_former_defaults
 from ...core.parameters import is_of_accord
 from ...models.agreement import AgreementModel
-from ..designs.factors import accepts_level, build_part
-from ..designs.level_forms import level_to_manifest
+from ..designs.factors import accepts_level
 from ..designs.resolved_settings import StoredSettings, read_plain_defaults
 from ..folders.layout import read_design
 from ..folders.manifest_keys import Manifest
-from ..folders.restored_levels import restore_factors
+from ..folders.rebuilt_points import RebuiltPoints
 from .part_texts import PartTexts
 
 __all__ = ["FormerValues"]
 
-_MAX_REBUILT_POINTS = 200
+_ByPoint = dict[str, dict[int, Any]]  # the value of each parameter at some points
 _NO_SETTINGS: StoredSettings = {"shared": {}, "by_point": {}, "parts": {}}
 
 
@@ -30,16 +24,15 @@ class FormerValues:
 
     def __init__(self, manifest: Manifest, model: type[AgreementModel]) -> None:
         self._manifest = manifest
+        self._model = model
         self._owner = model.Scenario
         self._revision = manifest.get("revision", 0)
         self._design = read_design(manifest["plan"])
         self._settings = manifest["plan"].get("settings", _NO_SETTINGS)
         schemas = (manifest["plan"].get("scenario") or {}).get("properties", {})
         self._declared = {name: schema["default"] for name, schema in schemas.items() if "default" in schema}
-        # A default that follows other settings can change although its declaration stays. The revision then rises.
-        self._may_derive_otherwise = self._revision < REVISION and is_of_accord(model)
 
-    def find_all(self) -> dict[str, dict[int, Any]]:
+    def find_all(self) -> _ByPoint:
         """Return the former value of each such parameter at the points that need one."""
         former = {name: self._read_values(name) for name in self._list_changed_defaults()}
         if list_former_defaults(self._owner, self._revision):
@@ -48,9 +41,15 @@ class FormerValues:
                 tabled = find_former_settings(self._owner, self._revision, typed, self._declared)
                 for name, value in tabled.items():
                     former.setdefault(name, {})[point] = self._state_defaults(name, value)
-        if self._may_derive_otherwise and "settings" in self._manifest["plan"]:
+        if not is_of_accord(self._model):  # a scenario would run the user's code
+            return former
+
+        # A default that follows other settings can change although its declaration stays. The revision then rises.
+        if self._revision < REVISION and "settings" in self._manifest["plan"]:
             former |= self._find_other_derivations(former)
-        return former
+        if former:
+            self._drop_refused_values(former)
+        return {name: values for name, values in former.items() if values}
 
     def _list_changed_defaults(self) -> list[str]:
         """Return the untyped parameters whose declared default has changed, or has a part whose defaults have."""
@@ -65,26 +64,25 @@ class FormerValues:
                 changed.append(name)
         return changed
 
-    def _find_other_derivations(self, former: dict[str, dict[int, Any]]) -> dict[str, dict[int, Any]]:
-        """Return the further stored values that today's scenarios lack. Of a large design, this tries a sample."""
-        fields = self._owner.model_fields
+    def _find_other_derivations(self, former: _ByPoint) -> _ByPoint:
+        """Return the further stored values that today's scenarios lack."""
         names = {*self._settings["shared"], *self._settings["by_point"]} - former.keys()
-        stored = {name: self._read_values(name) for name in fields if name in names}
-        factors = restore_factors(self._manifest)
-        points = np.random.default_rng(0).permutation(len(self._design))[:_MAX_REBUILT_POINTS].tolist()
-        differing = {}
-        for point in points:
-            places = self._design.find_level_indices(point)
-            typed = {factor: levels[places[factor]] for factor, levels in factors.items()}
-            typed |= {name: values[point] for name, values in former.items() if point in values}
-            # a scenario can need code or files that are missing
-            with suppress(InputError), warnings.catch_warnings(action="ignore"):
-                today = vars(self._owner(**typed))
-                for name, values in stored.items():
-                    then = build_part(fields[name], values[point])
-                    if level_to_manifest(then) != level_to_manifest(today[name]):
-                        differing[name] = values
-        return differing
+        stored = {name: self._read_values(name) for name in self._owner.model_fields if name in names}
+        points = RebuiltPoints(self._manifest, self._model)
+        differing = set()
+        for point in points.sample:
+            differing.update(
+                points.list_differing(point, _select_point(former, point), _select_point(stored, point))
+            )
+        return {name: values for name, values in stored.items() if name in differing}
+
+    def _drop_refused_values(self, former: _ByPoint) -> None:
+        """Drop the values that a scenario refuses, as it does if a typed parameter would have no effect."""
+        points = RebuiltPoints(self._manifest, self._model)
+        if any(points.list_refused(point, _select_point(former, point)) for point in points.sample):
+            for point in range(len(self._design)):
+                for name in points.list_refused(point, _select_point(former, point)):
+                    del former[name][point]
 
     def _read_values(self, name: str) -> dict[int, Any]:
         """Return the value of an untyped parameter at each point; its declared default if the folder has no other."""
@@ -98,3 +96,7 @@ class FormerValues:
         factors = self._design.levels if factors is None else factors
         texts = PartTexts(self._owner, name, factors, self._revision, self._settings["parts"])
         return texts.state_defaults(value)
+
+
+def _select_point(by_point: _ByPoint, point: int) -> dict[str, Any]:
+    return {name: values[point] for name, values in by_point.items() if point in values}

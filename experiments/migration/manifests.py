@@ -6,8 +6,6 @@
   factor, it would change the design, and with it the pairs of runs that are compared.
 """
 
-import re
-from collections.abc import Mapping
 from itertools import chain
 from typing import Any
 
@@ -41,6 +39,7 @@ def migrate_manifest(manifest: Manifest, model: type[AgreementModel] | None) -> 
     if model is None:
         return
 
+    manifest["plan"].pop("former_settings", None)  # a merged folder has those of its day
     for factor in manifest["plan"]["factors"]:
         _rewrite_levels(manifest, model, factor)
     for name, value_by_point in FormerValues(manifest, model).find_all().items():
@@ -57,9 +56,13 @@ def _rewrite_levels(manifest: Manifest, model: type[AgreementModel], factor: str
     texts = PartTexts(model.Scenario, factor, plan["factors"], manifest.get("revision", 0), stored)
     rewritten = {old: texts.state_defaults(old, content) for old, content in content_by_label.items()}
     new_labels = {old: new for old, new in rewritten.items() if new != old}
-    if not new_labels or not _replace_labels(manifest, factor, new_labels):
+    if not new_labels:
         return
 
+    plan["factors"][factor] = [new_labels.get(str(label), label) for label in labels]
+    if plan.get("where"):  # the condition must select the same points as in its day
+        in_where = plan.setdefault("labels_in_where", {}).setdefault(factor, {})
+        in_where.update({new: in_where.get(old, old) for old, new in new_labels.items()})
     forms = plan.get("typed", {}).get(factor, [])
     for place, label in enumerate(labels):
         if type(label) is str and label in new_labels:
@@ -76,22 +79,6 @@ def _rewrite_levels(manifest: Manifest, model: type[AgreementModel], factor: str
         if label in new_labels:
             new_words = words if label in names else texts.state_defaults(words, content_by_label[label])
             pair[:] = new_labels[label], new_words
-
-
-def _replace_labels(manifest: Manifest, factor: str, new_labels: Mapping[str, str]) -> bool:
-    """Replace labels in the levels and in the condition. Return False instead if this would select other points."""
-    plan = manifest["plan"]
-    labels = [new_labels.get(str(label), label) for label in plan["factors"][factor]]
-    new_plan = plan.copy()
-    new_plan["factors"] = {**plan["factors"], factor: labels}
-    if where := plan.get("where"):
-        in_quotes = rf"""(?<=['"])(?:{"|".join(map(re.escape, new_labels))})(?=['"])"""
-        new_plan["where"] = re.sub(in_quotes, lambda match: new_labels[match[0]], where)
-        if read_design(new_plan).kept.tolist() != read_design(plan).kept.tolist():
-            return False
-        manifest["identity"]["where"] = new_plan["where"]
-    plan.update(new_plan)
-    return True
 
 
 def _add_setting(manifest: Manifest, model: type[AgreementModel], name: str, values: dict[int, Any]) -> None:

@@ -15,7 +15,7 @@ from ...core.former_defaults import find_former_settings
 from ...core.parameters import Parameters
 from ...core.text_form import split_arguments, split_outside_brackets, text_to_value, written
 from ..designs.level_forms import walk_content_parts
-from ..designs.resolved_settings import PartDefaults, read_plain_defaults
+from ..designs.resolved_settings import BASE, PartDefaults, read_plain_defaults
 
 __all__ = ["PartTexts"]
 
@@ -26,7 +26,7 @@ class PartTexts:
     """Rewrites the levels of one of the `factors` of a scenario, and drops the parameters that other factors set.
 
     The former default of a parameter comes from the table of former defaults, from the `stored` defaults of the parts,
-    or from the content of the level, which has the values of all parameters.
+    or else from the content of the level, which has the values of all parameters.
     """
 
     def __init__(
@@ -91,17 +91,18 @@ class PartTexts:
 
     def _rewrite_call(self, text: str, catalogue: _Catalogue, varied: Collection[str]) -> str:
         name = text.partition("(")[0]
-        part_class = catalogue.get(name)
+        base = self._stored.get(name, {}).get(BASE)  # of a user's class that inherits defaults
+        part_class = catalogue.get(base or name)
         if part_class is None or name == "given":  # the user's class, or an object made in Python
             return text
         stated = split_arguments(text, part_class.model_fields)
-        if not stated.keys() <= part_class.model_fields.keys():  # the part reads its text in its own way
+        if not base and not stated.keys() <= part_class.model_fields.keys():  # it has a text form of its own
             return text
 
         today = read_plain_defaults(part_class)
         former = self._find_former_values(name, part_class, stated)
         arguments = {}
-        for field in part_class.model_fields:
+        for field in dict.fromkeys([*part_class.model_fields, *stated]):
             value = former.get(field, today.get(field))
             inner = find_field_catalogue(part_class, field)
             argument = stated.get(field, value if inner and isinstance(value, str) else written(value))
@@ -119,7 +120,7 @@ class PartTexts:
         self, name: str, part_class: type[Parameters], stated: Mapping[str, str]
     ) -> dict[str, Any]:
         """Return the values that a part had for the parameters that its text omits."""
-        former = {**_read_shared_values(self._content, name), **self._stored.get(name, {})}
+        former = self._stored.get(name, {}) if self._stored else _read_shared_values(self._content, name)
         typed = {field: text_to_value(argument) for field, argument in stated.items()}
         tabled = find_former_settings(part_class, self._revision, typed, former)
         self._added.setdefault(name, {}).update(tabled)
@@ -129,11 +130,5 @@ class PartTexts:
 def _read_shared_values(content: Any, name: str) -> dict[str, Any]:
     """Return the values on which all parts with a name agree, without inner parts and the checksums of files."""
     first, *others = [part for part in walk_content_parts(content) if part["name"] == name] or [{}]
-    plain = {
-        field: value
-        for field, value in first.items()
-        if field != "sha256" and not any(walk_content_parts(value))
-    }
-    return {
-        field: value for field, value in plain.items() if all(other.get(field) == value for other in others)
-    }
+    plain = [field for field in first if field != "sha256" and not any(walk_content_parts(first[field]))]
+    return {field: first[field] for field in plain if all(part.get(field) == first[field] for part in others)}

@@ -44,7 +44,7 @@ from ..folders.writing import write_file_atomically
 from ..maintenance.verifying import check_question, check_runs
 from ..result import Result
 from ..study import is_folder_name
-from ..user_code.file_paths import HERE, renamed, with_absolute_paths, without_folders
+from ..user_code.file_paths import HERE, drop_absolute_defaults, renamed, with_absolute_paths, without_folders
 from ..user_code.given_classes import GivenClass, describe_unlisted_code, read_given_classes
 from ..user_code.loading import make_address_absolute
 from ..user_code.model_source import ModelSource, locate_source_copies
@@ -437,6 +437,7 @@ class _Content:
             new["plan"]["typed"] = self._move_levels(plan["typed"], new_paths)
         if "settings" in plan:  # a default can follow a level that names a file
             new["plan"]["settings"] = renamed(plan["settings"], new_paths)
+        new["plan"] = drop_absolute_defaults(new["plan"])
         if self.answers:
             new["answers"] = len(self.answers)
         if "wording" in old:

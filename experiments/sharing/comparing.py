@@ -13,13 +13,13 @@ import numpy as np
 
 from ...core.errors import InputError
 from ...core.generator_states import STATE_COLUMNS
-from ...core.shell import format_shell_command
 from ...models.records import choose_unused_column_names
 from ...models.society.class_gains import CLASSES_COLUMN, list_class_gains
 from ..designs.level_forms import level_to_label
 from ..folders.identities import common, get_seed_argument
 from ..folders.manifest import get_stored_files
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
+from ..folders.revisions import format_resume_advice
 from ..folders.separators import unify_path
 from ..frames.gain_changes import list_changes
 from ..frames.honest_means import list_honest_means
@@ -448,7 +448,7 @@ def _check_finished_runs(results: Sequence[Result]) -> None:
         if result.runs.empty:
             raise InputError(
                 f"{result.folder} has no finished runs; "
-                f"compute them with {format_shell_command('accord', 'resume', result.folder)}"
+                f"compute them with {format_resume_advice(result.folder)}"
             )
 
 

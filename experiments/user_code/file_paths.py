@@ -4,9 +4,10 @@ Manifests and run files do not contain absolute paths. In these files, `HERE` st
 Frames and reports show such a path without the folders that all these files share, such as "net.csv".
 """
 
+import json
 import os
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -20,6 +21,7 @@ from .file_checksums import collect_file_checksums
 
 __all__ = [
     "HERE",
+    "drop_absolute_defaults",
     "renamed",
     "replace_paths",
     "with_absolute_paths",
@@ -111,6 +113,27 @@ def renamed(content: Any, names: Mapping[str, str]) -> Any:
         return [*map(rename_value, value)] if isinstance(value, list | tuple) else value
 
     return rename_value(content)
+
+
+def drop_absolute_defaults(plan: Any) -> Any:
+    """Return the plan of a manifest without the defaults that have absolute paths, as a user's model can have.
+
+    >>> drop_absolute_defaults({"scenario": {"properties": {"data": {"default": "/data/mine.csv", "title": "Data"}}}})
+    {'scenario': {'properties': {'data': {'title': 'Data'}}}}
+    """
+    plan = dict(plan)
+    if schemas := (plan.get("scenario") or {}).get("properties"):
+        properties = {name: _drop_absolute_values(schema, ["default"]) for name, schema in schemas.items()}
+        plan["scenario"] = {**plan["scenario"], "properties": properties}
+    if settings := plan.get("settings"):
+        stored = {key: _drop_absolute_values(settings[key], settings[key]) for key in ("shared", "by_point")}
+        plan["settings"] = settings | stored
+    return plan
+
+
+def _drop_absolute_values(values: Mapping[str, Any], keys: Iterable[str]) -> dict[str, Any]:
+    absolute = {key for key in keys if _FOLDERS.search(json.dumps(values.get(key), default=str))}
+    return {key: value for key, value in values.items() if key not in absolute}
 
 
 def without_folders(text: str) -> str:

@@ -39,8 +39,6 @@ class Seeding:
         The seed that accord has chosen.
     received : int
         The seed of Mesa's generators. If it is not known as an integer below 2**63, this is a negative checksum.
-    was_missing : bool
-        Whether the constructor gave Mesa no seed.
     unseeded : list of str
         Those of the attributes `random` and `rng` that hold a generator without a seed.
     """
@@ -48,7 +46,6 @@ class Seeding:
     def __init__(self, kind: type, offered: int) -> None:
         self.offered = offered
         self.received = offered
-        self.was_missing = False
         self.unseeded: list[str] = []
         self._kind = kind
         self._model: mesa.Model | None = None
@@ -79,7 +76,6 @@ class Seeding:
 
     def note_seed(self, seed: Any) -> None:
         """Note a seed that reaches Mesa; None stands for the offered one."""
-        self.was_missing |= seed is None
         self.received = self.offered if seed is None else _identify_seed(seed)
 
     def watch_generators(self, model: mesa.Model) -> None:

@@ -104,8 +104,6 @@ class GuessedTopic(Topic):
         return self._round_to_truth(said) if self._is_truth_value(truth) and is_finite(said) else said
 
     def _round_to_truth(self, number: float) -> bool:
-        if number not in (0, 1):
-            self.has_corrected_lie = True
         return bool(number >= 0.5)
 
     def _lie(self, conduct: Conduct, listener: Member, speaker: Member, truth: Any) -> Any:
@@ -115,8 +113,6 @@ class GuessedTopic(Topic):
         opening = self._opening.setdefault(speaker.node, truth)  # its class may have got the attribute later
         known = truth, opening, getattr(listener, self._name, truth)
         number = self._quote_number(conduct, listener, speaker, known, self._honest, believed)
-        if believed.is_used and believed.ends != self._range.ends:
-            self.has_corrected_lie = True
         if self._range.is_used and not was_used:
             self.checks_honest = True
             self.check_range(self._society.at)

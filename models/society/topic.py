@@ -39,14 +39,11 @@ class Topic(ABC):
         Maps the node of each speaker that always says the same to its conduct and its statement.
     checks_honest : bool
         Whether `make_statement` must also be called for honest speakers.
-    has_corrected_lie : bool
-        Whether a lie has changed because the attribute is a truth value.
     """
 
     def __init__(self, name: str, society: SocietyState) -> None:
         self.constant: dict[int, tuple[Any, Any]] = {}
         self.checks_honest = False
-        self.has_corrected_lie = False
         self._name = name
         self._society = society
         self._agents: list[Member] = society.at

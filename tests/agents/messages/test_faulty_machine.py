@@ -5,7 +5,6 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 import pytest
-from accord.agents.messages import faulty_machine
 from accord.agents.messages.faulty_machine import FaultyState, Puppet, Role, honest_state, taken_over
 from accord.agents.messages.machine import (
     Accuse,
@@ -203,9 +202,3 @@ def test_values_near_and_far(value: float, nearest: int, farthest: int) -> None:
 @pytest.mark.parametrize("value", [None, "attack", (1, 2)])
 def test_far_from_what_is_no_number(value: object) -> None:
     assert replace(ROLE, values=(3, 4)).farthest(value) == 3
-
-
-def test_the_names_of_version_0_1_still_work() -> None:
-    assert faulty_machine.Possessed is FaultyState
-    assert faulty_machine.Voice is faulty_machine.HonestCopy
-    assert faulty_machine.unpossessed is honest_state

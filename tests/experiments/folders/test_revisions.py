@@ -67,10 +67,7 @@ def test_an_older_folder_has_one_caution(old_files, caplog):
     assert line.endswith("today's version may compute some runs differently; see CHANGELOG.md")
     assert [caution.kind for caution in result.cautions].count("outdated-runs") == 1
     assert repr(result.select(traitors=1).summary()).count("CHANGELOG.md") == 1
-    assert (
-        "Caution: the runs come from another version of the software, and the present one may compute some of them "
-        "differently (see its changelog)."
-    ) in list_paper_cautions(result, ["steps"])
+    assert list_paper_cautions(result, ["steps"]) == []
 
 
 @pytest.mark.parametrize("options", [{}, {"replicates": 3}, {"seed": 5}, {"until": {"steps": 1}}])

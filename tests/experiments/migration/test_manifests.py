@@ -3,6 +3,7 @@
 import json
 from copy import deepcopy
 from pathlib import Path
+from zipfile import ZipFile
 
 import accord
 import pytest
@@ -11,10 +12,11 @@ from accord.analysis.figures import figures
 from accord.analysis.measures import measures
 from accord.analysis.robustness.original import Original
 from accord.analysis.runs import stored_scenarios
+from accord.analysis.runs.rebuilding import rebuild_model
 from accord.analysis.runs.scenarios import described
 from accord.core import former_defaults
 from accord.core.former_defaults import FormerDefault
-from accord.experiments import read_run, write_run
+from accord.experiments import bundle, read_run, write_run
 from accord.experiments.designs.plan import Plan
 from accord.experiments.folders.manifest import manifest_text
 from accord.experiments.migration.manifests import migrate_manifest
@@ -25,6 +27,15 @@ from accord.models.catalogue import models
 from ..old_folders.archives import unpack_archive
 
 MARKET = "models.market.scenario:MarketScenario"
+MINE = """
+from accord.agents.conducts.misreport import Misreport
+
+class Heir(Misreport):
+    size: int = 1
+
+class Own(Misreport):
+    factor: float = 1.3
+"""
 WEALTH = """
 import mesa
 
@@ -178,21 +189,75 @@ def test_a_behaviour_that_cannot_be_typed_opens_and_its_replay_says_so(
         result.replay(2)
 
 
-def test_a_condition_that_would_select_other_points_keeps_the_labels(monkeypatch):
+def store_other_factor(manifest):
+    manifest["plan"]["settings"]["parts"]["conduct"]["misreport"]["factor"] = 2.0
+
+
+def test_a_condition_selects_the_same_points_among_longer_labels():
     where = "conduct.str.endswith('report') or traitors == 2"
     accord.sweep(
         "market", conduct=["misreport", "breach"], traitors=[1, 2], periods=1, where=where, out="market"
     )
+    edit_manifest("market", store_other_factor)
+    runs = accord.Result.open("market").runs
+    assert runs["conduct"].tolist() == ["misreport(factor=2.0)", "misreport(factor=2.0)", "breach"]
+    assert runs["traitors"].tolist() == [1, 2, 2]
+
+
+def test_a_former_default_is_not_typed_where_the_model_would_refuse_it_as_idle():
+    def store_other_trader(manifest):
+        manifest["plan"]["scenario"]["properties"]["trader"]["default"] = "truthful"
+        manifest["plan"]["settings"]["shared"]["trader"] = "truthful"
+
+    accord.sweep("market", mix=["{zip: 0.5, zero-intelligence: 0.5}", "{zip: 0.5}"], periods=1, out="market")
+    edit_manifest("market", store_other_trader)
+    traders = described(accord.Result.open("market").runs)["trader"]
+    assert traders.tolist() == ["zero-intelligence", "truthful"]
+
+
+def test_a_users_part_keeps_the_defaults_that_it_inherits():
+    Path("mine.py").write_text(MINE)
+    accord.sweep(
+        "market", conduct=["mine.py:Heir(size=2)", "mine.py:Own"], traitors=1, periods=1, out="market"
+    )
     edit_manifest(
         "market",
-        lambda manifest: manifest["plan"]["settings"]["parts"]["conduct"]["misreport"].update(factor=2.0),
+        lambda manifest: manifest["plan"]["settings"]["parts"]["conduct"]["mine.py:Heir"].update(factor=2.0),
     )
     runs = accord.Result.open("market").runs
-    assert [*zip(runs["conduct"], runs["traitors"], strict=True)] == [
-        ("misreport", 1),
-        ("misreport", 2),
-        ("breach", 2),
-    ]
+    assert runs["conduct"].tolist() == ["mine.py:Heir(factor=2.0, size=2)", "mine.py:Own"]
+    assert [rebuild_model(row).scenario.conduct.factor for row in runs.to_dict("records")] == [2.0, 1.3]
+
+
+def test_a_default_with_an_absolute_path_reaches_neither_the_manifest_nor_a_bundle():
+    Path("wealth.py").write_text(WEALTH.format(start="5, data=__file__ + '.csv'"))
+    result = accord.sweep("wealth.py:Wealth", max_steps=1, out="wealth")
+    with ZipFile(bundle("wealth", "wealth.zip")) as archive:
+        (name,) = (name for name in archive.namelist() if name.endswith("manifest.json"))
+        texts = [archive.read(name).decode(), Path("wealth/manifest.json").read_text()]
+    assert not any("wealth.py.csv" in text for text in texts)
+    assert result.manifest["plan"]["settings"]["shared"]["start"] == 5
+
+
+def test_a_sweep_names_a_changed_default_and_continues_with_its_former_value():
+    def store_other_shouts(manifest):
+        manifest["plan"]["scenario"]["properties"]["shouts"]["default"] = 150
+        manifest["plan"]["settings"]["shared"]["shouts"] = 150
+
+    accord.sweep("market", periods=1, out="market")
+    edit_manifest("market", store_other_shouts)
+    with pytest.raises(
+        accord.InputError, match=r"the default of shouts has changed .*; add shouts=150 to continue"
+    ):
+        accord.sweep("market", periods=1, replicates=2, out="market")
+    assert accord.sweep("market", periods=1, shouts=150, replicates=2, out="market").runs[
+        "shouts"
+    ].tolist() == [150, 150]
+
+
+def test_the_report_of_an_older_folder_names_the_version_that_repeats_it(blank_figures):
+    unpack_archive("0140_defaults")
+    assert "To get the same runs, use accord 0.14.0." in accord.Result.open("weights").report().read_text()
 
 
 @pytest.mark.filterwarnings("ignore::accord.experiments.sharing.replaying.VersionWarning")

@@ -10,7 +10,7 @@ from accord import InputError, Says, Society, Traitor
 from accord.agents import Conduct, SettingWarning
 from accord.models.society.says import Choices
 
-from .test_says import VOTES, Doubling, build_society, hear_traitor
+from .test_says import VOTES, build_society, hear_traitor
 
 
 class Revealing(Conduct):
@@ -95,23 +95,6 @@ def test_a_traitor_can_state_a_whole_vector_only_of_the_right_size(truth, lie):
     society.at[2].x, society.at[2].lie = truth, lie
     with pytest.raises(InputError, match="cannot be said"):
         hear_traitor(society)
-
-
-@pytest.mark.parametrize(
-    ("values", "conduct", "is_corrected"),
-    [
-        ([True] * 3, Doubling, True),
-        ([True] * 3, "stubborn(value=0)", False),
-        ([True] * 3, "stubborn(value=1)", False),
-        ([True] * 3, "equivocating", True),
-        ([False] * 3, "equivocating", True),
-        ([True, False, True], "equivocating", False),
-    ],
-)
-def test_a_topic_notes_if_truth_values_have_changed_a_lie(values, conduct, is_corrected):
-    society = build_society(None, values, conduct)
-    hear_traitor(society)
-    assert society._topics["x"].has_corrected_lie == is_corrected
 
 
 @pytest.mark.parametrize(
