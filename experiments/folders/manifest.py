@@ -204,7 +204,7 @@ def read_manifest_and_layout(folder: Path) -> tuple[Manifest, Layout]:
         if path.exists():  # another process has just written it
             return read_manifest_and_layout(folder)
         raise missing_error from None
-    except (OSError, ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
+    except (OSError, ValueError, LookupError, TypeError, AttributeError, RecursionError) as error:
         reason = f"{path} cannot be read ({type(error).__name__}: {error})"
         if _is_damaged(folder):
             resume = format_shell_command("accord", "resume", folder)

@@ -85,6 +85,7 @@ class Session(Doubts):
     # Only some sessions have these.
     cautions: NotRequired[list[Any]]
     fingerprints: NotRequired[dict[str, Any]]  # checksums of what the user's parts built
+    keeps_typed: NotRequired[bool]  # only in revision 0; nothing reads it
 
 
 class Manifest(TypedDict):

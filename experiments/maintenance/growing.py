@@ -129,12 +129,13 @@ def _build_identity(plan: Plan, stored_files: StoredFiles) -> Identity:
 def _describe_larger_plan(plan: Plan, old_description: PlanDescription) -> PlanDescription:
     """Return the entry "plan" of the new manifest."""
     description = json.loads(json.dumps(plan.description(), default=str))
-    description["labels_in_where"] = {}  # the new condition sees today's labels
     # A plan that was restored from the folder has gained only replicates. The old entries on how the user wrote the
     # levels therefore stay.
     if plan.origin.is_restored:
         del description["typed"], description["ambiguous"]
-    return {**old_description, **description}
+    larger_description: PlanDescription = {**old_description, **description}
+    larger_description.pop("labels_in_where", None)  # the new condition sees today's labels
+    return larger_description
 
 
 def locate_points_in_larger_plan(folder: Path, plan: Plan) -> NDArray[np.int64] | None:

@@ -171,7 +171,6 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "conduct": ("misreport(factor=2)", "breach"),
         "valuation": ("smith", "uniform(buyers=11, sellers=11)"),
         "network": (None, "complete(n=22)"),
-        "weights": ("metropolis", "max-degree"),
         "rule": ("w-msr", "linear"),
         "quorum": (True, False),
         "proofs": (False, True),

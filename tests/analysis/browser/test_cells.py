@@ -115,7 +115,7 @@ def test_a_cell_shows_the_most_harmful_settings_like_the_figure_and_the_report()
     attacks = {"placement": ["last", "first"], "conduct": ["corrupting", "silent"]}
     below = {"network.n": [3, 4], "network": "complete", "f": 1, "allow_below_bound": True}
     found = sweep("generals", {"protocol": "bracha", "traitors": 1, **below, **attacks}, replicates=2)
-    values = same_numbers(found, "phase-diagram", "threshold", "worst")
+    values = same_numbers(found, "phase-diagram", "protocol-threshold", "worst")
     assert values == [0, 1]
     panel = figures["phase-diagram"].page(found).axes[0]
     assert panel.collections[0].get_array().ravel().tolist() == values

@@ -57,6 +57,13 @@ def edited(folder: Path, *place: str, value: Any) -> None:
     path.write_text(json.dumps(manifest))
 
 
+def make_revision_0(folder: Path) -> None:
+    path = folder / "manifest.json"
+    manifest = json.loads(path.read_text())
+    del manifest["revision"], manifest["identity"]["revision"], manifest["plan"]["settings"]
+    path.write_text(json.dumps(manifest))
+
+
 def test_runs_of_another_model_are_refused(walk: Any, folder: Path) -> None:
     edited(folder, "identity", "model", value="0")
     with pytest.raises(InputError, match="model was 0 and is now walk") as caught:
@@ -124,6 +131,7 @@ def test_a_folder_keeps_its_first_defaults(tmp_path: Path) -> None:
     # as if an earlier version of accord had the default limit of 7 steps
     sweep("dispatch", {"rest": 1e-9}, replicates=2, out=tmp_path)
     edited(tmp_path, "plan", "scenario", "properties", "max_steps", "default", value=7)
+    edited(tmp_path, "plan", "settings", "shared", "max_steps", value=7)
     assert Result.open(tmp_path).replay(0).clock == 7
     for shard in tmp_path.glob("*-00000.parquet"):
         shard.unlink()
@@ -133,7 +141,7 @@ def test_a_folder_keeps_its_first_defaults(tmp_path: Path) -> None:
 def test_a_folder_keeps_its_first_default_of_f(tmp_path: Path) -> None:
     sweep("servers", {"protocol": "hotstuff", "network": "complete(n=7)", "commands": 1}, out=tmp_path)
     assert Result.open(tmp_path).replay(0).party_setup.f == 2
-    # as if an earlier version of accord had written the folder
+    make_revision_0(tmp_path)
     fields = Result.open(tmp_path).manifest["plan"]["scenario"]["properties"]
     older = {name: each for name, each in fields.items() if name != "warmup"}
     edited(tmp_path, "plan", "scenario", "properties", value=older)
@@ -147,6 +155,7 @@ def test_runs_from_before_directed_networks_treat_arcs_as_edges(tmp_path: Path) 
     assert now.network.directed
     then = sweep("averaging", {"network": f"file(path={str(file)!r}, undirected=either)"}, out=out)
     (value,) = then.runs["value"]
+    make_revision_0(out)
     (level,) = then.manifest["identity"]["factors"]["network"]
     older = {name: each for name, each in level.items() if name not in ("reverse", "undirected")}
     edited(out, "identity", "factors", "network", value=[older])
@@ -157,7 +166,8 @@ def test_runs_from_before_directed_networks_treat_arcs_as_edges(tmp_path: Path) 
     assert again.outcome()["value"] == value != now.outcome()["value"]
     for shard in out.glob("*-00000.parquet"):
         shard.unlink()
-    assert resume(out).runs["value"].tolist() == [value]
+    with pytest.raises(InputError, match="older revision"):
+        resume(out)
 
 
 def test_columns_that_a_later_version_adds_are_described(walk: Any, folder: Path) -> None:

@@ -173,7 +173,7 @@ def test_a_run_file_has_the_answers_of_its_run(tmp_path: Path, monkeypatch: pyte
         result = sweep("generals", factors)
     model = result.replay(0)
     file = write_run(model, tmp_path / "run.json")
-    assert json.loads(file.read_text())["format"] == 4
+    assert json.loads(file.read_text())["format"] == 5
     assert read_run(file).recorded_answers == model.recorded_answers != {}
 
 

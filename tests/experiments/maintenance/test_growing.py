@@ -75,16 +75,18 @@ def test_no_run_is_given_up(walk: Any, tmp_path: Path, change: dict[str, Any], c
     assert Result.open(tmp_path).runs.equals(before)
 
 
-def test_the_runs_keep_the_defaults_of_the_first_session(
-    tmp_path: Path,
-) -> None:
+def test_new_levels_need_the_defaults_of_the_first_session(tmp_path: Path) -> None:
     settings = {"network": ["petersen"], "traitors": 0}
     sweep("averaging", settings, out=tmp_path)
     manifest = tmp_path / "manifest.json"
     recorded = json.loads(manifest.read_text())
     recorded["plan"]["scenario"]["properties"]["max_steps"]["default"] = 4
+    recorded["plan"]["settings"]["shared"]["max_steps"] = 4
     manifest.write_text(json.dumps(recorded))
-    grown = sweep("averaging", settings | {"network": ["petersen", "karate"]}, out=tmp_path)
+    larger = settings | {"network": ["petersen", "karate"]}
+    with pytest.raises(InputError, match="add max_steps=4 to continue"):
+        sweep("averaging", larger, out=tmp_path)
+    grown = sweep("averaging", larger, max_steps=4, out=tmp_path)
     assert grown.runs["steps"].iloc[1] == 4
 
 

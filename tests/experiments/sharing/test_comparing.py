@@ -100,6 +100,7 @@ def test_defaults_of_other_versions_are_differences(walk: Any, tmp_path: Path) -
     sweep(walk, {}, out=tmp_path / "a")
     manifest = json.loads((tmp_path / "a" / "manifest.json").read_text())
     manifest["plan"]["scenario"]["properties"]["drift"]["default"] = 0.5
+    manifest["plan"]["settings"]["shared"]["drift"] = 0.5
     (tmp_path / "b").mkdir()
     (tmp_path / "b" / "manifest.json").write_text(json.dumps(manifest))
     for shard in (tmp_path / "a").glob("*.parquet"):

@@ -146,7 +146,7 @@ def with_choice(**values: Any) -> Callable[[dict[str, Any]], Any]:
     [
         (
             changed(format=9),
-            "has format 9, and this version of accord reads the formats 1 to 4; use the version that wrote it",
+            "has format 9, and this version of accord reads the formats 1 to 5; use the version that wrote it",
         ),
         (changed(seed=-1), "is not a run file: seed: "),
         (changed(seed="1"), "is not a run file: seed: "),
@@ -193,7 +193,7 @@ def test_a_run_file_contains_the_files_of_the_run(tmp_path: Path) -> None:
     network.write_text("source,target\n1,2\n1,3\n1,4\n2,3\n2,4\n3,4\n")
     settings = {**SETTINGS, "network": str(network)}
     file = write_run(Generals(**settings, rng=7).run(), tmp_path / "run.json")
-    assert json.loads(file.read_text())["format"] == 2
+    assert json.loads(file.read_text())["format"] == 5
     assert read_run(file).scenario.network.path == str(network)
     network.unlink()
     again = read_run(file)

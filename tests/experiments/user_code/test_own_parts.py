@@ -133,7 +133,7 @@ def test_a_protocol_can_be_replayed_from_a_run_file(place: Path) -> None:
     model = Generals(protocol=name, network="complete(n=3)", rng=1).run()
     path = write_run(model, place / "runs" / "one.json")
     content = json.loads(path.read_text())
-    assert (content["format"], content["scenario"]["protocol"]) == (3, "vr.py:Least")
+    assert (content["format"], content["scenario"]["protocol"]) == (5, "vr.py:Least")
     assert content["parts"]["vr.py:Least"]["address"] == "../vr.py:Least"
     forget()
     assert read_run(path).verdict == model.verdict

@@ -2,7 +2,6 @@
 
 import re
 from dataclasses import replace
-from importlib import import_module
 from pathlib import Path
 
 import pandas as pd
@@ -58,14 +57,6 @@ def test_a_misfit_shows_the_data_first_and_keeps_its_diagnosis(compared: Fit, tm
     assert first.answer == ["The model does not reproduce the data."]
     assert first.table["observed"].tolist() == pytest.approx([0.2])
     assert first.cautions == ["Too few groups. There are 3. Add some."]
-
-
-def test_the_released_summary_has_the_values_of_the_most_probable_setting(compared: Fit) -> None:
-    warned = replace(compared, rivals=(replace(compared.rivals[0], warnings=("Too few groups.",)),))
-    with pytest.deprecated_call():
-        text = import_module(write_fit.__module__).summary(warned)
-    assert "exchange.propensity = 0." in text
-    assert text.endswith("warning  Too few groups.")
 
 
 def test_a_report_needs_a_folder(compared: Fit) -> None:
