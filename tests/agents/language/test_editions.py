@@ -5,7 +5,6 @@ after a sentence or another code block. `answers.json` has the frame `answers` a
 """
 
 import json
-import tarfile
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +16,8 @@ from accord.experiments import Result, verify
 from accord.experiments.maintenance.answers import check_same_answers
 from accord.models import Negotiation
 
+from ...experiments.old_folders.archives import unpack_archive
+
 pytestmark = pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
 
 GAME: dict[str, Any] = {"domain": "pie(steps=10)", "deadline": 2, "rng": 7}
@@ -25,9 +26,7 @@ SPEAKER = {"name": "language-model", "model": "scripted"}
 
 @pytest.fixture
 def talks(tmp_path: Path) -> Path:
-    with tarfile.open(Path(__file__).with_name("answers_c6e0ccd0.tar.xz")) as archive:
-        archive.extraction_filter = getattr(tarfile, "data_filter", None)
-        archive.extractall(tmp_path)
+    unpack_archive(Path(__file__).with_name("answers_c6e0ccd0.tar.xz"), tmp_path)
     return tmp_path / "talks"
 
 

@@ -1,6 +1,5 @@
 """Runs without a decision of a speaker have a status of their own, also in the folders of released versions."""
 
-import tarfile
 from pathlib import Path
 
 import pyarrow.parquet as pq
@@ -10,6 +9,8 @@ from accord.agents.language.scripted import scripted_server
 from accord.agents.language.server import Server
 from accord.analysis.measures import measures
 from accord.experiments import Result, VersionWarning, resume
+
+from ..old_folders.archives import unpack_archive
 
 MODEL = "language-model(model=scripted, tries=1)"
 USES = {
@@ -39,9 +40,7 @@ def test_only_decisions_count(model: str, outcome: str, status: str, monkeypatch
 
 
 def test_a_released_folder_follows_the_rule_and_stays_as_it_is(tmp_path: Path) -> None:
-    with tarfile.open(Path(__file__).with_name("invalid_runs_714d4108.tar.xz")) as archive:
-        archive.extraction_filter = getattr(tarfile, "data_filter", None)
-        archive.extractall(tmp_path)
+    unpack_archive(Path(__file__).with_name("invalid_runs_714d4108.tar.xz"), tmp_path)
     folder = tmp_path / "invalid-runs"
     stored = (folder / "runs-00000.parquet").read_bytes()
     result = resume(folder, retry="invalid")  # without a server
