@@ -11,7 +11,7 @@ from typing import Any
 
 from ...core.catalogue import find_field_catalogue
 from ...core.errors import InputError
-from ...core.former_defaults import find_former_settings
+from ...core.former_defaults import find_former_settings, list_former_defaults
 from ...core.parameters import Parameters
 from ...core.text_form import split_arguments, split_outside_brackets, text_to_value, written
 from ..designs.level_forms import walk_content_parts
@@ -91,7 +91,7 @@ class PartTexts:
 
     def _rewrite_call(self, text: str, catalogue: _Catalogue, varied: Collection[str]) -> str:
         name = text.partition("(")[0]
-        base = self._stored.get(name, {}).get(BASE)  # of a user's class that inherits defaults
+        base = self._find_base(name, catalogue)
         part_class = catalogue.get(base or name)
         if part_class is None or name == "given":  # the user's class, or an object made in Python
             return text
@@ -100,9 +100,13 @@ class PartTexts:
             return text
 
         today = read_plain_defaults(part_class)
-        former = self._find_former_values(name, part_class, stated)
+        former = self._find_former_values(name, part_class, stated, is_own=base is not None)
+        # a user's class can declare other defaults than its base, so only its known values are stated
+        fields = [
+            field for field in part_class.model_fields if not base or field in former or field in stated
+        ]
         arguments = {}
-        for field in dict.fromkeys([*part_class.model_fields, *stated]):
+        for field in dict.fromkeys([*fields, *stated]):
             value = former.get(field, today.get(field))
             inner = find_field_catalogue(part_class, field)
             argument = stated.get(field, value if inner and isinstance(value, str) else written(value))
@@ -116,13 +120,33 @@ class PartTexts:
         settings = ", ".join(f"{field}={argument}" for field, argument in arguments.items())
         return f"{name}({settings})" if settings else name
 
+    def _find_base(self, name: str, catalogue: _Catalogue) -> str | None:
+        """Return the built-in part from which a user's class inherits defaults.
+
+        Only stored defaults name it. Without them, it is any part with a former default that the user's part also had.
+        """
+        if self._stored:
+            return self._stored.get(name, {}).get(BASE)
+        recorded = _read_shared_values(self._content, name).items()
+        if not recorded or name in catalogue:
+            return None
+        for base, part_class in catalogue.items():
+            rows = list_former_defaults(part_class, self._revision)
+            if any((row.parameter, row.value) in recorded for row in rows):
+                return base
+        return None
+
     def _find_former_values(
-        self, name: str, part_class: type[Parameters], stated: Mapping[str, str]
+        self, name: str, part_class: type[Parameters], stated: Mapping[str, str], *, is_own: bool
     ) -> dict[str, Any]:
         """Return the values that a part had for the parameters that its text omits."""
-        former = self._stored.get(name, {}) if self._stored else _read_shared_values(self._content, name)
+        recorded = _read_shared_values(self._content, name)
+        if is_own and not self._stored:  # its base is uncertain, so the table may not concern it
+            return recorded
+        former = self._stored.get(name, {}) if self._stored else recorded
         typed = {field: text_to_value(argument) for field, argument in stated.items()}
-        tabled = find_former_settings(part_class, self._revision, typed, former)
+        fixed = recorded | typed if is_own else typed
+        tabled = find_former_settings(part_class, self._revision, fixed, former)
         self._added.setdefault(name, {}).update(tabled)
         return former | tabled
 

@@ -229,6 +229,21 @@ def test_a_users_part_keeps_the_defaults_that_it_inherits():
     assert [rebuild_model(row).scenario.conduct.factor for row in runs.to_dict("records")] == [2.0, 1.3]
 
 
+def test_a_users_part_keeps_its_inherited_defaults_in_a_folder_without_settings(monkeypatch):
+    def store_former_factor(manifest):
+        drop_settings(manifest)
+        manifest["identity"]["factors"]["conduct"][0]["factor"] = 2.0
+
+    Path("heirs.py").write_text(MINE)
+    accord.sweep("market", conduct=["heirs.py:Heir", "heirs.py:Own"], traitors=1, periods=1, out="market")
+    edit_manifest("market", store_former_factor)
+    row = FormerDefault("agents.conducts.misreport:Misreport", "factor", 2.0, last_revision=0)
+    monkeypatch.setattr(former_defaults, "FORMER_DEFAULTS", [row])
+    runs = accord.Result.open("market").runs
+    assert runs["conduct"].tolist() == ["heirs.py:Heir(factor=2.0)", "heirs.py:Own"]
+    assert [rebuild_model(row).scenario.conduct.factor for row in runs.to_dict("records")] == [2.0, 1.3]
+
+
 def test_a_default_with_an_absolute_path_reaches_neither_the_manifest_nor_a_bundle():
     Path("wealth.py").write_text(WEALTH.format(start="5, data=__file__ + '.csv'"))
     result = accord.sweep("wealth.py:Wealth", max_steps=1, out="wealth")

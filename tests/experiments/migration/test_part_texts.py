@@ -5,8 +5,9 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
+from accord.core import former_defaults
 from accord.core.catalogue import _CATALOGUES
-from accord.core.former_defaults import FORMER_DEFAULTS, list_former_defaults
+from accord.core.former_defaults import FORMER_DEFAULTS, FormerDefault, list_former_defaults
 from accord.core.parameters import Parameters
 from accord.experiments.designs.factors import accepts_level
 from accord.experiments.designs.resolved_settings import read_plain_defaults
@@ -64,6 +65,44 @@ def test_the_content_of_a_level_shows_its_former_defaults_unless_two_parts_disag
     assert texts.state_defaults("misreport", former) == "misreport(factor=1.7)"
     text = "misreport(factor=2.0) + misreport"
     assert texts.state_defaults(text, {"name": "+", "parts": [typed, former]}) == text
+
+
+@pytest.fixture
+def _former_factor(monkeypatch):
+    row = FormerDefault("agents.conducts.misreport:Misreport", "factor", 1.7, last_revision=1)
+    monkeypatch.setattr(former_defaults, "FORMER_DEFAULTS", [row])
+
+
+@pytest.mark.usefixtures("_former_factor")
+@pytest.mark.parametrize(
+    ("text", "values", "expected"),
+    [
+        ("mine.py:Heir", {"factor": 1.7}, "mine.py:Heir(factor=1.7)"),
+        ("heir(size=2)", {"factor": 1.7, "size": 2}, "heir(factor=1.7, size=2)"),
+        ("mine.py:Heir(1.7)", {"factor": 1.7}, "mine.py:Heir(1.7)"),
+        ("mine.py:Own", {"factor": 1.3}, "mine.py:Own"),
+        ("mine.py:Other", {"size": 1.7}, "mine.py:Other"),
+    ],
+)
+def test_a_users_part_without_stored_defaults_keeps_the_value_that_it_had(text, values, expected):
+    content = {"name": text.partition("(")[0], **values}
+    texts = PartTexts(MARKET, "conduct", (), 0, {})
+    assert texts.state_defaults(text, content) == expected
+    assert texts.state_defaults(expected, content) == expected
+
+
+@pytest.mark.usefixtures("_former_factor")
+def test_the_table_overrides_no_default_that_a_users_part_declares():
+    texts = PartTexts(MARKET, "conduct", (), 1, {"conduct": {"own": {"base class": "misreport"}}})
+    assert texts.state_defaults("own", {"name": "own", "factor": 1.3}) == "own"
+    assert texts.state_defaults("own", {"name": "own"}) == "own(factor=1.7)"  # the parameter came later
+
+
+def test_a_users_part_keeps_the_inner_part_that_it_declares():
+    stored = {"own": {"base class": "shift"}, "heir": {"base class": "shift", "of": "smith"}, **STORED}
+    texts = PartTexts(MARKET, "valuation", (), 1, {"valuation": stored})
+    assert texts.state_defaults("own") == "own"
+    assert texts.state_defaults("heir") == "heir(of=smith(buyers=4))"
 
 
 def test_a_part_with_its_own_text_form_keeps_its_text():
