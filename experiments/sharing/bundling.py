@@ -51,7 +51,7 @@ from ..user_code.model_source import ModelSource, locate_source_copies
 from .bundle_study import format_study
 from .bundle_texts import list_omitted_data_files, question_readme, readme
 from .bundle_versions import format_constraints, list_imported_packages
-from .run_file import run_text
+from .run_file_format import run_text
 
 __all__ = ["bundle"]
 

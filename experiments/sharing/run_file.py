@@ -10,14 +10,13 @@ contains copies. It also contains the answers of language models, with their req
 import atexit
 import json
 from base64 import b64decode, b64encode
-from collections.abc import Mapping
 from functools import cache
 from pathlib import Path
 from shutil import rmtree
 from tempfile import mkdtemp
-from typing import TYPE_CHECKING, Annotated, Any, Literal, TypeGuard
+from typing import TYPE_CHECKING, Any, TypeGuard
 
-from pydantic import BaseModel, ConfigDict, Field, NonNegativeFloat, ValidationError, model_validator
+from pydantic import ValidationError
 
 from ...agents.language.answer_files import is_answer
 from ...agents.language.records import kept_in
@@ -27,8 +26,7 @@ from ...core.parameters import Parameters, get_public_name, has_own_code
 from ...core.typed_text import format_as_typed
 from ...models.agreement import AgreementModel
 from ...models.files import text as read_text
-from ...models.messages.simulation import START, TIMER, Choice, Coin
-from ...models.messages.trace import Schedule, spelled
+from ...models.messages.trace import Schedule
 from ...models.networks import stored
 from ...models.networks.wrappers import list_given_networks
 from ...models.parties.table_parts import FromFrame, find_table_parts
@@ -49,15 +47,14 @@ from ..user_code.loading import get_model_address, load_model, make_address_abso
 from ..user_code.own_parts import collect_part_origins, import_trusted_parts
 from ..user_code.stored_files import StoredFiles, contents
 from .replaying import replay_and_compare_run, warn_of_skipped_events
+from .run_file_format import FORMAT, RunFile, choice_to_json, run_text
 
 if TYPE_CHECKING:
     from ...models.messages.base import MessageModel
 
-__all__ = ["read_run", "run_text", "write_run"]
+__all__ = ["read_run", "write_run"]
 
 _MAX_BYTES = 2**30  # a run file can be large, because it has copies of the user's files and networks
-
-_FORMAT = 5  # each format has only added keys to the one before
 
 
 def write_run(model: AgreementModel, path: Path | str) -> Path:
@@ -78,7 +75,7 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
 
     levels_as_text = {field: _format_level(getattr(scenario, field)) for field in type(scenario).model_fields}
     head: dict[str, Any] = {
-        "format": _FORMAT,
+        "format": FORMAT,
         "revision": REVISION,
         "model": relative(get_model_address(type(model)), path.parent),
         "scenario": levels_as_text,
@@ -91,7 +88,7 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
         "prompt": schedule.prompt,
         "cut": schedule.cut,
     }
-    choices = [_choice_to_json(choice, schedule.written) for choice in schedule.choices]
+    choices = [choice_to_json(choice, schedule.written) for choice in schedule.choices]
     head = with_relative_paths(head, path.parent)
     if answers:
         head["answers"] = answers
@@ -136,14 +133,6 @@ def _format_level(level: Any) -> Any:
     if isinstance(level, Parameters) and has_own_code(level):
         return make_repr_stable(format_as_typed(level))
     return level_to_label(level)
-
-
-def run_text(content: Mapping[str, Any]) -> str:
-    """Return the text of a run file. Each choice has its own line, so that people can edit the schedule."""
-    head = {key: value for key, value in content.items() if key != "choices"}
-    choices = ",\n  ".join(map(json.dumps, content["choices"]))
-    unclosed_head = json.dumps(head, indent=1).removesuffix("\n}")
-    return unclosed_head + f',\n "choices": [\n  {choices}\n ]\n}}\n'
 
 
 def read_run(
@@ -225,7 +214,7 @@ def read_run(
 
 
 def _rebuild_scenario(
-    model_class: type[AgreementModel], run: "_RunFile", files: StoredFiles, folder: Path
+    model_class: type[AgreementModel], run: RunFile, files: StoredFiles, folder: Path
 ) -> Any:
     """Return the scenario of a run file in a folder, with the user's classes and the copies of changed files."""
     loader = ClassLoader({"classes": run.classes}, folder)
@@ -238,7 +227,7 @@ def _rebuild_scenario(
     return model_class.Scenario(**settings)
 
 
-def _load_file(path: Path) -> tuple["_RunFile", StoredFiles]:
+def _load_file(path: Path) -> tuple[RunFile, StoredFiles]:
     """Return the checked content of a run file, and its copies of the user's files.
 
     The copies and the networks are unpacked into a temporary folder.
@@ -251,12 +240,12 @@ def _load_file(path: Path) -> tuple["_RunFile", StoredFiles]:
         content = json.loads(read_text(path))
         if not isinstance(content, dict) or "format" not in content:
             raise ValueError("the key 'format' is missing")
-        if content["format"] not in range(1, _FORMAT + 1):
+        if content["format"] not in range(1, FORMAT + 1):
             raise InputError(
                 f"{path} has format {content['format']!r:.80}, and this version of accord reads the formats 1 "
-                f"to {_FORMAT}; use the version that wrote it"
+                f"to {FORMAT}; use the version that wrote it"
             )
-        run = _RunFile.model_validate(with_absolute_paths(content, path.parent))
+        run = RunFile.model_validate(with_absolute_paths(content, path.parent))
         if not all(map(is_answer, run.answers.values())):
             raise ValueError("an answer lacks its text or its tokens")
         files = _unpack_files_and_networks(run)
@@ -273,7 +262,7 @@ def _load_file(path: Path) -> tuple["_RunFile", StoredFiles]:
     return run, files
 
 
-def _unpack_files_and_networks(run: "_RunFile") -> StoredFiles:
+def _unpack_files_and_networks(run: RunFile) -> StoredFiles:
     """Write the copies of files and networks to the temporary folder, and return the user's files."""
     folder = _get_temporary_folder() if run.files else Path()  # create the folder only if it is needed
     files = StoredFiles.of(folder, run.made_by.factors)
@@ -301,101 +290,3 @@ def _build_identity(model: type[AgreementModel], scenario: Scenario, seed: int) 
     factors = {field: [getattr(scenario, field)] for field in type(scenario).model_fields}
     plan = Plan.of(model, factors, 1, seed, ())  # a sweep with one replicate that records no details
     return json.loads(json.dumps(plan.identity()))
-
-
-def _choice_to_json(choice: Choice | Coin, written: bool) -> dict[str, Any]:
-    """Return a choice of a schedule as plain JSON values.
-
-    If the schedule was read from a file (`written`), its messages, timers and coins are already texts.
-    """
-    to_text = str if written else spelled
-    if isinstance(choice, Coin):
-        return {
-            "party": choice.node,
-            "event": "coin",
-            "what": to_text(choice.key),
-            "value": to_text(choice.value),
-        }
-    # For a start or a timer, a constant takes the place of the sender.
-    kind = {START: "start", TIMER: "timer"}.get(choice.sender, "message")
-    line: dict[str, Any] = {"time": choice.time, "party": choice.node, "event": kind}
-    if kind == "message":
-        line["from"] = choice.sender
-    if kind != "start":
-        line["what"] = to_text(choice.what)
-    return line
-
-
-class _Listed(BaseModel):
-    """One choice of the schedule in a run file."""
-
-    model_config = ConfigDict(extra="forbid", strict=True, allow_inf_nan=False)
-
-    time: NonNegativeFloat = Field(0.0)
-    party: int = Field(ge=0)
-    event: Literal["start", "timer", "message", "coin"]
-    sender: int | None = Field(None, alias="from", ge=0)
-    what: str | None = None
-    value: str | None = None
-
-    @model_validator(mode="after")
-    def _check_keys(self) -> "_Listed":
-        present = {name for name in ("sender", "what", "value") if getattr(self, name) is not None}
-        wanted = {"start": set(), "timer": {"what"}, "message": {"sender", "what"}, "coin": {"what", "value"}}
-        if present != wanted[self.event]:
-            needs = ", ".join(["party", *sorted(wanted[self.event])]).replace("sender", "from")
-            raise ValueError(f"a {self.event} must have exactly these keys, besides event and time: {needs}")
-        return self
-
-    @property
-    def choice(self) -> Choice | Coin:
-        if self.event == "coin":
-            return Coin(self.party, self.what, self.value)
-        # A start has no `what` in the file. It gets the text of None.
-        sender = {"start": START, "timer": TIMER}.get(self.event, self.sender)
-        return Choice(self.party, sender, self.what or spelled(None), self.time)  # type: ignore[arg-type]
-
-
-class _Origin(BaseModel):
-    """The settings, code and versions that determine a run."""
-
-    model_config = ConfigDict(extra="allow", strict=True)
-
-    factors: dict[str, Any]
-    code: dict[str, str | None]
-    versions: dict[str, str]
-
-
-class _Part(BaseModel):
-    """The address of a class in the user's own file, and the checksums of its code."""
-
-    model_config = ConfigDict(extra="forbid", strict=True)
-
-    address: str
-    source: dict[str, str]
-
-
-class _RunFile(BaseModel):
-    """The content of a run file."""
-
-    model_config = ConfigDict(extra="forbid", strict=True)
-
-    format: int
-    revision: int = 0
-    model: str
-    scenario: dict[str, Any]
-    seed: int = Field(ge=0)
-    replicate: int = Field(ge=0)
-    verdict: dict[str, str]
-    made_by: _Origin
-    parts: dict[str, _Part] = {}
-    classes: list[dict[str, Any]] = []
-    # `files` and `networks` have their contents in Base64. The name of a network is a checksum with ".npz".
-    files: dict[str, str] = {}
-    networks: dict[Annotated[str, Field(pattern=r"^[0-9a-f]{64}\.npz$")], str] = {}
-    answers: dict[str, dict[str, Any]] = {}
-    # the remaining fields are those of `Schedule`
-    until: str | None  # the property whose violation ends the run
-    prompt: bool  # whether the messages of a party to itself arrive at once
-    cut: bool  # whether the run was cut off after these choices
-    choices: list[_Listed]
