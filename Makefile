@@ -32,12 +32,19 @@ unexport PYTHONDONTWRITEBYTECODE # let Python store compiled modules, because th
 COMPILE = $(VENV)/bin/python -c 'import mesa, pyarrow.parquet, pydantic.main, scipy.stats, seaborn, typer'
 INSTALL = $(VENV)/bin/python -m pip install --quiet --no-compile --constraint constraints.txt --editable
 
+# Run the study $(1) into the folder $(2). Start afresh only if a dry run refuses to continue it, with the exit code 2.
+define run_study
+@if [ -d $(2) ]; then $(VENV)/bin/accord run $(1) --out $(2) $(ARGS) --dry-run >/dev/null 2>&1; fi; \
+if [ $$? = 2 ]; then afresh=--overwrite; else afresh=; fi; set -x; \
+$(VENV)/bin/accord run $(1) --out $(2) --workers $(WORKERS) $(ARGS) $$afresh
+endef
+
 # A failed `python -m venv` leaves an interpreter without pip, which the next call must not take for an environment.
 .DELETE_ON_ERROR:
 .PHONY: run watch test quick test-all test-rest wheel test-wheel test-oldest tools lint docs generate bench mutations clean check-python
 run: $(VENV)/with-run
 ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
-	$(VENV)/bin/accord run mechanisms --out results/mechanisms --overwrite --workers $(WORKERS) $(ARGS)
+	$(call run_study,mechanisms,results/mechanisms)
 	@echo "figure   results/mechanisms/figures/ledger-entries.png"
 	@echo "next     Does a bluff pay in a negotiation?"
 	@echo "           make run STUDY=bluffs"
@@ -48,7 +55,7 @@ ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
 	@echo "         Which other studies are there, and how many runs do they have?"
 	@echo "           $(VENV)/bin/accord list studies"
 else
-	$(VENV)/bin/accord run $(STUDY) --out $(OUT) --overwrite --workers $(WORKERS) $(ARGS)
+	$(call run_study,$(STUDY),$(OUT))
 endif
 
 watch: $(VENV)/with-browser

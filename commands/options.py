@@ -134,8 +134,7 @@ Overwrite = Annotated[
     bool,
     typer.Option(
         "--overwrite",
-        help="If the folder has results that cannot be continued, rename it to FOLDER.old-N and start afresh. "
-        "Nothing is deleted.",
+        help="If the folder has results, rename it to FOLDER.old-N and compute all runs afresh. Nothing is deleted.",
     ),
 ]
 PartOption = Annotated[

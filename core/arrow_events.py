@@ -7,33 +7,47 @@ imported a writer by its name. Apart from the event, they change nothing.
 import os
 import sys
 from collections.abc import Callable
-from functools import wraps
+from functools import cache, wraps
 from types import FrameType
 from typing import Any
 
-__all__ = ["ARROW_OPEN", "announce_arrow_files"]
+__all__ = ["ARROW_OPEN", "ARROW_PATH", "announce_arrow_files", "announce_arrow_paths"]
 
 ARROW_OPEN = "accord.arrow_open"
 """The event for a path that pyarrow is about to open, perhaps in order to write."""
 
+ARROW_PATH = "accord.arrow_path"
+"""The event for any other path that pyarrow gets."""
+
 
 def announce_arrow_files() -> None:
     """Let pyarrow raise an audit event before it can write a file. Call this only once."""
-    from pyarrow import dataset, lib, parquet
+    from pyarrow import dataset, parquet
 
+    announce_arrow_paths()
     parquet.ParquetWriter.__init__ = _announce_writer(parquet.ParquetWriter.__init__)
     dataset._filesystemdataset_write = _announce_writer(dataset._filesystemdataset_write)
+
+
+@cache
+def announce_arrow_paths() -> None:
+    """Let pyarrow raise an audit event for the path of each single file that it reads or writes."""
+    from pyarrow import fs, lib, util
 
     # CSV, Feather, IPC, ORC and plain streams all encode their path with this function, but so do their readers.
     encode = lib.encode_file_path
 
     @wraps(encode)
     def encode_path(path: Any) -> Any:
-        if not _is_reader(sys._getframe(1)):
-            sys.audit(ARROW_OPEN, path)
+        sys.audit(ARROW_PATH if _is_reader(sys._getframe(1)) else ARROW_OPEN, path)
         return encode(path)
 
+    def stringify_path(path: Any) -> Any:  # of a Parquet file
+        sys.audit(ARROW_PATH, path)
+        return util._stringify_path(path)
+
     lib.encode_file_path = encode_path
+    fs._stringify_path = stringify_path
 
 
 def _announce_writer(write: Callable[..., Any]) -> Callable[..., Any]:

@@ -34,7 +34,7 @@ class CautionKind(StrEnum):
     FEW_REPLICATES = "few-replicates"
     SHARED_SEEDS = "shared-seeds"  # replicates, or the points of a sample, use the same random numbers
     SHARED_STATE = "shared-state"  # the results can depend on the user's global values
-    DIFFERING_REPEAT = "differing-repeat"  # a folder was continued, although a stored run had another result
+    DIFFERING_REPEAT = "differing-repeat"  # earlier and later runs of a folder may have had different inputs
     OUTDATED_RUNS = "outdated-runs"  # the folder has another revision, so today's runs may differ
 
 

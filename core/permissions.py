@@ -1,13 +1,17 @@
 """Permissions: the files of users that this process may read. By default, it may read all files."""
 
 import os
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 from .errors import InputError, quote_value, shorten_text
 
-__all__ = ["is_existing_permitted_file", "only_from", "permitted", "remember"]
+__all__ = ["READ_EVENT", "is_existing_permitted_file", "only_from", "permitted", "remember"]
+
+READ_EVENT = "accord.read_file"
+"""The audit event for a file that accord reads for the user, even if a cache supplies its content."""
 
 _read_before: set[Path] = set()  # absolute paths, in which symbolic links are not resolved
 _permitted_paths: tuple[Path, ...] | None = None  # folders and files that may be read; None permits all
@@ -53,6 +57,7 @@ def permitted(path: str) -> Path:
 
 def remember(path: str) -> None:
     """Record that the user has named this file. A later `only_from` then permits it."""
+    sys.audit(READ_EVENT, _expand_home(path))
     if _permitted_paths is None:
         _read_before.add(_make_absolute(path))
 

@@ -1,14 +1,14 @@
-"""Side effects: stop the user's code before it changes a file or starts a program.
+"""Side effects: stop the user's code before it changes a file, starts a program or reaches a server.
 
-accord sometimes makes a run that the user has not asked for, for example to check a results folder or to draw a
-picture. Such a run must not overwrite what the real runs have written, so its log records are dropped too. It
-must not start a daemon thread either: this could be a writer that the real runs need, and the guard would end it.
+accord sometimes makes a run that the user has not asked for, for example to draw a picture or to fill a table. Such a
+run must not overwrite or post again what the real runs have written, so its log records are dropped too. It must not
+start a daemon thread either: this could be a writer that the real runs need, and the guard would end it.
 
 Python announces most of these operations as audit events before it performs them, and an exception in the audit hook
 cancels the operation. The guard remembers the attempt, because the user's code may catch the exception. It protects
 against accidents, and is not a sandbox: it cannot see files that were opened earlier, threads that were started
-earlier, or compiled writers other than those of SQLite and pyarrow. It allows connections to servers, because many
-models only read from them. A model that posts its result therefore posts it again.
+earlier, or compiled writers other than those of SQLite and pyarrow. Of the connections that were opened earlier, it
+sees only those of `http.client`, on which `urllib` and `requests` build.
 
 Caches of compiled code, the null device, databases in memory and the thread of tqdm are allowed. A non-daemon thread
 may start, but ends when it opens a file for writing. Writes through `pyarrow.fs` go unnoticed. Two kinds of reading are
@@ -36,7 +36,7 @@ from .debugging import interrupt_on_quit
 from .errors import InputError, shorten_text
 from .parameters import has_own_code, is_of_accord
 
-__all__ = ["SideEffectError", "forbid_side_effects", "guard_repeat"]
+__all__ = ["PROGRAM_EVENTS", "SideEffectError", "forbid_side_effects", "guard_repeat"]
 
 _FILE_EVENTS = {
     "open": "write the file {}",
@@ -56,7 +56,7 @@ _FILE_EVENTS = {
     ARROW_OPEN: "open the file {} with pyarrow",
 }
 """What each audit event does. Its first argument is a path."""
-_PROGRAM_EVENTS = {
+PROGRAM_EVENTS = {
     "subprocess.Popen",
     "os.system",
     "os.exec",
@@ -68,8 +68,15 @@ _PROGRAM_EVENTS = {
     "_posixsubprocess.fork_exec",
     "_winapi.CreateProcess",
 }
+_SERVER_EVENTS = {
+    "socket.getaddrinfo",
+    "socket.connect",
+    "socket.sendto",
+    "socket.sendmsg",
+    "http.client.send",
+}
 _DAEMON_EVENT = "accord.start_daemon"
-_EVENTS = {*_FILE_EVENTS, *_PROGRAM_EVENTS, _DAEMON_EVENT}
+_EVENTS = {*_FILE_EVENTS, *PROGRAM_EVENTS, *_SERVER_EVENTS, _DAEMON_EVENT}
 
 _WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 _DEVICES = {os.devnull, "/dev/stdout", "/dev/stderr"}
@@ -78,15 +85,9 @@ _MAX_SECONDS_FOR_THREADS = 1.0  # the threads of a pool never end by themselves
 
 
 class SideEffectError(InputError):
-    """accord has stopped a run of its own, because the user's code was about to change a file or start a program."""
+    """accord has stopped a run of its own before an `action` of the user's code, such as "write the file a.csv"."""
 
-    @staticmethod
-    def find_action(message: str) -> str:
-        """Return what the code was about to do, such as "write the file a.csv"; empty for other messages.
-
-        Workers report errors only as strings.
-        """
-        return message.partition(_REASON)[2].rpartition(_REMEDY)[0]
+    action = ""
 
 
 _REASON = "accord would have to repeat a run, but your code would then "
@@ -111,7 +112,7 @@ _guards: list[_Guard] = []
 
 @contextmanager
 def forbid_side_effects() -> Iterator[None]:
-    """End the block with a SideEffectError before it changes a file or starts a program.
+    """End the block with a SideEffectError before it changes a file, starts a program or reaches a server.
 
     The block also ends before it starts a daemon thread, and its log records are dropped. This covers the current
     thread and the threads that it starts. Other threads are not affected.
@@ -120,7 +121,7 @@ def forbid_side_effects() -> Iterator[None]:
     ...     with forbid_side_effects():
     ...         os.remove("prices.csv")
     ... except SideEffectError as error:
-    ...     error.find_action(str(error))
+    ...     error.action
     'remove the file prices.csv'
     """
     _install_hooks()
@@ -143,7 +144,9 @@ def forbid_side_effects() -> Iterator[None]:
 
     if guard.actions:
         _discard_drawings(was_empty)
-        raise SideEffectError(f"{_REASON}{guard.actions[0]}{_REMEDY}")
+        error = SideEffectError(f"{_REASON}{guard.actions[0]}{_REMEDY}")
+        error.action = guard.actions[0]
+        raise error
 
 
 def guard_repeat(model_class: type, scenario: object) -> AbstractContextManager[None]:
@@ -267,8 +270,10 @@ def _check_event(event: str, arguments: tuple[Any, ...]) -> None:
 
 def _describe_action(event: str, arguments: tuple[Any, ...]) -> str:
     """Return the side effect of an audit event; empty if it has none."""
-    if event in _PROGRAM_EVENTS:
+    if event in PROGRAM_EVENTS:
         return "start a program"
+    if event in _SERVER_EVENTS:
+        return "connect to a server"
     if event == _DAEMON_EVENT:
         return "start a background thread"
     if not isinstance(arguments[0], str | bytes | os.PathLike):  # the descriptor of an open file

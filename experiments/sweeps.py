@@ -161,8 +161,8 @@ def sweep(
         Folder for the results; by default a temporary one, which is deleted with the result. Another call with the same
         folder computes only the missing runs.
     overwrite
-        With True, a folder that cannot be continued is renamed to OUT.old-1, and the sweep starts afresh. By default,
-        such a folder is refused. This includes each folder of another revision, even if it is complete.
+        With True, a folder with results is renamed to OUT.old-1, and all runs are computed afresh. Recorded answers are
+        copied. With `part`, only the folder of this part is renamed.
     record
         Further tables to record, such as "steps", "parties", "trajectories", "deals", "offers", or the "tables" of a
         Mesa model. `docs/columns.md` says which models have them.

@@ -125,13 +125,6 @@ def _time_for_robustness() -> None:
         import_module(f"accord.analysis.{name}")._SECONDS = PATIENCE
 
 
-@pytest.fixture(scope="session", autouse=True)
-def _time_for_repeats() -> None:
-    """Let accord repeat the stored runs of a folder, however busy the machine is."""
-    repeats = import_module("accord.experiments.user_code.repeats")
-    repeats._SECONDS = repeats._LONGEST = repeats._STOP = PATIENCE
-
-
 @pytest.fixture
 def copied_workers(monkeypatch: pytest.MonkeyPatch) -> None:
     """Start workers as copies of this process, also for user models. Otherwise each would import Mesa for 3 seconds.

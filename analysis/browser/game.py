@@ -4,6 +4,7 @@ import json
 from bisect import bisect_left
 from collections.abc import Callable, Sequence
 from functools import partial
+from logging import getLogger
 from typing import TYPE_CHECKING, TypeGuard
 
 from ...agents.bargaining.tactics import frontier
@@ -135,7 +136,8 @@ def best_reply(model: "Negotiation", address: Address) -> list[str]:
                 # Later offers are better for the opponent, so a binary search finds the first one that it takes.
                 # The index is not needed, because `try_play` collects the plays.
                 bisect_left(offers, True, key=partial(try_play, turns))
-    except SideEffectError:
+    except SideEffectError as error:
+        getLogger(__name__).warning("the page leaves out your best possible deal; for it, %s", error)
         return []
 
     best = max(plays, key=lambda play: play.gains()[seat])

@@ -147,7 +147,7 @@ def attack(
     simulator = _Simulator(stages, target, ranking, needs_baselines)
     if folder is not None:
         # This records the question in the folder, and refuses a folder that belongs to another question.
-        claim(folder, {"response": ranking.name, "smallest": smallest})
+        claim(folder, {"response": ranking.name, "smallest": smallest}, overwrite=overwrite)
     setting_cautions = warn_of_settings(space)
 
     from_search: list[_Attempt] = []

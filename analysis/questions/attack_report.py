@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from importlib.metadata import version
+from logging import getLogger
 from pathlib import Path
 from textwrap import fill
 
@@ -100,7 +101,10 @@ def _repeat_with_schedule(found: Attack) -> AgreementModel | None:
         with forbid_side_effects():
             model = repeat()
             return type(model)(model.scenario, rng=model.seed, traced=True).run()
-    except SideEffectError:
+    except SideEffectError as error:
+        getLogger(__name__).warning(
+            "the report leaves out the messages of the worst run; for them, %s", error
+        )
         return None
 
 

@@ -176,13 +176,13 @@ def incentives(
         warn_of_menu(players.scenarios)
         solving = Solving(Search(players, budget, replicates, checks), conducts)
         if folder is not None:
-            claim(folder, {"question": "incentives"})
+            claim(folder, {"question": "incentives"}, overwrite=overwrite)
         with resumable("search", folder), notes_once():
             return solving.equilibria()
     space = _lies(kind, factors)
     stages = Stages(space, seed, folder, workers, time_limit, record=("parties",))
     if folder is not None:
-        claim(folder, {"question": "incentives"})
+        claim(folder, {"question": "incentives"}, overwrite=overwrite)
     setting_cautions = warn_of_settings(space)
     with resumable("search", folder), notes_once():
         known, tried = _score_strategies(stages, space.defaults, "catalogue", replicates)[0], []

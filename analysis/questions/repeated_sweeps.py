@@ -20,7 +20,7 @@ from ...experiments.folders.identities import common, difference
 from ...experiments.folders.links import refuse_symbolic_links
 from ...experiments.folders.manifest import MANIFEST
 from ...experiments.folders.other_programs import protect
-from ...experiments.folders.overwriting import continue_or_restart_folder
+from ...experiments.folders.overwriting import continue_or_restart_folder, refuse_earlier_results
 from ...experiments.folders.questions import QUESTION, list_all_sweeps, read_search_file
 from ...experiments.folders.refusal import ANOTHER_FOLDER, CannotContinueError
 from ...experiments.folders.revisions import refuse_other_revision
@@ -37,8 +37,8 @@ Found = TypeVar("Found")
 def overwritable(search: Callable[Given, Found]) -> Callable[Given, Found]:
     """Carry out the argument `overwrite` of a search that has the keywords `out` and `overwrite`.
 
-    Each sweep of a search depends on the earlier ones. If one of them cannot be continued, the whole folder is
-    therefore renamed, and the search is called again. A folder of another revision is refused before the search begins.
+    The search checks its input, and then passes `overwrite` to `claim`. If the folder has results, it is renamed as a
+    whole, and the search is called again. A folder of another revision is refused before the search begins.
     """
 
     @wraps(search)
@@ -51,10 +51,11 @@ def overwritable(search: Callable[Given, Found]) -> Callable[Given, Found]:
         folder = Path(out)
 
         def attempt_search() -> Found:
-            refuse_other_revision(folder, list_all_sweeps(folder))
+            if not overwrite:
+                refuse_other_revision(folder, list_all_sweeps(folder))
             return search(*arguments, **keywords)
 
-        return continue_or_restart_folder(attempt_search, folder, bool(overwrite))
+        return continue_or_restart_folder(attempt_search, folder, bool(overwrite), is_search=True)
 
     return call
 
@@ -142,14 +143,17 @@ def _refuse_other_question(folder: Path, stored: Mapping[str, Any], current: Map
             raise CannotContinueError(f"{folder} contains another search: {change}", ANOTHER_FOLDER, folder)
 
 
-def claim(folder: Path, question: Mapping[str, Any]) -> None:
+def claim(folder: Path, question: Mapping[str, Any], *, overwrite: bool) -> None:
     """Write the question of a search to its folder.
 
     Raises
     ------
     InputError
-        If the folder contains a search for another question, or a sweep, or links.
+        If the folder contains a search for another question, or a sweep, or links. With `overwrite`, any results
+        count, so that `overwritable` starts afresh.
     """
+    if overwrite:
+        refuse_earlier_results(folder)
     refuse_symbolic_links(folder)
     path = folder / QUESTION
     # Give the question the form that it would have in the file, with lists in place of tuples.

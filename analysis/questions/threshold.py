@@ -133,7 +133,7 @@ def threshold(
         question = {name: identity[name] for name in ("model", "factors", "where", "seed")}
         question |= {"factor": factor, "target": target, "response": response, "confidence": confidence}
         # This records the question in the folder, and refuses a folder that belongs to another question.
-        claim(folder, {**question, "runs": budget})
+        claim(folder, {**question, "runs": budget}, overwrite=overwrite)
     warn_of_settings(plan)
     options = {"workers": workers, "time_limit": time_limit}
     with (

@@ -1,6 +1,7 @@
 """The tables of a finished search for thresholds: the shares that it found, and each threshold beside its theory."""
 
 from collections.abc import Sequence
+from logging import getLogger
 from math import floor, inf, isnan, nan
 from typing import Any
 
@@ -127,6 +128,15 @@ def _convert_position_to_level(search: Search, position: float, is_whole: bool) 
 def _find_threshold_of_theory(
     plan: Plan, search: Search, response: str, target: float, is_whole: bool
 ) -> float:
+    """Return the threshold according to theory; NaN if it is unknown, or if its models must not be built."""
+    try:
+        return _bisect_theory(plan, search, response, target, is_whole)
+    except SideEffectError as error:
+        getLogger(__name__).warning("the table leaves out the threshold of theory; for it, %s", error)
+        return nan
+
+
+def _bisect_theory(plan: Plan, search: Search, response: str, target: float, is_whole: bool) -> float:
     """Return the threshold according to theory; NaN if it is unknown, or outside the levels."""
     has_traitors: dict[int, bool] = {}  # by level
     is_unproven: dict[int, bool] = {}
@@ -134,14 +144,11 @@ def _find_threshold_of_theory(
     def predict_share(index: int) -> float:
         """Return the theoretical share at a level. Theory reads it from a model that is built, but not run."""
         run = int(search.points[index]) * plan.replicates  # the first run at this level in the full grid
-        try:
-            with plan.guard_repeat(run):
-                model = plan.start(run)
-                is_unproven[index] = is_outside_all_proofs(model)
-                has_traitors[index] = bool(getattr(model.scenario, "traitors", 0))
-                return expected_share(model, response)
-        except SideEffectError:
-            return nan
+        with plan.guard_repeat(run):
+            model = plan.start(run)
+            is_unproven[index] = is_outside_all_proofs(model)
+            has_traitors[index] = bool(getattr(model.scenario, "traitors", 0))
+            return expected_share(model, response)
 
     first, last = 0, len(search.levels) - 1
     first_share, last_share = predict_share(first), predict_share(last)

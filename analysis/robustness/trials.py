@@ -11,6 +11,7 @@ from numpy.typing import NDArray
 from ...core.errors import InputError, quote_value
 from ...experiments.designs.plan import Plan, check_integer
 from ...experiments.executors.running import check_options, run_plan_quietly
+from ...experiments.folders.opened_files import OpenedFiles
 from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.outcomes import NO_OUTCOMES
 from ...experiments.result import Result
@@ -165,9 +166,9 @@ def _repeat_original(
 
 
 def _has_same_code(result: Result, plan: Plan) -> bool:
-    """Return whether checksums show that all stored runs come from the present code and packages."""
+    """Return whether checksums show that all stored runs come from the present code, files and packages."""
     now = plan.identity()
-    if list_names_without_full_checksum(now):
+    if list_names_without_full_checksum(now) or OpenedFiles(result.folder).describe_changes():
         return False
     return all(
         session.get("code") == now["code"] and now["versions"].items() <= session["versions"].items()

@@ -156,7 +156,7 @@ def compute_on_cluster(
                 continue
             draft = folder / packet.file
             try:
-                yield Packet(packet.runs, packet.statuses, draft.read_bytes())
+                yield replace(packet.rest, payload=draft.read_bytes())
             finally:
                 retry_while_in_use(draft.unlink)
     finally:

@@ -8,7 +8,7 @@ next task of the same model. If none comes within a minute, it ends.
 import pickle
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from threading import Lock, Timer
 from time import perf_counter
@@ -69,10 +69,9 @@ class Order:
 
 @dataclass(frozen=True)
 class StoredPacket:
-    """A packet whose payload is in a file in the folder of results."""
+    """A packet without its payload, which is in a file in the folder of results."""
 
-    runs: tuple[int, ...]
-    statuses: tuple[str, ...]
+    rest: Packet
     file: str
 
 
@@ -145,7 +144,7 @@ def stored(packet: Packet, order: Order) -> Packet | StoredPacket:
         with suppress(OSError):
             file.unlink()
         return packet
-    return StoredPacket(packet.runs, packet.statuses, file.name)
+    return StoredPacket(replace(packet, payload=b""), file.name)
 
 
 def _yield_until_time_is_over(patience: float, blocks: Sequence[Parcel]) -> Iterator[Parcel]:

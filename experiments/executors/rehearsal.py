@@ -237,7 +237,7 @@ def _list_missing_requests(
             with plan.guard_repeat(run):
                 plan.start(run).run()
         except SideEffectError as error:
-            blocked_actions.add(error.find_action(str(error)))
+            blocked_actions.add(error.action)
     return [_extract_request(answer) for answer in stand_ins.answers.values()]
 
 

@@ -19,6 +19,7 @@ __all__ = [
     "FRAMES",
     "MANIFEST",
     "MANIFEST_COPY",
+    "OPENED_FILES",
     "foreign_files",
     "journal_file",
     "recorded_checksums",
@@ -33,6 +34,9 @@ MANIFEST: Final = "manifest.json"
 
 MANIFEST_COPY: Final = ".manifest.json"
 """A copy of the manifest. It replaces a manifest that is lost or damaged."""
+
+OPENED_FILES: Final = "opened-files.jsonl"
+"""The record of the files that the user's code has read in the runs."""
 
 FRAMES: Final = (*(str(detail) for detail in Detail if detail is not Detail.TRAJECTORIES), "runs")
 """The frames, in the order in which their files are written. A shard is valid as soon as its file of runs exists."""

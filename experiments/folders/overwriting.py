@@ -1,12 +1,11 @@
-"""Overwriting: rename a results folder that cannot be continued, and start afresh. Nothing is deleted.
+"""Overwriting: rename a results folder, and start afresh. Nothing is deleted.
 
 The new name is beside the old one, so the relative paths in the manifest still lead to the user's files. Reports,
-figures and recorded answers move with the runs that they belong to. A folder of another revision also passes
-copies of its answers on, because the same sweep would otherwise pay for them again.
+figures and recorded answers move with the runs that they belong to. The new folder gets copies of the answers, because
+the user would otherwise pay for them again.
 """
 
 import os
-import re
 import sys
 from collections.abc import Callable, Iterable
 from itertools import count
@@ -16,32 +15,57 @@ from shutil import rmtree
 from types import ModuleType
 from typing import TypeVar
 
-from ...agents.language.answer_files import ANSWERS, AnswerFiles
 from ...core.errors import InputError
 from ...core.files_in_use import FileInUseError, retry_while_in_use
 from ..designs.parts import Part
 from ..executors.dry import is_dry
+from ..maintenance.answers import copy_answers
 from ..maintenance.contents import besides_results
-from .file_names import shard_files
+from .file_names import MANIFEST, MANIFEST_COPY, shard_files
 from .locking import Lock
 from .manifest import has_manifest
+from .opened_files import OpenedFiles
 from .other_programs import ATTRIBUTES, paths_in
-from .questions import QUESTION, sweeps_in
+from .questions import QUESTION, list_all_sweeps, sweeps_in
 from .refusal import ANOTHER_FOLDER, CannotContinueError
-from .revisions import OtherRevisionError
 
-__all__ = ["continue_or_restart_folder"]
+__all__ = ["continue_or_restart_folder", "has_results", "list_renamed_folders", "refuse_earlier_results"]
 
 _LOG = getLogger(__name__)
 _OPTION = "use overwrite=True (--overwrite) to rename the old folder and start afresh"
-# Searches of revision 0 add these words to the names of some sweeps.
-_STAGE_SUFFIX = re.compile(r"-(decided|ties|deadlocks)")
 
 Found = TypeVar("Found")
 
 
+def has_results(folder: Path) -> bool:
+    """Return whether a sweep, its parts or a search have begun in a folder. Recorded answers alone do not count."""
+    has_description = any((folder / name).exists() for name in (MANIFEST, MANIFEST_COPY, QUESTION))
+    has_parts = any(map(has_results, Part.in_folder(folder).values()))
+    return (
+        has_description
+        or has_parts
+        or bool(list_all_sweeps(folder) or (folder.is_dir() and shard_files(folder)))
+    )
+
+
+def refuse_earlier_results(folder: Path) -> None:
+    """Make `continue_or_restart_folder` start afresh. Call this with `overwrite`, after the input has been checked."""
+    if has_results(folder):
+        raise CannotContinueError(f"{folder} has earlier results", ANOTHER_FOLDER, folder)
+
+
+def list_renamed_folders(folder: Path) -> list[Path]:
+    """Return the folders that earlier had the name of a folder."""
+    return [path for path in folder.parent.iterdir() if path.name.rpartition(".old-")[0] == folder.name]
+
+
 def continue_or_restart_folder(
-    attempt: Callable[[], Found], folder: Path, overwrite: bool, inputs: Callable[[], Iterable[str]] = tuple
+    attempt: Callable[[], Found],
+    folder: Path,
+    overwrite: bool,
+    inputs: Callable[[], Iterable[str]] = tuple,
+    *,
+    is_search: bool = False,
 ) -> Found:
     """Return the result of `attempt`, which writes to a folder, and handle its `CannotContinueError`.
 
@@ -58,16 +82,16 @@ def continue_or_restart_folder(
             error.args = InputError(_refusal(error, obstacle, overwrite)).args
             raise
         reason = error.reason
-        sweeps_to_reuse = error.sweeps if isinstance(error, OtherRevisionError) else ()
 
     old = _move_folder_aside(folder)
     copies: set[Path] = set()
     try:
-        _copy_answers(old, folder, sweeps_to_reuse)
+        copy_answers(old, folder, is_search=is_search)
         copies = set(folder.rglob("*"))
+        ending = " with a copy of the recorded answers, so only new requests are sent" if copies else ""
         _LOG.warning(
             "%s; accord has renamed the folder to %s, and starts afresh%s",
-            *(reason, old, _describe_answers(old, are_copied=bool(copies))),
+            *(reason, old, ending),
             extra={"stderr": True},
         )
         return attempt()
@@ -78,25 +102,6 @@ def continue_or_restart_folder(
             retry_while_in_use(old.rename, folder)
             _LOG.warning("no run has started, so %s is again called %s", old, folder, extra={"stderr": True})
         raise
-
-
-def _copy_answers(old: Path, new: Path, sweeps: Iterable[str]) -> None:
-    """Copy the recorded answers of these sweeps to the places where their successors in a new folder will look."""
-    parts = Part.in_folder(old).values()
-    for name in sweeps:
-        answers = AnswerFiles(old / name)
-        if any(answers.intact()):
-            successor = new if old / name in parts else new / _STAGE_SUFFIX.sub("", name)
-            AnswerFiles(successor).pack([answers])
-
-
-def _describe_answers(old: Path, *, are_copied: bool) -> str:
-    """Return the end of the note on a renamed folder; empty if it has no recorded answers."""
-    if are_copied:
-        return " with a copy of the recorded answers, so only new requests are sent"
-    if any(path.is_dir() for path in old.rglob(ANSWERS)):
-        return "; the recorded answers stay there, so models are asked again"
-    return ""
 
 
 def _refusal(error: CannotContinueError, obstacle: str, overwrite: bool) -> str:
@@ -118,10 +123,12 @@ def _obstacle(folder: Path, inputs: Iterable[str]) -> str:
         return "it is or contains the working directory"
     if folder.is_symlink() or folder.name == "..":
         return f"this path is only a link to {place}"
-    if folder in Part.in_folder(folder.parent).values():
-        return f"the other parts in {folder.parent} would not fit the new one"
     modules = [module for module in list(sys.modules.values()) if type(module) is ModuleType]
-    files = [*inputs, *(vars(module).get("__file__") for module in modules)]
+    files = [
+        *inputs,
+        *OpenedFiles(folder).list_inputs(),
+        *(vars(module).get("__file__") for module in modules),
+    ]
     used = _find_file_inside(place, [file for file in files if isinstance(file, str)])
     return f"it contains {used}, which is in use" if used else ""
 

@@ -8,7 +8,15 @@ from typing import Any, Final
 from .file_names import MANIFEST, MANIFEST_COPY, shard_files
 from .refusal import CannotContinueError
 
-__all__ = ["QUESTION", "SWEEP", "is_question", "list_all_sweeps", "read_search_file", "sweeps_in"]
+__all__ = [
+    "GAME_FOLDER",
+    "QUESTION",
+    "SWEEP",
+    "is_question",
+    "list_all_sweeps",
+    "read_search_file",
+    "sweeps_in",
+]
 
 QUESTION: Final = "search.json"
 """The file with the question."""
@@ -23,6 +31,9 @@ Only searches of revision 0 have the endings "-deadlocks", "-decided" and "-ties
 """
 
 _GAME_STAGES: Final = ("table", "replies", "reply_checks", "regrets")
+
+GAME_FOLDER: Final = re.compile(rf"(?:{'|'.join(_GAME_STAGES)}|proposals)/[0-9a-f]{{8}}")
+"""The path of a sweep of a game that `incentives` has played, or of the strategies that it has proposed there."""
 
 
 def is_question(folder: Path) -> bool:

@@ -31,13 +31,7 @@ _warned: set[tuple[Path, Caution]] = set()
 
 
 class OtherRevisionError(CannotContinueError):
-    """A folder has runs of another revision. `sweeps` has the paths of its sweeps, relative to it."""
-
-    def __init__(
-        self, reason: str, remedy: str = "", path: Path | None = None, sweeps: Iterable[str] = ()
-    ) -> None:
-        super().__init__(reason, remedy, path)
-        self.sweeps = tuple(sweeps)
+    """A folder has runs of another revision."""
 
 
 def get_revision(manifest: Mapping[str, Any]) -> int:
@@ -97,7 +91,6 @@ def warn_of_other_revision(folder: Path, manifest: Mapping[str, Any]) -> None:
 
 def refuse_other_revision(folder: Path, sweeps: Iterable[str] = (".",)) -> None:
     """Raise OtherRevisionError if one of these sweeps in a folder has another revision. The folder does not change."""
-    sweeps = list(sweeps)
     for name in sweeps:
         manifest = peek_at_manifest(folder / name)
         if manifest and has_other_revision(manifest):
@@ -108,5 +101,4 @@ def refuse_other_revision(folder: Path, sweeps: Iterable[str] = (".",)) -> None:
                 f"read {one_sweep} with Result.open({str(folder / name)!r}), continue or finish them with "
                 f"{name_first_version(manifest)}, which began them",
                 folder,
-                sweeps,
             )

@@ -12,13 +12,11 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from .manifest_keys import Doubts, Manifest, Session
+from .manifest_keys import Manifest, Session
 
 __all__ = [
     "count_finished",
-    "describe_changed_inputs",
     "describe_differing_repeat",
-    "get_doubts",
     "has_same_first_session",
     "join_into_ranges",
     "list_sessions_with_their_runs",
@@ -76,18 +74,11 @@ def count_finished(manifest: Manifest) -> int:
     return max(listed_total, counted_total)
 
 
-def get_doubts(session: Doubts) -> Doubts:
-    """Return the entries of a session that say why the runs before it may be out of date."""
-    doubts: Doubts = {}
-    if session.get("repeat_differed"):
-        doubts["repeat_differed"] = True
-    if inputs := session.get("changed_inputs"):
-        doubts["changed_inputs"] = inputs
-    return doubts
-
-
 def describe_differing_repeat(manifest: Manifest) -> str:
-    """Return a caution if the latest session, or one that added runs, doubted the earlier runs; else an empty text."""
+    """Return a caution if the latest session, or one that added runs, doubted the earlier runs; else an empty text.
+
+    Only sessions of revision 0 continued a folder in spite of such doubts.
+    """
     # A session with an empty list added no runs. A killed session has no list at all, and may have added some.
     adding_sessions = [session for session in manifest["sessions"] if session.get("runs") != []]
     if any(session.get("repeat_differed") for session in adding_sessions):
@@ -98,13 +89,14 @@ def describe_differing_repeat(manifest: Manifest) -> str:
 
     for session in [*adding_sessions, *manifest["sessions"][-1:]]:
         if inputs := session.get("changed_inputs"):
-            return f"{describe_changed_inputs(inputs)}; if the runs read this input, repeat the sweep in another folder"
+            change = _describe_changed_inputs(inputs)
+            return f"{change}; if the runs read this input, repeat the sweep in another folder"
         if session.get("repeat_differed"):
             return "a repeated run gave different results, so the runs may be out of date; use another folder"
     return ""
 
 
-def describe_changed_inputs(names: Sequence[str]) -> str:
+def _describe_changed_inputs(names: Sequence[str]) -> str:
     """Return a clause such as "the file rates.csv has changed since the first runs"."""
     verb = "has" if len(names) == 1 else "have"
     return f"{' and '.join(names)} {verb} changed since the first runs"

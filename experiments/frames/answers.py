@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from ...agents.language.asking import only_records
 from ...agents.language.records import Usage
 from ...core.errors import InputError
+from ...core.side_effects import SideEffectError, forbid_side_effects
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -39,6 +40,7 @@ def build_answers_frame(
         raise InputError("these runs have no answers, because they have no language model and no person")
     rows = []
     differing_runs = []
+    stops: list[SideEffectError] = []
     for run, status, requests in runs[["run", "status", "requests"]].itertuples(index=False):
         has_asked_nothing = status == "ok" and pd.isna(requests)
         if status in ("timeout", "crashed") or has_asked_nothing:
@@ -47,11 +49,21 @@ def build_answers_frame(
         # `usage` collects the answers that the repetition uses, and `only_records` allows only recorded answers.
         # A failed run fails again. Its error is ignored, and its answers until then count.
         with Usage() as usage, only_records("the frame of answers asks no server"), suppress(Exception):
-            repeat()
+            try:
+                with forbid_side_effects():
+                    repeat()
+            except SideEffectError as error:
+                stops.append(error)
         rows += [{"run": run, **answer} for answer in usage.dialogue]
         if pd.notna(requests) and requests != len(usage.answers):
             differing_runs.append(run)
-    if differing_runs:
+    if differing_runs and stops:
+        getLogger(__name__).warning(
+            "the frame of answers lacks the later answers of %d runs; for them, %s",
+            len(differing_runs),
+            stops[0],
+        )
+    elif differing_runs:
         getLogger(__name__).warning(
             "the frame of answers is not that of the recorded runs for %d runs, because their repetitions used other "
             "answers; accord replay shows the reason, for example for run %d",

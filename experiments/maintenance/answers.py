@@ -3,7 +3,8 @@
 The manifest has the number of answers at the end of the last session. It shows if whole records have disappeared.
 """
 
-from collections import Counter
+import re
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -12,8 +13,12 @@ from ...agents.language.prompts import SETS
 from ...core.errors import InputError
 from ...core.shell import format_shell_command
 from ..folders.manifest_keys import Manifest
+from ..folders.other_programs import paths_in
 
-__all__ = ["check_same_answers", "find_lost_answers", "packed"]
+__all__ = ["check_same_answers", "copy_answers", "find_lost_answers", "list_answer_folders", "packed"]
+
+# Searches of revision 0 add these words to the names of some sweeps.
+_STAGE_SUFFIX = re.compile(r"-(decided|ties|deadlocks)")
 
 
 def find_lost_answers(folder: Path, manifest: Manifest | None) -> list[tuple[str, str, int]]:
@@ -46,6 +51,22 @@ def packed(folder: Path, others: Sequence[Path] = ()) -> dict[str, int]:
     if not any((source / ANSWERS).is_dir() for source in (folder, *others)):
         return {}
     return {"answers": AnswerFiles(folder).pack(map(AnswerFiles, others))}
+
+
+def list_answer_folders(folder: Path) -> list[Path]:
+    """Return the folders with intact answers: the given one, its parts, and the sweeps of its search."""
+    owners = (path.parent for path in paths_in(folder) if path.name == ANSWERS and path.is_dir())
+    return sorted(owner for owner in owners if any(AnswerFiles(owner).intact()))
+
+
+def copy_answers(old: Path, new: Path, *, is_search: bool) -> None:
+    """Copy all recorded answers in a folder to the places where a new sweep or search will look for them."""
+    sources_by_target = defaultdict(list)
+    for source in list_answer_folders(old):
+        stage = _STAGE_SUFFIX.sub("", source.relative_to(old).as_posix())
+        sources_by_target[new / stage if is_search else new].append(source)
+    for target, sources in sources_by_target.items():
+        packed(target, sources)
 
 
 def check_same_answers(folders: Sequence[Path]) -> None:

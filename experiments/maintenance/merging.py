@@ -24,12 +24,15 @@ from ..folders.locking import Lock
 from ..folders.manifest import (
     NETWORKS,
     get_stored_files,
+    peek_at_manifest,
     read_manifest_and_layout,
     recover_folder,
     write_manifest,
 )
 from ..folders.manifest_keys import Manifest, Session
+from ..folders.opened_files import find_contradicting_file, merge_opened_files
 from ..folders.other_programs import is_left_over
+from ..folders.overwriting import list_renamed_folders
 from ..folders.revisions import format_resume_advice, get_revision, name_first_version
 from ..folders.separators import unify_paths
 from ..folders.sessions import list_sessions_with_their_runs, renumbered
@@ -38,6 +41,8 @@ from ..folders.writing import store_copy
 from ..result import Result
 from ..user_code.given_classes import read_given_classes
 from ..user_code.origins import (
+    FILE,
+    INPUT,
     VALUE,
     have_comparable_code_checksums,
     list_changed_names,
@@ -93,9 +98,16 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
     first, *others = manifests
     manifest, layout = manifests[first], layouts[first]
     for source in others:
+        if has_results:
+            _check_not_restarted(folder, manifest, source)
         _check_same_revision(first, manifest, source, manifests[source])
         _check_same_sweep(first, manifest, source, manifests[source])
         warn_of_retyped_part(first, manifest, source, manifests[source])
+    if name := find_contradicting_file(folders):
+        raise InputError(
+            f"the parts have read different versions of the file {name}; compute the outdated parts again with "
+            "overwrite=True (--overwrite)"
+        )
     for source in sources:
         refuse_symbolic_links(source)  # their files are copied
         check_intact(source, manifests[source], layouts[source])
@@ -109,6 +121,8 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
     with Lock(folder):
         if has_results:
             mend(folder, manifest, layout)  # removes faulty shards
+
+        merge_opened_files(sources, folder)
 
         # the new shards and the manifest appear in the folder together, at the end of this block
         with rewritten(folder, replaced=()) as shards:
@@ -192,7 +206,8 @@ def _list_started_parts(folder: Path) -> list[Path]:
     """Return the folders with parts in the folder of a sweep. Parts without results are named and left out."""
     started = []
     parts = list(Part.in_folder(folder).values())
-    for path in sorted(folder.glob("part-*-of-*")):
+    renamed_parts = {old_part for part in parts for old_part in list_renamed_folders(part)}
+    for path in sorted({*folder.glob("part-*-of-*")} - renamed_parts):
         if path not in parts:
             _LOG.warning("%s is not the folder of a part, and is ignored", path)
         elif (path / MANIFEST).exists() or (path / MANIFEST_COPY).exists() or shard_files(path):
@@ -200,6 +215,19 @@ def _list_started_parts(folder: Path) -> list[Path]:
         else:
             _LOG.warning("%s has no results yet, and is left out", path)
     return started
+
+
+def _check_not_restarted(folder: Path, manifest: Manifest, part: Path) -> None:
+    """Raise InputError if a part has started afresh since its runs were merged, because the old runs would stay."""
+    merged_starts = {session["started"] for session in manifest["sessions"]}
+    for old_part in list_renamed_folders(part):
+        if any(
+            session["started"] in merged_starts for session in peek_at_manifest(old_part).get("sessions", ())
+        ):
+            raise InputError(
+                f"{folder} has the runs of {old_part.name}, which {part.name} has replaced; merge the parts into "
+                "a new folder"
+            )
 
 
 def _check_same_revision(first: Path, manifest: Manifest, source: Path, other_manifest: Manifest) -> None:
@@ -240,7 +268,7 @@ def _describe_code_difference(
     are_files_edited = files_decide and _list_code_checksums(manifest) != _list_code_checksums(other_manifest)
     if list_edited_user_code_names(identities) or are_files_edited:
         return "the code of the model differs"
-    if names := list_changed_names(identities, VALUE):
+    if names := list_changed_names(identities, VALUE, INPUT + FILE):
         return f"{names[0]} differs, and your code reads it"
     return None
 

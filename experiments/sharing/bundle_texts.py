@@ -20,6 +20,7 @@ import numpy as np
 
 from ...core.shell import format_shell_command
 from ..folders.manifest_keys import Manifest
+from ..folders.opened_files import OpenedFiles
 from ..folders.revisions import has_other_revision
 from ..result import Result
 from ..user_code.given_classes import GivenClass, list_unlisted_code, read_given_classes
@@ -193,7 +194,8 @@ def list_omitted_data_files(results: Iterable[Result]) -> list[str]:
     for result in results:
         manifest = result.manifest
         included = {Path(path).name for path in (*manifest.get("files", ()), *manifest.get("source", ()))}
-        omitted |= set(list_data_files(manifest["identity"])) - included
+        opened = (Path(path).name for path in OpenedFiles(result.folder).list_inputs())
+        omitted |= {*list_data_files(manifest["identity"]), *opened} - included
     return sorted(omitted)
 
 

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Iterable, Mapping
 from logging import getLogger
+from math import isclose
 from typing import TYPE_CHECKING, Any
 
 from ...core.debugging import interrupt_on_quit
@@ -19,7 +20,6 @@ from ..frames.unanswered import status_by_ending
 from ..user_code.built_parts import Builder, list_changed_builders
 from ..user_code.model_types import has_network
 from ..user_code.origins import describe_differing_versions
-from ..user_code.table_differences import are_close_floats, is_missing_value
 
 if TYPE_CHECKING:
     from ...models.messages.base import MessageModel
@@ -257,12 +257,12 @@ def _same(recorded: Any, repeated: Any) -> bool:
     Floats may differ by rounding, because the last bit of a function such as the sine depends on the system. Integers
     and words must be equal.
     """
-    if is_missing_value(recorded) or is_missing_value(repeated):
-        return is_missing_value(recorded) and is_missing_value(repeated)
+    if _is_missing_value(recorded) or _is_missing_value(repeated):
+        return _is_missing_value(recorded) and _is_missing_value(repeated)
     if isinstance(recorded, list) and isinstance(repeated, list):
         return len(recorded) == len(repeated) and all(map(_same, recorded, repeated))
     if isinstance(recorded, float) and isinstance(repeated, float):
-        return are_close_floats(recorded, repeated)
+        return isclose(recorded, repeated, rel_tol=1e-9, abs_tol=1e-12)
 
     # The record can be the text of a number, a tuple, a list or a dict. Floats in such a text may differ by rounding.
     is_word = isinstance(repeated, str) and not repeated.startswith(("(", "[", "{"))
@@ -277,3 +277,8 @@ def _are_close_texts(recorded: str, repeated: str) -> bool:
     repeated_floats = [float(number) for number in _FLOAT.findall(repeated)]
     is_rest_equal = _FLOAT.sub("0.0", recorded) == _FLOAT.sub("0.0", repeated)
     return is_rest_equal and _same(recorded_floats, repeated_floats)
+
+
+def _is_missing_value(value: Any) -> bool:
+    """Return whether a cell is None or NaN."""
+    return value is None or bool(value != value)  # only NaN differs from itself

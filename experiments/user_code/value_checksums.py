@@ -31,14 +31,11 @@ MAX_REPORTED_STRINGS = 100
 """The number of strings in a value that may name a file or an attribute. A table can have millions."""
 
 
-def compute_value_checksum(
-    value: Any, found: Callable[[Any], object] = id, home: str = "", digests: dict[int, str] | None = None
-) -> str:
+def compute_value_checksum(value: Any, found: Callable[[Any], object] = id, home: str = "") -> str:
     """Return a checksum of a value. Classes, functions and modules in it count by their names.
 
     `found` gets all objects and strings in the value, but only the first strings of a long list. Paths in the folder
-    `home` count without this folder, so that it can move. `digests` gets the checksum of each object by its id, or
-    `INCOMPLETE` if the object cannot be read.
+    `home` count without this folder, so that it can move.
 
     >>> compute_value_checksum({"a", "b"}) == compute_value_checksum({"b", "a"})
     True
@@ -72,9 +69,6 @@ def compute_value_checksum(
         return [repr(cell.removeprefix(home) if type(cell) is str else cell) for cell in cells]
 
     checksum = sha256(text(value).encode()).hexdigest()[:16]
-    if digests is not None:
-        digests.update({key: digest for key, (digest, _) in known.items()})
-        digests.update(dict.fromkeys(map(id, gaps), INCOMPLETE))
     return checksum + (INCOMPLETE if gaps else "")
 
 

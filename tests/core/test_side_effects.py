@@ -2,8 +2,11 @@
 
 import gc
 import logging
+import socket
 import sys
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
+from http.client import HTTPConnection
 from pathlib import Path
 from threading import Thread
 
@@ -91,6 +94,26 @@ def test_a_harmless_operation_passes(names, code):
     with forbid_side_effects():
         exec(code, names)
     assert list_files() == before
+
+
+def test_a_server_gets_no_connection_and_no_request():
+    with socket.create_server(("127.0.0.1", 0)) as server, socket.socket(type=socket.SOCK_DGRAM) as sender:
+        address = server.getsockname()
+        with closing(HTTPConnection(*address)) as earlier, socket.socket() as later:
+            earlier.connect()
+            for reach_server in (
+                lambda: earlier.request("POST", "/score"),
+                lambda: later.connect(address),
+                lambda: socket.create_connection(address),
+                lambda: sender.sendto(b"1", address),
+            ):
+                with pytest.raises(SideEffectError, match="connect to a server"), forbid_side_effects():
+                    reach_server()
+        with server.accept()[0] as connection:
+            assert connection.recv(100) == b""
+        server.settimeout(0)
+        with pytest.raises(BlockingIOError):
+            server.accept()
 
 
 def test_only_threads_that_the_block_starts_are_guarded(tmp_path):

@@ -1,6 +1,7 @@
 """The disagreement of the parties by step, with theoretical predictions."""
 
 from dataclasses import replace
+from logging import getLogger
 from math import floor, isfinite, log10
 from typing import Any
 from weakref import WeakKeyDictionary
@@ -137,7 +138,8 @@ def _theory(playback: Playback) -> Decay | None:
         try:
             with guard_repeat(model_class, model.scenario):
                 _PREDICTIONS[model] = decay(model_class(model.scenario, rng=model.seed))
-        except SideEffectError:
+        except SideEffectError as error:
+            getLogger(__name__).warning("the chart leaves out the predicted decay; for it, %s", error)
             _PREDICTIONS[model] = None
     return _PREDICTIONS[model]
 

@@ -205,7 +205,7 @@ def fit(
     for setting in settings:
         waves.check(setting)
     if folder is not None:
-        _claim_folder(folder, waves, parameters, settings[0])
+        claim(folder, _describe_question(waves, parameters, settings[0]), overwrite=overwrite)
 
     explorations, run_count = _explore_settings(settings, waves, progress)
     comparison = _compare_settings(explorations, waves)
@@ -213,11 +213,11 @@ def fit(
     return replace(first, runs=run_count, rivals=tuple(rivals))
 
 
-def _claim_folder(folder: Path, waves: Waves, parameters: Mapping[str, Any], setting: Setting) -> None:
-    """Record the question in the folder. Raise InputError if the folder belongs to another question."""
+def _describe_question(waves: Waves, parameters: Mapping[str, Any], setting: Setting) -> dict[str, Any]:
+    """Return the question as a folder records it."""
     ranges = {f"the parameter {name}": str(span) for name, span in setting.ranges.items()}
     model = get_public_name(waves.model)
-    claim(folder, {"model": model, "parameters": sorted(parameters), **ranges, "seed": int(waves.seed)})
+    return {"model": model, "parameters": sorted(parameters), **ranges, "seed": int(waves.seed)}
 
 
 def _check_error(error: float | None) -> None:

@@ -93,7 +93,7 @@ class Forger:
                 self.may_speak_first = self._try_plain_lies is not None and self._try_plain_lies()
             except SideEffectError as error:
                 self.may_speak_first = False
-                self._side_effect = error.find_action(str(error))
+                self._side_effect = error.action
             if not self.may_speak_first:
                 self._warnings.warn_of_waiting_liars(self._side_effect)
         return self.may_speak_first

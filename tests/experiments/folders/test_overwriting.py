@@ -1,17 +1,21 @@
-"""Overwriting: a results folder that cannot be continued is renamed, and all other folders keep their names."""
+"""Overwriting: a folder with results is renamed, and all other folders keep their names."""
 
 import json
 import pickle
 import tarfile
+import warnings
+from functools import partial
 from pathlib import Path
 from typing import Any
 
+import accord
+import pandas as pd
 import pytest
 from accord import Result, Study, sweep, threshold
 from accord.__main__ import main
 from accord.agents.language.scripted import scripted_server
 from accord.core.errors import InputError
-from accord.experiments import dry_run, resume, verify
+from accord.experiments import dry_run, merge, resume, verify
 from accord.experiments.folders.identities import difference
 from accord.experiments.folders.locking import Lock
 
@@ -62,8 +66,7 @@ def test_another_sweep_is_renamed_unchanged_with_its_report(caplog: pytest.LogCa
     before = contents(OUT)
     assert small(seed=2, overwrite=True).runs["seed"].tolist() == [2]
     assert [record.message for record in caplog.records if not hasattr(record, "caution")] == [
-        "out contains another sweep: seed was 1 and is now 2; accord has renamed the folder to out.old-1, and starts "
-        "afresh"
+        "out has earlier results; accord has renamed the folder to out.old-1, and starts afresh"
     ]
     assert contents(OLD) == before
     assert Result.open(OLD).runs.equals(runs)
@@ -80,12 +83,12 @@ def test_the_new_name_is_free() -> None:
     assert Result.open("out.old-3").runs["seed"].tolist() == [1]
 
 
-def test_a_folder_that_can_be_continued_is_continued() -> None:
+def test_even_the_same_sweep_starts_afresh() -> None:
+    OUT.mkdir()
     small(overwrite=True)
-    small(overwrite=True)
-    result = small(replicates=2, max_steps=[1, 2], overwrite=True)
-    assert [session["found"] for session in result.manifest["sessions"]] == [0, 1, 1]
     assert not renamed()
+    assert [session["found"] for session in small(overwrite=True).manifest["sessions"]] == [0]
+    assert renamed() == [OLD]
 
 
 def test_the_refusal_names_the_change_and_the_option() -> None:
@@ -117,26 +120,34 @@ def test_a_dry_run_renames_nothing(capsys: pytest.CaptureFixture[str]) -> None:
     small(seed=1)
     with dry_run():
         small(seed=2, overwrite=True)
-    assert "is now 2, so its runs and answers do not count.\nMissing runs: 1." in capsys.readouterr().out
+    assert (
+        "start afresh, and keep only the recorded answers in out.\nMissing runs: 1."
+        in capsys.readouterr().out
+    )
+    with pytest.raises(InputError, match="seed was 1 and is now 2"), dry_run():
+        small(seed=2)
     assert not renamed()
 
 
 @pytest.mark.heavy
-def test_recorded_answers_stay_and_no_request_is_wasted(caplog: pytest.LogCaptureFixture) -> None:
-    def ask(model: str, deadline: int) -> Result:
+def test_recorded_answers_are_copied_and_no_request_is_wasted(caplog: pytest.LogCaptureFixture) -> None:
+    def ask(model: str, deadline: int, **options: Any) -> Result:
         factors = {"tactic": f"language-model(model={model})", "deadline": deadline}
-        return sweep("negotiation", factors, out=OUT, overwrite=True)
+        return sweep("negotiation", factors, out=OUT, **{"overwrite": True, **options})
 
     with scripted_server() as server:
         answers = ask("scripted", 2).manifest["answers"]
-        ask("scripted", 2)
-        assert server.requests == answers
         with pytest.raises(InputError, match="no model typo"):
             ask("typo", 2)
         assert not renamed()
+
         before = server.requests
-        assert ask("scripted", 3).manifest["answers"] == server.requests - before
-    assert "the recorded answers stay there, so models are asked again" in caplog.text
+        assert ask("scripted", 2).manifest["answers"] == answers
+        with pytest.raises(InputError, match="another sweep"):
+            ask("scripted", 3, overwrite=False)
+        assert server.requests == before
+        assert ask("scripted", 3).manifest["answers"] == answers + server.requests - before
+    assert "with a copy of the recorded answers" in caplog.text
     assert len(Result.open(OLD).answers) == answers
 
 
@@ -197,8 +208,8 @@ def test_the_runs_of_a_released_version_are_replaced(replicates: int) -> None:
                 (OUT / Path(member.name).name).write_bytes(archive.extractfile(member).read())
     before = contents(OUT)
     factors = {"network": "failing(of=petersen, p=0.5)", "max_steps": 5}
-    for _ in range(2):
-        result = sweep("vectors", factors, replicates=replicates, record=(), out=OUT, overwrite=True)
+    for overwrite in (True, False):
+        result = sweep("vectors", factors, replicates=replicates, record=(), out=OUT, overwrite=overwrite)
     assert [session["found"] for session in result.manifest["sessions"]] == [0, replicates]
     assert renamed() == [OLD]
     assert contents(OLD) == before
@@ -261,12 +272,50 @@ def test_a_locked_folder_stays(part: str | None) -> None:
     assert not renamed()
 
 
-def test_parts_are_renamed_only_together() -> None:
-    small(seed=1, part="1/1", overwrite=True)
-    with pytest.raises(InputError, match="because the other parts in out would not fit"):
-        small(seed=2, part="1/1", overwrite=True)
-    small(seed=2, overwrite=True)
+def test_a_part_is_renamed_alone_and_its_old_runs_are_never_merged(caplog) -> None:
+    for part in ("1/2", "2/2"):
+        small(replicates=2, part=part)
+    other_part = contents(OUT / "part-2-of-2")
+    small(replicates=2, part="1/2", overwrite=True)
+    assert renamed() == [OUT / "part-1-of-2.old-1"]
+    assert contents(OUT / "part-2-of-2") == other_part
+    assert merge(OUT).counts == {"ok": 2}
+    assert "is ignored" not in caplog.text
+
+    small(replicates=2, part="1/2", overwrite=True)
+    with pytest.raises(
+        InputError, match=r"has the runs of part-1-of-2\.old-2, which part-1-of-2 has replaced"
+    ):
+        merge(OUT)
+    assert merge("new", [OUT / "part-1-of-2", OUT / "part-2-of-2"]).counts == {"ok": 2}
+
+
+def test_a_whole_sweep_renames_all_parts() -> None:
+    for _ in range(2):
+        small(part="1/1", overwrite=True)
+    small(overwrite=True)
+    assert renamed() == [OLD, OLD / "part-1-of-1.old-1"]
+
+
+@pytest.mark.heavy
+@pytest.mark.parametrize("question", ["attack", "incentives", "game", "fit", "sensitivity"])
+def test_each_search_starts_afresh(question) -> None:
+    sizes = {"budget": 2, "replicates": 2, "checks": 2}
+    steps = {"max_steps": "1..4"}
+    ask = {
+        "attack": partial(accord.attack, "averaging", {"traitors": 1, "max_steps": 2}, "final_mean", **sizes),
+        "incentives": partial(accord.incentives, "market", {"traitors": 1, "periods": 1}, **sizes),
+        "game": partial(accord.incentives, "negotiation", {"deadline": 2}, menu=["honest", "bluff"], **sizes),
+        "fit": partial(accord.fit, "averaging", steps, pd.DataFrame({"steps": [2]}), runs=100),
+        "sensitivity": partial(accord.sensitivity, "averaging", steps, "steps", samples=8),
+    }[question]
+    with warnings.catch_warnings(action="ignore"):
+        ask(out=OUT, overwrite=True)
+        assert not renamed()
+        before = contents(OUT)
+        ask(out=OUT, overwrite=True)
     assert renamed() == [OLD]
+    assert contents(OLD) == before
 
 
 @pytest.mark.heavy

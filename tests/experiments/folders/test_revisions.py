@@ -146,16 +146,16 @@ def test_resume_retries_no_runs():
         resume(OUT, retry="invalid")
 
 
-@pytest.mark.parametrize("overwrite", [False, True])
 @pytest.mark.parametrize("part", ["1/2", "2/2"])
-def test_a_part_is_refused_beside_older_ones(part, overwrite):
+def test_a_part_is_refused_beside_older_ones_unless_it_starts_afresh(part):
     run_sweep(part="1/2")
     set_revision()
     before = read_files()
-    with pytest.raises(InputError, match=r"older revision.*give all parts another folder"):
-        run_sweep(part=part, overwrite=overwrite)
+    with pytest.raises(InputError, match=r"older revision.*compute all parts again.*overwrite=True"):
+        run_sweep(part=part)
     assert read_files() == before
     assert [path.name for path in OUT.iterdir()] == ["part-1-of-2"]
+    assert run_sweep(part=part, overwrite=True).manifest["revision"] == REVISION
 
 
 def test_merged_parts_keep_their_revision(caplog):

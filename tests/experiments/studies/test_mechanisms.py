@@ -83,28 +83,49 @@ def test_the_answer_quotes_random_traitors_and_lying_hubs_with_intervals():
         assert f"{mean} % ({low}\N{EN DASH}{high} %) {words}" in answer
 
 
-@pytest.mark.skipif(shutil.which("make") is None, reason="needs make")
-@pytest.mark.parametrize(
-    ("given", "arguments"),
-    [
-        ("", "mechanisms --out results/mechanisms --overwrite --workers 2"),
-        ("ARGS=--small", "mechanisms --out results/mechanisms --overwrite --workers 2 --small"),
-        ("ARGS=--replicates=9", "mechanisms --out results/mechanisms --overwrite --workers 2 --replicates=9"),
-        ("STUDY=mechanisms", "mechanisms --out results/mechanisms --overwrite --workers 2"),
-        ("OUT=mine", "traitors --out mine --overwrite --workers 2"),
-    ],
-)
-def test_make_run_starts_one_study(given, arguments):
+def run_make(folder, given, dry_run_code):
+    """Return what `make run` prints, and its calls of a stand-in for accord, whose dry runs end with a given code."""
+    command = folder / ".venv/bin/accord"
+    command.parent.mkdir(parents=True)
+    command.write_text(
+        f'#!/bin/sh\ncase "$*" in *--dry-run) exit {dry_run_code};; esac\necho "$*" >> calls\n'
+    )
+    command.chmod(0o755)
+    makefile = Path(accord.__file__).resolve().parent / "Makefile"
     # the variables of a surrounding make must not reach this one
     lines = subprocess.run(
-        [str(shutil.which("make")), "--dry-run", "--old-file=.venv/with-run", "run", *given.split()],
-        cwd=Path(accord.__file__).resolve().parent,
+        [str(shutil.which("make")), f"--file={makefile}", "--old-file=.venv/with-run", "run", *given.split()],
+        cwd=folder,
         env={"PATH": os.defpath},
         capture_output=True,
         text=True,
         check=True,
     ).stdout
-    assert [line.split()[2:] for line in lines.splitlines() if "accord run" in line] == [arguments.split()]
+    return lines, (folder / "calls").read_text().splitlines()
+
+
+@pytest.mark.skipif(shutil.which("make") is None, reason="needs make")
+@pytest.mark.parametrize(("dry_run_code", "option"), [(0, ""), (1, ""), (2, " --overwrite")])
+def test_make_run_starts_afresh_only_after_a_refusal(dry_run_code, option, tmp_path):
+    (tmp_path / "mine").mkdir()
+    _, calls = run_make(tmp_path, "OUT=mine", dry_run_code)
+    assert calls == [f"run traitors --out mine --workers 2{option}"]
+
+
+@pytest.mark.skipif(shutil.which("make") is None, reason="needs make")
+@pytest.mark.parametrize(
+    ("given", "arguments"),
+    [
+        ("", "mechanisms --out results/mechanisms --workers 2"),
+        ("ARGS=--small", "mechanisms --out results/mechanisms --workers 2 --small"),
+        ("ARGS=--replicates=9", "mechanisms --out results/mechanisms --workers 2 --replicates=9"),
+        ("STUDY=mechanisms", "mechanisms --out results/mechanisms --workers 2"),
+        ("OUT=mine", "traitors --out mine --workers 2"),
+    ],
+)
+def test_make_run_starts_one_study(given, arguments, tmp_path):
+    lines, calls = run_make(tmp_path, given, dry_run_code=2)
+    assert calls == [f"run {arguments}"]
     assert set(re.findall(r"STUDY=([\w-]+)", lines)) <= set(studies)
     for name, is_small in re.findall(r"STUDY=([\w-]+)( ARGS=--small)?", lines):
         full_runs, _ = RUN_COUNTS[name]

@@ -7,7 +7,7 @@ from accord import Result, resume, sweep
 from accord.analysis.browser.reopening import reopened
 from accord.analysis.figures import figures
 from accord.analysis.measures import measures
-from accord.core.errors import SettingWarning
+from accord.core.errors import InputError
 from accord.core.user_classes import OWN
 from accord.experiments import VersionWarning
 from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
@@ -154,19 +154,18 @@ def test_a_measure_of_a_single_model_warns_of_another_network():
         measures["agreement-time"](model)
 
 
-def test_the_examples_leave_the_users_values_as_they_were():
+@pytest.mark.filterwarnings("ignore:the runs change DRAWS")
+def test_a_part_that_draws_from_its_own_state_refuses_nothing():
+    Path("chords.py").write_text(CODE.replace("int(rng.integers(2))", "len(DRAWS) % 3"))
     drawn = load("Drawn")
-    draws = drawn.build.__globals__["DRAWS"]
-    Averaging.Scenario(network=drawn()).list_all_cautions()
-    for_checks = len(draws)
-    draws.clear()
-    result = sweep("averaging", network=drawn(), max_steps=1)
+    for replicates in (1, 2, 3):
+        result = sweep("averaging", network=drawn(), max_steps=1, replicates=replicates, out="runs")
+    assert result.counts == {"ok": 3}
     assert [*map(len, result.manifest["sessions"][0]["fingerprints"].values())] == [4]
-    assert len(draws) < for_checks + 4
 
 
 class TestContinuedFolder:
-    """All parties agree from the start, so repeated runs cannot reveal the other network."""
+    """The network is built before the runs, so they do not open its file."""
 
     def continue_sweep(self, replicates, **options):
         factors = {"network": "chords.py:Chords", "initial": f"given(values={[1] * 12})", "max_steps": 1}
@@ -176,25 +175,14 @@ class TestContinuedFolder:
         self.continue_sweep(1)
         assert not self.continue_sweep(2).cautions
 
-    def test_it_grows_with_a_lasting_caution_after_a_change(self):
+    def test_a_change_is_refused(self):
         self.continue_sweep(1)
         set_step(4)
-        with pytest.warns(
-            SettingWarning, match="what chords.py:Chords builds has changed since the first runs"
-        ):
-            self.continue_sweep(2)
-        mixed = Result.open("runs")
-        assert any("chords.py:Chords builds" in caution for caution in mixed.cautions)
-        for step in (2, 4):  # neither network fits all runs
-            set_step(step)
-            with pytest.warns(VersionWarning, match=CHANGED):
-                mixed.to_pandas("nodes")
-
-    def test_resume_warns(self):
-        self.continue_sweep(1)
-        set_step(4)
-        with pytest.warns(SettingWarning, match="builds has changed"):
-            resume("runs")
+        for call in (lambda: self.continue_sweep(2), lambda: resume("runs")):
+            with pytest.raises(
+                InputError, match=r"^what chords\.py:Chords builds has changed since the first runs"
+            ):
+                call()
 
     def test_overwrite_starts_afresh(self):
         self.continue_sweep(1)

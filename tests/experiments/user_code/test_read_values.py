@@ -38,12 +38,6 @@ def script(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Script:
     return run
 
 
-@pytest.fixture(autouse=True)
-def few_repeats(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Treat folders as too large to repeat all their runs, so that the checksums decide."""
-    monkeypatch.setattr("accord.experiments.user_code.repeats._MOST", 0)
-
-
 def swept(module: Any, **more: Any) -> Result:
     factors = {"rule": module.Mover, "network": "complete(n=3)", "max_steps": 2}
     return sweep("averaging", factors, **{"out": "out", "replicates": 2, "record": (), **more})
@@ -92,13 +86,11 @@ CHANGED_BY_RUNS = {
 }
 
 
-@pytest.mark.heavy
 @pytest.mark.parametrize("name", CHANGED_BY_RUNS)
-def test_a_repeat_notices_an_edit_of_a_value_that_runs_change(script: Script, name: str, caplog: Any) -> None:
-    swept(script(*CHANGED_BY_RUNS[name]))
-    assert swept(script(*CHANGED_BY_RUNS[name]), replicates=3).counts == {"ok": 3}
-    with pytest.warns(SettingWarning, match=r"repeated run gives different results \(in run 0, "):
-        swept(script(*CHANGED_BY_RUNS[name], k=2), replicates=3)
+def test_a_value_that_runs_change_is_named_as_unchecked(script: Script, name: str, caplog: Any) -> None:
+    with pytest.warns(SettingWarning, match=f"the runs change {name}"):
+        swept(script(*CHANGED_BY_RUNS[name]))
+    assert swept(script(*CHANGED_BY_RUNS[name], k=2)).counts == {"ok": 2}
     assert f"cannot see whether you have changed {name}" in caplog.text
 
 
@@ -112,6 +104,7 @@ def test_a_changed_value_is_named(script: Script, name: str) -> None:
     assert len(Result.open("out").runs) == 3
 
 
+@pytest.mark.filterwarnings("ignore:the runs change")
 @pytest.mark.heavy_except("cells9")
 @pytest.mark.parametrize(
     "cells",
@@ -136,15 +129,11 @@ def test_logs_counts_and_unread_values_are_no_change(script: Script, cells: tupl
     assert swept(script(*cells, k=2), replicates=4).counts == {"ok": 4}
 
 
-def test_a_value_without_a_checksum_is_left_to_the_repeats(script: Script) -> None:
+def test_a_value_without_a_checksum_is_named_as_unchecked(script: Script, caplog: Any) -> None:
     module = script("lock = threading.Lock()", "self.opinion = float(lock.locked())")
     swept(module)
     swept(module)
-    with (
-        module.lock,
-        pytest.warns(SettingWarning, match=r"repeated run gives different results \(in run 0, "),
-    ):
-        swept(module)
+    assert "cannot see whether you have changed lock" in caplog.text
 
 
 @pytest.mark.parametrize(
@@ -162,13 +151,14 @@ def test_a_value_without_a_checksum_is_left_to_the_repeats(script: Script) -> No
 )
 def test_a_state_that_carries_over_warns(script: Script, name: str, cells: Any, workers: int) -> None:
     module = script(*cells)
-    with pytest.warns(SettingWarning, match=f"the runs change {name}, and repeated runs give different"):
+    with pytest.warns(SettingWarning, match=f"the runs change {name}; if later runs read"):
         swept(module, workers=workers)
     with pytest.warns(SettingWarning) as warned:
         swept(module, workers=workers, replicates=4)
     assert f"the runs change {name}" in str(warned[-1].message)
 
 
+@pytest.mark.filterwarnings("ignore:the runs change env.time")
 def test_an_edit_of_an_object_that_runs_have_changed_is_named(script: Script) -> None:
     module = script(*READ["env.w"])
     swept(module)
@@ -181,14 +171,11 @@ def test_an_edit_of_an_object_that_runs_have_changed_is_named(script: Script) ->
 def test_a_changed_environment_variable_is_noticed(script: Script, monkeypatch: pytest.MonkeyPatch) -> None:
     module = script("NAME = 'RATE'", "self.opinion = float(os.environ.get(NAME, 1)) // 2")
     swept(module)
-    monkeypatch.setenv("RATE", "1.5")
-    assert not swept(module).cautions  # all runs keep their results
+    monkeypatch.setenv("NAME", "only the name of a variable in the code")
+    swept(module)
     monkeypatch.setenv("RATE", "2")
-    with pytest.warns(SettingWarning) as warned:
+    with pytest.raises(InputError, match=r"^the variable RATE has changed"):
         swept(module)
-    variable, repeat = (str(warning.message) for warning in warned)
-    assert "the variable RATE has changed" in variable
-    assert "a repeated run gives different results" in repeat
 
 
 def test_replay_and_merge_name_a_changed_value(script: Script) -> None:
@@ -208,7 +195,7 @@ def test_a_folder_without_comparable_checksums_continues_with_a_warning(script: 
     for origin in (manifest["identity"], *manifest["sessions"]):
         origin["code"]["bytecode"] = "cpython-39"
     path.write_text(json.dumps(manifest))
-    with pytest.warns(SettingWarning, match="cannot compare the checksums of Mover"):
+    with pytest.warns(SettingWarning, match="cannot compare the code in a script"):
         swept(module, replicates=4)
     assert swept(module, replicates=5).counts == {"ok": 5}
 
@@ -250,15 +237,3 @@ def test_a_file_in_a_parameter_counts(script: Script, is_factor: bool) -> None:
     Path("w.bin").write_text("22")
     with pytest.raises(InputError, match=r"the file w\.bin has changed"):
         played(tactic, **more)
-
-
-@pytest.mark.heavy
-def test_a_changed_file_that_the_code_names_is_refused_only_if_it_matters(script: Script) -> None:
-    module = script("FILES = {'w': 'w.txt'}", "self.opinion = min(np.loadtxt(FILES['w']).item(), 1)")
-    Path("w.txt").write_text("1")
-    swept(module)
-    Path("w.txt").write_text("22")
-    assert not swept(module).cautions
-    Path("w.txt").write_text("0.5")
-    with pytest.raises(InputError, match=r"the file w\.txt has changed"):
-        swept(module)

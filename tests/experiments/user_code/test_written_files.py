@@ -1,5 +1,6 @@
 """The runs that accord makes on its own initiative leave the files of the real runs as they are."""
 
+import socket
 import sys
 from pathlib import Path
 from types import ModuleType
@@ -8,6 +9,7 @@ import accord
 import mesa
 import pytest
 from accord.analysis.subjects.opinions import trajectory
+from accord.core.side_effects import SideEffectError, forbid_side_effects
 from matplotlib import pyplot as plt
 
 FARM = """
@@ -50,22 +52,18 @@ def list_files():
 @pytest.mark.usefixtures("copied_workers")
 @pytest.mark.parametrize("workers", [1, 2])
 @pytest.mark.parametrize("writer", WRITERS)
-def test_the_check_of_a_folder_changes_no_file(writer, workers, monkeypatch, caplog):
+def test_the_check_of_a_folder_changes_no_file(writer, workers, monkeypatch):
     def sweep_farm(source):
         module = ModuleType("__main__")
         monkeypatch.setitem(sys.modules, "__main__", module)
         exec(source.replace("WRITE", WRITERS[writer]), vars(module))
         return accord.sweep(module.Farm, fields=[1, 3], max_steps=1, workers=workers, out="out")
 
-    monkeypatch.setattr("accord.experiments.user_code.repeats._SECONDS", 1000)
-    monkeypatch.setattr("accord.experiments.user_code.repeats._STOP", 1000)
     sweep_farm(FARM)
     before = list_files()
     assert len(before) == 2
 
     assert sweep_farm(FARM).runs["crop"].tolist() == [10, 30]
-    assert "compared only the checksums of Farm" in caplog.text
-    assert " crop-1" in caplog.text
     with pytest.raises(accord.InputError, match=r"^Farm\.step has changed"):
         sweep_farm(FARM.replace("10 *", "70 *"))
     assert list_files() == before
@@ -145,11 +143,29 @@ class Painter(mesa.Model):
 
 
 @pytest.mark.parametrize("closes", [True, False])
-def test_a_stopped_repeat_leaves_no_curve_in_the_figure_of_the_next_run(closes, monkeypatch):
-    monkeypatch.setattr("accord.experiments.user_code.repeats._SECONDS", 1000)
-    monkeypatch.setattr("accord.experiments.user_code.repeats._STOP", 1000)
+def test_a_stopped_run_leaves_no_curve_in_the_figure_of_the_next_run(closes):
     plt.close("all")
-    for replicates in (1, 2):
-        accord.sweep(Painter, closes=closes, max_steps=1, replicates=replicates, seed=1, out="out")
+    Painter(closes).step()
+    with pytest.raises(SideEffectError), forbid_side_effects():
+        Painter(closes).step()
+    Painter(closes).step()
     plt.close("all")
     assert Path("crop-1").read_text() == "line\n" * 2
+
+
+def test_a_picture_posts_nothing_and_says_what_it_lacks(caplog):
+    class Reporter(accord.Negotiator):
+        def step(self):
+            socket.create_connection(address).close()
+
+    with socket.create_server(("127.0.0.1", 0), backlog=64) as server:
+        address = server.getsockname()
+        model = accord.models.Averaging(rule=Reporter, network="path(n=3)", max_steps=1, rng=1).run()
+        accord.plot(model)
+        server.settimeout(0)
+        for _ in range(3):
+            server.accept()[0].close()
+        with pytest.raises(BlockingIOError):
+            server.accept()
+    assert "shows only the recorded steps" in caplog.text
+    assert "would then connect to a server" in caplog.text

@@ -1,6 +1,5 @@
-"""A sweep leaves one entry for each run in the user's records, and its checks never end it."""
+"""A sweep leaves one entry for each run in the user's records. It warns of them, but they never refuse its folder."""
 
-import json
 import sys
 from pathlib import Path
 from types import ModuleType
@@ -8,9 +7,8 @@ from typing import Any
 from unittest import mock
 
 import pytest
-from accord import sweep
+from accord import Result, sweep
 from accord.agents import SettingWarning
-from accord.core.errors import InputError
 from accord.experiments.designs.plan import Plan
 from accord.experiments.user_code import value_checksums
 from accord.experiments.user_code.model_source import ModelSource
@@ -34,7 +32,7 @@ class Shop(mesa.Model):
 def count():
     return {}
 """
-LASTING = {
+RECORDS = {
     "frame": ("LOG = new_frame()", "add_row(LOG)", "len(LOG)"),
     "holder": ("LOG = [types.SimpleNamespace(a=new_frame())]", "add_row(LOG[0].a)", "len(LOG[0].a)"),
     "late": ("LOG = {}", "add_row(LOG.setdefault(1, new_frame()))", "len(LOG[1])"),
@@ -50,8 +48,6 @@ LASTING = {
         "LOG.execute('insert into t values (1)')",
         "(LOG.total_changes, LOG.close())[0]",
     ),
-}
-RESTORABLE = {
     "frames": ("LOG = [new_frame()]", "LOG.append(new_frame())", "len(LOG) - 1"),
     "array": ("LOG = np.zeros(())", "LOG[...] += 1", "LOG"),
     "lock": ("LOG = []; LOCK = threading.Lock()", "with LOCK: LOG.append(1)", "len(LOG)"),
@@ -74,71 +70,46 @@ def sweep_shop(notebook: Any, replicates: int, **options: Any) -> None:
     assert result.counts == {"ok": replicates}
 
 
-@pytest.mark.heavy_except("bar")
-@pytest.mark.parametrize("kind", LASTING)
-def test_lasting_changes_are_not_repeated(notebook: Any, kind: str, caplog: Any) -> None:
-    exec(CELL.format(*LASTING[kind]), vars(notebook))
+@pytest.mark.filterwarnings("ignore:the runs change")
+@pytest.mark.parametrize("kind", RECORDS)
+def test_a_record_gets_one_entry_for_each_run(notebook: Any, kind: str) -> None:
+    exec(CELL.format(*RECORDS[kind]), vars(notebook))
     for replicates in (3, 3, 5):
-        caplog.clear()
         sweep_shop(notebook, replicates)
-        [note] = [note for note in caplog.messages if "LOG" in note]
-        assert "not checked" in note
     assert notebook.count() == 5
 
 
-@pytest.mark.parametrize("kind", RESTORABLE)
-def test_other_changes_are_repeated_and_undone(notebook: Any, kind: str) -> None:
-    exec(CELL.format(*RESTORABLE[kind]), vars(notebook))
+@pytest.mark.usefixtures("copied_workers")
+@pytest.mark.parametrize("workers", [1, 2])
+@pytest.mark.parametrize("kind", ["frame", "array"])
+def test_only_a_call_with_runs_warns_and_the_folder_keeps_the_caution(notebook, kind, workers, caplog):
+    exec(CELL.format(*RECORDS[kind]), vars(notebook))
+    with pytest.warns(SettingWarning, match="the runs change LOG; if later runs read LOG"):
+        sweep_shop(notebook, 3, workers=workers)
+    sweep_shop(notebook, 3, workers=workers)
+    assert "cannot see whether you have changed LOG" in caplog.text
+    assert "shared-state" in [caution.kind for caution in Result.open("out").cautions]
+
+
+def test_a_cached_function_is_no_shared_state(notebook):
+    cache = "import functools; compute = functools.cache(lambda: [1])"
+    exec(CELL.format(cache, "compute()", "compute.cache_info().misses"), vars(notebook))
     sweep_shop(notebook, 3)
-    Path("rate.txt").write_text("9")
-    with pytest.warns(SettingWarning, match="different results"):
-        sweep_shop(notebook, 3)
-    assert notebook.count() == 3
+    assert "shared-state" not in [caution.kind for caution in Result.open("out").cautions]
+    assert notebook.count() == 1
 
 
-@pytest.mark.heavy
-def test_changes_in_workers_prevent_repeats(notebook: Any) -> None:
-    exec(CELL.format(*LASTING["frame"]), vars(notebook))
-    for _ in range(2):
-        sweep_shop(notebook, 3, workers=2)
-    assert notebook.count() == 0
-
-
-@pytest.mark.parametrize("overwrite", [False, True])
-def test_an_edit_or_overwrite_repeats_and_says_so(notebook: Any, overwrite: bool, caplog: Any) -> None:
-    cell = CELL.format(*LASTING["frame"])
-    exec(cell, vars(notebook))
+def test_a_finished_folder_opens_with_one_search(notebook: Any) -> None:
+    exec(CELL.format("RATE = 3", "RATE", "0"), vars(notebook))
     sweep_shop(notebook, 3)
-    exec(cell if overwrite else cell.replace("= [1]", "= [2]"), vars(notebook))
-    sweep_shop(notebook, 3, overwrite=overwrite)
-    assert notebook.count() == 3
-    assert "cannot undo what they did to LOG" in caplog.text
-
-
-def test_a_refused_edit_repeats_each_run_once(notebook: Any) -> None:
-    cell = CELL.format(*LASTING["frame"])
-    exec(cell, vars(notebook))
-    sweep_shop(notebook, 3)
-    exec(cell.replace(".read_text()", ".read_text() * 2"), vars(notebook))
-    with pytest.raises(InputError, match="rate was 3 and is now 33"):
-        sweep_shop(notebook, 3)
-    assert notebook.count() == 3
-
-
-def test_an_older_folder_opens_with_one_search_and_no_repeat(notebook: Any) -> None:
-    exec(CELL.format(*LASTING["frame"]), vars(notebook))
-    sweep_shop(notebook, 3)
-    path = Path("out/manifest.json")
-    manifest = json.loads(path.read_text())
-    del manifest["unrestorable"]
-    path.write_text(json.dumps(manifest))
     with mock.patch.object(Plan, "search_code", autospec=True, side_effect=Plan.search_code) as search:
         sweep_shop(notebook, 3)
-    assert (notebook.count(), search.call_count) == (3, 1)
+    assert search.call_count == 1
 
 
+@pytest.mark.filterwarnings("ignore:the runs change")
 def test_an_error_of_the_search_gives_a_note(notebook: Any, caplog: Any) -> None:
-    exec(CELL.format(*LASTING["frame"]), vars(notebook))
+    exec(CELL.format(*RECORDS["frame"]), vars(notebook))
     with mock.patch.object(notebook, "add_row", autospec=True) as add_row:
         sweep_shop(notebook, 3)
     assert add_row.call_count == 3

@@ -1,0 +1,198 @@
+"""File accesses: the files that the user's code reads and writes during runs, whatever it calls them.
+
+Python announces each file that it opens as an audit event. Compiled code that opens a file itself stays unseen, apart
+from SQLite and pyarrow. So do other processes.
+"""
+
+import os
+import sys
+import sysconfig
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from enum import Enum, auto
+from functools import cache
+from pathlib import Path
+from time import time
+from traceback import walk_stack
+from typing import Any
+from urllib.parse import unquote
+
+from ...core.arrow_events import ARROW_OPEN, ARROW_PATH, announce_arrow_paths
+from ...core.code_owners import find_installed_package, is_user_code
+from ...core.permissions import READ_EVENT
+from ...core.side_effects import PROGRAM_EVENTS
+
+__all__ = ["Access", "watch_files"]
+
+_EVENTS = {
+    "open",
+    "os.remove",
+    "os.rename",
+    "sqlite3.connect",
+    ARROW_OPEN,
+    ARROW_PATH,
+    READ_EVENT,
+    *PROGRAM_EVENTS,
+}
+_WRITE_FLAGS = os.O_WRONLY | os.O_CREAT | os.O_TRUNC
+_NO_FOLDER_DESCRIPTOR = -1
+_CLOCK_TICK = 0.02  # seconds by which the time of a file can lag behind the clock
+
+_HOUSEKEEPERS = ("importlib._bootstrap", "linecache", "numba.", "matplotlib.font_manager", "accord.")
+"""The modules that open files for their own purposes, such as caches and recorded answers."""
+_SYSTEM_FOLDERS = ("/dev", "/etc", "/proc", "/sys", "/usr/share", sysconfig.get_path("stdlib"))
+
+
+class Access(Enum):
+    """What some runs have done with a file."""
+
+    READ = auto()
+    WRITTEN = auto()
+    EDITED = auto()  # the runs have only read it, but something else has changed it since
+
+
+@dataclass
+class _File:
+    """A file that the user's code has opened. `path` is absolute only if the code gave an absolute path."""
+
+    path: str
+    first_version: tuple[int, int] | None
+    is_written: bool = False
+    may_be_written: bool = False  # as a database, which is opened in the same way for reading and for writing
+
+
+@dataclass(eq=False)
+class _Watch:
+    """The files of one block of runs, by their absolute paths."""
+
+    working_folder: Path = field(default_factory=Path.cwd)
+    files: dict[Path, _File] = field(default_factory=dict)
+    program_start: float | None = None
+
+    def add_file(self, given_path: str, flags: int) -> None:
+        """Note that a file is about to be opened with the flags of `os.open`."""
+        place = Path(os.path.abspath(given_path))  # noqa: PTH100  # `resolve` would also follow links
+        if place not in self.files:
+            path = (
+                str(place) if Path(given_path).is_absolute() else os.path.relpath(place, self.working_folder)
+            )
+            self.files[place] = _File(path, _read_version(place))
+
+        file = self.files[place]
+        file.is_written |= bool(flags & _WRITE_FLAGS) or self._is_output_of_program(place)
+        file.may_be_written |= bool(flags & os.O_RDWR)
+
+    def list_accesses(self) -> dict[str, Access]:
+        """Return what has happened to each file, by its path."""
+        accesses = {}
+        for place, file in self.files.items():
+            has_changed = _read_version(place) != file.first_version
+            if file.is_written or (has_changed and file.may_be_written):
+                accesses[file.path] = Access.WRITTEN
+            else:
+                accesses[file.path] = Access.EDITED if has_changed else Access.READ
+        return accesses
+
+    def _is_output_of_program(self, place: Path) -> bool:
+        if self.program_start is None or not os.path.isfile(place):  # noqa: PTH113  # it raises no error
+            return False
+        return place.stat().st_mtime > self.program_start - _CLOCK_TICK
+
+
+_watches: list[_Watch] = []
+
+
+@contextmanager
+def watch_files() -> Iterator[dict[str, Access]]:
+    """Yield a dict that has, after the block, each file that the user's code has opened or tried to open in any thread.
+
+    The files of Python, of libraries and of the system do not count.
+    """
+    _install_hook()
+    watch = _Watch()
+    accesses: dict[str, Access] = {}
+    _watches.append(watch)
+    try:
+        yield accesses
+    finally:
+        _watches.remove(watch)
+        accesses.update(watch.list_accesses())
+
+
+@cache  # an audit hook cannot be removed
+def _install_hook() -> None:
+    announce_arrow_paths()
+    sys.addaudithook(_note_event)
+
+
+def _note_event(event: str, arguments: tuple[Any, ...]) -> None:
+    if event not in _EVENTS or not _watches:
+        return
+    # accord announces the files that it reads for the user, as in `accord.network("edges.csv")`
+    if event != READ_EVENT and not _is_called_by_user():
+        return
+
+    for watch in _watches.copy():
+        if event in PROGRAM_EVENTS:
+            watch.program_start = watch.program_start or time()
+            continue
+        for path, flags in _list_paths_and_flags(event, arguments):
+            if isinstance(path, str | bytes | os.PathLike) and _is_user_file(os.fsdecode(path)):
+                watch.add_file(os.fsdecode(path), flags)
+
+
+def _list_paths_and_flags(event: str, arguments: tuple[Any, ...]) -> list[tuple[Any, int]]:
+    """Return the paths that an audit event concerns, each with the flags of `os.open` that would have its effect."""
+    match event, arguments:
+        case "open", (path, _, flags):
+            return [(path, flags)]
+        case "os.rename", (source, target, *_):
+            return [(source, os.O_WRONLY), (target, os.O_WRONLY)]
+        case "os.remove", (
+            path,
+            folder_descriptor,
+        ):  # with a descriptor, the path begins in an unknown folder
+            return [(path, os.O_WRONLY)] if folder_descriptor == _NO_FOLDER_DESCRIPTOR else []
+        case "sqlite3.connect", (str(address),) if address.startswith("file:"):
+            return [(unquote(address.removeprefix("file:").partition("?")[0]), os.O_RDWR)]
+        case _:
+            return [(arguments[0], os.O_RDONLY if event == READ_EVENT else os.O_RDWR)]
+
+
+def _is_called_by_user() -> bool:
+    """Return whether the user's code has caused the present audit event, itself or through libraries."""
+    for frame, _ in walk_stack(sys._getframe()):
+        module_name = str(frame.f_globals.get("__name__"))
+        if module_name in (__name__, announce_arrow_paths.__module__):
+            continue
+        if module_name.startswith(_HOUSEKEEPERS):
+            return False
+        if is_user_code(module_name):
+            return True
+    return False
+
+
+def _is_user_file(path: str) -> bool:
+    """Return whether a path is that of a file, even a missing one, that belongs neither to a library nor the system."""
+    if path in ("", ":memory:") or (os.path.exists(path) and not os.path.isfile(path)):  # noqa: PTH110, PTH113
+        return False
+    place = Path(os.path.abspath(path))  # noqa: PTH100
+    package = find_installed_package(str(place))
+    if package:
+        return package in sys.modules and is_user_code(package)
+
+    # libraries keep their settings, credentials and caches in the hidden files of the home folder
+    is_hidden = str(place).startswith(os.path.expanduser(f"~{os.sep}."))  # noqa: PTH111  # it raises no error
+    is_foreign = is_hidden or any(map(place.is_relative_to, _SYSTEM_FOLDERS))
+    is_in_project = place.is_relative_to(Path.cwd()) and Path.cwd() not in (Path.home(), *Path.home().parents)
+    return is_in_project or not is_foreign
+
+
+def _read_version(place: Path) -> tuple[int, int] | None:
+    """Return the size of a file and the time of its last change; None if there is no such file."""
+    try:
+        status = place.stat()
+    except (OSError, ValueError):
+        return None
+    return status.st_size, status.st_mtime_ns
