@@ -52,7 +52,7 @@ from .run_file_format import FORMAT, RunFile, choice_to_json, run_text
 if TYPE_CHECKING:
     from ...models.messages.base import MessageModel
 
-__all__ = ["read_run", "write_run"]
+__all__ = ["format_run", "read_run", "write_run"]
 
 _MAX_BYTES = 2**30  # a run file can be large, because it has copies of the user's files and networks
 
@@ -67,6 +67,14 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
     """
     path = Path(path)
     check_destination(path)
+    content = format_run(model, path)
+    path.parent.mkdir(parents=True, exist_ok=True)
+    write_file_atomically(path, lambda file: file.write(content))
+    return path
+
+
+def format_run(model: AgreementModel, path: Path) -> bytes:
+    """Return the content of a run file. It names the user's files relative to its own `path`."""
     schedule = getattr(model, "schedule", None) or Schedule.of(model)
     scenario = model.scenario
     made_by = _build_identity(type(model), scenario, model.seed.number)
@@ -93,10 +101,7 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
     if answers:
         head["answers"] = answers
 
-    text = run_text({**head, "choices": choices})
-    path.parent.mkdir(parents=True, exist_ok=True)
-    write_file_atomically(path, lambda file: file.write(text.encode()))
-    return path
+    return run_text({**head, "choices": choices}).encode()
 
 
 def _collect_attachments(scenario: Scenario, factors: Any, folder: Path) -> dict[str, Any]:
