@@ -92,7 +92,8 @@ def explore(
     from accord.analysis.styles.state_graph import check_format, save_states
     from accord.core.text_form import parse_text_form, text_to_value
     from accord.experiments import explore as explore_
-    from accord.experiments import write_run
+    from accord.experiments.folders.outputs import write_outputs
+    from accord.experiments.sharing.run_file import format_run
 
     if graph is not None:
         check_format(graph)
@@ -114,10 +115,16 @@ def explore(
         time_limit=time_limit,
     )
     typer.echo(str(found))
+
+    protocol_name = parse_text_form(protocol)[0].rpartition(":")[2]
+    runs = {name: answer.run for name, answer in found.items() if answer.run is not None}
+    paths = {name: out / f"{file_name(f'{protocol_name}-{name}')}.json" for name in runs}
+    if runs:
+        write_outputs(out, {paths[name].name: format_run(run, paths[name]) for name, run in runs.items()})
+
     for name, answer in found.items():
-        if answer.run is not None:
-            stem = file_name(f"{parse_text_form(protocol)[0].rpartition(':')[2]}-{name}")
-            typer.echo(f"{'run':<14} {write_run(answer.run, out / f'{stem}.json')}")
+        if name in paths:
+            typer.echo(f"{'run':<14} {paths[name]}")
         if answer.operations or answer.repeated:
             typer.echo(f"{name} fails after these operations:")
         for operation in answer.operations:

@@ -119,6 +119,8 @@ def replay(
             f"skipped  {skipped} choices of the schedule, because they were impossible when their turn came"
         )
     _show_run(finished_run, out, window)
+    if out is not None:
+        typer.echo(f"\nchart    {out}")
     _show_log_messages(log_messages)
     if any(level >= ERROR for level, _ in log_messages):
         raise typer.Exit(1)
@@ -181,8 +183,11 @@ def shrink(
     """
     from accord.analysis.subjects.model_types import has_schedule
     from accord.experiments import write_run
+    from accord.experiments.folders.outputs import check_outputs, draft_outputs, write_outputs
+    from accord.experiments.sharing.run_file import format_run
     from accord.models.messages.trace import Schedule
 
+    is_named = out is not None  # only a file that the user names may replace any other
     if out is None:
         out = where.with_suffix(".shrunk.json") if run is None else where / "shrunk" / f"{run}.json"
     if out.suffix != ".json":
@@ -190,7 +195,9 @@ def shrink(
 
     original, log_messages = _repeat_run(where, run, model, code)
     _show_log_messages(log_messages, min_level=WARNING)
+    chart_file = out.with_suffix(".svg")
     check_writable(out)
+    check_outputs(out.parent, [chart_file.name] if is_named else [out.name, chart_file.name])
     original_length = len(Schedule.of(original))
     schedule, stop_reason = _shrink_schedule(original, violated, time_limit)
     shrunk = schedule.replay(original)
@@ -205,8 +212,14 @@ def shrink(
     if stop_reason:
         line += f"; stopped {stop_reason}; continue with: {format_shell_command('accord', 'shrink', out)}"
     typer.echo(line)
-    typer.echo(f"run      {write_run(shrunk, out)}")
-    _show_run(shrunk, out.with_suffix(".svg"))
+    if is_named:
+        write_run(shrunk, out)
+    else:
+        write_outputs(out.parent, {out.name: format_run(shrunk, out)})
+    typer.echo(f"run      {out}")
+    with draft_outputs(out.parent) as draft:
+        _show_run(shrunk, draft / chart_file.name)
+    typer.echo(f"\nchart    {chart_file}")
     if stop_reason == _BY_CTRL_C:
         raise typer.Exit(130)  # the usual exit code after Ctrl-C
 
@@ -420,10 +433,9 @@ def _render_chart(model: "AgreementModel", out: Path | None, window: tuple[float
         advice = "" if out is not None else "; use --out FILE.svg"
         text = f"the chart of {len(chart.parties)} parties is too wide for {columns} columns{advice}"
 
-    lines = ["", text]
     if out is not None:
-        lines += ["", f"chart    {chart.save(out)}"]
-    return lines
+        chart.save(out)
+    return ["", text]
 
 
 def _format_outcome(model: "AgreementModel") -> str:

@@ -12,8 +12,9 @@ from matplotlib.ticker import PercentFormatter
 
 from ...core.shell import format_shell_command
 from ...core.side_effects import SideEffectError, forbid_side_effects
+from ...experiments.folders.outputs import draft_outputs
 from ...experiments.frames.populations import describe_observers
-from ...experiments.sharing.run_file import write_run
+from ...experiments.sharing.run_file import format_run
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature
 from ..reports.document import Report, write_document
@@ -40,12 +41,21 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     Return the path of the report, and the worst run as `accord replay` accepts it: a run file if the parties send
     messages, and otherwise a folder and the number of the run.
     """
+    with draft_outputs(folder) as draft:
+        report, run = _write_draft(found, folder, draft)
+    return report.point_to(folder), run
+
+
+def _write_draft(found: Attack, folder: Path, draft: Path) -> tuple[Report, str]:
+    """Write the files to `draft`. The paths in them are those for `folder`."""
     model_name = found.check.manifest["plan"]["model_name"]
     model = _repeat_with_schedule(found)
     strategies, table = shorten_paths(found.strategies, found.table)
     found = replace(found, strategies=strategies, table=table)
     is_file = model is not None
-    place = write_run(model, folder / "worst-run.json") if model is not None else found.check.folder
+    place = folder / "worst-run.json" if is_file else found.check.folder
+    if model is not None:
+        (draft / place.name).write_bytes(format_run(model, place))
     number, option = ([], []) if is_file else ([found.run], ["--results"])
     run = format_shell_command(place, *number)
     if place.is_absolute() and place.is_relative_to(folder.absolute()):
@@ -54,13 +64,13 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     replay_command = format_shell_command("accord", "replay", place, *number)
     watch_command = format_shell_command("accord", "watch", *option, place)
     commands = f"{replay_command}\n{watch_command}"
-    write_csv(strategies, folder / "strategies.csv")
+    write_csv(strategies, draft / "strategies.csv")
     caption = (
         "Each mark is a conduct with its default parameters, or a strategy of the search. The marks on the right show "
         "the runs with new random numbers. [strategies.csv](strategies.csv) lists all strategies."
     )
     with style():
-        figure = save_report_figure(progress(found), "Progress of the search", folder, "progress", caption)
+        figure = save_report_figure(progress(found), "Progress of the search", draft, "progress", caption)
     name = format_code(found.response.name)
     objective = format_code((found.ranking or found.response).name)
     text, *cautions = answer(found)
@@ -89,7 +99,7 @@ def write_attack(found: Attack, folder: Path) -> tuple[Report, str]:
     ]
     lines += [*reproduction_lines(found.check), f"Optuna {version('optuna')} proposed the strategies.", ""]
     lines += [Heading("Checks against theory"), "", escape_markdown(theory(found))]
-    return write_document(first, lines, folder / "report.md"), run
+    return write_document(first, lines, draft / "report.md"), run
 
 
 def _repeat_with_schedule(found: Attack) -> AgreementModel | None:

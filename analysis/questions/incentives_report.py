@@ -5,6 +5,7 @@ from pathlib import Path
 
 from ...core.cautions import CautionKind
 from ...core.text_form import written
+from ...experiments.folders.outputs import draft_outputs
 from ..figures.incentives import incentives as figure
 from ..measures.incentives import incentives as measure
 from ..reports.document import Report, write_document
@@ -23,6 +24,12 @@ _OF_RUNS = (CautionKind.FAILED_RUNS, CautionKind.CUT_RUNS)
 
 def write_incentives(found: Incentives, folder: Path) -> Report:
     """Write the report of a search, with its figure and its tables, and return its path."""
+    with draft_outputs(folder) as draft:
+        report = _write_draft(found, draft)
+    return report.point_to(folder)
+
+
+def _write_draft(found: Incentives, folder: Path) -> Report:
     model_name = found.check.manifest["plan"]["model_name"]
     best, lies = shorten_paths(found.best.to_frame().T.infer_objects(), found.strategies)
     has_roles = "role" in found.equilibria

@@ -4,6 +4,7 @@ import re
 from collections.abc import Hashable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from pathlib import Path
 from textwrap import fill
 from typing import Any
 
@@ -14,6 +15,7 @@ from matplotlib.figure import Figure
 
 from ...core.cautions import CautionKind
 from ...core.printing import escape_unprintable_text
+from ...experiments.folders.outputs import draft_outputs
 from ...experiments.result import Result
 from ...models.files.safe_names import file_name
 from ..labels import caption, join_names, number, plural, share
@@ -232,7 +234,10 @@ class Sensitivity:
 
     def write(self) -> None:
         """Write the report, the table and the figure to the folder of the runs."""
-        folder = self.result.folder
+        with draft_outputs(self.result.folder) as draft:
+            self._write_draft(draft)
+
+    def _write_draft(self, folder: Path) -> None:
         report = self.report
         doc = self._method.__doc__
         with style():
@@ -260,7 +265,7 @@ class Sensitivity:
             *(f"- {work}" for work in list_cited_works(doc)),
         ]
         figure = save_report_figure(page, "Sensitivity indices", folder, report.stem)
-        write_document(replace(report.first_screen, figure=figure), lines, report)
+        write_document(replace(report.first_screen, figure=figure), lines, folder / report.name)
 
     @property
     def _axis_suffix(self) -> str:

@@ -6,6 +6,7 @@ from typing import Any
 
 import pandas as pd
 
+from ...experiments.folders.outputs import draft_outputs
 from ...experiments.result import Result
 from ..labels import number, plural
 from ..reports.circumstances import describe_choices, describe_networks
@@ -84,6 +85,12 @@ def _circumstances(found: Threshold) -> list[str]:
 
 def write_report(found: Threshold, folder: Path, by: str | None = None) -> Report:
     """Write ``report.md``, the tables and the figure of a search, and return the path of the report."""
+    with draft_outputs(folder) as draft:
+        report = _write_draft(found, draft, by)
+    return report.point_to(folder)
+
+
+def _write_draft(found: Threshold, folder: Path, by: str | None) -> Report:
     table, shares = shorten_paths(found.table, found.shares)
     found = replace(found, table=table, shares=shares)
     figure = save_report_figure(draw(found, by), "Threshold", folder, "threshold")

@@ -3,6 +3,7 @@
 import re
 from base64 import b64encode
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from html import escape
 from itertools import chain, groupby
 from pathlib import Path
@@ -35,6 +36,18 @@ class Report(type(Path())):  # type: ignore[misc]  # `Path` cannot be subclassed
     first_screen: FirstScreen  # the question and its answer, which a terminal prints too
     refusals: Sequence[tuple[str, str]] = ()  # (name, reason) of each unsuitable measure or figure
     has_bug: bool = False  # whether a measure or figure raised an unexpected error
+
+    def point_to(self, folder: Path) -> "Report":
+        """Return this report in the folder to which its files have been copied."""
+        report = Report(folder / self.name)
+        report.first_screen = self.first_screen
+        report.refusals = self.refusals
+        report.has_bug = self.has_bug
+        if figure := self.first_screen.figure:
+            figures = folder / "figures"
+            figure = figure._replace(png=figures / figure.png.name, pdf=figures / figure.pdf.name)
+            report.first_screen = replace(self.first_screen, figure=figure)
+        return report
 
     def _repr_html_(self) -> str | None:
         if self.name != "report.md":  # derived paths, such as `report.parent`, have this class too

@@ -9,7 +9,6 @@ the only default figure, it follows the tables directly.
 """
 
 from collections.abc import Iterator, Sequence
-from pathlib import Path
 from typing import NamedTuple
 
 from ...experiments.result import Result
@@ -57,15 +56,15 @@ def choose_further_figures(
     study_sections: list[FigureSection],
     defaults: Sequence[SavedFigure],
     main: SavedFigure | None,
-    folder: Path,
+    existing_names: Sequence[str],
 ) -> FurtherFigures:
-    """Return all figures apart from the `main` one."""
+    """Return all figures apart from the `main` one. Earlier reports drew the figures with the `existing_names`."""
     main_and_defaults = [main, *defaults] if main else defaults
     of_study = [section for section in study_sections if not _is_among(section.figure, main_and_defaults)]
 
     current_names = {section.name for section in study_sections}
     current_names |= {figure.png.stem for figure in main_and_defaults}
-    earlier = [name for name in _list_figures_in(folder) if name not in current_names]
+    earlier = [name for name in figure_catalogue if name in existing_names and name not in current_names]
 
     displaced = [figure for figure in defaults[:1] if figure is not main]
     if len(defaults) == 1:
@@ -78,11 +77,6 @@ def _is_among(figure: SavedFigure | None, others: Sequence[SavedFigure]) -> bool
         return False
     # compare titles too, because a default figure and a different one of the study can have the same file name
     return any(figure.png == other.png and figure.title == other.title for other in others)
-
-
-def _list_figures_in(folder: Path) -> list[str]:
-    """Return the names of the catalogue's figures that have a file in the folder of the report."""
-    return [name for name in figure_catalogue if (folder / "figures" / f"{name}.png").exists()]
 
 
 def explain_figures(result: Result, sections: list[FigureSection]) -> list[str]:

@@ -24,7 +24,6 @@ import pandas as pd
 
 from ...core.errors import InputError
 from ...core.fields import explained
-from ...core.files_in_use import write_text_file
 from ...core.parameters import get_public_name
 from ...core.shell import format_shell_command
 from ...core.typed_text import format_as_typed
@@ -34,6 +33,7 @@ from ...experiments.designs.plan import Plan
 from ...experiments.designs.typed_levels import describe_typed_levels
 from ...experiments.folders.links import check_destination
 from ...experiments.folders.manifest import get_stored_files
+from ...experiments.folders.outputs import write_outputs
 from ...experiments.folders.revisions import format_resume_advice
 from ...experiments.frames.columns import factor_dtype
 from ...experiments.result import Result
@@ -163,7 +163,8 @@ def write_odd(
     ------
     InputError
         If the sweep has no finished runs, if its model is a user's own and is not loaded, or if a factor is invalid.
-        Also if the folder is in a results folder with symbolic links, or is such a folder itself.
+        Also if the folder is in a results folder with symbolic links, or is such a folder itself. Outside a
+        results folder, also if one of the two files exists, and accord did not write it, or it was edited.
     """
     check_destination(Path(folder))  # symbolic links in a results folder could redirect the new files
     subject = _read_sweep(source) if isinstance(source, Result) else _plan_sweep(source, factors or {})
@@ -171,12 +172,9 @@ def write_odd(
     references = References()
     text = _fill_template(subject, references)
 
-    folder = Path(folder)
-    folder.mkdir(parents=True, exist_ok=True)
-    write_text_file(folder / "references.bib", references.format_bibtex() + "\n")
-    path = folder / "odd.md"
-    write_text_file(path, text)
-    return path
+    bibliography = references.format_bibtex() + "\n"
+    write_outputs(Path(folder), {"odd.md": text.encode(), "references.bib": bibliography.encode()})
+    return Path(folder) / "odd.md"
 
 
 def _fill_template(subject: _Subject, references: References) -> str:

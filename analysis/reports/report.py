@@ -18,6 +18,7 @@ from ...core.calls import count_as_one_call
 from ...core.files_in_use import write_text_file
 from ...experiments.expected_cautions import read_expected_cautions
 from ...experiments.folders.links import check_destination
+from ...experiments.folders.outputs import draft_outputs
 from ...experiments.result import Result
 from ...experiments.study import Study
 from ...experiments.user_code.file_paths import without_folders
@@ -27,8 +28,9 @@ from ..runs.replicates import describe_replicates
 from ..statistics.excerpts import select_excerpt
 from ..vocabulary.sweeps import name_sweep
 from .document import Report, write_document
+from .earlier_figures import hash_runs, list_figures_of_runs, remove_outdated_figures
 from .escaping import escape_markdown, format_code
-from .findings import compute_findings
+from .findings import Findings, compute_findings
 from .first_screen import FirstScreen
 from .further_figures import choose_further_figures, explain_figures
 from .line_kinds import Heading
@@ -88,16 +90,38 @@ def write_report(
     Raises
     ------
     InputError
-        If the folder is in a results folder with symbolic links, or is such a folder itself.
+        If the folder is in a results folder with symbolic links, or is such a folder itself. Outside a results folder,
+        also if the report would replace a file that accord did not write, or that was edited.
     """
     folder = Path(folder)
     check_destination(folder)
     result = result.without_absolute_paths()
     selected = result.select(**only) if only else result
-    folder.mkdir(parents=True, exist_ok=True)
+    runs = hash_runs(result)
+    is_beside_runs = folder.resolve().is_relative_to(result.folder.resolve())
 
-    # compute the content
-    findings = compute_findings(selected, study, folder, workers=workers, columns=columns, against=against)
+    with draft_outputs(folder, runs, is_beside_runs=is_beside_runs) as draft:
+        findings = compute_findings(selected, study, draft, workers=workers, columns=columns, against=against)
+        earlier_figures = list_figures_of_runs(folder, runs)
+        report = _write_findings(
+            findings, result, selected, study, draft, only=only, earlier_figures=earlier_figures
+        )
+    if is_beside_runs:
+        remove_outdated_figures(folder, runs)
+    return report.point_to(folder)
+
+
+def _write_findings(
+    findings: Findings,
+    result: Result,
+    selected: Result,
+    study: Study,
+    folder: Path,
+    *,
+    only: Mapping[str, Any] | None,
+    earlier_figures: Sequence[str],
+) -> Report:
+    """Write the text of a report. The findings are about the `selected` runs, which have the levels in `only`."""
     subtitle = "" if study.question else f"Folder: {format_code(study.name)}"
     first_screen = replace(findings.first_screen, question=_format_question(study, result), subtitle=subtitle)
     measure_sections = findings.sections.measures
@@ -107,7 +131,9 @@ def write_report(
     passed_checks = [section for section in measure_sections[1:] if section.contradictions == 0]
     result_sections = measure_sections[:1]
     result_sections += [section for section in measure_sections[1:] if section.contradictions != 0]
-    further_figures = choose_further_figures(figure_sections, overview.figures, first_screen.figure, folder)
+    further_figures = choose_further_figures(
+        figure_sections, overview.figures, first_screen.figure, earlier_figures
+    )
     figure_notes = explain_figures(selected, figure_sections)
 
     lines: list[str] = []  # everything below the first screen

@@ -9,6 +9,8 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
+from ...core.file_record import RECORD
+from ...core.own_files import ASIDE
 from ..folders.file_names import FRAMES
 from ..folders.other_programs import is_left_over, paths_in
 from ..folders.questions import GAME_FOLDER, SWEEP
@@ -16,9 +18,9 @@ from ..folders.questions import GAME_FOLDER, SWEEP
 __all__ = ["besides_results"]
 
 _RESULT: Final = re.compile(
-    rf"""((part-\d+-of-\d+(\.old-\d+)?|{SWEEP.pattern}|{GAME_FOLDER.pattern})/)?(
+    rf"""((part-\d+-of-\d+(\.old-\d+)?|{SWEEP.pattern}|{GAME_FOLDER.pattern})/)?({ASIDE}-\d+/)?(
     (\.(draft|ready)/)?(\.?manifest\.json|checksums\.txt|replaced(-copy)?\.txt|journal-\d+|({"|".join(FRAMES)})-\d+\.parquet)
-    |opened-files\.jsonl|\.lock|\.writer|packet-\w+
+    |opened-files\.jsonl|\.lock|\.writer|packet-\w+|{re.escape(RECORD)}
     |report\.(md|html)|citations\.bib|odd\.md|references\.bib|estimates\.csv|sensitivity-[-.\w]+\.(md|html)
     |tables/[^/]+\.(csv|tex)|figures/[^/]+\.(png|pdf)|shrunk/[^/]+\.(json|svg)
     |answers/(packed\.txt|[0-9a-f]{{64}}\.txt|[0-9a-f]{{32}}\.tmp|set-aside-[0-9a-f]+\.txt|\.lock)

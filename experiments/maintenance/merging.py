@@ -15,8 +15,9 @@ import pyarrow as pa
 from numpy.typing import NDArray
 
 from ...core.errors import InputError
+from ...core.own_files import OwnFiles
 from ..designs.parts import Part
-from ..folders.file_names import MANIFEST, MANIFEST_COPY, shard_files, shard_numbers
+from ..folders.file_names import CHECKSUMS, MANIFEST, MANIFEST_COPY, shard_files, shard_numbers
 from ..folders.identities import describe_identity_difference
 from ..folders.layout import Layout
 from ..folders.links import refuse_symbolic_links
@@ -77,7 +78,8 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
     ------
     InputError
         If there are no parts, if they belong to different sweeps or revisions, or if one of them is damaged. Also if
-        they have different answers of a language model to one request. Nothing has changed then.
+        they have different answers of a language model to one request, or if the merge would replace a file that
+        accord did not write. Nothing has changed then.
     """
     folder = Path(folder)
     sources = [Path(part) for part in parts] or _list_started_parts(folder)
@@ -88,6 +90,8 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
 
     recover_folder(folder)
     has_results = (folder / MANIFEST).exists() or bool(shard_files(folder))
+    if not has_results:  # unlike a sweep, a merge can begin in a folder with other files
+        OwnFiles(folder).check_files({CHECKSUMS: None})
     folders = [folder, *sources] if has_results else sources
     manifests: dict[Path, Manifest] = {}
     layouts: dict[Path, Layout] = {}

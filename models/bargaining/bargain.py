@@ -157,14 +157,14 @@ class Bargain:
         path
             Path of a TOML file (.toml), or of a domain file of Genius (.xml). For Genius, each party's profile becomes
             a file in the same folder. Its name consists of the domain's, and the number and the name of the party.
-            Existing files are replaced.
+            The file at `path` is replaced. A profile replaces only an unedited file that accord wrote.
         rounds
             Number of rounds in the negotiation. Genius needs it if a party has a discount factor below 1.
 
         Raises
         ------
         InputError
-            If the format cannot express the bargain, or a file cannot be written.
+            If the format cannot express the bargain, or a file cannot be written or must not be replaced.
         """
         return save(self.name, self.space, self.profiles, path, rounds)
 

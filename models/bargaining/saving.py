@@ -22,6 +22,7 @@ from ...agents.bargaining.profile import Profile
 from ...core.array_types import Values
 from ...core.errors import InputError
 from ...core.files_in_use import FileInUseError, write_text_file
+from ...core.own_files import OwnFiles
 from ..files.safe_names import file_name
 
 __all__ = ["save"]
@@ -42,9 +43,13 @@ def save(
         written = dict(_genius(title, space, profiles, file, rounds))
     else:
         raise InputError(f"{path}: unknown kind of file {file.suffix!r}; use .toml, or .xml for Genius")
+    # the user has named only the first file
+    profile_files = {other.name: text.encode() for other, text in written.items() if other != file}
     try:
-        for destination, text in written.items():
-            write_text_file(destination, text)
+        own_files = OwnFiles(file.parent)
+        own_files.check_files(profile_files)
+        write_text_file(file, written[file])
+        own_files.write_files(profile_files)
     except FileInUseError as error:
         raise InputError(str(error)) from None
     except OSError as error:

@@ -8,6 +8,7 @@ import pandas as pd
 
 from ....core.errors import InputError
 from ....core.shell import format_shell_command
+from ....experiments.folders.outputs import draft_outputs
 from ....experiments.result import Result
 from ...labels import plural
 from ...reports.document import Report, write_document
@@ -48,10 +49,16 @@ def write_fit(found: Fit) -> tuple[Report, str]:
     folder = found.folder
     if folder is None:
         raise InputError("this fit has no folder for a report; repeat it with the argument `out`")
+    with draft_outputs(folder) as draft:
+        report, run = _write_draft(found, folder, draft)
+    return report.point_to(folder), run
 
+
+def _write_draft(found: Fit, folder: Path, draft: Path) -> tuple[Report, str]:
+    """Write the files to `draft`. The paths in them are those for `folder`."""
     fits = (found, *found.rivals)
     exhibits = [
-        _draw_exhibits(fit, folder, f"-{place + 1}" if place else "") for place, fit in enumerate(fits)
+        _draw_exhibits(fit, draft, f"-{place + 1}" if place else "") for place, fit in enumerate(fits)
     ]
     winner = int(found.settings["probability"].argmax())
     (settings,) = shorten_paths(found.settings)
@@ -63,7 +70,7 @@ def write_fit(found: Fit) -> tuple[Report, str]:
     first = _build_first_screen(found, fits[winner], main)
 
     lines: list[str] = [Heading("Test of the fit"), ""]
-    lines += table_lines(settings, _SETTINGS, folder, "settings", shown=MAX_ROWS if found.rivals else 0)
+    lines += table_lines(settings, _SETTINGS, draft, "settings", shown=MAX_ROWS if found.rivals else 0)
     for place, fit in enumerate(fits):
         lines += [
             Heading(f"The setting {format_code(fit.setting)}") if found.rivals else Heading("The fit"),
@@ -72,15 +79,15 @@ def write_fit(found: Fit) -> tuple[Report, str]:
         if place != winner:  # the first screen has the winner's conclusion
             lines += _format_conclusion(fit)
         for exhibit in exhibits[place]:
-            lines += _write_exhibit(exhibit, main, folder)
+            lines += _write_exhibit(exhibit, main, draft)
 
     best = fits[winner].best
     wave_folder = os.path.relpath(best["folder"], folder)
-    lines += _write_methods(found, folder)
+    lines += _write_methods(found, draft)
     lines += _describe_replay(folder, wave_folder, best["run"])
     lines += reproduction_lines(Result.open(best["folder"]))
 
-    report = write_document(first, lines, folder / "report.md")
+    report = write_document(first, lines, draft / "report.md")
     return report, format_shell_command(folder / wave_folder, best["run"])
 
 

@@ -131,7 +131,7 @@ def test_is_the_same_when_written_again(result: Result, tmp_path: Path) -> None:
     for workers in (1, 2):
         write_report(result, asked, tmp_path / str(workers), workers=workers)
     once, again = (sorted(each for each in (tmp_path / name).rglob("*.*")) for name in "12")
-    assert len(once) == len(again) == 12
+    assert len(once) == len(again) == 13
     assert all(one.read_bytes() == two.read_bytes() for one, two in zip(once, again, strict=True))
 
 

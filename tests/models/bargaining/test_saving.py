@@ -144,3 +144,13 @@ def test_rounding_is_relative_to_the_utilities(tmp_path: Path, unit: float) -> N
     )
     again = read_again(bargain, tmp_path / "saved.toml")
     assert again.utilities / unit == pytest.approx(bargain.utilities / unit, abs=1e-12)
+
+
+def test_a_profile_replaces_no_file_of_the_user(tmp_path: Path) -> None:
+    domains.choose("pie(steps=4)").build().save(tmp_path / "pie.xml")
+    domain, _, profile = domains.choose("pie(steps=5)").build().save(tmp_path / "pie.xml")
+    profile.write_text("edited")
+    saved = domain.read_bytes()
+    with pytest.raises(InputError, match=f"does not replace .*{profile.name}"):
+        domains.choose("pie(steps=6)").build().save(domain)
+    assert (domain.read_bytes(), profile.read_text()) == (saved, "edited")
