@@ -37,6 +37,7 @@ from ..folders.manifest import NETWORKS, get_stored_files, read_manifest_and_lay
 from ..folders.manifest_keys import Manifest, Session
 from ..folders.old_report import old_report
 from ..folders.other_programs import ATTRIBUTES, UNCONVERTED, is_left_over
+from ..folders.outputs import add_file_record
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
 from ..folders.separators import build_folder_pattern
 from ..folders.shards import encode_table, write_shards
@@ -194,7 +195,7 @@ def _generate_question_files(folder: Path, contents: "list[_Content]") -> Files:
     # attack comes from its sweep "check", which can have code that the first sweep lacks.
     check_indices = (index for index, sweep_path in enumerate(sweep_paths) if sweep_path.startswith("check"))
     index = next(check_indices, 0)
-    yield from contents[index].reports(folder, f"{sweep_paths[index]}/")
+    yield from add_file_record(folder, contents[index].reports(folder, f"{sweep_paths[index]}/"))
 
 
 def _find_files(folder: Path, patterns: Iterable[str]) -> dict[str, Path]:
@@ -326,7 +327,7 @@ class _Content:
             checksum_lines.append(f"{sha256(content).hexdigest()}  {name}\n")
             yield name, content
         yield CHECKSUMS, "".join(checksum_lines).encode()
-        yield from self.reports(self._folder)
+        yield from add_file_record(self._folder, self.reports(self._folder))
 
     def reports(self, folder: Path, sweep_prefix: str = "") -> Files:
         """Yield the reports and run files in a folder, without the paths of the author.
