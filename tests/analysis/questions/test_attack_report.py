@@ -27,6 +27,7 @@ def test_the_report_names_the_strategy_and_a_run_that_can_be_repeated(found: Att
     again = Result.open(folder).replay(int(place))
     assert again.outcome()["final_mean"] == found.check.runs["final_mean"][found.run]
     assert {each.name for each in tmp_path.iterdir()} == {
+        ".accord-files.jsonl",
         "report.md",
         "report.html",
         "strategies.csv",
