@@ -11,12 +11,12 @@ from collections.abc import Mapping, Sequence
 from itertools import count
 from logging import getLogger
 from pathlib import Path
-from secrets import token_hex
 from typing import Final
 
 from .errors import InputError
 from .file_record import Entry, FileRecord, hash_content
 from .files_in_use import retry_while_in_use
+from .whole_files import replace_file
 
 __all__ = ["ASIDE", "OwnFiles"]
 
@@ -73,7 +73,7 @@ class OwnFiles:
             for name, content in contents.items()
         )
         for name, content in contents.items():
-            _replace_file(self.folder / name, content)
+            _write_file(self.folder / name, content)
 
     def _name_in_record(self, name: str) -> str:
         return (self._prefix / name).as_posix()
@@ -128,15 +128,10 @@ def _is_free(folder: Path, name: Path) -> bool:
     return not is_blocked and not os.path.lexists(folder / name)
 
 
-def _replace_file(path: Path, content: bytes) -> None:
-    """Replace a file in one step, because half of a file would look edited. The draft gets a name that is free."""
+def _write_file(path: Path, content: bytes) -> None:
+    """Write a file in one step, because half of a file would look edited."""
     path.parent.mkdir(parents=True, exist_ok=True)
-    draft = path.with_name(f".accord-{token_hex(8)}.tmp")
-    try:
-        draft.write_bytes(content)
-        retry_while_in_use(draft.replace, path)
-    finally:
-        draft.unlink(missing_ok=True)
+    replace_file(path, lambda file: file.write(content), synced=False)
 
 
 def _list_names(names: Sequence[str]) -> str:

@@ -1,34 +1,20 @@
 """Writing files so that an interruption never leaves half of one."""
 
-import os
 from collections.abc import Callable
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 from ...core.files_in_use import retry_while_in_use
+from ...core.whole_files import replace_file
 
 __all__ = ["store_copy", "write_file_atomically"]
 
 
 def write_file_atomically(path: Path, write: Callable[[Any], object], *, synced: bool = True) -> None:
-    """Replace a file in one step. At any time, the path has the complete old file or the complete new file.
-
-    After a power cut, this holds only if the content is `synced`, which takes some milliseconds.
-    """
+    """Replace a file of a results folder with `replace_file`. A draft that a killed process left is removed."""
     draft = path.with_name(f"{path.name}.tmp")
     retry_while_in_use(draft.unlink, missing_ok=True)  # in a folder of unknown origin, it can be a link
-    try:
-        with draft.open("wb") as file:
-            write(file)
-            file.flush()
-            if synced:
-                os.fsync(file.fileno())
-        retry_while_in_use(draft.replace, path)
-    except BaseException:
-        with suppress(OSError):
-            draft.unlink()
-        raise
+    replace_file(path, write, draft=draft, synced=synced)
 
 
 def store_copy(path: Path, content: bytes) -> None:

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from accord.core import own_files
+from accord.core import whole_files
 from accord.core.errors import InputError
 from accord.core.file_record import RECORD
 from accord.core.own_files import OwnFiles
@@ -65,7 +65,7 @@ def test_an_interrupted_write_can_be_repeated(tmp_path: Path, monkeypatch: pytes
         return action(*arguments)
 
     with monkeypatch.context() as patch:
-        patch.setattr(own_files, "retry_while_in_use", stop_at_table)
+        patch.setattr(whole_files, "retry_while_in_use", stop_at_table)
         with pytest.raises(KeyboardInterrupt):
             OwnFiles(tmp_path).write_files(NEW)
     assert read_files(tmp_path) == {**OLD, "report.md": NEW["report.md"]}

@@ -217,7 +217,7 @@ class SequenceChart(Content):
         """
         import matplotlib as mpl
 
-        from ....experiments.folders.writing import write_file_atomically
+        from ....core.whole_files import replace_file
 
         path = Path(path)
         if path.suffix not in _FORMATS:
@@ -230,7 +230,7 @@ class SequenceChart(Content):
         }
         figure, options = self.cut(MOST_IN_FILE).figure(), {"metadata": nameless[path.suffix], "dpi": 200}
         with mpl.rc_context({"svg.hashsalt": "accord"}):
-            write_file_atomically(path, lambda file: figure.savefig(file, format=path.suffix[1:], **options))
+            replace_file(path, lambda file: figure.savefig(file, format=path.suffix[1:], **options))
         return path
 
 
