@@ -29,6 +29,7 @@ from ...agents.language.answer_files import ANSWERS, PACKED, AnswerFiles
 from ...core.errors import InputError
 from ...core.shell import format_shell_command
 from ...core.text_form import written
+from ...core.whole_files import replace_file
 from ...models.files import as_recorded, digest, has_checksum
 from ...models.files.safe_names import file_name, with_same_suffix
 from ..folders.file_names import CHECKSUMS, journal_file, shard_file, shard_files
@@ -41,7 +42,6 @@ from ..folders.outputs import add_file_record
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
 from ..folders.separators import build_folder_pattern
 from ..folders.shards import encode_table, write_shards
-from ..folders.writing import write_file_atomically
 from ..maintenance.verifying import check_question, check_runs
 from ..result import Result
 from ..study import is_folder_name
@@ -116,7 +116,7 @@ def bundle(folder: Path | str, out: Path | str | None = None) -> Path:
     contents = [_Content(result, folder) for result in results]
     files = _generate_question_files(folder, contents) if has_question else _generate_sweep_files(contents[0])
     out.parent.mkdir(parents=True, exist_ok=True)
-    write_file_atomically(out, lambda file: _write_zip(file, file_name(name), files))
+    replace_file(out, lambda file: _write_zip(file, file_name(name), files))
 
     _warn_of_windows_names(contents[0].code)
     _warn_of_missing_code(results)

@@ -24,6 +24,7 @@ from ...core.errors import InputError, UnknownNameError
 from ...core.former_defaults import REVISION
 from ...core.parameters import Parameters, get_public_name, has_own_code
 from ...core.typed_text import format_as_typed
+from ...core.whole_files import replace_file
 from ...models.agreement import AgreementModel
 from ...models.files import text as read_text
 from ...models.messages.trace import Schedule
@@ -37,7 +38,6 @@ from ..designs.plan import Plan
 from ..folders.identities import describe_identity_difference
 from ..folders.links import check_destination
 from ..folders.restored_levels import keep_known_parameters
-from ..folders.writing import write_file_atomically
 from ..migration.run_files import migrate_run_settings
 from ..user_code.class_loading import ClassLoader, CodeFiles, register_code
 from ..user_code.file_checksums import collect_file_checksums
@@ -69,7 +69,7 @@ def write_run(model: AgreementModel, path: Path | str) -> Path:
     check_destination(path)
     content = format_run(model, path)
     path.parent.mkdir(parents=True, exist_ok=True)
-    write_file_atomically(path, lambda file: file.write(content))
+    replace_file(path, lambda file: file.write(content))
     return path
 
 

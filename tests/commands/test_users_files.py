@@ -50,6 +50,7 @@ USERS_FILES = (
     ),
     *("minimum-termination.json", "shrunk/0.json", "shrunk/0.svg", "run.svg", "run.shrunk.svg", "run.pdf"),
     *("named.json", "named.svg", "named.csv", "runs.zip"),
+    *("named.svg.tmp", "free.json.tmp", "free.zip.tmp"),
 )
 
 
@@ -102,10 +103,12 @@ CASES = {
     "shrink-results": Case(
         "shrink paper 0", (f"{SPLIT} --out paper",), moved=("shrunk/0.json", "shrunk/0.svg")
     ),
+    "shrink-named": Case("shrink runs 0 --out paper/free.json", (f"{SPLIT} --out runs",)),
     "replay": Case("replay generals --out paper/named.svg", named=("named.svg",)),
     "compare": Case("compare runs runs --out paper/named.csv", ELSEWHERE, named=("named.csv",)),
     "merge": Case("merge paper", (f"{SWEEP} --part 1/1 --out paper",), refusal="checksums.txt"),
     "bundle": Case("bundle runs --out paper/runs.zip", ELSEWHERE, refusal="runs.zip"),
+    "bundle-new": Case("bundle runs --out paper/free.zip", ELSEWHERE),
 }
 
 
@@ -182,6 +185,7 @@ def test_a_command_keeps_the_users_files(
     assert (f" to {FOLDER / 'set-aside-1'}, because" in output.out) == bool(aside)
 
     # accord now knows its files, and replaces them without a word
+    (FOLDER / "free.zip").unlink(missing_ok=True)  # an archive is never replaced
     assert called(*case.command.split()) == code
     assert "set-aside" not in capsys.readouterr().out
     assert not (FOLDER / "set-aside-2").exists()

@@ -11,7 +11,7 @@ from types import SimpleNamespace
 import pytest
 from accord import sweep
 from accord.__main__ import main
-from accord.core import files_in_use
+from accord.core import files_in_use, whole_files
 from accord.core.errors import InputError
 from accord.experiments import bundle, compare, verify
 
@@ -119,11 +119,16 @@ def test_a_report_waits_for_its_files_and_names_an_open_one(held, capsys):
         held.clear()
 
 
-def test_a_bundle_waits_for_the_scanner_of_its_draft(held):
+def test_a_bundle_waits_for_the_scanner_of_its_draft(held, pauses, monkeypatch):
     sweep("averaging", SETTINGS, out="out")
-    Path("out.zip.tmp").touch()
-    held["out.zip.tmp"] = 2
+    monkeypatch.setattr(whole_files, "token_hex", lambda _: "0")
+
+    def hold_draft(_):
+        held[".accord-0.tmp"] = 2
+
+    monkeypatch.setattr(os, "fsync", hold_draft)
     assert bundle("out", "out.zip").is_file()
+    assert len(pauses) == 2
 
 
 @pytest.mark.parametrize(("platform", "name"), [("linux", "old.txt"), ("win32", "new.txt"), ("win32", ".")])
