@@ -28,16 +28,7 @@ SAVING = """
     grid.savefig("figure.png")
 """
 JOBS = {
-    "accord run mechanisms --small": [
-        "-m",
-        "accord",
-        "run",
-        "mechanisms",
-        "--small",
-        "--out",
-        "study",
-        "--overwrite",
-    ],
+    "accord run mechanisms --small": ["-m", "accord", "run", "mechanisms", "--small", "--out", "study"],
     "accord plot": ["-m", "accord", "plot", "ledgers"],
     "a script that calls result.plot() ten times": ["-c", PLOTTING],
     "the same, saving each figure as PDF and PNG": ["-c", PLOTTING + SAVING],
