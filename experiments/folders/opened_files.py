@@ -36,7 +36,7 @@ class _Entry(NamedTuple):
     @property
     def name(self) -> str:
         """The path for messages."""
-        return Path(os.path.relpath(self.paths[-1])).as_posix()
+        return Path(self.paths[-1]).as_posix()
 
     def locate(self) -> Path:
         """Return the absolute path of the file."""

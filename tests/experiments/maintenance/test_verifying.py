@@ -178,10 +178,7 @@ def test_a_damaged_entry_of_the_journal_costs_only_its_own_runs(
             read(Result.open(killed))
     caplog.clear()
     again = resume(killed)
-    assert caplog.messages == [
-        f"accord compared only the checksums of Walk, and repeated no runs of {killed} because {journal} is damaged",
-        f"{journal} is damaged; 1 run must be repeated",
-    ]
+    assert caplog.messages == [f"{journal} is damaged; 1 run must be repeated"]
     assert again.runs.drop(columns="seconds").equals(runs.drop(columns="seconds"))
     assert (again.runs["seconds"] == runs["seconds"]).sum() >= RUNS - 1
     assert verify(killed) == []

@@ -49,8 +49,7 @@ def sweep_version(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize("name", USES)
-def test_a_new_version_is_refused_by_its_checksums(sweep_version, name, monkeypatch):
-    monkeypatch.setattr("accord.experiments.user_code.repeats._MOST", 0)
+def test_a_new_version_is_refused_by_its_checksums(sweep_version, name):
     sweep_version(name, 0.2)
     assert sweep_version(name, "0.2  # the same code", replicates=3).counts == {"ok": 3}
     with pytest.raises(accord.InputError, match=r"^find_rate has changed"):

@@ -16,7 +16,7 @@ import mesa
 import networkx as nx
 import numpy as np
 import pytest
-from accord.agents import InputError, Integer, Profile, SettingWarning, Space
+from accord.agents import InputError, Integer, Profile, Space
 from accord.experiments import Result, sweep
 from accord.experiments.designs.level_forms import level_to_json, levels_to_labels
 from accord.experiments.designs.levels import expand_levels
@@ -102,7 +102,7 @@ def test_a_sweep_continues_only_with_the_same_code_of_its_levels(
     assert result.runs["wealth"].tolist() == [1, 1]
     assert result.computed_by(0) != result.computed_by(1)
     result.replay(0)
-    with pytest.raises(InputError, match=r"^RATE has changed .*wealth was 1 and is now 100"):
+    with pytest.raises(InputError, match=r"^RATE has changed since"):
         sweep(
             Town, {"income": [level(load(SAVERS.replace("RATE = 1", "RATE = 100")))]}, replicates=2, out=out
         )
@@ -112,12 +112,14 @@ def test_a_sweep_can_get_more_levels_with_code(load: Any, tmp_path: Path) -> Non
     out, savers, others = tmp_path / "out", load(), load(SAVERS.replace("RATE = 1", "RATE = 2"), "others")
     sweep(Town, {"income": [savers.Saver]}, out=out)
     assert sweep(Town, {"income": [savers.Saver, others.Saver]}, out=out).runs["wealth"].tolist() == [1, 2]
-    with pytest.raises(InputError, match="wealth was 2 and is now 1"):
+    with pytest.raises(InputError, match=r"^RATE has changed"):
         sweep(Town, {"income": [savers.Saver, load(name="others").Saver]}, out=out)
 
 
 @pytest.mark.parametrize("form", ["class", "function", "partial"])
-def test_folders_of_earlier_versions_are_checked_by_repeats(load: Any, tmp_path: Path, form: str) -> None:
+def test_folders_without_checksums_of_definitions_open_and_replay(
+    load: Any, tmp_path: Path, form: str
+) -> None:
     out = tmp_path / "out"
     sweep(Town, {"income": [FORMS[form](load())]}, out=out)
     text = (out / "manifest.json").read_text().replace("<function saved>", "<function saved at 0x7f3a>")
@@ -129,8 +131,6 @@ def test_folders_of_earlier_versions_are_checked_by_repeats(load: Any, tmp_path:
         }
     (out / "manifest.json").write_text(json.dumps(manifest))
     assert len(Result.open(out).runs) == 1
-    with pytest.warns(SettingWarning, match=r"wealth was 1 and is now 7.*cannot compare the checksums"):
-        sweep(Town, {"income": [FORMS[form](load(SAVERS.replace("RATE = 1", "RATE = 7")))]}, out=out)
     result = sweep(Town, {"income": [FORMS[form](load())]}, out=out)
     assert result.sessions[0]["runs"] == [[0, 0]]
     result.replay(0)

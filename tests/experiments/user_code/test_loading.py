@@ -5,7 +5,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from accord.agents import SettingWarning
 from accord.analysis.runs.setting_columns import find_model_class
 from accord.core.errors import InputError
 from accord.experiments import Result, sweep
@@ -146,5 +145,5 @@ def test_a_change_of_one_setting_in_a_file_with_a_computed_path_is_noticed(tmp_p
     (tmp_path / "town.txt").write_text("1" * 10)
     sweep(f"{tmp_path / 'town.py'}:Town", given, workers=1, out=tmp_path / "runs")
     (tmp_path / "town.txt").write_text("1111711111")
-    with pytest.warns(SettingWarning, match="in run 4, rent was 1 and is now 7"):
+    with pytest.raises(InputError, match=r"town\.txt has changed"):
         sweep(f"{tmp_path / 'town.py'}:Town", given, replicates=2, workers=1, out=tmp_path / "runs")
