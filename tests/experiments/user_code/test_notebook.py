@@ -85,6 +85,6 @@ def test_a_folder_never_mixes_two_versions_of_a_module(cell: Callable[[str], str
 
     cell("%load_ext autoreload\n%autoreload 2")
     edit("700", "45")
-    assert "rent was 700 and is now 45" in cell("rents('two', 4, workers=2)")
+    assert "Town.step has changed" in cell("rents('two', 4, workers=2)")
     assert cell("rents('one', 2, overwrite=True)") == "[45, 45]"
     assert ["45" in copy.read_text() for copy in tmp_path.glob("one/files/*/town.py")] == [True]
