@@ -21,6 +21,7 @@ from typing import IO, Any, Final
 from uuid import uuid4
 
 from ...core.errors import InputError
+from ...core.file_locks import wait_for_lock
 from ...core.files_in_use import retry_while_in_use
 from ...core.shell import format_shell_command
 
@@ -253,9 +254,7 @@ class AnswerFiles:
             except FileExistsError:
                 pass
             except OSError:  # exFAT, FAT32 and some network drives have no hard links
-                from filelock import FileLock
-
-                with FileLock(self._get_path(".lock")):
+                with wait_for_lock(self._get_path(".lock")):
                     if not single.exists():
                         retry_while_in_use(draft.replace, single)
         # If another process was faster, the folder now has its answer instead of ours.

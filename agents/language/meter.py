@@ -13,6 +13,7 @@ from weakref import WeakKeyDictionary
 
 from ...core.context_variables import set_in_block
 from ...core.errors import InputError, UnknownNameError, quote_value
+from ...core.file_locks import wait_for_lock
 from ...core.files_in_use import retry_while_in_use, write_text_file
 from .answer_files import Answer, AnswerFiles
 from .records import Records
@@ -168,9 +169,8 @@ class Meter:
             with _lock:
                 yield self._local_state
             return
-        from filelock import FileLock
 
-        with _lock, FileLock(self._file.with_suffix(".lock")):
+        with _lock, wait_for_lock(self._file.with_suffix(".lock")):
             before = (
                 self._file.read_text(encoding="utf-8")
                 if self._file.exists()

@@ -7,8 +7,8 @@ from pathlib import Path
 from typing import Self
 
 from ...core.errors import InputError
+from ...core.file_locks import LockHeldError, lock_file
 from ...core.files_in_use import retry_while_in_use
-from .file_locks import lock_file
 from .links import refuse_symbolic_links
 from .sessions import now
 
@@ -23,7 +23,7 @@ class Lock:
     Raises
     ------
     InputError
-        If another process is writing to the folder, or if the folder contains links.
+        If another process is writing to the folder, if the folder cannot be locked, or if it contains links.
     """
 
     def __init__(self, folder: Path) -> None:
@@ -31,22 +31,23 @@ class Lock:
         self._writer = folder / ".writer"
         try:
             self._unlock = lock_file(folder / ".lock")
-        except TimeoutError:
-            with suppress(OSError):
-                writer = self._writer.read_text(encoding="utf-8", errors="replace")
-                raise InputError(
-                    f"another process is writing to {folder}: {writer:.200}; wait "
-                    "until it ends, or give another folder for the argument `out`; if it has already ended, delete "
-                    f"{folder / '.lock'}"
-                ) from None
+        except LockHeldError as error:
             raise InputError(
-                f"another process is writing to {folder}; wait until it ends, or give another folder for the argument "
-                "`out`"
+                f"another process is writing to {folder}{self._describe_writer()}; wait until it ends, or give "
+                f"another folder for the argument `out`{error.advice}"
             ) from None
         with suppress(OSError):  # the name of the process is only needed for messages
             self._writer.write_text(
                 f"process {os.getpid()} on {platform.node()}, since {now()}", encoding="utf-8", newline="\n"
             )
+
+    def _describe_writer(self) -> str:
+        """Return a colon and the process that has the lock; an empty text if this process is unknown."""
+        try:
+            writer = self._writer.read_text(encoding="utf-8", errors="replace")
+        except OSError:
+            return ""
+        return f": {writer:.200}"
 
     def release(self) -> None:
         """Let other processes write to the folder."""
