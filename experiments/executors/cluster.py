@@ -117,7 +117,7 @@ def compute_on_cluster(
     """Yield the packet of each block when its task is finished. The order can vary.
 
     Failed runs, time limits, crashes and `levels` have the same effects as in `processes`. If a run ends the Dask
-    worker itself several times, it is recorded as crashed.
+    worker itself, also when no other run is computed beside it, it is recorded as crashed.
 
     Workers that see the file `manifest` write large packets to its folder of results. Small packets, and those of other
     workers, pass through the scheduler. `files` has the SHA-256 checksum of each user's file that the runs read, by
@@ -173,7 +173,13 @@ class _Tasks:
     _time_limit: float | None
     _named: Collection[int]
     _again: deque[Block] = field(default_factory=deque)
-    _alone: deque[Block] = field(default_factory=deque)  # single runs that may have ended a Dask worker
+    _alone: deque[Block] = field(
+        default_factory=deque
+    )  # the single runs of tasks that were lost with a worker
+    # A lost worker takes all its tasks with it. A run whose own task was lost is therefore tried again at the end,
+    # when no other task runs.
+    _suspects: deque[Block] = field(default_factory=deque)
+    _suspected_runs: set[int] = field(default_factory=set)
     _pace: float = _SECONDS  # duration of a run, a guess until the first task is finished
     _tasks: "dict[str, tuple[Future, list[Block]]]" = field(default_factory=dict)
     _ended: "SimpleQueue[Future]" = field(default_factory=SimpleQueue)
@@ -210,6 +216,8 @@ class _Tasks:
         self._count_slots()
         while len(self._tasks) < max(_AHEAD * self._slots, 1) and (blocks := self._group()):
             self._submit_task(blocks)
+        if self._suspects and not self._tasks:
+            self._submit_task([self._suspects.popleft()])
 
     def _submit_task(self, blocks: list[Block], priority: int = 0) -> None:
         from .cluster_task import compute
@@ -247,12 +255,7 @@ class _Tasks:
         try:
             packets, seconds, differing = future.result()
         except KilledWorker as error:
-            if sum(len(block.runs) for block in blocks) > 1:
-                self._alone.extend(single for block in blocks for single in block.split())
-            elif blocks:
-                text = f"each Dask worker that computed it died, the last one at {error.last_worker.address}"
-                record = blocks[0].record_count()
-                yield Packet.of([Outcome(blocks[0].runs[0], RunStatus.CRASHED, 0.0, record, error=text)])
+            yield from self._handle_lost_task(blocks, error.last_worker.address)
             return
         except ImportError as error:
             raise InputError(
@@ -270,6 +273,22 @@ class _Tasks:
         self._again.extend(block for block in blocks if block.runs[0] not in finished)
         if finished:
             self._pace = max(seconds / len(finished), 1e-6)
+
+    def _handle_lost_task(self, blocks: list[Block], worker: str) -> Iterator[Packet]:
+        """Queue the runs of a task that Dask has given up. Only a run that had no other beside it has crashed."""
+        singles = [single for block in blocks for single in block.split()]
+        if len(singles) != 1:
+            self._alone.extend(singles)
+            return
+
+        (single,) = singles
+        (run,) = single.runs
+        if run not in self._suspected_runs:
+            self._suspected_runs.add(run)
+            self._suspects.append(single)
+            return
+        text = f"each Dask worker that computed it died, the last one at {worker}"
+        yield Packet.of([Outcome(run, RunStatus.CRASHED, 0.0, single.record_count(), error=text)])
 
     def _check_connection(self) -> None:
         if self._client.status not in ("running", "connecting"):

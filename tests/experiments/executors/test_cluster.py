@@ -264,8 +264,10 @@ def test_a_scheduler_without_accord_is_reported(walks: Any, tmp_path: Path) -> N
     assert not (tmp_path / "out").exists()
 
 
-def test_a_run_that_ends_every_dask_worker_has_crashed(walks: Any, tmp_path: Path) -> None:
-    """Replicate 1 ends each worker that computes it. A fake client behaves as Dask does then."""
+@pytest.mark.parametrize("threads", [1, 2, 8])
+def test_only_a_run_that_ends_every_dask_worker_has_crashed(walks: Any, tmp_path: Path, threads: int) -> None:
+    """Replicates 1 and 4 end each worker that computes them. A fake client then loses all tasks, as Dask does."""
+    unfinished: list[Any] = []
 
     class Future:
         status = "error"
@@ -273,25 +275,31 @@ def test_a_run_that_ends_every_dask_worker_has_crashed(walks: Any, tmp_path: Pat
         def __init__(self, order: Any, blocks: Any) -> None:
             self.key = str(blocks)
             self._runs = [run for each in blocks for run in each.runs]
+            self._is_lost = False
+            unfinished.append(self)
+            if any({1, 4} & {*future._runs} for future in unfinished):
+                for future in unfinished:
+                    future._is_lost = True
 
         def add_done_callback(self, call: Any) -> None:
             call(self)
 
         def result(self) -> Any:
-            if 1 in self._runs:
+            unfinished.remove(self)
+            if self._is_lost:
                 raise KilledWorker(self.key, SimpleNamespace(address="tcp://10.0.0.7:1"), 3)
             return [Packet((run,), ("ok",), b"") for run in self._runs], 0.1, set()
 
     client = SimpleNamespace(
         status="running",
-        nthreads=lambda: {"tcp://10.0.0.7:1": 1},
+        nthreads=lambda: {"tcp://10.0.0.7:1": threads},
         submit=lambda compute, order, blocks, *_, pure, priority: Future(order, blocks),
     )
-    packets = start(walks, {}, client, tmp_path, replicates=3)
+    packets = start(walks, {}, client, tmp_path, replicates=6)
     statuses = {
         run: status for packet in packets for run, status in zip(packet.runs, packet.statuses, strict=True)
     }
-    assert statuses == {0: "ok", 1: "crashed", 2: "ok"}
+    assert statuses == {0: "ok", 1: "crashed", 2: "ok", 3: "ok", 4: "crashed", 5: "ok"}
 
 
 def test_a_file_that_a_worker_cannot_see_is_reported(machines: Machines, walks: Any, tmp_path: Path) -> None:
