@@ -8,6 +8,7 @@ import numpy as np
 import pandas as pd
 
 from ...core.cautions import Caution
+from ...core.frame_copies import ReturnsFrameCopies
 from ...core.printing import escape_unprintable_text
 from ...core.text_form import written
 from ...experiments.frames.populations import describe_observers
@@ -23,7 +24,7 @@ __all__ = ["Attack", "answer", "describe_event", "restate_by_ranking", "theory"]
 
 @escape_unprintable_text
 @dataclass(frozen=True)
-class Attack:
+class Attack(ReturnsFrameCopies):
     """The answer to the question how much damage the traitors can do. `print` shows it in sentences.
 
     Attributes

@@ -16,6 +16,7 @@ import pandas as pd
 from ...core.calls import count_as_one_call
 from ...core.cautions import Caution
 from ...core.errors import InputError, quote_value
+from ...core.frame_copies import ReturnsFrameCopies
 from ...core.parameters import get_name_for_errors
 from ...core.printing import escape_unprintable_text
 from ...experiments.designs.level_forms import level_to_label
@@ -52,7 +53,7 @@ __all__ = ["Incentives", "incentives"]
 
 @escape_unprintable_text
 @dataclass(frozen=True)
-class Incentives:
+class Incentives(ReturnsFrameCopies):
     """The answer to the question whether a lie pays. `print` shows it, but never calls honesty an equilibrium.
 
     `best` has the `conduct`, `placement` and `role` of the best lie, and its `temptation` in the new runs `check`. The

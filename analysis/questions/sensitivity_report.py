@@ -14,6 +14,7 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 from ...core.cautions import CautionKind
+from ...core.frame_copies import ReturnsFrameCopies
 from ...core.printing import escape_unprintable_text
 from ...experiments.folders.outputs import draft_outputs
 from ...experiments.result import Result
@@ -50,7 +51,7 @@ _NOISY = 0.05  # a greater share of noise in the means visibly changes the indic
 
 @escape_unprintable_text
 @dataclass(frozen=True)
-class Sensitivity:
+class Sensitivity(ReturnsFrameCopies):
     """The results of a sensitivity analysis.
 
     Parameters

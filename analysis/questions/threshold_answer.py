@@ -7,6 +7,7 @@ from typing import Any, NamedTuple, Self
 import pandas as pd
 
 from ...core.cautions import Caution
+from ...core.frame_copies import ReturnsFrameCopies
 from ...core.printing import escape_unprintable_text
 from ...experiments.folders.kept_path import KeptPath
 from ...experiments.result import Result
@@ -46,7 +47,7 @@ class Words(NamedTuple):
 
 @escape_unprintable_text
 @dataclass(frozen=True)
-class Threshold:
+class Threshold(ReturnsFrameCopies):
     """The result of a search.
 
     Parameters

@@ -16,6 +16,7 @@ from numpy.typing import NDArray
 
 from ...core.cautions import Caution
 from ...core.errors import InputError
+from ...core.frame_copies import ReturnsFrameCopies
 from ...models.agreement import AgreementModel
 from ...models.deals.base import DealingScenario
 from ...models.deals.party_gains import GAINS_COLUMN
@@ -49,7 +50,7 @@ if TYPE_CHECKING:
 __all__ = ["StoredFrames"]
 
 
-class StoredFrames(OpenFolder):
+class StoredFrames(OpenFolder, ReturnsFrameCopies):
     """An open folder that reads the frames of all its runs, or of a selection."""
 
     _baselines: NDArray[np.int64] = np.zeros((0, 2), dtype=np.int64)
@@ -66,7 +67,7 @@ class StoredFrames(OpenFolder):
         super().__setstate__(state)
         # temporary files are now in a new folder
         if self.is_temporary and "results_folder" in vars(self).get("runs", ()):
-            self.runs["results_folder"] = str(self.folder)
+            self.runs = self.runs.assign(results_folder=str(self.folder))
         self._follow_model()
 
     def _follow_model(self, model: type[AgreementModel] | None = None) -> None:
@@ -83,7 +84,7 @@ class StoredFrames(OpenFolder):
         if "runs" not in vars(self):
             return
 
-        runs = self.runs = self.runs.copy()
+        runs = self.runs
         for factor, labels in layout.design.levels.items():
             if factor not in runs:
                 runs.insert([*runs].index("replicate"), factor, labels[0])
@@ -91,6 +92,7 @@ class StoredFrames(OpenFolder):
                 runs[factor] = runs[factor].replace(dict(zip(old_levels[factor], labels, strict=True)))
         if "results_folder" in layout.columns["runs"]:
             runs["results_folder"] = str(self.folder.absolute())
+        self.runs = runs
 
     def only(self, runs: Iterable[int]) -> Self:
         """Return a result that has only some of the runs. The runs keep their numbers.
@@ -296,7 +298,8 @@ class StoredFrames(OpenFolder):
         if frame == "tables" or (frame != "runs" and frame not in vars(self._whole)):
             return self._whole._read_frame(frame, kept, columns)
 
-        whole: pd.DataFrame = getattr(self._whole, frame)
+        # the selection below is a new frame, so a long frame in memory needs no copy
+        whole: pd.DataFrame = self._whole.runs if frame == "runs" else vars(self._whole)[frame]
         if columns is not None:
             whole = whole[[name for name in whole.columns if name in columns]]
         return whole[whole["run"].isin(kept)].reset_index(drop=True)

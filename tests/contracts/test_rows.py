@@ -158,7 +158,8 @@ def test_a_plot_has_the_interval_of_each_selection(mixed):
 
 def test_a_curve_keeps_its_bounds_beside_a_share_below_zero():
     result = sweep("market", {"traitors": [0, 1], **MARKET}, replicates=4)
-    result.steps["efficiency"] = np.repeat([0.1, 0.9, 0.05, 0.2, -0.5, 0.3, 0.9, 0.1], len(result.steps) // 8)
+    efficiency = np.repeat([0.1, 0.9, 0.05, 0.2, -0.5, 0.3, 0.9, 0.1], len(result.steps) // 8)
+    result.steps = result.steps.assign(efficiency=efficiency)
     result.steps_with = lambda columns: result.steps
     curves = over_time(result, "efficiency", ["traitors"])
     lows = curves.numbers["low"].groupby(curves.levels["traitors"]).min()

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
+from ....core.frame_copies import ReturnsFrameCopies
 from ....core.printing import escape_unprintable_text
 from ....experiments.folders.kept_path import KeptPath
 from ..ranges import Range
@@ -24,7 +25,7 @@ _WITH_INTERVALS = 3  # an answer with more parameters leaves their intervals to 
 
 @escape_unprintable_text
 @dataclass(frozen=True, repr=False, eq=False)
-class Fit:
+class Fit(ReturnsFrameCopies):
     """A setting that was fitted to data.
 
     Parameters

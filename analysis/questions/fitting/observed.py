@@ -30,6 +30,7 @@ from typing import Any, Unpack
 import pandas as pd
 
 from ....core.errors import InputError, UnknownNameError, quote_value
+from ....core.frame_copies import ReturnsFrameCopies
 from ....core.parameters import get_public_name
 from ....experiments.frames.gain_changes import refuse_changes, select_possible_changes
 from ....models import files
@@ -72,7 +73,7 @@ _Samples = dict[tuple[str, int, str], list[tuple[float, float]]]
 
 
 @dataclass(frozen=True, eq=False)
-class Observed:
+class Observed(ReturnsFrameCopies):
     """Observed values of statistics.
 
     Parameters

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
+from ....core.frame_copies import ReturnsFrameCopies
 from ....core.printing import escape_unprintable_text
 from ....experiments.frames.populations import describe_observers
 from ....experiments.result import Result
@@ -20,7 +21,7 @@ __all__ = ["Equilibria", "describe_mixture", "describe_payoff_coverage", "gain_t
 
 @escape_unprintable_text
 @dataclass(frozen=True)
-class Equilibria:
+class Equilibria(ReturnsFrameCopies):
     """The equilibria of a menu of strategies. `print` describes them, and `plot` draws them.
 
     Attributes

@@ -99,7 +99,9 @@ def test_a_cut_run_has_no_value_at_later_steps() -> None:
     assert successes(with_steps(result, condition), condition).tolist() == [pd.NA, True]
     with pytest.raises(InputError, match="column of the steps 'rnge'"):
         statistic_values(result, ["rnge@1"])
-    result.runs.loc[0, "status"] = "timeout"
+    runs = result.runs
+    runs.loc[0, "status"] = "timeout"
+    result.runs = runs
     assert statistic_values(result, found.columns).isna().sum(axis=1).tolist() == [4, 0]
 
 

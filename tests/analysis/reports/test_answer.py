@@ -83,6 +83,7 @@ def test_holm_corrects_for_the_number_of_settings() -> None:
     runs = result.runs
     # the paired t tests have p = 0.0033, 0.035 and 0.074
     runs["y"] += runs["a"] * (runs["b"].map({0: 9, 1: 2, 2: 1}) + runs["replicate"])
+    result.runs = runs
     assert cells_of(result)["is_clear"].tolist()[3:] == [True, False, False]
 
 
@@ -127,7 +128,9 @@ def test_undecided_runs_give_ranges_and_bounds() -> None:
 
 def test_failed_runs_leave_the_mean_visibly() -> None:
     result = accord.sweep(Known, {"a": [0, 1]}, replicates=3)
-    result.runs.loc[5, "status"] = "failed"
+    runs = result.runs
+    runs.loc[5, "status"] = "failed"
+    result.runs = runs
     assert tabulate_comparison(compared(result))[0]["y"].tolist() == ["10", "8 [2 runs] (-2)"]
 
 
@@ -165,14 +168,16 @@ def test_equal_throws_of_a_die_are_rarely_clear(sides: int, replicates: int) -> 
     result = accord.sweep(Known, {"shape": "flat", "a": [0, 1], "b": range(12)}, replicates=replicates)
     rng, clear = np.random.default_rng(1), 0
     for _ in range(20):
-        result.runs["y"] = rng.integers(sides, size=len(result.runs))
+        result.runs = result.runs.assign(y=rng.integers(sides, size=len(result.runs)))
         clear += cells_of(result)["is_clear"].any()
     assert clear <= 2  # about 14 if every equal change were certain
 
 
 def test_a_certain_change_stays_clear_next_to_noisy_ones() -> None:
     result = accord.sweep(Known, {"a": [0, 0.001], "noise": [0.0, 9.0]}, replicates=7)
-    result.runs["y"] += result.runs["a"] * result.runs["noise"] * (result.runs["replicate"] - 2) * 123.4
+    runs = result.runs
+    runs["y"] += runs["a"] * runs["noise"] * (runs["replicate"] - 2) * 123.4
+    result.runs = runs
     assert cells_of(result).dropna(subset="way")["is_clear"].tolist() == [True, False]
 
 

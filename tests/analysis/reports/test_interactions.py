@@ -34,6 +34,7 @@ def towns():
     runs = result.runs
     cost = 7 * runs["replicate"] + (runs["network"] == "star") * runs["size"] * (1 + runs["replicate"])
     runs["y"] = 100.0 * runs["replicate"] + 5 * (runs["network"] == "star") - runs["traitors"] * cost
+    result.runs = runs
     return result
 
 
@@ -53,7 +54,9 @@ def test_a_difference_of_differences_has_a_paired_interval(towns, tmp_path, blan
 
 @pytest.mark.parametrize("run", [0, 3, 6, 9])
 def test_a_replicate_needs_all_four_values(towns, run):
-    towns.runs.loc[run, "y"] = None
+    runs = towns.runs
+    runs.loc[run, "y"] = None
+    towns.runs = runs
     assert towns.summary("y", **BASELINES).loc[0, ["y", "y_missing"]].tolist() == [-5, 1]
 
 
@@ -66,7 +69,9 @@ def test_versus_needs_the_baseline_of_another_factor(towns, against):
 def test_a_mean_of_steps_names_its_violations():
     result = accord.sweep("averaging", network="complete(n=4)", replicates=3)
     assert "violated" not in str(result.summary("agreement_step"))
-    result.runs.loc[0, "agreement"] = "violated"
+    runs = result.runs
+    runs.loc[0, "agreement"] = "violated"
+    result.runs = runs
     assert "In 1 of 3 runs with a value, agreement_step is" in str(result.summary("agreement_step"))
 
 

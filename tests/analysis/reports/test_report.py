@@ -70,7 +70,7 @@ def test_a_measure_of_the_user_keeps_its_own_answer(tmp_path: Path, monkeypatch:
 @pytest.mark.usefixtures("blank_figures")
 def test_a_failed_check_is_on_the_first_screen(tmp_path: Path) -> None:
     found = sweep("averaging", {"network": "petersen"})
-    found.runs["mean_error"] = 0.5
+    found.runs = found.runs.assign(mean_error=0.5)
     report = write_report(found, study(measures=("tolerance", "conservation")), tmp_path)
     assert "`conservation` contradicts the theory in 1 row" in report.first_screen.cautions[0]
     assert "## Checks against theory" not in report.read_text(encoding="utf-8")

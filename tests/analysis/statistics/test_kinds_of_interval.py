@@ -103,6 +103,6 @@ def test_a_yes_or_no_needs_the_sign_test_beside_other_numbers():
     factors = {"max_steps": [1, 2, 3], "initial": "bits", "network": "path(n=2)"}
     result = accord.sweep("averaging", factors, replicates=8, seed=1, workers=1)
     # five of eight answers change, which would pass the t test alone
-    result.runs["value"] = [0] * 8 + [1] * 5 + [0] * 3 + [0.5, 0.6] * 4
+    result.runs = result.runs.assign(value=[0] * 8 + [1] * 5 + [0] * 3 + [0.5, 0.6] * 4)
     directions = compute_directions(result, read_outcome(result.runs, "value"), choose_baseline(result))
     assert directions["is_clear"].tolist() == [False, False, True]

@@ -67,7 +67,7 @@ def test_a_share_with_cut_runs_has_a_range_and_a_lower_bound_no_upper_end() -> N
 def test_numbers_of_runs_do_not_overlap(levels: int, labels: int) -> None:
     factors = {"network": "petersen", "max_steps": range(1, levels + 1)}
     result = sweep("averaging", factors, replicates=2, record=())
-    result.runs["agreement"], result.runs["vacuous"] = "held", ["", "agreement"] * levels
+    result.runs = result.runs.assign(agreement="held", vacuous=["", "agreement"] * levels)
     grid = result.plot("agreement")
     assert len(grid.ax.texts) == labels
     assert "rests on only 1 of 2 runs" in grid.caption
