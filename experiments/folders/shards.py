@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from hashlib import sha256
 from io import BytesIO
-from itertools import chain, compress
+from itertools import compress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -294,13 +294,10 @@ def _read_unconverted_journal(folder: Path, number: int) -> list[bytes] | None:
 
 
 def find_undeclared_columns(folder: Path, layout: Layout) -> dict[str, dict[str, Column]]:
-    """Return the columns in the shards that the model does not declare, by frame."""
+    """Return the columns in the shards and journals that the model does not declare, by frame."""
     dtypes_by_frame: dict[str, dict[str, str]] = {}
-    for file in sorted(chain.from_iterable(shard_files(folder).values())):
-        frame, _, _ = file.partition("-")  # the name of a file is the frame, a hyphen and the shard's number
-        if frame not in layout.columns:
-            continue
-        for field in _read_schema(folder / file):
+    for frame, schema in _read_schemas(folder, layout):
+        for field in schema:
             if field.name not in layout.columns[frame] and (dtype := _find_dtype(field.type)):
                 frame_dtypes = dtypes_by_frame.setdefault(frame, {})
                 frame_dtypes.setdefault(field.name, dtype)  # the first shard with a column decides its dtype
@@ -313,6 +310,22 @@ def find_undeclared_columns(folder: Path, layout: Layout) -> dict[str, dict[str,
         shown |= dict.fromkeys(visible_names, "float64")
         undeclared[frame] = {name: Column(dtype, unit="1", meaning=name) for name, dtype in shown.items()}
     return undeclared
+
+
+def _read_schemas(folder: Path, layout: Layout) -> Iterator[tuple[str, pa.Schema]]:
+    """Yield the name and the schema of each frame in each shard. A killed or running sweep also has a journal."""
+    present_layout = layout if layout.growth is None else layout.growth.layout
+    frames = [frame for frame in FRAMES if frame in layout.columns]
+    for number in shard_numbers(folder):
+        journal_entries = _read_unconverted_journal(folder, number)
+        if journal_entries is not None:
+            tables = tables_of(journal_entries, present_layout, frames)
+            yield from ((frame, table.schema) for frame, table in tables.items())
+            continue
+        for frame in frames:
+            path = folder / shard_file(frame, number)
+            if path.exists():
+                yield frame, _read_schema(path)
 
 
 def _find_dtype(arrow_type: pa.DataType) -> str | None:
