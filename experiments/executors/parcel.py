@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from ...core.calls import identify_call
+from ...core.errors import InputError
 from ...core.pickling import Pickler
 from ...models.seeds import Seed
 
@@ -15,7 +16,9 @@ if TYPE_CHECKING:  # a Dask worker also uses this module, and starts faster with
     from ...models.records import Record
     from .block import Block
 
-__all__ = ["Parcel", "parcels"]
+__all__ = ["LEVEL_ADVICE", "Parcel", "parcels"]
+
+LEVEL_ADVICE = "use workers=1 without a time limit or a cluster, or let the model create this object"
 
 
 @dataclass(frozen=True)
@@ -45,5 +48,11 @@ def parcels(blocks: "Iterable[Block]", named: Collection[int] = ()) -> Iterator[
     last, values = None, b""
     for block in blocks:
         if block.values is not last:
-            last, values = block.values, Pickler(named).dumps(block.values)
+            last = block.values
+            try:
+                values = Pickler(named).dumps(block.values)
+            except Exception as error:
+                raise InputError(
+                    f"a level cannot be sent to worker processes ({error}); {LEVEL_ADVICE}"
+                ) from error
         yield Parcel(values, block.runs, block.seeds, block.record_count())
