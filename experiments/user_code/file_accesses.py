@@ -69,19 +69,27 @@ class _Watch:
     working_folder: Path = field(default_factory=Path.cwd)
     files: dict[Path, _File] = field(default_factory=dict)
     program_start: float | None = None
+    known_events: set[tuple[object, ...]] = field(default_factory=set)  # a run can open its log in every step
 
-    def add_file(self, given_path: str, flags: int) -> None:
-        """Note that a file is about to be opened with the flags of `os.open`."""
-        place = Path(os.path.abspath(given_path))  # noqa: PTH100  # `resolve` would also follow links
-        if place not in self.files:
-            path = (
-                str(place) if Path(given_path).is_absolute() else os.path.relpath(place, self.working_folder)
-            )
-            self.files[place] = _File(path, _read_version(place))
+    def add_event(self, event: str, arguments: tuple[Any, ...]) -> None:
+        """Note an audit event, if the user's code has caused it."""
+        if event in PROGRAM_EVENTS:
+            if _is_called_by_user():
+                self.program_start = self.program_start or time()
+                self.known_events.clear()
+            return
 
-        file = self.files[place]
-        file.is_written |= bool(flags & _WRITE_FLAGS) or self._is_output_of_program(place)
-        file.may_be_written |= bool(flags & os.O_RDWR)
+        for path, flags in _list_paths_and_flags(event, arguments):
+            if not isinstance(path, str | bytes | os.PathLike):  # the descriptor of an open file
+                continue
+            name = os.fsdecode(path)
+            key = os.getcwd(), name, flags  # noqa: PTH109  # `Path.cwd` takes several times as long
+            if key in self.known_events:
+                continue
+            # accord announces the files that it reads for the user, as in `accord.network("edges.csv")`
+            if (event == READ_EVENT or _is_called_by_user()) and _is_user_file(name):
+                self.known_events.add(key)
+                self._add_file(name, flags)
 
     def list_accesses(self) -> dict[str, Access]:
         """Return what has happened to each file, by its path."""
@@ -93,6 +101,19 @@ class _Watch:
             else:
                 accesses[file.path] = Access.EDITED if has_changed else Access.READ
         return accesses
+
+    def _add_file(self, given_path: str, flags: int) -> None:
+        """Note that a file is about to be opened with the flags of `os.open`."""
+        place = Path(os.path.abspath(given_path))  # noqa: PTH100  # `resolve` would also follow links
+        if place not in self.files:
+            path = (
+                str(place) if Path(given_path).is_absolute() else os.path.relpath(place, self.working_folder)
+            )
+            self.files[place] = _File(path, _read_version(place))
+
+        file = self.files[place]
+        file.is_written |= bool(flags & _WRITE_FLAGS) or self._is_output_of_program(place)
+        file.may_be_written |= bool(flags & os.O_RDWR)
 
     def _is_output_of_program(self, place: Path) -> bool:
         if self.program_start is None or not os.path.isfile(place):  # noqa: PTH113  # it raises no error
@@ -127,19 +148,9 @@ def _install_hook() -> None:
 
 
 def _note_event(event: str, arguments: tuple[Any, ...]) -> None:
-    if event not in _EVENTS or not _watches:
-        return
-    # accord announces the files that it reads for the user, as in `accord.network("edges.csv")`
-    if event != READ_EVENT and not _is_called_by_user():
-        return
-
-    for watch in _watches.copy():
-        if event in PROGRAM_EVENTS:
-            watch.program_start = watch.program_start or time()
-            continue
-        for path, flags in _list_paths_and_flags(event, arguments):
-            if isinstance(path, str | bytes | os.PathLike) and _is_user_file(os.fsdecode(path)):
-                watch.add_file(os.fsdecode(path), flags)
+    if event in _EVENTS:
+        for watch in _watches.copy():
+            watch.add_event(event, arguments)
 
 
 def _list_paths_and_flags(event: str, arguments: tuple[Any, ...]) -> list[tuple[Any, int]]:
