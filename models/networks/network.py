@@ -29,6 +29,7 @@ from scipy.sparse.csgraph import breadth_first_order, connected_components
 
 from ...core.errors import InputError
 from ...core.printing import escape_unprintable_text
+from ..spreadsheets.column_use import ColumnUse
 from ..spreadsheets.flags import Flag
 from . import conversions, standstill
 from .graph_data import GraphData
@@ -89,6 +90,8 @@ class Network:
         Whether the network comes from a matrix with zeros off its diagonal, which were read as missing links.
     has_symmetric_source : bool
         Whether the network comes from a symmetric matrix that was read as undirected.
+    column_use : ColumnUse
+        Which columns of its file the links come from, and which other data the reader has skipped.
 
     See Also
     --------
@@ -112,6 +115,7 @@ class Network:
     mean_weights: NDArray[np.float64] | None = field(default=None, repr=False)
     has_zero_entries: bool = field(default=False, repr=False)
     has_symmetric_source: bool = field(default=False, repr=False)
+    column_use: ColumnUse = field(default=ColumnUse(), repr=False)
 
     @classmethod
     def from_edges(

@@ -33,6 +33,7 @@ __all__ = [
     "is_network_file_intact",
     "list_digest_prefixes",
     "prefer_copies_without_attributes",
+    "read_network_file",
     "remember_network",
     "search_in",
     "serialise_networks",
@@ -108,9 +109,14 @@ def find(text: str) -> Network | None:
         return remembered
 
 
+def read_network_file(file: Path) -> Network | None:
+    """Return the network or the table in a file; None unless it is the one that the name of the file says."""
+    return _read(file, file.stem)
+
+
 def is_network_file_intact(file: Path) -> bool:
     """Return whether a file contains the network that its name says."""
-    return _read(file, file.stem) is not None
+    return read_network_file(file) is not None
 
 
 def _stores_node_attributes(file: Path) -> bool:

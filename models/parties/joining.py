@@ -41,12 +41,15 @@ class Join:
         What the user must know about the rows that did not simply go to the node with their name.
     key_column
         The column whose entries were compared with the nodes.
+    read_columns
+        This column, the one with the names, and those that parameters read.
     """
 
     network: Network
     columns: tuple[str, ...]
     notes: tuple[str, ...]
     key_column: str = ""
+    read_columns: tuple[str, ...] = ()
 
     @classmethod
     def of(
@@ -117,7 +120,9 @@ class Join:
         keys = list(filter(None, roster.columns[match.key_column]))
         notes += [f"{roster.name} has {note}" for note in notes_on_spelling(keys)]
         columns = tuple(attribute for attribute in column_by_attribute if attribute != match.key_column)
-        return cls(answered, columns, (*match.notes, *notes), match.key_column)
+        parameter_columns = [column for attribute, column in column_by_attribute.items() if attribute in read]
+        used_columns = (match.key_column, match.name_column, *parameter_columns)
+        return cls(answered, columns, (*match.notes, *notes), match.key_column, used_columns)
 
 
 def _name_attributes(

@@ -21,6 +21,7 @@ from ..networks.built import Same
 from ..networks.roster import Roster
 from ..networks.stored import find, remember_network
 from ..spreadsheets import Spreadsheet, checked_table
+from ..spreadsheets.column_use import ColumnUse
 from ..spreadsheets.sources import refuse_encoding
 from ..spreadsheets.workbook import with_other_sheets
 
@@ -53,6 +54,10 @@ class FromTable(Parameters, ABC):
     @abstractmethod
     def summary(self) -> str:
         """One line with the name of the table, its size and the notes."""
+
+    @abstractmethod
+    def describe_column_use(self) -> ColumnUse:
+        """Return which columns this part reads itself. The condition `where` and other parameters can read more."""
 
     def reading(self, part: str) -> AbstractContextManager[None]:
         """Return a block in which a refusal names the other sheets of a workbook. `part` is the model's parameter."""

@@ -12,6 +12,7 @@ from ...core.errors import InputError, quote_value, shorten_text
 from ...core.fields import index_names
 from .choice import choose
 from .column_types import count_type_rows
+from .column_use import ColumnUse
 from .decimals import currency_of, has_two_readings, is_amount, reason_against_comma, with_points
 from .footnotes import LAST_ROWS, footnotes
 from .header import format_row, further_headers, has_words_above_numbers, is_data, note_unused_columns
@@ -264,6 +265,13 @@ class Spreadsheet:
         """Return the notes, and one more that names the columns that the reader does not use."""
         names = [f"{name:.40}" for name in unused if name not in self.tested]
         return (*self.notes, *note_unused_columns(names))
+
+    def describe_column_use(self, read: Collection[str]) -> ColumnUse:
+        """Return the use of the columns if a reader takes those in `read`. The numbers of the rows are no data."""
+        columns = list(self.columns)
+        if ROW_NAMES in columns and all(map(str.isdecimal, self.entries(ROW_NAMES))):
+            columns.remove(ROW_NAMES)
+        return ColumnUse(unread=tuple(columns)).add_read(column for column in columns if column in read)
 
     def notes_on_names(self, *columns: str) -> tuple[str, ...]:
         """Return a note for each of these columns that the table has, if it has names that look the same but differ."""

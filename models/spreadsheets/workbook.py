@@ -23,7 +23,16 @@ from ..files import digest
 from ..files.unpacking import ZIP
 from .decimals import has_two_readings
 
-__all__ = ["MOST_BYTES", "MOST_CELLS", "SUFFIXES", "is_workbook", "with_other_sheets", "workbook_text"]
+__all__ = [
+    "MOST_BYTES",
+    "MOST_CELLS",
+    "SUFFIXES",
+    "find_sheet_name",
+    "is_workbook",
+    "list_sheets_with_content",
+    "with_other_sheets",
+    "workbook_text",
+]
 
 SUFFIXES: Final = (".xlsx", ".xlsm", ".xlsb", ".xls", ".ods")
 MOST_BYTES: Final = 256 * 2**20
@@ -64,6 +73,20 @@ def workbook_text(file: Path, sheet: str | None, most: int) -> tuple[str, tuple[
     if len(text) > most:
         raise InputError(f"{file}: the sheet has more than {most:.2g} characters; use a part of it")
     return text, notes, empty_columns
+
+
+def find_sheet_name(file: Path, sheet: str | None) -> str:
+    """Return the name of the sheet that `workbook_text` reads; empty if there is none."""
+    name: str = _run_reader(file, sheet).get("name", "")
+    return name
+
+
+def list_sheets_with_content(file: Path) -> list[str]:
+    """Return the names of the sheets that are not empty, including hidden ones."""
+    all_names = _run_reader(file, "1")[
+        "names"
+    ]  # without a chosen sheet, the reader lists only the visible ones
+    return [name for name in all_names if _run_reader(file, name)["rows"] != []]
 
 
 @contextmanager

@@ -13,6 +13,7 @@ from ....core.parameters import is_complete
 from ...networks.names import plain_id
 from ...parties.table_parts import FromTable, notes_on
 from ...spreadsheets import Spreadsheet
+from ...spreadsheets.column_use import ColumnUse
 from ...spreadsheets.decimals import is_error, is_missing, number_in
 from ..supply_demand import Schedules
 from . import Valuation
@@ -63,6 +64,9 @@ class Tabulated(FromTable, Valuation):
     @property
     def summary(self) -> str:
         return ", ".join([self.build().summary, *self.notes])
+
+    def describe_column_use(self) -> ColumnUse:
+        return self.spreadsheet(_KNOWN).describe_column_use(read=_KNOWN)
 
     def build(self, rng: np.random.Generator | None = None) -> Schedules:
         table = self.spreadsheet(_KNOWN)

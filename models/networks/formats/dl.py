@@ -34,6 +34,7 @@ from scipy.sparse import block_array, csr_array
 from ....core.errors import InputError
 from ....core.text_form import written
 from ... import files
+from ...spreadsheets.column_use import ColumnUse
 from ..network import Network
 from .dl_header import Header, parse_header, split_entries
 from .edges import Edges, as_numbers, lists_both_ways, of_matrix
@@ -129,14 +130,22 @@ def _read_matrix(file: Path, header: Header, data: str, weight: str | None, dire
         matrix = np.zeros((header.rows, header.columns))
         matrix[~np.eye(header.rows, dtype=np.bool_)] = matrices[level].ravel()
 
-    if not header.has_two_modes:
-        return of_matrix(file, matrix, weight, directed, labels=tuple(labels["row"]), notes=notes)
+    adjacency: Any = matrix
+    node_labels = tuple(labels["row"])
+    if header.has_two_modes:
+        # The nodes of the columns follow those of the rows, and links join only different modes.
+        links: Any = csr_array(matrix)
+        adjacency = block_array([[None, links], [links.T, None]])
+        node_labels = (*labels["row"], *labels["col"])
+        notes = (*notes, f"two modes with {header.rows} and {header.columns} nodes")
+    network = of_matrix(file, adjacency, weight, directed, labels=node_labels, notes=notes)
+    return replace(network, column_use=_describe_matrix_use(names, level))
 
-    # With two modes, the nodes of the columns follow those of the rows, and links join only different modes.
-    links: Any = csr_array(matrix)
-    adjacency = block_array([[None, links], [links.T, None]])
-    notes = (*notes, f"two modes with {header.rows} and {header.columns} nodes")
-    return of_matrix(file, adjacency, weight, directed, labels=(*labels["row"], *labels["col"]), notes=notes)
+
+def _describe_matrix_use(names: list[str], level: int | None) -> ColumnUse:
+    """Return which matrices are read if the one with the index `level` is chosen. With None, all are joined."""
+    titles = tuple(f"matrix {name}" for name in names)
+    return ColumnUse(unread=titles).add_read(titles if level is None else [titles[level]])
 
 
 def _split_links(header: Header, data: str, first_line: int) -> list[_Link]:
@@ -168,9 +177,11 @@ def _read_list(
     elif directed is None and _has_directions(edges, is_weighted=weight is not None):
         notes.append(f"directions dropped ({_write_network(file, weight, directed=True)} keeps them)")
 
-    if weight and _count_matrices(header, links) > 1:  # the user's name has only chosen the matrix
+    names = _name_matrices(header, _count_matrices(header, links))
+    column_use = _describe_matrix_use(names, _choose_matrix(file, names, weight))
+    if weight and len(names) > 1:  # the user's name has only chosen the matrix
         weight = "weight"
-    return replace(edges, notes=tuple(notes)).network(weight, directed)
+    return replace(edges, notes=tuple(notes), column_use=column_use).network(weight, directed)
 
 
 def _count_matrices(header: Header, links: Sequence[_Link]) -> int:

@@ -21,6 +21,7 @@ from scipy.sparse import coo_array, csr_array
 from ....core.errors import InputError, quote_value
 from ....core.text_form import written
 from ...spreadsheets.choice import choose, in_condition
+from ...spreadsheets.column_use import ColumnUse
 from ...spreadsheets.decimals import currency_of, is_amount, reason_against_comma, with_points
 from ...spreadsheets.header import note_unused_columns
 from ...spreadsheets.spelling import notes_on_spelling
@@ -72,6 +73,8 @@ class Edges:
         Further data of the nodes.
     are_nominations
         Whether the sources are the respondents of a survey, and the targets are the persons whom they name.
+    column_use
+        The columns that are already read, such as the ends, and the skipped data that are not in `columns`.
     notes
         What the user must know about the reading of the file.
     place
@@ -90,6 +93,7 @@ class Edges:
     times: frozenset[str] = frozenset()
     attributes: Mapping[str, Sequence[Any]] | None = None
     are_nominations: bool = False
+    column_use: ColumnUse = field(default_factory=ColumnUse)
     notes: tuple[str, ...] = ()
     place: Callable[[int], str]
 
@@ -140,7 +144,7 @@ class Edges:
         if self.are_nominations and (directed or follows_file):
             notes.append(_DIRECTED_SURVEY_NOTE if directed else _UNDIRECTED_SURVEY_NOTE)
         notes.extend(notes_on_spelling(() if self.labels is None else self.labels))
-        return Network.from_edges(
+        network = Network.from_edges(
             self.n,
             sources,
             targets,
@@ -151,6 +155,10 @@ class Edges:
             directed=directed,
             attributes=self.attributes,
         )
+        column_use = self.column_use.add_unread(self.columns)
+        if weight_column is not None:
+            column_use = column_use.add_read([weight_column])
+        return replace(network, column_use=column_use)
 
     def unused(self, chosen: str | None) -> tuple[str, ...]:
         """Return the note that names all other columns than the chosen one, if there are any."""

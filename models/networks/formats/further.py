@@ -171,6 +171,7 @@ def _drop_unlinked_pairs(edges: Edges, name: str, ties: NDArray[np.float64], not
         arcs=edges.arcs if isinstance(edges.arcs, bool) else edges.arcs[linked_rows],
         columns=columns,
         weights=name,
+        column_use=edges.column_use.add_read([name]),
         notes=(*edges.notes, note_on_dropped, *notes),
         place=lambda edge: edges.place(int(linked_rows[edge])),
     )

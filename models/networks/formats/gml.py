@@ -112,6 +112,7 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
         )
 
     records.notes.extend(arrowheads.notes)
+    records.skipped_attributes.extend(lists)
     if lists:
         records.notes.append(f"lists of data not used: {', '.join(lists):.80}")
     return records.edges().network(weight, directed)

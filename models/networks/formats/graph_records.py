@@ -11,6 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ....core.errors import InputError
+from ...spreadsheets.column_use import ColumnUse
 from .edges import Edges
 from .mentions import Mentions
 
@@ -37,6 +38,7 @@ class GraphRecords:
         self.file = file
         self._unit = unit
         self.notes: list[str] = []
+        self.skipped_attributes: list[str] = []  # those whose values are lists or objects
         # A mention is one occurrence of a node's id. These are all mentions in the order of the file: one for the
         # declaration of each node, and two for each edge, its source and its target.
         self._mentions = Mentions()
@@ -135,6 +137,7 @@ class GraphRecords:
             arcs=np.array(self._arcs, dtype=np.bool_),
             columns=columns,
             attributes=attributes or None,
+            column_use=ColumnUse().add_unread(self.skipped_attributes),
             notes=tuple(self.notes),
             place=lambda edge: f"{self._unit} {self._lines[edge]}",
         )

@@ -55,6 +55,7 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
         source, target = map(_identify_end, ends)
         attributes = _convert_attributes_to_texts(link, without=("id", "source", "target"))
         records.edge(source, target, number, attributes, arc=is_directed)
+    records.skipped_attributes.extend(_list_nested_attributes([*nodes, *links]))
     return records.edges().network(weight, directed)
 
 
@@ -75,6 +76,12 @@ def _list_objects(entries: Any) -> list[dict[str, Any]] | None:
     # Cytoscape puts the attributes under the key "data". An entry that is not an object is only an id.
     objects = [entry.get("data", entry) if isinstance(entry, dict) else {"id": entry} for entry in entries]
     return objects if all(isinstance(entry, dict) for entry in objects) else None
+
+
+def _list_nested_attributes(entries: list[dict[str, Any]]) -> list[str]:
+    """Return the attributes of nodes or links whose values are lists or objects, except the ids of nodes."""
+    nested = {key for entry in entries for key, value in entry.items() if isinstance(value, list | dict)}
+    return sorted(nested - {"id", "source", "target"})
 
 
 def _convert_attributes_to_texts(data: Mapping[str, Any], without: tuple[str, ...]) -> dict[str, str]:

@@ -1,7 +1,7 @@
 """The step from the columns of a table to its network. It is the same for files and for data frames."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
@@ -9,6 +9,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ....core.errors import InputError
+from ...spreadsheets.column_use import ColumnUse
 from ...spreadsheets.decimals import is_number, number_in
 from ..network import Network
 from ..phrases import count
@@ -130,6 +131,7 @@ def _build_edges(
     edge_data = further(columns, (source, *targets))
     if has_arcs(columns.comments):
         edge_data["arcs"] = True
+    edge_data["column_use"] = _describe_use_of_ends(columns, (source, *targets), edge_data["columns"])
 
     if nominees is None:
         ids, labels = numbered_ends or _number_ends(columns, source, targets[0])
@@ -143,6 +145,12 @@ def _build_edges(
         edge_data["arcs"] = edge_data["arcs"][rows]
     edges = neighbours.edges_to(columns.file, texts(columns.table[source]), nominees, columns.place)
     return replace(edges, **edge_data)
+
+
+def _describe_use_of_ends(columns: Columns, ends: Sequence[int], further_names: Container[str]) -> ColumnUse:
+    """Return the columns with the ends as read, unless a further column has the same name."""
+    names = [columns.name(end) for end in ends]
+    return ColumnUse(read=tuple(name for name in names if name and name not in further_names))
 
 
 def has_arcs(comments: Sequence[str]) -> bool:

@@ -23,6 +23,7 @@ References
 import re
 from array import array
 from collections.abc import Iterator
+from dataclasses import replace
 from html import unescape
 from pathlib import Path
 from typing import Any, Final
@@ -32,6 +33,7 @@ from scipy.sparse import csr_array, triu, vstack
 
 from ....core.errors import InputError
 from ... import files
+from ...spreadsheets.column_use import ColumnUse
 from ..network import Network
 from .edges import Edges
 
@@ -60,16 +62,19 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     lines = text.split("\n")
     links: _Links | None = None
     in_network = True  # False after a section with data about the vertices, until the next *Network
+    skipped_sections = []
     for keyword, arguments, start, end in _find_sections(lines):
         body = _read_body(lines, start, end)
         begins_network = keyword == "network" or (keyword == "vertices" and in_network)
         if links is not None and begins_network:
             links.notes.append("read the first of several networks")
+            skipped_sections.append(f"all from line {start + 1}")
             break
         if keyword == "network":
             in_network = True
         elif keyword in _DATA_SECTIONS:
             in_network = False
+            skipped_sections.append(f"*{keyword} {arguments}".strip())
         elif not in_network:
             continue
         elif keyword == "vertices":
@@ -82,6 +87,7 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
             links.add(keyword, arguments, body)
         elif links is not None:
             links.notes.append(f"section *{keyword:.40} in line {start + 1} not used")
+            skipped_sections.append(f"*{keyword} {arguments}".strip())
 
     if links is None:
         raise InputError(f"{file}: this is not a Pajek network, because it has no line *Vertices; add it")
@@ -92,7 +98,8 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
         )
     if "[" in text and _INTERVAL.search(text):
         links.notes.append("time intervals not used")
-    return links.edges().network(weight, directed)
+    edges = replace(links.edges(), column_use=ColumnUse().add_unread(skipped_sections))
+    return edges.network(weight, directed)
 
 
 def _find_sections(lines: list[str]) -> Iterator[tuple[str, str, int, int]]:

@@ -85,15 +85,19 @@ class File(Topology):
         return self
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
-        asked = Asked(**{name: getattr(self, name) for name in _OF_TABLES})
         with with_other_sheets(checked_path(self.path), self.sheet):
-            network = read(
-                self.path, weight=self.weight, directed=self.directed, asked=asked, encoding=self.encoding
-            )
+            network = self.read_network()
             must_be_connected = self.connected in ("required", "strong")
             if must_be_connected and DOUBTFUL_COMMAS in network.notes and not network.is_connected:
                 raise InputError(f"{self.path}: the network is not connected with its {DOUBTFUL_COMMAS}")
             return held_connected(network, self.connected, reverse=self.reverse, undirected=self.undirected)
+
+    def read_network(self) -> Network:
+        """Return the network as the file has it, before `connected`, `reverse` and `undirected` apply."""
+        asked = Asked(**{name: getattr(self, name) for name in _OF_TABLES})
+        return read(
+            self.path, weight=self.weight, directed=self.directed, asked=asked, encoding=self.encoding
+        )
 
     def canonical(self) -> dict[str, Any]:
         """Return all parameters, except the unused ones that the identities of stored sweeps leave out."""

@@ -17,6 +17,7 @@ from ...networks.network import Network
 from ...networks.phrases import count
 from ...parties.table_parts import FromTable
 from ...spreadsheets import Spreadsheet
+from ...spreadsheets.column_use import ColumnUse
 from ...spreadsheets.decimals import is_amount
 from . import DataSet, Samples
 from ._base import require_finite
@@ -49,6 +50,7 @@ class _Content(NamedTuple):
     targets: NDArray[np.float64]
     parties: Spreadsheet
     notes: tuple[str, ...]
+    column_use: ColumnUse
 
 
 class Tabulated(FromTable, DataSet):
@@ -88,6 +90,9 @@ class Tabulated(FromTable, DataSet):
         n_samples, n_features = self._get_content().features.shape
         sizes = [f"{self.title}: {count(n_samples, 'sample')}", count(n_features, "feature")]
         return ", ".join([*sizes, *self.notes])
+
+    def describe_column_use(self) -> ColumnUse:
+        return self._get_content().column_use
 
     def _get_content(self) -> _Content:
         return _read_content(Same(self))
@@ -150,6 +155,7 @@ def _read_content(cache_key: Same) -> _Content:
         targets=_parse_numbers(table, target_column),
         parties=_extract_column(table, party_column),
         notes=(*table.notes_with(unused_columns), *doubts),
+        column_use=table.describe_column_use(read=set(table.columns) - set(unused_columns)),
     )
 
 

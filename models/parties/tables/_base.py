@@ -8,6 +8,7 @@ from pydantic import Field
 
 from ...networks.built import build
 from ...networks.roster import Roster
+from ...spreadsheets.column_use import ColumnUse
 from ..table_parts import FromTable
 
 __all__ = ["NAMES", "Names", "Table"]
@@ -50,6 +51,10 @@ class Table(FromTable):
     def is_random(self) -> bool:
         """Always False."""
         return False
+
+    def describe_column_use(self) -> ColumnUse:
+        """Return all columns as unread, because only the scenario knows which ones it needs."""
+        return self.roster.spreadsheet().describe_column_use(read=())
 
     @abstractmethod
     def build(self, rng: np.random.Generator | None = None) -> Roster:
