@@ -5,15 +5,18 @@ import json
 import re
 from base64 import b64encode
 from collections.abc import Sequence
+from dataclasses import replace
 from html import escape
 from pathlib import Path
 from sys import maxsize
 from typing import Any
 
 from ... import __version__
+from ...experiments.user_code.file_paths import without_folders
 from ..labels import heading
 from ..runs.deal_results import build_tiles
 from ..runs.honest_repeat import repeat_without_lies
+from .address import Address
 from .curves import thinned
 from .playback import Playback
 from .scenes import side_of, views_in
@@ -46,7 +49,7 @@ def film(playback: Playback) -> bytes:
         "answer": escape(answer),
         "title": escape(title),
         "about": escape(about),
-        "source": escape(f"Made with accord {__version__}: {playback.canonical.link}"),
+        "source": escape(f"Made with accord {__version__}: {_format_link(playback.canonical)}"),
         "echarts": _read_echarts_script(),
         "theme": _read_theme_script(),
         "data": b64encode(compressed_content).decode(),
@@ -54,6 +57,12 @@ def film(playback: Playback) -> bytes:
     page = (_HERE / "film.html").read_text(encoding="utf-8")
     # The page has placeholders such as {{title}}.
     return re.sub(r"{{(\w+)}}", lambda match: replacements[match[1]], page).encode()
+
+
+def _format_link(address: Address) -> str:
+    """Return the link to a run, with the names of the user's files instead of their absolute paths."""
+    settings = {key: without_folders(text) for key, text in address.settings.items()}
+    return replace(address, model=without_folders(address.model), settings=settings).link
 
 
 def _record_content(run: Playback, views: Sequence[View]) -> dict[str, Any]:

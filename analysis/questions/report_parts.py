@@ -13,6 +13,7 @@ from matplotlib.figure import Figure
 
 from ...experiments.folders.manifest import get_stored_files
 from ...experiments.result import Result
+from ...experiments.user_code.file_paths import without_folders
 from ..reports.escaping import format_code
 from ..reports.exhibits import SavedFigure, save_figure, save_table
 from ..reports.line_kinds import Heading
@@ -49,7 +50,7 @@ def table_lines(table: pd.DataFrame, caption: str, folder: Path, name: str, *, s
 def range_lines(ranges: Mapping[str, Range], result: Result) -> list[str]:
     """Return a table of the values of each parameter. `result` knows the names of the user's files among them."""
     files = get_stored_files(result.folder, result.manifest)
-    values = [format_code(files.shown(str(allowed))) for allowed in ranges.values()]
+    values = [format_code(without_folders(files.shown(str(allowed)))) for allowed in ranges.values()]
     table = pd.DataFrame({"parameter": list(ranges), "values": values})
     return [*format_markdown_table(table), ""] if ranges else []
 

@@ -24,6 +24,7 @@ from ...experiments.frames.gain_changes import list_changes, list_free_factors
 from ...experiments.maintenance.stored_networks import StoredNetworks
 from ...experiments.result import Result
 from ...experiments.sharing.stored_design import restore_model_and_design
+from ...experiments.user_code.file_paths import renamed
 from ...models.agreement import USAGE, AgreementModel
 from ...models.mesa_model import add_open_parameters
 from ...models.scenario import Scenario
@@ -113,6 +114,11 @@ class Original:
             levels |= self.model.Scenario.merge_dotted_parameters(given | {name: value})
         return levels
 
+    @cached_property
+    def _path_names(self) -> dict[str, str]:
+        """The name that labels have in place of each absolute path."""
+        return get_stored_files(self.result.folder, self.result.manifest).name_all_paths(self.result.design)
+
     def read_setting(self, point: int) -> Setting:
         """Return the setting at a point of the design."""
         labels = {}
@@ -125,7 +131,7 @@ class Original:
         return Setting(
             point=point,
             levels=levels,
-            labels=labels,
+            labels={factor: renamed(label, self._path_names) for factor, label in labels.items()},
             scenario=self.build_scenario(levels),
             runs=self.result.runs[self._point_of_run == point],
             control_point=int(self._design.find_control_points([point])[0]) if self._design.control else None,

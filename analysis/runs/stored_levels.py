@@ -22,6 +22,7 @@ from ...experiments.folders.file_names import MANIFEST
 from ...experiments.folders.manifest import get_stored_files, read_manifest_and_layout
 from ...experiments.folders.manifest_keys import Manifest
 from ...experiments.folders.restored_levels import list_ambiguous_factors, restore_typed_level
+from ...experiments.user_code.file_paths import renamed
 from .python_networks import prefer_own_networks
 
 __all__ = ["build_from_cells", "find_former_settings_of_row", "list_cell_levels", "warn_of_lost_types"]
@@ -122,6 +123,9 @@ def _locate_doubtful_cells(folder: str, _modified: int) -> tuple[Manifest, dict[
     """
     manifest, layout = read_manifest_and_layout(Path(folder))
     ambiguous = list_ambiguous_factors(manifest)
+    files = get_stored_files(Path(folder), manifest)
+    short_texts = files.name_levels_without_absolute_paths(layout.design)
+    other_paths = files.name_other_paths(layout.design)
     places: dict[str, dict[Any, int]] = {}
     for factor, labels in manifest["plan"]["factors"].items():
         places[factor] = {}
@@ -132,4 +136,7 @@ def _locate_doubtful_cells(folder: str, _modified: int) -> tuple[Manifest, dict[
                 cell = level_to_label(label)
                 is_text_column = layout.columns["runs"][factor].dtype == "str"
                 places[factor].setdefault(str(cell) if is_text_column else cell, place)
+            # Reports hide the folders of a path, but the user's model needs them to open the file.
+            if renamed(label, other_paths) != label:
+                places[factor][short_texts[str(label)]] = place
     return manifest, places

@@ -19,6 +19,7 @@ from ...core.errors import InputError, UnknownNameError, quote_value
 from ...core.parameters import is_of_accord
 from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
+from ...experiments.user_code.file_paths import without_folders
 from ...models.shares import adapt_baseline_to_traitor_factor
 from ..labels import number
 from ..runs.frames import as_floats, number_groups, require_rows_and_columns
@@ -217,7 +218,8 @@ def describe_versus(table: pd.DataFrame) -> str:
 
 
 def _format_levels(levels: Mapping[str, Any]) -> str:
-    return ", ".join(f"{factor} = {number(level) or 'none'}" for factor, level in levels.items())
+    text = ", ".join(f"{factor} = {number(level) or 'none'}" for factor, level in levels.items())
+    return without_folders(text)
 
 
 def _list_baseline_levels(result: Result, pairs: Pairs, named: Mapping[str, Any]) -> dict[str, Any]:

@@ -13,6 +13,7 @@ from ...experiments.designs.factors import build_part
 from ...experiments.frames.columns import factor_dtype
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
+from ...experiments.user_code.stored_files import StoredFiles
 from ..labels import number
 from ..runs.spelling import find_changed_parameters
 
@@ -24,8 +25,8 @@ def factor_labels(result: Result, factor: str, *, keeps_typed: bool = False) -> 
 
     The text of a level omits parameters that have their default. Its label has each parameter that the text of any
     level of the same class has, and the size `n` if any level has it. Different levels have different labels, and a
-    named level has its name. With `keeps_typed`, the labels also have the defaults that the user has typed. An unknown
-    factor raises InputError.
+    named level has its name. With `keeps_typed`, the labels also have the defaults that the user has typed. No label
+    has an absolute path. An unknown factor raises InputError.
 
     >>> from accord import sweep
     >>> result = sweep("averaging", {"network": ["complete(n=10)", "ring(n=10)", "petersen"]})
@@ -54,6 +55,8 @@ def factor_labels(result: Result, factor: str, *, keeps_typed: bool = False) -> 
     # "tax=2". A name that the user has given to a level takes precedence.
     preferred_labels = result._levels.get_differences(factor) | result._levels.get_names(factor)
     labels = {level: preferred_labels.get(str(level), label) for level, label in labels.items()}
+    files = StoredFiles.named_in(labels.values())
+    labels = {level: files.shown(label) for level, label in labels.items()} if files.names else labels
     if factor_dtype(levels) == "str":  # the frame has only texts if the levels have different types
         return {str(level): label for level, label in labels.items()}
     return labels

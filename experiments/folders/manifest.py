@@ -27,6 +27,7 @@ from ...core.shell import format_shell_command
 from ...models.agreement import AgreementModel
 from ...models.networks.stored import has_node_attributes, search_in
 from ...models.records import Column
+from ..designs.design import Design
 from ..designs.level_forms import has_doubtful_texts
 from ..designs.parts import Needed, Part
 from ..frames.columns import MODEL, RESULTS_FOLDER
@@ -259,7 +260,7 @@ def _build_layout(folder: Path, manifest: Manifest) -> Layout:
 
     # not every manifest declares the column `model`
     columns["runs"] = {"run": columns["runs"]["run"], "model": MODEL, **columns["runs"]}
-    if _do_rows_need_folder(folder, manifest):
+    if _do_rows_need_folder(folder, manifest, design):
         columns["runs"].setdefault("results_folder", RESULTS_FOLDER)
 
     # A folder can hold only some runs of its sweep: a `Part`, such as 3 of 40, or the replicates that each point
@@ -275,14 +276,16 @@ def _build_layout(folder: Path, manifest: Manifest) -> Layout:
     )
 
 
-def _do_rows_need_folder(folder: Path, manifest: Manifest) -> bool:
+def _do_rows_need_folder(folder: Path, manifest: Manifest, design: Design) -> bool:
     """Return whether the cells of a run's row are not enough to rebuild it, so that the row must name its folder.
 
     This is so if the runs read files of the user, or if the text in a cell does not determine its level. For example,
     the label of a graph identifies its links, but not the attributes of its nodes.
     """
+    files = get_stored_files(folder, manifest)
     return bool(
-        get_stored_files(folder, manifest).checksums
+        files.checksums
+        or files.name_other_paths(design)  # reports shorten these paths
         or has_doubtful_texts(manifest["identity"]["factors"])
         or "former_settings" in manifest["plan"]
         or list_ambiguous_factors(manifest)

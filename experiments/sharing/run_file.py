@@ -97,7 +97,7 @@ def format_run(model: AgreementModel, path: Path) -> bytes:
         "cut": schedule.cut,
     }
     choices = [choice_to_json(choice, schedule.written) for choice in schedule.choices]
-    head = with_relative_paths(head, path.parent)
+    head = with_relative_paths(head, path.parent, copied=attachments.get("files", ()))
     if answers:
         head["answers"] = answers
 

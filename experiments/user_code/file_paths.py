@@ -1,13 +1,14 @@
 """Rewrite the paths of the user's files in settings, manifests and run files.
 
 Manifests and run files do not contain absolute paths. In these files, `HERE` stands for the folder that contains them.
-Frames and reports show such a path without the folders that all these files share, such as "net.csv".
+Tables and reports show only the name of a file, such as "net.csv", unless it needs folders to differ from another.
 """
 
 import json
 import os
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections import Counter
+from collections.abc import Callable, Collection, Container, Iterable, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -24,6 +25,8 @@ __all__ = [
     "drop_absolute_defaults",
     "renamed",
     "replace_paths",
+    "shorten_absolute_paths",
+    "simplify_existing_folders",
     "with_absolute_paths",
     "with_relative_paths",
     "without_folders",
@@ -49,19 +52,27 @@ _FOLDERS = re.compile(
 )
 """The folders of an absolute path."""
 
+_PATH_START = re.compile(rf"(?<![\w:/.<]){_ROOT}")
+_ANY_FOLDER = re.compile(rf"([^/\\\n]+){SEPARATOR}")
 
-def with_relative_paths(content: Mapping[str, Any], folder: Path) -> Any:
+
+def with_relative_paths(content: Mapping[str, Any], folder: Path, copied: Collection[str] = ()) -> Any:
     """Return the content of a manifest or run file without the absolute paths of the user's files.
+
+    The files that are `copied` into a run file keep only their names, because the way to them can show all folders.
 
     >>> with_relative_paths({"files": {"/data/mine.csv": "3fa9"}}, Path("/data/results"))
     {'files': {'$FOLDER/../mine.csv': '3fa9'}}
     >>> with_relative_paths({"files": {"/b/c.csv": "3fa9"}, "network": "file(path='/b/c.csv')"}, Path("/a"))["network"]
     "file(path='$FOLDER/../b/c.csv')"
     """
+    names_of_copies = shorten_absolute_paths(copied)
     new_paths = {}
     for path in _collect_paths(content):
         if Path(path).parent == _STUDIES:
             new_paths[path] = _PACKAGED + Path(path).name
+        elif path in names_of_copies:
+            new_paths[path] = HERE + names_of_copies[path]
         elif Path(path).is_absolute() and os.path.normpath(path) == path:
             with suppress(ValueError):  # on Windows, the file and the folder can be on different drives
                 new_paths[path] = HERE + Path(os.path.relpath(path, folder.resolve())).as_posix()
@@ -136,13 +147,52 @@ def _drop_absolute_values(values: Mapping[str, Any], keys: Iterable[str]) -> dic
     return {key: value for key, value in values.items() if key not in absolute}
 
 
+def shorten_absolute_paths(paths: Collection[str], taken: Container[str] = ()) -> dict[str, str]:
+    """Return the shortest ending of each absolute path that no other path has, and that is not `taken`.
+
+    >>> shorten_absolute_paths(["/data/2024/a.csv", "/data/2025/a.csv", "/disk/b.csv", "c.csv"])
+    {'/data/2024/a.csv': '2024/a.csv', '/data/2025/a.csv': '2025/a.csv', '/disk/b.csv': 'b.csv'}
+    """
+    endings_by_path = {path: _list_endings(path) for path in paths}
+    counts = Counter(ending for endings in endings_by_path.values() for ending in endings)
+    names = {}
+    for path, endings in endings_by_path.items():
+        # of "/a/x.csv" and "/b/a/x.csv", the first has no ending of its own, but the second will get a longer one
+        candidates = [ending for ending in endings if counts[ending] == 1] + endings[-1:]
+        free_names = [name for name in candidates if name not in taken and name not in endings_by_path]
+        if Path(path).is_absolute() and free_names:
+            names[path] = free_names[0]
+    return names
+
+
+def _list_endings(path: str) -> list[str]:
+    """Return the name of a file with none, one and more of its folders, but without the root."""
+    names = Path(path).parts[1:] if Path(path).anchor else Path(path).parts
+    return ["/".join(names[-length:]) for length in range(1, len(names) + 1)]
+
+
 def without_folders(text: str) -> str:
     """Return a text in which absolute paths have no folders.
 
     >>> without_folders('File "/data/mine.py", line 3')
     'File "mine.py", line 3'
     """
-    return _FOLDERS.sub("", text)
+    return _FOLDERS.sub("", simplify_existing_folders(text))
+
+
+def simplify_existing_folders(text: str) -> str:
+    """Return a text in which the folders of absolute paths have plain names, as far as they exist on this machine.
+
+    No pattern can tell where a folder such as "Survey (2024)" ends in a sentence, but the disk can. The caller then
+    removes the folders.
+    """
+    letters = list(text)
+    for start in _PATH_START.finditer(text):
+        end = start.end()
+        while (folder := _ANY_FOLDER.match(text, end)) and os.path.isdir(text[start.start() : folder.end()]):  # noqa: PTH112
+            letters[folder.start() : folder.end(1)] = "_" * len(folder[1])
+            end = folder.end()
+    return "".join(letters)
 
 
 def replace_paths(settings: Any, replace: Callable[[str], str]) -> Any:

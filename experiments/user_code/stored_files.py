@@ -6,7 +6,6 @@ are larger than `LIMIT` have only a checksum. A text file counts as unchanged if
 converts them.
 """
 
-import os
 import re
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
@@ -23,15 +22,15 @@ from ..designs.design import Design
 from ..folders.separators import unify_path
 from ..folders.writing import store_copy
 from .file_checksums import collect_file_checksums, with_checksums
-from .file_paths import renamed, replace_paths
+from .file_paths import renamed, replace_paths, shorten_absolute_paths
 
 __all__ = ["LIMIT", "NO_FILES", "StoredFiles", "contents"]
 
 LIMIT = 16 * 2**20
 """Largest size of a copy, in bytes. It suffices for any file of a bargain or a market, and for a million edges."""
 
-_ABSOLUTE = re.compile(r"(?:[A-Za-z]:[/\\]|/)[^\n]+")
-"""An absolute path of Windows or Unix."""
+_ABSOLUTE = re.compile(r"(?:[A-Za-z]:[/\\]|/[^/\n]+/)[^\n]+")
+"""An absolute path of Windows or Unix. A text such as "/s", which has no folder, need not be a path."""
 
 # Canonical settings are the JSON values with which a manifest records levels. In them, an object that reads a file has
 # the form {"name": "file", "path": "a.csv", "sha256": "3fa9..."}.
@@ -190,14 +189,7 @@ class StoredFiles:
         >>> StoredFiles(Path(), {"/data/2024/a.csv": "3fa9", "/data/2025/a.csv": "0b11"}).names
         {'/data/2024/a.csv': '2024/a.csv', '/data/2025/a.csv': '2025/a.csv'}
         """
-        absolute = [path for path in self.checksums if Path(path).is_absolute()]
-        try:
-            shared_folder = os.path.commonpath([Path(path).parent for path in absolute])
-        except ValueError:  # there are no files, or they are on several drives of Windows
-            return {}
-        names = {path: Path(path).relative_to(shared_folder).as_posix() for path in absolute}
-        # a file keeps its absolute path if its name is the relative path of another file
-        return {path: name for path, name in names.items() if name not in self.checksums}
+        return shorten_absolute_paths(self.checksums)
 
     def is_named_in(self, text: str) -> bool:
         """Return whether a text contains the absolute path of one of the files, with or without quotes."""
@@ -210,11 +202,25 @@ class StoredFiles:
 
     def name_levels_without_absolute_paths(self, design: Design) -> dict[str, str]:
         """Return the text in frames of each level whose own text has an absolute path."""
-        if not self.names:
+        names = self.name_all_paths(design)
+        if not names:
             return {}
-        texts = {str(level) for levels in design.levels.values() for level in levels}
-        shown_by_text = {text: self.shown(text) for text in texts}
+        texts = _collect_texts(design)
+        shown_by_text = {text: renamed(self.original_text(text), names) for text in texts}
         return {text: shown for text, shown in shown_by_text.items() if shown != text}
+
+    def name_all_paths(self, design: Design) -> dict[str, str]:
+        """Return the `names` of the files, and those of the other absolute paths in the levels."""
+        return self.names | self.name_other_paths(design)
+
+    def name_other_paths(self, design: Design) -> dict[str, str]:
+        """Return a short name for each absolute path in the levels that is no stored file, but a plain text.
+
+        The user's model can have such a parameter, and open the file itself.
+        """
+        texts = {self.original_text(text) for text in _collect_texts(design)}
+        other_paths = self.named_in(texts).checksums.keys() - self.checksums.keys()
+        return shorten_absolute_paths(other_paths, taken={*texts, *self.names.values()})
 
     def original_text(self, content: Any) -> Any:
         """Return a text, or JSON values with texts, in which the original paths replace the paths of the copies."""
@@ -237,6 +243,12 @@ class StoredFiles:
 
 NO_FILES = StoredFiles(Path(), {})
 """For runs that read no files of the user."""
+
+
+def _collect_texts(design: Design) -> set[str]:
+    """Return the texts of the levels that can contain a path."""
+    all_levels = (level for levels in design.levels.values() for level in levels)
+    return {str(level) for level in all_levels if not isinstance(level, int | float)}
 
 
 def contents(paths: Iterable[str]) -> dict[str, bytes]:

@@ -11,6 +11,7 @@ from ....core.shell import format_shell_command
 from ....experiments.designs.design import Design, paired
 from ....experiments.designs.level_forms import level_to_label
 from ....experiments.designs.rounding import round_sample
+from ....experiments.user_code.stored_files import StoredFiles
 from ....models.agreement import AgreementModel
 from ..ranges import Range, ranges_of
 from .surface import Floats
@@ -113,12 +114,14 @@ def settings_of(
                 "parameter in it, or leave it out"
             )
 
-    # The name of a setting leaves out what all settings have in common.
+    # The name of a setting leaves out what all settings have in common, and the folders of files.
     shared = set(descriptions[0]).intersection(*descriptions) if against else set()
+    values = (value for ranges in all_ranges for span in ranges.values() for value in span.values)
+    files = StoredFiles.named_in(str(level_to_label(value)) for value in values)
     names = []
     for description in descriptions:
         distinctive = [parameter for parameter in description if parameter not in shared]
-        names.append(" ".join(distinctive) or "defaults")
+        names.append(files.shown(" ".join(distinctive)) or "defaults")
     return [Setting(name, ranges) for name, ranges in zip(names, all_ranges, strict=True)]
 
 

@@ -27,7 +27,7 @@ def list_exact_settings(result: Result) -> list[str]:
 
 def list_factors(result: Result) -> list[str]:
     """Return a line with the model, and one with the levels of each factor, as they are typed."""
-    lines = [f"Model {result.model}, with {describe_replicates(result)}."]
+    lines = [f"Model {result.manifest['plan']['model_name']}, with {describe_replicates(result)}."]
     for factor in result.factors:
         labels = factor_labels(result, factor, keeps_typed=True)
         definitions = define_named_levels(result, factor)
