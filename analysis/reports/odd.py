@@ -17,6 +17,7 @@ References
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import chain
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -195,6 +196,7 @@ def _fill_template(subject: _Subject, references: References) -> str:
 
     text = _TEMPLATE.format(**passages, references="\n".join(references.format_list()))
     text = subject.files.shown(text)  # replaces the absolute paths of input files by their names
+    text = StoredFiles.named_in(chain(*parameters.values())).shown(text)  # and those in plain parameters
     return re.sub(r"\n{3,}", "\n\n", text)  # empty passages leave blank lines
 
 

@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from ... import __version__
+from .file_paths import simplify_existing_folders
 
 __all__ = [
     "fingerprint_accord_code",
@@ -107,7 +108,7 @@ def get_command_and_platform() -> dict[str, str]:
         words = [program.name if program.suffix and not is_launcher(program.name) else "python"]
     details = platform.system(), platform.machine(), "".join(platform.libc_ver())
     return {
-        "command": shlex.join(_FOLDERS.sub("", word) for word in words),
+        "command": shlex.join(_FOLDERS.sub("", simplify_existing_folders(word)) for word in words),
         "platform": "-".join(filter(None, details)),
     }
 
