@@ -105,14 +105,19 @@ def bundle(
         Path | None,
         typer.Option(metavar="FILE.zip", help="The archive. Default: next to the folder, with its name."),
     ] = None,
+    all_columns: Annotated[
+        bool,
+        typer.Option("--all-columns", help="Also publish the columns of input tables that no run reads."),
+    ] = False,
 ) -> None:
     """Write one archive with the results and everything that others need to repeat and extend them.
 
     The archive has the runs, the report, the study, your own models, rules and input files, and the exact versions. Its
     README.md explains how to install them and how to continue. To use the archive, unpack it. Paths of your machine are
-    left out. Read the archive before you publish it, because your own code and files can contain private details. For
-    runs with language models, the archive publishes all prompts, roles and answers. The archive of accord attack,
-    fit or threshold has the question, its report and all its sweeps.
+    left out. If an input table has columns that no run reads, the command names them and writes no archive. Read the
+    archive before you publish it, because your own code and files can contain private details. For runs with language
+    models, the archive publishes all prompts, roles and answers. The archive of accord attack, fit or threshold has the
+    question, its report and all its sweeps.
 
     \b
     accord bundle results/traitors
@@ -120,7 +125,7 @@ def bundle(
     """
     from accord.experiments import bundle as bundle_
 
-    typer.echo(f"archive  {bundle_(folder, out)}")
+    typer.echo(f"archive  {bundle_(folder, out, all_columns=all_columns)}")
 
 
 def compare(

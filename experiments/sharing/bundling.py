@@ -45,6 +45,7 @@ from ..folders.shards import encode_table, write_shards
 from ..maintenance.verifying import check_question, check_runs
 from ..result import Result
 from ..study import is_folder_name
+from ..user_code.file_checksums import collect_file_checksums
 from ..user_code.file_paths import HERE, drop_absolute_defaults, renamed, with_absolute_paths, without_folders
 from ..user_code.given_classes import GivenClass, describe_unlisted_code, read_given_classes
 from ..user_code.loading import make_address_absolute
@@ -53,6 +54,7 @@ from .bundle_study import format_study
 from .bundle_texts import list_omitted_data_files, question_readme, readme
 from .bundle_versions import format_constraints, list_imported_packages
 from .run_file_format import run_text
+from .unread_columns import UnreadColumns
 
 __all__ = ["bundle"]
 
@@ -74,7 +76,7 @@ Files = Iterator[tuple[str, bytes | Path]]
 """The path of each file in the folder of an archive, and its content or the file that has it."""
 
 
-def bundle(folder: Path | str, out: Path | str | None = None) -> Path:
+def bundle(folder: Path | str, out: Path | str | None = None, *, all_columns: bool = False) -> Path:
     """Write an archive with the results in a folder, and everything that is needed to repeat and to extend them.
 
     Parameters
@@ -83,6 +85,8 @@ def bundle(folder: Path | str, out: Path | str | None = None) -> Path:
         The folder with the results of a sweep or of a question. They may be unfinished. The folder does not change.
     out
         The archive, a new file that ends in ``.zip``. The default is next to the folder, with the name of the folder.
+    all_columns
+        Whether to publish input tables although they have columns, attributes or sheets that no run reads.
 
     Returns
     -------
@@ -93,7 +97,8 @@ def bundle(folder: Path | str, out: Path | str | None = None) -> Path:
     ------
     InputError
         If the folder contains no sweep, or links. If some of its files are damaged, if a file of the user has changed
-        and the folder has no copy, or if the archive exists. No archive is written then.
+        and the folder has no copy, or if the archive exists. Without `all_columns`, also if an input table has a
+        column that no run reads. No archive is written then.
     """
     folder = Path(folder)
     name = folder.resolve().name or "results"
@@ -114,10 +119,14 @@ def bundle(folder: Path | str, out: Path | str | None = None) -> Path:
         check_runs(result.folder, *read_manifest_and_layout(result.folder))
 
     contents = [_Content(result, folder) for result in results]
+    columns = UnreadColumns.find_in(result.folder for result in results)
+    if not all_columns:
+        columns.refuse()
     files = _generate_question_files(folder, contents) if has_question else _generate_sweep_files(contents[0])
     out.parent.mkdir(parents=True, exist_ok=True)
     replace_file(out, lambda file: _write_zip(file, file_name(name), files))
 
+    columns.warn()
     _warn_of_windows_names(contents[0].code)
     _warn_of_missing_code(results)
     if omitted := list_omitted_data_files(results):
@@ -268,6 +277,8 @@ class _Content:
         self.inputs: dict[str, str] = {}
         self._input_contents: dict[str, bytes | Path] = {}  # by the new path
         self._add_inputs()
+        # The archive lacks the files that a parameter of the user's model names, so readers must supply them.
+        self._other_names = get_stored_files(folder, self._manifest).name_other_paths(self._layout.design)
 
         self.answers = dict(AnswerFiles(folder).intact())
         self.code: dict[str, bytes] = {}
@@ -413,7 +424,7 @@ class _Content:
         """Return the manifest with the new paths."""
         old = self._manifest
         # `HERE` marks a path as relative to the folder of the manifest
-        new_paths = {path: HERE + new for path, new in self.inputs.items()}
+        new_paths = self._other_names | {path: HERE + new for path, new in self.inputs.items()}
         plan = old["plan"]
         identity = old["identity"]
         # a recorded command can have absolute paths
@@ -438,6 +449,8 @@ class _Content:
             new["plan"]["typed"] = self._move_levels(plan["typed"], new_paths)
         if "settings" in plan:  # a default can follow a level that names a file
             new["plan"]["settings"] = renamed(plan["settings"], new_paths)
+        if "networks" in plan:  # the descriptions of the inputs
+            new["plan"]["networks"] = self.without_paths(plan["networks"])
         new["plan"] = drop_absolute_defaults(new["plan"])
         if self.answers:
             new["answers"] = len(self.answers)
@@ -524,7 +537,7 @@ class _Content:
         """Return the text of a run file with the new paths. `to_sweep` is the path from its folder to the sweep's."""
         try:
             content = with_absolute_paths(json.loads(path.read_text(encoding="utf-8")), path.parent)
-            new_paths = {old: f"{HERE}{to_sweep}{new}" for old, new in self.inputs.items()}
+            new_paths = {old: f"{HERE}{to_sweep}{new}" for old, new in self._match_inputs(content).items()}
             content |= {
                 key: renamed(content[key], new_paths)
                 for key in ("scenario", "made_by", "files")
@@ -543,9 +556,26 @@ class _Content:
                 f"{path} is not a run file of these results; move it to another folder"
             ) from None
 
+    def _match_inputs(self, run: Mapping[str, Any]) -> dict[str, str]:
+        """Return the new path of each input file of a run file, by its path in this file.
+
+        Raises ValueError if the run has other inputs than the sweep, because their columns have not been checked.
+        """
+        if not all((self._folder / NETWORKS / name).is_file() for name in run.get("networks", ())):
+            raise ValueError("the run has another network")
+        stored = get_stored_files(self._folder, self._manifest)
+        new_paths = {}
+        for path, checksum in collect_file_checksums(run["made_by"]).items():
+            equal_inputs = [own for own in self.inputs if has_checksum(str(stored.intact(own)), checksum)]
+            if not equal_inputs:
+                raise ValueError("the run has another file")
+            new_paths[path] = self.inputs[equal_inputs[0]]
+        return new_paths
+
     def _shorten_paths(self, text: str) -> str:
         """Return a text in which the user's files have no folders."""
-        return self._remove_folders(str(renamed(text, {path: Path(path).name for path in self.inputs})))
+        names = self._other_names | {path: Path(path).name for path in self.inputs}
+        return self._remove_folders(str(renamed(text, names)))
 
     def _remove_folders(self, text: str) -> str:
         for pattern in self._folder_patterns:

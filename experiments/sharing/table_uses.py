@@ -1,0 +1,117 @@
+"""Table uses: which columns of the user's files, graphs and data frames the parts of one scenario read."""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+from ...core.parameters import Parameters
+from ...models.networks.network import SELF_WEIGHT, Network
+from ...models.networks.schemes.trust import Trust
+from ...models.networks.topologies.file import File
+from ...models.networks.topologies.given import Given
+from ...models.parties.scenario import PartyScenario
+from ...models.parties.table_parts import FromFile, FromFrame, FromTable
+from ...models.parties.tables import Table
+from ...models.spreadsheets.choice import names_in
+from ...models.spreadsheets.column_use import ColumnUse
+from ...models.spreadsheets.workbook import find_sheet_name, is_workbook, list_sheets_with_content
+
+__all__ = ["NODES", "PartyReading", "TableUse", "describe_node_attributes", "list_table_uses"]
+
+NODES = "attributes of nodes"
+"""The section of a graph that has the data of its nodes."""
+
+_SHEETS = "whole sheets"
+
+
+@dataclass(frozen=True)
+class TableUse:
+    """The use of one table.
+
+    Parameters
+    ----------
+    source
+        The path of a file, or the digest of a graph or a data frame.
+    section
+        Which of several tables in the source this is, such as "sheet People"; empty for the only or the main one.
+    columns
+    is_party_data
+        Whether the parties get these columns as their `data`, where the user's code can read them.
+    """
+
+    source: str
+    section: str
+    columns: ColumnUse
+    is_party_data: bool = False
+
+
+@dataclass(frozen=True)
+class PartyReading:
+    """The columns of the table `parties`, and the attributes of the network's nodes, that a scenario reads."""
+
+    columns: tuple[str, ...] = ()
+    node_attributes: tuple[str, ...] = ()
+
+    @classmethod
+    def of(cls, scenario: PartyScenario) -> "PartyReading":
+        """Return what a scenario reads."""
+        return cls(scenario.list_read_columns(), tuple(scenario.list_read_node_attributes()))
+
+
+def list_table_uses(part: Parameters, reading: PartyReading) -> Iterator[TableUse]:
+    """Yield the use of each table that a part reads itself. The caller visits the parts in its parameters."""
+    if isinstance(part, Given):
+        # A folder stores the graph before and after `reverse` or `undirected`, both without attributes of edges.
+        for network in (part.network, part.linked):
+            attributes = describe_node_attributes(network).add_read(reading.node_attributes)
+            yield TableUse(network.digest, NODES, attributes, is_party_data=True)
+    elif isinstance(part, File):
+        network = part.read_network()
+        yield from _list_file_uses(part.path, part.sheet, _add_tested_columns(network.column_use, part.where))
+        attributes = describe_node_attributes(network).add_read(reading.node_attributes)
+        yield TableUse(part.path, NODES, attributes, is_party_data=True)
+    elif isinstance(part, Trust) and part.path is not None:
+        yield from _list_file_uses(part.path, part.sheet, ColumnUse())  # a matrix has no further columns
+    elif isinstance(part, FromTable):
+        is_party_data = isinstance(part, Table)
+        columns = _add_tested_columns(part.describe_column_use(), part.where)
+        if is_party_data:
+            columns = columns.add_read(reading.columns)
+        if isinstance(part, FromFrame):
+            yield TableUse(part.frame.digest, "", columns, is_party_data)
+        elif isinstance(part, FromFile):
+            yield from _list_file_uses(part.path, part.sheet, columns, is_party_data=is_party_data)
+
+
+def describe_node_attributes(network: Network) -> ColumnUse:
+    """Return the attributes of the nodes as unread columns. The weights of self-loops belong to the links."""
+    names = [name for name in network.attributes or () if name != SELF_WEIGHT]
+    if network.positions is not None:
+        names.append("pos")
+    return ColumnUse(unread=tuple(names))
+
+
+def _list_file_uses(
+    path: str, sheet: str | None, columns: ColumnUse, *, is_party_data: bool = False
+) -> Iterator[TableUse]:
+    """Yield the use of the table in a file. A workbook also has a list of its sheets, of which one is read."""
+    file = Path(path).expanduser()
+    if not is_workbook(file):
+        yield TableUse(path, "", columns, is_party_data)
+        return
+    sheet_name = find_sheet_name(file, sheet)
+    yield TableUse(path, f"sheet {sheet_name}", columns, is_party_data)
+    yield TableUse(path, _SHEETS, ColumnUse(read=(sheet_name,)).add_unread(list_sheets_with_content(file)))
+
+
+def _add_tested_columns(columns: ColumnUse, where: str | None) -> ColumnUse:
+    """Return the use with the columns that a condition on the rows names."""
+    for name in names_in(where or ""):
+        columns = columns.add_read(_match_columns(name, (*columns.read, *columns.unread)))
+    return columns
+
+
+def _match_columns(name: str, columns: Iterable[str]) -> list[str]:
+    """Return the column with a name, or else those that differ from it only in capitals."""
+    alike = [column for column in columns if column.lower() == name.lower()]
+    return [name] if name in alike else alike

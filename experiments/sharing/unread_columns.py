@@ -1,0 +1,78 @@
+"""Unread columns: the data in input tables that an archive would publish although no run needs them.
+
+The checksums of the inputs identify the runs, so an archive cannot contain a shortened table. It is refused instead.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from logging import getLogger
+from pathlib import Path
+from typing import Self
+
+from ...core.errors import InputError, escape_control_characters
+from ...models.spreadsheets.column_use import ColumnUse
+from .stored_inputs import StoredInputs
+
+__all__ = ["UnreadColumns"]
+
+_LOG = getLogger(__name__)
+
+_Table = tuple[str, str]  # the source and the section of a `TableUse`
+
+
+@dataclass(frozen=True)
+class UnreadColumns:
+    """Texts that name tables with some of their columns, such as "survey.csv: email, phone"; empty if there are none.
+
+    `unread` has the columns that no run reads, and `open_to_own_code` all those that the user's code can read.
+    """
+
+    unread: str
+    open_to_own_code: str
+
+    @classmethod
+    def find_in(cls, folders: Iterable[Path]) -> Self:
+        """Examine the sweeps of one archive. A column is read if any of them reads it."""
+        titles: dict[str, str] = {}
+        uses: dict[_Table, ColumnUse] = defaultdict(ColumnUse)
+        open_columns: dict[_Table, tuple[str, ...]] = {}
+        for folder in folders:
+            inputs = StoredInputs(folder)
+            titles |= inputs.titles
+            for use in inputs.list_uses():
+                table = use.source, use.section
+                columns = use.columns
+                if use.is_party_data and inputs.has_own_code:
+                    columns = columns.add_read(columns.unread)
+                    open_columns[table] = columns.read
+                uses[table] = uses[table].add_read(columns.read).add_unread(columns.unread)
+        unread_columns = {table: use.unread for table, use in uses.items()}
+        return cls(_format_columns(unread_columns, titles), _format_columns(open_columns, titles))
+
+    def refuse(self) -> None:
+        """Raise InputError if there are unread columns."""
+        if self.unread:
+            raise InputError(
+                f"the archive would publish data that no run reads ({self.unread}); remove them from the input and "
+                "repeat the runs in a new folder, or publish them with all_columns=True (--all-columns in the shell)"
+            )
+
+    def warn(self) -> None:
+        """Name the columns that an archive has although the runs may not need them."""
+        if self.unread:
+            _LOG.warning("the archive publishes data that no run reads (%s)", self.unread)
+        if self.open_to_own_code:
+            _LOG.warning(
+                "the archive publishes all columns that your code can read (%s); check them before you share it",
+                self.open_to_own_code,
+            )
+
+
+def _format_columns(columns_by_table: Mapping[_Table, tuple[str, ...]], titles: Mapping[str, str]) -> str:
+    lines = []
+    for (source, section), columns in columns_by_table.items():
+        table = f"{titles[source]}, {section}" if section else titles[source]
+        if columns:
+            lines.append(f"{table}: {', '.join(columns)}")
+    return escape_control_characters("; ".join(lines))
