@@ -18,7 +18,7 @@ from ..user_code.file_paths import HERE
 from .file_names import OPENED_FILES
 from .writing import write_file_atomically
 
-__all__ = ["OpenedFiles", "find_contradicting_file", "merge_opened_files"]
+__all__ = ["OpenedFiles", "find_contradicting_file", "format_record_for_archive", "merge_opened_files"]
 
 # These words take the place of a checksum.
 _MISSING: Final = "missing"
@@ -168,6 +168,24 @@ def merge_opened_files(sources: Iterable[Path], folder: Path) -> None:
     entries = dict.fromkeys(entry for source in (folder, *sources) for entry in _read_entries(source))
     if entries:
         _write_entries(entries, folder)
+
+
+def format_record_for_archive(folder: Path, code_folders: Mapping[Path, Path]) -> bytes:
+    """Return a folder's record with the paths at which the readers of its archive can put the files; empty if none.
+
+    `code_folders` has the place of the user's code in the archive, by its place here. A file that lies beside this
+    code stays beside it. For any other absolute path, the readers use their working directory.
+    """
+    entries = []
+    for entry in _read_entries(folder):
+        last = Path(entry.paths[-1])
+        place = entry.locate()
+        paths = [last.name if last.is_absolute() else last.as_posix()]
+        for original, copy in code_folders.items():
+            if place.is_relative_to(original):
+                paths.insert(0, HERE + (copy / place.relative_to(original)).as_posix())
+        entries.append(entry._replace(paths=tuple(paths)))
+    return _format_entries(entries, folder)
 
 
 def _make_absolute(path: str) -> Path:

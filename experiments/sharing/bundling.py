@@ -32,11 +32,12 @@ from ...core.text_form import written
 from ...core.whole_files import replace_file
 from ...models.files import as_recorded, digest, has_checksum
 from ...models.files.safe_names import file_name, with_same_suffix
-from ..folders.file_names import CHECKSUMS, journal_file, shard_file, shard_files
+from ..folders.file_names import CHECKSUMS, OPENED_FILES, journal_file, shard_file, shard_files
 from ..folders.links import refuse_symbolic_links
 from ..folders.manifest import NETWORKS, get_stored_files, read_manifest_and_layout
 from ..folders.manifest_keys import Manifest, Session
 from ..folders.old_report import old_report
+from ..folders.opened_files import format_record_for_archive
 from ..folders.other_programs import ATTRIBUTES, UNCONVERTED, is_left_over
 from ..folders.outputs import add_file_record
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
@@ -331,6 +332,9 @@ class _Content:
         yield from self.code.items()
         yield from self._input_contents.items()
         yield from _find_files(self._folder, [f"{NETWORKS}/*.npz"]).items()
+        code_folders = {Path(address).parent: Path(copy).parent for address, copy in self.addresses.items()}
+        if record := format_record_for_archive(self._folder, code_folders):
+            yield OPENED_FILES, record
         if self.answers:
             yield f"{ANSWERS}/{PACKED}", b"".join(self.answers.values())
         checksum_lines = []

@@ -12,7 +12,7 @@ from types import ModuleType
 import pandas as pd
 import pytest
 from accord import InputError, Result, resume, sweep
-from accord.experiments import merge, verify
+from accord.experiments import bundle, merge, verify
 from accord.experiments.folders.opened_files import OpenedFiles
 
 # The code never states the name of a file, so only the runs can show it.
@@ -243,6 +243,24 @@ def test_parts_merge_their_files_unless_these_differ():
     write_text(FILE, 4)
     with pytest.raises(InputError, match="year-2 has changed"):
         sweep_shop(replicates=2)
+
+
+@pytest.mark.parametrize("is_beside_code", [False, True])
+def test_the_readers_of_a_bundle_need_the_same_files(is_beside_code, tmp_path):
+    body = "rate = read(pathlib.Path(__file__).parent / path)" if is_beside_code else "rate = read(path)"
+    name = f"shop_{is_beside_code}.py"
+    Path(name).write_text(SOURCE.replace("BODY", body))
+    sweep(f"{name}:Shop", year=[1, 2], out="out")
+    shutil.unpack_archive(bundle("out"), tmp_path / "reader")
+    os.chdir(tmp_path / "reader")
+    assert "project" not in Path("out/opened-files.jsonl").read_text()
+    assert not verify("out")
+
+    [code] = Path("out/files").glob(f"*/{name}")
+    with pytest.raises(InputError, match="data/year-1 has disappeared"):
+        resume("out", model=f"{code}:Shop")
+    shutil.copytree(tmp_path / "project/data", code.with_name("data") if is_beside_code else "data")
+    assert resume("out", model=f"{code}:Shop").counts == {"ok": 2}
 
 
 @pytest.mark.heavy
