@@ -34,8 +34,8 @@ INSTALL = $(VENV)/bin/python -m pip install --quiet --no-compile --constraint co
 
 # Run the study $(1) into the folder $(2). Start afresh only if a dry run refuses to continue it, with the exit code 2.
 define run_study
-@if [ -d $(2) ]; then $(VENV)/bin/accord run $(1) --out $(2) $(ARGS) --dry-run >/dev/null 2>&1; fi; \
-if [ $$? = 2 ]; then afresh=--overwrite; else afresh=; fi; set -x; \
+@if [ -d $(2) ]; then refusal=$$($(VENV)/bin/accord run $(1) --out $(2) $(ARGS) --dry-run 2>&1); fi; \
+if [ $$? = 2 ]; then echo "$$refusal"; afresh=--overwrite; else afresh=; fi; set -x; \
 $(VENV)/bin/accord run $(1) --out $(2) --workers $(WORKERS) $(ARGS) $$afresh
 endef
 

@@ -11,13 +11,13 @@ from functools import cache, wraps
 from types import FrameType
 from typing import Any
 
-__all__ = ["ARROW_OPEN", "ARROW_PATH", "announce_arrow_files", "announce_arrow_paths"]
+__all__ = ["ARROW_OPEN", "ARROW_READ", "announce_arrow_files", "announce_arrow_paths"]
 
 ARROW_OPEN = "accord.arrow_open"
 """The event for a path that pyarrow is about to open, perhaps in order to write."""
 
-ARROW_PATH = "accord.arrow_path"
-"""The event for any other path that pyarrow gets."""
+ARROW_READ = "accord.arrow_read"
+"""The event for a file or a folder that pyarrow is known only to read."""
 
 
 def announce_arrow_files() -> None:
@@ -31,7 +31,7 @@ def announce_arrow_files() -> None:
 
 @cache
 def announce_arrow_paths() -> None:
-    """Let pyarrow raise an audit event for the path of each single file that it reads or writes."""
+    """Let pyarrow raise an audit event for each path that it reads or writes."""
     from pyarrow import fs, lib, util
 
     # CSV, Feather, IPC, ORC and plain streams all encode their path with this function, but so do their readers.
@@ -39,11 +39,11 @@ def announce_arrow_paths() -> None:
 
     @wraps(encode)
     def encode_path(path: Any) -> Any:
-        sys.audit(ARROW_PATH if _is_reader(sys._getframe(1)) else ARROW_OPEN, path)
+        sys.audit(ARROW_READ if _is_reader(sys._getframe(1)) else ARROW_OPEN, path)
         return encode(path)
 
-    def stringify_path(path: Any) -> Any:  # of a Parquet file
-        sys.audit(ARROW_PATH, path)
+    def stringify_path(path: Any) -> Any:  # of a Parquet file or a data set
+        sys.audit(ARROW_READ if _is_reader(sys._getframe(2)) else ARROW_OPEN, path)
         return util._stringify_path(path)
 
     lib.encode_file_path = encode_path

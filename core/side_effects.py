@@ -36,7 +36,7 @@ from .debugging import interrupt_on_quit
 from .errors import InputError, shorten_text
 from .parameters import has_own_code, is_of_accord
 
-__all__ = ["PROGRAM_EVENTS", "SideEffectError", "forbid_side_effects", "guard_repeat"]
+__all__ = ["PROGRAM_EVENTS", "SideEffectError", "forbid_side_effects", "guard_repeat", "is_writable_database"]
 
 _FILE_EVENTS = {
     "open": "write the file {}",
@@ -90,10 +90,6 @@ class SideEffectError(InputError):
     action = ""
 
 
-_REASON = "accord would have to repeat a run, but your code would then "
-_REMEDY = "; move this out of your model and agents, or turn it off with a parameter"
-
-
 class _Stop(SystemExit):
     """Cancels an operation. It passes through `except Exception`, and ends a thread without a traceback."""
 
@@ -144,7 +140,10 @@ def forbid_side_effects() -> Iterator[None]:
 
     if guard.actions:
         _discard_drawings(was_empty)
-        error = SideEffectError(f"{_REASON}{guard.actions[0]}{_REMEDY}")
+        error = SideEffectError(
+            f"accord would have to repeat a run, but your code would then {guard.actions[0]}; move this out of your "
+            "model and agents, or turn it off with a parameter"
+        )
         error.action = guard.actions[0]
         raise error
 
@@ -286,7 +285,7 @@ def _describe_action(event: str, arguments: tuple[Any, ...]) -> str:
         return ""
     if event == "os.mkdir" and Path(path).is_dir():
         return ""
-    if event == "sqlite3.connect" and not _is_writable_database(path):
+    if event == "sqlite3.connect" and not is_writable_database(path):
         return ""
     return _FILE_EVENTS[event].format(shorten_text(Path(path).name))
 
@@ -297,7 +296,7 @@ def _is_bytecode(path: Path) -> bool:
     return "__pycache__" in path.parts
 
 
-def _is_writable_database(address: str) -> bool:
+def is_writable_database(address: str) -> bool:
     """Return whether SQLite could write to a lasting file at an address, which is a path or a URI."""
     if not address.startswith("file:"):
         return address not in ("", ":memory:")

@@ -22,6 +22,7 @@ __all__ = [
     "OPENED_FILES",
     "foreign_files",
     "journal_file",
+    "list_renamed_folders",
     "recorded_checksums",
     "shard_file",
     "shard_files",
@@ -57,6 +58,11 @@ def shard_file(frame: str, number: int) -> str:
     'steps-00012.parquet'
     """
     return f"{frame}-{number:05}.parquet"
+
+
+def list_renamed_folders(folder: Path) -> list[Path]:
+    """Return the folders that had a folder's name before `overwrite` renamed them."""
+    return [path for path in folder.parent.iterdir() if path.name.rpartition(".old-")[0] == folder.name]
 
 
 def journal_file(number: int) -> str:

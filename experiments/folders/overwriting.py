@@ -29,7 +29,7 @@ from .other_programs import ATTRIBUTES, paths_in
 from .questions import QUESTION, list_all_sweeps, sweeps_in
 from .refusal import ANOTHER_FOLDER, CannotContinueError
 
-__all__ = ["continue_or_restart_folder", "has_results", "list_renamed_folders", "refuse_earlier_results"]
+__all__ = ["continue_or_restart_folder", "has_results", "refuse_earlier_results"]
 
 _LOG = getLogger(__name__)
 _OPTION = "use overwrite=True (--overwrite) to rename the old folder and start afresh"
@@ -52,11 +52,6 @@ def refuse_earlier_results(folder: Path) -> None:
     """Make `continue_or_restart_folder` start afresh. Call this with `overwrite`, after the input has been checked."""
     if has_results(folder):
         raise CannotContinueError(f"{folder} has earlier results", ANOTHER_FOLDER, folder)
-
-
-def list_renamed_folders(folder: Path) -> list[Path]:
-    """Return the folders that earlier had the name of a folder."""
-    return [path for path in folder.parent.iterdir() if path.name.rpartition(".old-")[0] == folder.name]
 
 
 def continue_or_restart_folder(

@@ -29,9 +29,9 @@ class RunEffects:
     def __init__(self, plan: Plan, before: ReadValues, opened: OpenedFiles, given_files: StoredFiles) -> None:
         self._plan = plan
         self._opened = opened
-        self._searches = [
-            before
-        ]  # a second one follows the first packet, which may create a table for later runs
+        self._before = before
+        # the first run may create a table that later runs change
+        self._after_first_packet: ReadValues | None = None
         self._changed_values: set[str] = set()
         self._written_files: set[NamedFile] = set()
         originals = [Path(path).expanduser() for path in given_files.checksums]
@@ -40,33 +40,23 @@ class RunEffects:
 
     def add_packet(self, packet: Packet) -> None:
         """Note the effects of finished runs. Call this before they are stored."""
-        self._changed_values.update(packet.carried)
+        self._changed_values.update(packet.changed_values)
         if packet.opened:
-            opened = packet.opened.items()
-            accesses = {
-                path: access for path, access in opened if os.path.realpath(path) not in self._given_places
-            }
-            self._opened.add_accesses(
-                accesses, RunStatus.OK if RunStatus.OK in packet.statuses else packet.statuses[0]
-            )
-            self._written_files |= {
-                file for file in self._searches[0].files if file.place in self._opened.written
-            }
-        if len(self._searches) == 1:
-            self.compare_with_present()
+            self._add_opened_files(packet)
+        if self._after_first_packet is None:
+            self._after_first_packet = self.compare_with_present()
 
-    def compare_with_present(self) -> None:
-        """Examine the user's values and the files that the code names, and note those that have changed."""
-        before = self._searches[0]
+    def compare_with_present(self) -> ReadValues:
+        """Note which of the user's values and named files have changed, and return their present state."""
+        before = self._before
         present = self._plan.search_code() if before.checksums else before
-        for earlier in self._searches:
+        for earlier in (before, self._after_first_packet or before):
             self._changed_values |= earlier.changes(present)
-        if len(self._searches) == 1:
-            self._searches.append(present)
 
         # A file that has changed or appeared is the output of a compiled writer, unless runs were seen to only read it.
-        only_read = self._opened.read - self._opened.written
-        self._written_files |= {file for file in before.files ^ present.files if file.place not in only_read}
+        inputs = self._opened.places - self._opened.outputs
+        self._written_files |= {file for file in before.files ^ present.files if file.place not in inputs}
+        return present
 
     def mark_unstable(self, manifest: Manifest) -> bool:
         """Remove the checksums of all that the runs have changed from a manifest. Return whether this changes it."""
@@ -100,10 +90,20 @@ class RunEffects:
         if edited := self._opened.list_edited_inputs():
             cautions.append(
                 Caution(
-                    f"the file {Path(edited[0]).name} changed during the sweep, so the runs may have read different "
+                    f"the file {edited[0].name} changed during the sweep, so the runs may have read different "
                     "data; repeat the sweep with overwrite=True",
                     CautionKind.DIFFERING_REPEAT,
                     plain="an input file changed while the runs were made",
                 )
             )
         return cautions
+
+    def _add_opened_files(self, packet: Packet) -> None:
+        opened = packet.opened.items()
+        accesses = {
+            path: access for path, access in opened if os.path.realpath(path) not in self._given_places
+        }
+        # through a cache, a file that a failed run has read can reach successful ones
+        reaches_results = RunStatus.OK in packet.statuses or bool(self._before.cached_functions)
+        self._opened.add_accesses(accesses, RunStatus.OK if reaches_results else packet.statuses[0])
+        self._written_files |= {file for file in self._before.files if file.place in self._opened.outputs}

@@ -17,7 +17,14 @@ from numpy.typing import NDArray
 from ...core.errors import InputError
 from ...core.own_files import OwnFiles
 from ..designs.parts import Part
-from ..folders.file_names import CHECKSUMS, MANIFEST, MANIFEST_COPY, shard_files, shard_numbers
+from ..folders.file_names import (
+    CHECKSUMS,
+    MANIFEST,
+    MANIFEST_COPY,
+    list_renamed_folders,
+    shard_files,
+    shard_numbers,
+)
 from ..folders.identities import describe_identity_difference
 from ..folders.layout import Layout
 from ..folders.links import refuse_symbolic_links
@@ -25,7 +32,6 @@ from ..folders.locking import Lock
 from ..folders.manifest import (
     NETWORKS,
     get_stored_files,
-    peek_at_manifest,
     read_manifest_and_layout,
     recover_folder,
     write_manifest,
@@ -33,7 +39,6 @@ from ..folders.manifest import (
 from ..folders.manifest_keys import Manifest, Session
 from ..folders.opened_files import find_contradicting_file, merge_opened_files
 from ..folders.other_programs import is_left_over
-from ..folders.overwriting import list_renamed_folders
 from ..folders.revisions import format_resume_advice, get_revision, name_first_version
 from ..folders.separators import unify_paths
 from ..folders.sessions import list_sessions_with_their_runs, renumbered
@@ -102,14 +107,14 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
     first, *others = manifests
     manifest, layout = manifests[first], layouts[first]
     for source in others:
-        if has_results:
-            _check_not_restarted(folder, manifest, source)
         _check_same_revision(first, manifest, source, manifests[source])
         _check_same_sweep(first, manifest, source, manifests[source])
         warn_of_retyped_part(first, manifest, source, manifests[source])
-    if name := find_contradicting_file(folders):
+        if has_results and manifests[source].get("replaces_part"):
+            _check_no_replaced_runs(folder, manifest, layout, source, manifests[source])
+    if file := find_contradicting_file(folders):
         raise InputError(
-            f"the parts have read different versions of the file {name}; compute the outdated parts again with "
+            f"the parts have read different versions of the file {file}; compute the outdated parts again with "
             "overwrite=True (--overwrite)"
         )
     for source in sources:
@@ -134,6 +139,7 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
 
             merged = manifest.copy()
             merged.pop("part", None)
+            merged.pop("replaces_part", None)
             # `packed` combines the recorded answers of language models, and returns the entry with their number
             if entry := packed(folder, sources):
                 merged["answers"] = entry["answers"]
@@ -221,17 +227,18 @@ def _list_started_parts(folder: Path) -> list[Path]:
     return started
 
 
-def _check_not_restarted(folder: Path, manifest: Manifest, part: Path) -> None:
-    """Raise InputError if a part has started afresh since its runs were merged, because the old runs would stay."""
+def _check_no_replaced_runs(
+    folder: Path, manifest: Manifest, layout: Layout, part: Path, part_manifest: Manifest
+) -> None:
+    """Raise InputError if a folder has older runs of a part that has started afresh, because these would stay."""
     merged_starts = {session["started"] for session in manifest["sessions"]}
-    for old_part in list_renamed_folders(part):
-        if any(
-            session["started"] in merged_starts for session in peek_at_manifest(old_part).get("sessions", ())
-        ):
-            raise InputError(
-                f"{folder} has the runs of {old_part.name}, which {part.name} has replaced; merge the parts into "
-                "a new folder"
-            )
+    is_merged = any(session["started"] in merged_starts for session in part_manifest["sessions"])
+    merged_runs, _ = read_run_numbers_and_statuses(folder, layout)
+    is_in_part = Part.of(part_manifest["part"]).runs(len(layout.design), layout.replicates)
+    if not is_merged and is_in_part[merged_runs].any():
+        raise InputError(
+            f"{folder} has the runs that {part.name} has replaced; merge the parts into a new folder"
+        )
 
 
 def _check_same_revision(first: Path, manifest: Manifest, source: Path, other_manifest: Manifest) -> None:

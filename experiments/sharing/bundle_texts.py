@@ -20,17 +20,17 @@ import numpy as np
 
 from ...core.shell import format_shell_command
 from ..folders.manifest_keys import Manifest
-from ..folders.opened_files import OpenedFiles
 from ..folders.revisions import has_other_revision
 from ..result import Result
 from ..user_code.given_classes import GivenClass, list_unlisted_code, read_given_classes
 from ..user_code.model_source import locate_source_copies
-from ..user_code.origins import describe_differing_versions, list_data_files
+from ..user_code.origins import describe_differing_versions
 from ..user_code.own_parts import select_named_parts
+from .bundle_data_files import list_omitted_data_files
 from .bundle_study import format_study
 from .bundle_versions import find_main_session
 
-__all__ = ["list_omitted_data_files", "question_readme", "readme"]
+__all__ = ["question_readme", "readme"]
 
 _README = """# {title}
 
@@ -186,17 +186,6 @@ def readme(result: Result, manifest: Manifest, packages: Iterable[str]) -> str:
     if "\n# model" in toml:
         consent = ".\nIt runs code of the authors, so first remove the `#` before `model`"
     return text + _EXTEND.format(consent=consent)
-
-
-def list_omitted_data_files(results: Iterable[Result]) -> list[str]:
-    """Return the names of the known data files of the user's code that an archive does not contain."""
-    omitted: set[str] = set()
-    for result in results:
-        manifest = result.manifest
-        included = {Path(path).name for path in (*manifest.get("files", ()), *manifest.get("source", ()))}
-        opened = (Path(path).name for path in OpenedFiles(result.folder).list_inputs())
-        omitted |= {*list_data_files(manifest["identity"]), *opened} - included
-    return sorted(omitted)
 
 
 def _list_classes_with_obstacle(manifest: Manifest) -> list[GivenClass]:

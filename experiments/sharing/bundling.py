@@ -37,7 +37,6 @@ from ..folders.links import refuse_symbolic_links
 from ..folders.manifest import NETWORKS, get_stored_files, read_manifest_and_layout
 from ..folders.manifest_keys import Manifest, Session
 from ..folders.old_report import old_report
-from ..folders.opened_files import format_record_for_archive
 from ..folders.other_programs import ATTRIBUTES, UNCONVERTED, is_left_over
 from ..folders.outputs import add_file_record
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
@@ -51,8 +50,9 @@ from ..user_code.file_paths import HERE, drop_absolute_defaults, renamed, with_a
 from ..user_code.given_classes import GivenClass, describe_unlisted_code, read_given_classes
 from ..user_code.loading import make_address_absolute
 from ..user_code.model_source import ModelSource, locate_source_copies
+from .bundle_data_files import format_opened_files, list_omitted_data_files
 from .bundle_study import format_study
-from .bundle_texts import list_omitted_data_files, question_readme, readme
+from .bundle_texts import question_readme, readme
 from .bundle_versions import format_constraints, list_imported_packages
 from .run_file_format import run_text
 from .unread_columns import UnreadColumns
@@ -333,7 +333,7 @@ class _Content:
         yield from self._input_contents.items()
         yield from _find_files(self._folder, [f"{NETWORKS}/*.npz"]).items()
         code_folders = {Path(address).parent: Path(copy).parent for address, copy in self.addresses.items()}
-        if record := format_record_for_archive(self._folder, code_folders):
+        if record := format_opened_files(self._folder, code_folders):
             yield OPENED_FILES, record
         if self.answers:
             yield f"{ANSWERS}/{PACKED}", b"".join(self.answers.values())

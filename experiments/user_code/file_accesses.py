@@ -7,23 +7,27 @@ from SQLite and pyarrow. So do other processes.
 import os
 import sys
 import sysconfig
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from enum import Enum, auto
 from functools import cache
+from inspect import unwrap
 from pathlib import Path
 from time import time
 from traceback import walk_stack
+from types import CodeType
 from typing import Any
 from urllib.parse import unquote
 
-from ...core.arrow_events import ARROW_OPEN, ARROW_PATH, announce_arrow_paths
+from ...core.arrow_events import ARROW_OPEN, ARROW_READ, announce_arrow_paths
+from ...core.calls import identify_call
 from ...core.code_owners import find_installed_package, is_user_code
 from ...core.permissions import READ_EVENT
-from ...core.side_effects import PROGRAM_EVENTS
+from ...core.side_effects import PROGRAM_EVENTS, is_writable_database
+from ...models.files import line_end_digests
 
-__all__ = ["Access", "watch_files"]
+__all__ = ["Access", "clear_file_caches", "hash_data_file", "make_absolute", "watch_files"]
 
 _EVENTS = {
     "open",
@@ -31,7 +35,7 @@ _EVENTS = {
     "os.rename",
     "sqlite3.connect",
     ARROW_OPEN,
-    ARROW_PATH,
+    ARROW_READ,
     READ_EVENT,
     *PROGRAM_EVENTS,
 }
@@ -41,7 +45,15 @@ _CLOCK_TICK = 0.02  # seconds by which the time of a file can lag behind the clo
 
 _HOUSEKEEPERS = ("importlib._bootstrap", "linecache", "numba.", "matplotlib.font_manager", "accord.")
 """The modules that open files for their own purposes, such as caches and recorded answers."""
-_SYSTEM_FOLDERS = ("/dev", "/etc", "/proc", "/sys", "/usr/share", sysconfig.get_path("stdlib"))
+_SYSTEM_FOLDERS = (
+    "/dev/fd",
+    "/dev/stdin",
+    "/etc",
+    "/proc",
+    "/sys",
+    "/usr/share",
+    sysconfig.get_path("stdlib"),
+)
 
 
 class Access(Enum):
@@ -74,7 +86,7 @@ class _Watch:
     def add_event(self, event: str, arguments: tuple[Any, ...]) -> None:
         """Note an audit event, if the user's code has caused it."""
         if event in PROGRAM_EVENTS:
-            if _is_called_by_user():
+            if _list_calling_user_code():
                 self.program_start = self.program_start or time()
                 self.known_events.clear()
             return
@@ -86,10 +98,16 @@ class _Watch:
             key = os.getcwd(), name, flags  # noqa: PTH109  # `Path.cwd` takes several times as long
             if key in self.known_events:
                 continue
-            # accord announces the files that it reads for the user, as in `accord.network("edges.csv")`
-            if (event == READ_EVENT or _is_called_by_user()) and _is_user_file(name):
-                self.known_events.add(key)
-                self._add_file(name, flags)
+            callers = _list_calling_user_code(through_accord=event == READ_EVENT)
+            if not callers:
+                continue
+
+            self.known_events.add(key)
+            is_data_set = event == ARROW_READ and os.path.isdir(name)  # noqa: PTH112  # it raises no error
+            files = map(str, Path(name).rglob("*")) if is_data_set else [name]
+            for file in filter(_is_user_file, files):
+                self._add_file(file, flags)
+                _calls_of_readers.update(dict.fromkeys(callers, identify_call()))
 
     def list_accesses(self) -> dict[str, Access]:
         """Return what has happened to each file, by its path."""
@@ -104,7 +122,7 @@ class _Watch:
 
     def _add_file(self, given_path: str, flags: int) -> None:
         """Note that a file is about to be opened with the flags of `os.open`."""
-        place = Path(os.path.abspath(given_path))  # noqa: PTH100  # `resolve` would also follow links
+        place = make_absolute(given_path)
         if place not in self.files:
             path = (
                 str(place) if Path(given_path).is_absolute() else os.path.relpath(place, self.working_folder)
@@ -122,6 +140,9 @@ class _Watch:
 
 
 _watches: list[_Watch] = []
+_calls_of_readers: dict[
+    CodeType, str
+] = {}  # for each function that has opened a file, the call in which it last did
 
 
 @contextmanager
@@ -139,6 +160,28 @@ def watch_files() -> Iterator[dict[str, Access]]:
     finally:
         _watches.remove(watch)
         accesses.update(watch.list_accesses())
+
+
+def clear_file_caches(cached_functions: Iterable[Any], *, keeps_recent: bool) -> None:
+    """Clear those of the user's functions with `functools.cache` that have opened a file in an earlier run.
+
+    The next runs then read the present files, and are seen to do so. With `keeps_recent`, a cache stays if the present
+    call has filled it, such as an earlier sweep of the same search.
+    """
+    for function in cached_functions:
+        call = _calls_of_readers.get(getattr(unwrap(function), "__code__", None))  # type: ignore[arg-type]
+        if call is not None and not (keeps_recent and call == identify_call()):
+            function.cache_clear()
+
+
+def make_absolute(path: str | Path) -> Path:
+    """Return an absolute path. It keeps its links, because a link that gets another target is a change."""
+    return Path(os.path.abspath(path))  # noqa: PTH100
+
+
+def hash_data_file(place: Path) -> str:
+    """Return a checksum for which line ends do not count, because git can convert them."""
+    return line_end_digests(place)[0][:16]
 
 
 @cache  # an audit hook cannot be removed
@@ -160,35 +203,39 @@ def _list_paths_and_flags(event: str, arguments: tuple[Any, ...]) -> list[tuple[
             return [(path, flags)]
         case "os.rename", (source, target, *_):
             return [(source, os.O_WRONLY), (target, os.O_WRONLY)]
-        case "os.remove", (
-            path,
-            folder_descriptor,
-        ):  # with a descriptor, the path begins in an unknown folder
+        case "os.remove", (path, folder_descriptor):
+            # with a descriptor, the path begins in an unknown folder
             return [(path, os.O_WRONLY)] if folder_descriptor == _NO_FOLDER_DESCRIPTOR else []
         case "sqlite3.connect", (str(address),) if address.startswith("file:"):
-            return [(unquote(address.removeprefix("file:").partition("?")[0]), os.O_RDWR)]
+            path = unquote(address.removeprefix("file:").partition("?")[0])
+            return [(path, os.O_RDWR if is_writable_database(address) else os.O_RDONLY)]
         case _:
-            return [(arguments[0], os.O_RDONLY if event == READ_EVENT else os.O_RDWR)]
+            return [(arguments[0], os.O_RDONLY if event in (READ_EVENT, ARROW_READ) else os.O_RDWR)]
 
 
-def _is_called_by_user() -> bool:
-    """Return whether the user's code has caused the present audit event, itself or through libraries."""
+def _list_calling_user_code(*, through_accord: bool = False) -> list[CodeType]:
+    """Return the user's functions that have caused the present audit event, themselves or through libraries.
+
+    The event must also pass `through_accord` if accord reads a file for them, as in ``network("edges.csv")``.
+    """
+    callers: list[CodeType] = []
     for frame, _ in walk_stack(sys._getframe()):
         module_name = str(frame.f_globals.get("__name__"))
         if module_name in (__name__, announce_arrow_paths.__module__):
             continue
-        if module_name.startswith(_HOUSEKEEPERS):
-            return False
-        if is_user_code(module_name):
-            return True
-    return False
+        if module_name.startswith(_HOUSEKEEPERS) and not through_accord:
+            break
+        # the user's code can give a library's reader to a pool, as in `pool.map(np.loadtxt, paths)`
+        if is_user_code(module_name) or module_name == "concurrent.futures.thread":
+            callers.append(frame.f_code)
+    return callers
 
 
 def _is_user_file(path: str) -> bool:
     """Return whether a path is that of a file, even a missing one, that belongs neither to a library nor the system."""
     if path in ("", ":memory:") or (os.path.exists(path) and not os.path.isfile(path)):  # noqa: PTH110, PTH113
         return False
-    place = Path(os.path.abspath(path))  # noqa: PTH100
+    place = make_absolute(path)
     package = find_installed_package(str(place))
     if package:
         return package in sys.modules and is_user_code(package)

@@ -149,16 +149,20 @@ def list_edited_user_code_names(origins: Sequence[Mapping[str, Any]]) -> list[st
 def with_current_code(recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> dict[str, Any]:
     """Return the entries that a folder stores as its "code" when its sweep is continued.
 
-    These are the present entries. But the recorded ones are kept for accord's own source, for files and environment
-    variables, and for values that were unstable.
+    These are the present entries, but accord's own source and the unstable entries stay as they were recorded. A file
+    that the same code names only now is left out: the stored runs did not need it, so it is likely to be an output.
     """
-    code = dict(identity["code"])
-    if "model_source" not in recorded["code"]:  # the oldest folders are recognised by the lack of this key
-        code.pop("model_source", None)
+    recorded_code = recorded["code"]
+    has_new_code = any(key.startswith(LOADED) and key not in recorded_code for key in identity["code"])
+    code = {}
+    for key, entry in identity["code"].items():
+        is_new_file = key.startswith(INPUT + FILE) and key not in recorded_code
+        if has_new_code or not is_new_file:
+            code[key] = entry
 
-    for key, recorded_entry in recorded["code"].items():
-        is_accord_or_input = key.startswith(("accord", INPUT))
-        if is_accord_or_input or recorded_entry == _UNSTABLE:
+    for key, recorded_entry in recorded_code.items():
+        is_kept = key == "accord" or recorded_entry == _UNSTABLE
+        if is_kept:
             code[key] = recorded_entry
     return code
 

@@ -2,6 +2,7 @@
 
 import json
 import pickle
+import shutil
 import tarfile
 import warnings
 from functools import partial
@@ -126,6 +127,9 @@ def test_a_dry_run_renames_nothing(capsys: pytest.CaptureFixture[str]) -> None:
     )
     with pytest.raises(InputError, match="seed was 1 and is now 2"), dry_run():
         small(seed=2)
+    (OUT / "manifest.json").write_text("{")  # the sweep would restore it
+    with dry_run():
+        small(seed=1)
     assert not renamed()
 
 
@@ -279,13 +283,14 @@ def test_a_part_is_renamed_alone_and_its_old_runs_are_never_merged(caplog) -> No
     small(replicates=2, part="1/2", overwrite=True)
     assert renamed() == [OUT / "part-1-of-2.old-1"]
     assert contents(OUT / "part-2-of-2") == other_part
-    assert merge(OUT).counts == {"ok": 2}
+    for _ in range(2):
+        assert merge(OUT).counts == {"ok": 2}
     assert "is ignored" not in caplog.text
 
     small(replicates=2, part="1/2", overwrite=True)
-    with pytest.raises(
-        InputError, match=r"has the runs of part-1-of-2\.old-2, which part-1-of-2 has replaced"
-    ):
+    for old_part in renamed():
+        shutil.rmtree(old_part)
+    with pytest.raises(InputError, match="has the runs that part-1-of-2 has replaced"):
         merge(OUT)
     assert merge("new", [OUT / "part-1-of-2", OUT / "part-2-of-2"]).counts == {"ok": 2}
 

@@ -51,7 +51,7 @@ def test_an_edit_is_refused_until_it_is_undone():
     assert not Path("out/opened-files.jsonl").exists()
     HARM.write_text("9.0")
     with pytest.raises(
-        InputError, match=r"^the file harm\.txt has changed since the first runs in out; undo"
+        InputError, match=r"^the file harm\.txt has changed since the first runs in out; restore"
     ):
         sweep_town(replicates=2)
     HARM.write_text("1")
@@ -80,8 +80,9 @@ def test_a_path_can_have_several_parts(tmp_path):
 def test_a_bundle_names_the_data_that_it_lacks(reading, caplog):
     sweep_town(SOURCE.replace(READING, reading))
     with ZipFile(bundle("out")) as archive:
-        assert "- `harm.txt`" in archive.read("out/README.md").decode()
-    assert "lacks these data files of your code: harm.txt" in caplog.text
+        path = "harm.txt" if reading == READING else "data/harm.txt"
+        assert f"- `{path}`" in archive.read("out/README.md").decode()
+    assert f"lacks these data files of your code: {path};" in caplog.text
 
 
 def test_a_reader_without_the_class_sees_the_same_assumptions():

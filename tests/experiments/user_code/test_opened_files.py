@@ -8,6 +8,7 @@ import sys
 from contextlib import closing
 from pathlib import Path
 from types import ModuleType
+from zipfile import ZipFile
 
 import pandas as pd
 import pytest
@@ -23,6 +24,14 @@ from concurrent.futures import ThreadPoolExecutor
 
 def read(path):
     return float(pathlib.Path(path).read_text())
+
+@functools.cache
+def recall(path):
+    return read(path)
+
+@functools.cache
+def get_settings():
+    return {}
 
 class Shop(mesa.Model):
     def __init__(self, year=0, rng=None):
@@ -43,6 +52,11 @@ def write_text(path, rate):
 
 def write_parquet(path, rate):
     pd.DataFrame({"rate": [rate]}).to_parquet(path)
+
+
+def write_data_set(path, rate):
+    path.with_suffix(".set").mkdir(exist_ok=True)
+    write_parquet(path.with_suffix(".set") / "part", rate)
 
 
 def write_database(path, rate):
@@ -67,8 +81,9 @@ READERS = {
     "pyarrow": ("rate = pyarrow.csv.read_csv(path).column_names[0]", write_text),
     "sqlite": (QUERY.format("path"), write_database),
     "sqlite-uri": (QUERY.format("f'file:{path}?mode=ro', uri=True"), write_database),
-    "thread": ("with ThreadPoolExecutor() as pool: rate = pool.submit(read, path).result()", write_text),
+    "thread": ("with ThreadPoolExecutor() as pool: [rate] = pool.map(np.loadtxt, [path])", write_text),
     "chdir": ("with contextlib.chdir('data'): rate = read(path[5:])", write_text),
+    "data set": ("rate = pd.read_parquet(path + '.set').iloc[0, 0]", write_data_set),
     "accord": ("rate = accord.models.networks.network(path + '.csv').m", write_path_graph),
 }  # fmt: skip
 
@@ -102,7 +117,7 @@ def test_a_changed_file_with_a_computed_name_is_named(reader):
 
     write(FILE, 9)
     with pytest.raises(
-        InputError, match=r"^the file data/year-2(\.csv)? has changed since the first runs in out"
+        InputError, match=r"^the file data/year-2(\.csv|\.set/part)? has changed since the first runs in out"
     ):
         sweep_shop(body, replicates=2)
     assert sweep_shop(body, overwrite=True).runs["rate"].tolist() == [3, 9]
@@ -145,6 +160,52 @@ def test_failed_runs_can_be_repeated_with_a_corrected_file():
         sweep_shop()
     assert resume("out", model=sys.modules["__main__"].Shop, retry="failed").runs["rate"].tolist() == [3, 7]
     assert not sweep_shop().cautions
+
+
+@pytest.mark.parametrize("options", [{"overwrite": True}, {"out": "other"}, {"out": None}])
+def test_a_cache_keeps_no_old_file_but_other_caches_stay(options):
+    sweep_shop("rate = recall(path) + get_settings().get('extra', 0)")
+    notebook = sys.modules["__main__"]
+    notebook.get_settings()["extra"] = 100
+    write_text(FILE, 9)
+    result = sweep(notebook.Shop, year=[1, 2], **{"out": "out", **options})
+    assert result.runs["rate"].tolist() == [103, 109]
+    assert OpenedFiles(result.folder).list_inputs() == ["data/year-1", "data/year-2"]
+
+
+def test_a_cached_file_of_a_failed_run_counts_for_the_others():
+    sweep_shop("rate = recall('data/year-%d' % (year > 0)) / (year - 1)")
+    write_text(Path("data/year-1"), 9)
+    with pytest.raises(InputError, match="year-1 has changed"):
+        resume("out", model=sys.modules["__main__"].Shop, retry="failed")
+
+
+@pytest.mark.parametrize("is_level", [False, True])
+def test_a_named_file_can_be_corrected_for_failed_runs(is_level):
+    FILE.write_text("no number")
+    body = "rate = read(year)" if is_level else "rate = read('data/year-2') if year == 2 else 3"
+    years = ["data/year-1", "data/year-2"] if is_level else [1, 2]
+    assert sweep_shop(body, year=years).counts == {"ok": 1, "failed": 1}
+    write_text(FILE, 7)
+    assert resume("out", model=sys.modules["__main__"].Shop, retry="failed").runs["rate"].tolist() == [3, 7]
+    assert sweep_shop(body, year=years, replicates=2).counts == {"ok": 4}
+
+
+def test_an_output_of_the_script_that_the_model_can_reach_refuses_nothing():
+    for replicates in (1, 2, 3):
+        result = sweep_shop("rate = len({'table': 'summary.csv'})", replicates=replicates)
+        result.runs.to_csv("summary.csv")
+    assert result.counts == {"ok": 6}
+
+
+def test_a_cache_file_of_an_earlier_call_can_be_deleted():
+    body = (
+        "cache = pathlib.Path(path + '.cache'); cache.exists() or cache.write_text('5'); rate = read(cache)"
+    )
+    sweep_shop(body, year=[2], max_steps=1)
+    sweep_shop(body, year=[2], max_steps=1, replicates=2)
+    FILE.with_suffix(".cache").unlink()
+    assert sweep_shop(body, year=[2], max_steps=1, replicates=3).counts == {"ok": 3}
 
 
 COPY = "[sys.executable, '-I', '-S', '-c', 'import sys; print(sys.argv[1], file=open(sys.argv[2], \"w\"))']"
@@ -195,12 +256,16 @@ def test_the_files_of_libraries_and_of_the_system_do_not_count(tmp_path, monkeyp
     assert not Path("out/opened-files.jsonl").exists()
 
 
-def test_an_edit_during_a_sweep_gives_a_caution_and_refuses_the_folder(monkeypatch):
+@pytest.mark.parametrize("reader", ["pathlib", "parquet", "sqlite-uri"])
+def test_an_edit_during_a_sweep_gives_a_caution_and_refuses_the_folder(reader, monkeypatch):
+    reading, write = READERS[reader]
+    write_years(write)
+
     def edit_file():  # an editor is no code of the model
         subprocess.run([sys.executable, "-I", "-S", "-c", f"open({str(FILE)!r}, 'a').write(' ')"], check=True)
 
     monkeypatch.setattr("numpy.edit_file", edit_file, raising=False)
-    body = "rate = read(path); np.edit_file()"
+    body = f"{reading}\n        np.edit_file()"
     sweep_shop(body, year=[2])
     [caution] = Result.open("out").cautions
     assert caution.startswith("the file year-2 changed during the sweep")
@@ -212,10 +277,10 @@ def test_an_edit_during_a_sweep_gives_a_caution_and_refuses_the_folder(monkeypat
 def test_absolute_paths_are_not_stored_and_survive_a_move(move, tmp_path, monkeypatch):
     body = "rate = read(os.path.join(np.project_folder, path))"
     monkeypatch.setattr("numpy.project_folder", str(Path.cwd()), raising=False)
-    sweep_shop(body)
-    assert tmp_path.name not in Path("out/opened-files.jsonl").read_text()
+    out = str(tmp_path / "scratch") if move == "working folder" else "out"
+    sweep_shop(body, out=out)
+    assert tmp_path.name not in Path(out, "opened-files.jsonl").read_text()
 
-    out = "out"
     if move == "project":
         os.chdir(tmp_path)
         os.chdir(shutil.move("project", "elsewhere"))
@@ -224,7 +289,6 @@ def test_absolute_paths_are_not_stored_and_survive_a_move(move, tmp_path, monkey
         out = shutil.move("out", "data/out")
     else:
         os.chdir("data")
-        out = "../out"
     assert sweep_shop(body, out=out, replicates=2).counts == {"ok": 4}
     write_text(next(tmp_path.glob("*/data/year-2")), 9)
     with pytest.raises(InputError, match="year-2 has changed"):
@@ -235,7 +299,7 @@ def test_parts_merge_their_files_unless_these_differ():
     for part in ("1/2", "2/2"):
         sweep_shop(replicates=2, part=part)
         write_text(FILE, 9)
-    with pytest.raises(InputError, match="the parts have read different versions of the file data/year-2"):
+    with pytest.raises(InputError, match="the parts have read different versions of the file .*year-2"):
         merge("out")
 
     sweep_shop(replicates=2, part="1/2", overwrite=True)
@@ -261,6 +325,17 @@ def test_the_readers_of_a_bundle_need_the_same_files(is_beside_code, tmp_path):
         resume("out", model=f"{code}:Shop")
     shutil.copytree(tmp_path / "project/data", code.with_name("data") if is_beside_code else "data")
     assert resume("out", model=f"{code}:Shop").counts == {"ok": 2}
+
+
+def test_a_bundle_tells_distant_files_with_one_name_apart(tmp_path, monkeypatch, caplog):
+    for year in (1, 2):
+        (tmp_path / f"private/{year}").mkdir(parents=True)
+        write_text(tmp_path / f"private/{year}/rate", year)
+    monkeypatch.setattr("numpy.data_folder", str(tmp_path / "private"), raising=False)
+    sweep_shop("rate = read(f'{np.data_folder}/{year}/rate')")
+    with ZipFile(bundle("out")) as archive:
+        assert not [name for name in archive.namelist() if b"private" in archive.read(name)]
+    assert "data files of your code: 1/rate, 2/rate;" in caplog.text
 
 
 @pytest.mark.heavy

@@ -1,0 +1,109 @@
+"""Readings: the lines of a folder's record of opened files. Each says how some runs have found one file.
+
+A line is a JSON object. The record has no absolute paths; `HERE` stands for the folder in them.
+"""
+
+import json
+import os
+from collections.abc import Iterable
+from contextlib import suppress
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from ..user_code.file_accesses import make_absolute
+from ..user_code.file_paths import HERE
+from .file_names import OPENED_FILES
+from .writing import write_file_atomically
+
+__all__ = [
+    "EDITED",
+    "MISSING",
+    "WRITTEN",
+    "Reading",
+    "append_readings",
+    "choose_paths",
+    "format_readings",
+    "load_readings",
+    "write_readings",
+]
+
+# These words take the place of a checksum.
+MISSING: Final = "missing"
+WRITTEN: Final = "written"  # by a run
+EDITED: Final = "edited"  # by something else, during a run
+
+
+class Reading(NamedTuple):
+    """A file as some runs with a `status` have found it. It lies at the first of its `paths` that exists."""
+
+    paths: tuple[str, ...]
+    checksum: str
+    status: str
+
+    @property
+    def shown_path(self) -> str:
+        """The path for messages."""
+        return Path(self.paths[-1]).as_posix()
+
+    def locate(self) -> Path:
+        """Return the absolute path of the file."""
+        return make_absolute(next(filter(os.path.isfile, self.paths), self.paths[0]))
+
+
+def choose_paths(path: str) -> tuple[str, ...]:
+    """Return the paths at which a later call looks for a file that the code has opened under this path.
+
+    A relative path stays as it is. An absolute one is stored relative to the results folder, which suits a call from
+    another working directory. A second path begins at the working directory, which suits a moved results folder.
+    """
+    place = Path(path)
+    if not place.is_absolute():
+        return (place.as_posix(),)
+    is_near = any(map(Path.cwd().is_relative_to, place.parents[:-1]))  # they share more than the root
+    return (path, Path(os.path.relpath(place)).as_posix()) if is_near else (path,)
+
+
+def load_readings(folder: Path) -> list[Reading]:
+    """Return the readings of a folder, in which the paths that begin at this folder become absolute."""
+    record = folder / OPENED_FILES
+    lines = record.read_bytes().splitlines() if record.is_file() else []
+    start = f"{folder.resolve()}{os.sep}"
+    readings = []
+    for line in lines:
+        with suppress(ValueError, LookupError, TypeError, AttributeError):  # an empty or torn line
+            found = json.loads(line)
+            first, *others = (os.path.normpath(path.replace(HERE, start, 1)) for path in found["paths"])
+            readings.append(Reading((first, *others), str(found["checksum"]), str(found["status"])))
+    return readings
+
+
+def append_readings(readings: Iterable[Reading], folder: Path, *, synced: bool) -> None:
+    """Add lines to a folder's record. If they are `synced`, they survive a power cut."""
+    with (folder / OPENED_FILES).open("ab") as file:
+        # a kill can have torn the last line
+        file.write(b"\n" + format_readings(readings, folder))
+        file.flush()
+        if synced:
+            os.fsync(file.fileno())
+
+
+def write_readings(readings: Iterable[Reading], folder: Path) -> None:
+    """Replace a folder's record."""
+    content = format_readings(readings, folder)
+    write_file_atomically(folder / OPENED_FILES, lambda file: file.write(content))
+
+
+def format_readings(readings: Iterable[Reading], folder: Path) -> bytes:
+    """Return the lines for the record of a folder."""
+    lines = []
+    for reading in readings:
+        paths = [_format_path(path, folder) for path in reading.paths]
+        lines.append(json.dumps({**reading._asdict(), "paths": paths}))
+    return "\n".join(lines).encode()
+
+
+def _format_path(path: str, folder: Path) -> str:
+    if Path(path).is_absolute():
+        with suppress(ValueError):  # on Windows, the file and the folder can be on different drives
+            return HERE + Path(os.path.relpath(path, folder.resolve())).as_posix()
+    return Path(path).as_posix()
