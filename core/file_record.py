@@ -46,6 +46,10 @@ class FileRecord:
         checksum = self.hash_file(name)
         return None if checksum is None else self._entries.get((name, checksum))
 
+    def list_files(self) -> set[str]:
+        """Return the names of all files that accord has written, even if they have been edited since."""
+        return {name for name, _ in self._entries}
+
     def hash_file(self, name: str) -> str | None:
         """Return the checksum of a file in the folder; None if it is missing, unreadable or a link."""
         path = self.folder / name

@@ -168,7 +168,8 @@ def _repeat_original(
 def _has_same_code(result: Result, plan: Plan) -> bool:
     """Return whether checksums show that all stored runs come from the present code, files and packages."""
     now = plan.identity()
-    if list_names_without_full_checksum(now) or OpenedFiles(result.folder).describe_changes():
+    opened = OpenedFiles(result.folder, plan.read_values().code_files)
+    if list_names_without_full_checksum(now) or opened.describe_changes():
         return False
     return all(
         session.get("code") == now["code"] and now["versions"].items() <= session["versions"].items()

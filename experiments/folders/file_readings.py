@@ -21,7 +21,7 @@ __all__ = [
     "WRITTEN",
     "Reading",
     "append_readings",
-    "choose_paths",
+    "build_reading",
     "format_readings",
     "load_readings",
     "write_readings",
@@ -34,33 +34,54 @@ EDITED: Final = "edited"  # by something else, during a run
 
 
 class Reading(NamedTuple):
-    """A file as some runs with a `status` have found it. It lies at the first of its `paths` that exists."""
+    """A file as some runs with a `status` have found it. It lies at the first of its `paths` that exists.
+
+    Code can derive an absolute path from `__file__`, and a copy of this code then reads a copy of the file. For such a
+    path, `beside` has the name of the nearest file of code, and the way from its folder: ("town.py", "data/a.csv").
+    """
 
     paths: tuple[str, ...]
     checksum: str
     status: str
+    beside: tuple[str, ...] = ()
 
     @property
     def shown_path(self) -> str:
         """The path for messages."""
         return Path(self.paths[-1]).as_posix()
 
+    @property
+    def portable_path(self) -> str:
+        """A path that is the same in all copies of a project."""
+        return self.beside[1] if self.beside else Path(self.paths[0]).as_posix()
+
     def locate(self) -> Path:
         """Return the absolute path of the file."""
         return make_absolute(next(filter(os.path.isfile, self.paths), self.paths[0]))
 
+    def list_candidates(self, code_files: Iterable[Path]) -> list[Path]:
+        """Return the files that the present code may read in place of this one. If none exists, return its old path."""
+        code_name, way = self.beside or ("", "")
+        beside_code = [make_absolute(code.parent / way) for code in code_files if code.name == code_name]
+        existing = [place for place in (self.locate(), *beside_code) if os.path.isfile(place)]  # noqa: PTH113
+        return list(dict.fromkeys(existing)) or [self.locate()]
 
-def choose_paths(path: str) -> tuple[str, ...]:
-    """Return the paths at which a later call looks for a file that the code has opened under this path.
+
+def build_reading(path: str, checksum: str, status: str, code_files: Iterable[Path]) -> Reading:
+    """Return the reading of a file that the code has opened under a path.
 
     A relative path stays as it is. An absolute one is stored relative to the results folder, which suits a call from
     another working directory. A second path begins at the working directory, which suits a moved results folder.
     """
     place = Path(path)
     if not place.is_absolute():
-        return (place.as_posix(),)
-    is_near = any(map(Path.cwd().is_relative_to, place.parents[:-1]))  # they share more than the root
-    return (path, Path(os.path.relpath(place)).as_posix()) if is_near else (path,)
+        return Reading((place.as_posix(),), checksum, status)
+
+    from_working_folder = _find_way(place, Path.cwd())
+    paths = (path, from_working_folder) if from_working_folder else (path,)
+    ways = [(code.name, way) for code in sorted(code_files) if (way := _find_way(place, code.parent))]
+    nearest = min(ways, key=lambda name_and_way: name_and_way[1].count("/"), default=())
+    return Reading(paths, checksum, status, nearest)
 
 
 def load_readings(folder: Path) -> list[Reading]:
@@ -73,7 +94,9 @@ def load_readings(folder: Path) -> list[Reading]:
         with suppress(ValueError, LookupError, TypeError, AttributeError):  # an empty or torn line
             found = json.loads(line)
             first, *others = (os.path.normpath(path.replace(HERE, start, 1)) for path in found["paths"])
-            readings.append(Reading((first, *others), str(found["checksum"]), str(found["status"])))
+            code_name, way = found["beside"] or ("", "")
+            beside = (str(code_name), str(way)) if way else ()
+            readings.append(Reading((first, *others), str(found["checksum"]), str(found["status"]), beside))
     return readings
 
 
@@ -107,3 +130,9 @@ def _format_path(path: str, folder: Path) -> str:
         with suppress(ValueError):  # on Windows, the file and the folder can be on different drives
             return HERE + Path(os.path.relpath(path, folder.resolve())).as_posix()
     return Path(path).as_posix()
+
+
+def _find_way(place: Path, start: Path) -> str:
+    """Return the relative path of a file from a folder; empty if they share only the root."""
+    is_near = any(map(start.is_relative_to, place.parents[:-1]))
+    return Path(os.path.relpath(place, start)).as_posix() if is_near else ""

@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from functools import cache
+from logging import getLogger
 from pathlib import Path
 
 from ..user_code.file_accesses import Access, hash_data_file, make_absolute
@@ -16,16 +17,16 @@ from .file_readings import (
     WRITTEN,
     Reading,
     append_readings,
-    choose_paths,
+    build_reading,
     load_readings,
     write_readings,
 )
 
-__all__ = ["OpenedFiles", "find_contradicting_file", "merge_opened_files"]
+__all__ = ["OpenedFiles", "find_contradicting_file", "merge_opened_files", "warn_of_changed_files"]
 
 
 class OpenedFiles:
-    """The record of a folder.
+    """The record of a folder. `code_files` are those from which the user's code is loaded now.
 
     Attributes
     ----------
@@ -35,8 +36,9 @@ class OpenedFiles:
         Those of the files that runs have written. Such a file is no input, even if runs read it.
     """
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, code_files: Collection[Path] = ()) -> None:
         self._folder = folder
+        self._code_files = code_files
         self._readings = dict.fromkeys(load_readings(folder))
         self.places = {reading.locate() for reading in self._readings}
         self.outputs = {reading.locate() for reading in self._readings if reading.checksum == WRITTEN}
@@ -56,7 +58,7 @@ class OpenedFiles:
                 checksum = WRITTEN
             else:
                 checksum = EDITED if access is Access.EDITED else _compute_checksum(place)
-            readings.append(Reading(choose_paths(path), checksum, status))
+            readings.append(build_reading(path, checksum, status, self._code_files))
 
         new_readings = [reading for reading in readings if reading not in self._readings]
         if new_readings:
@@ -87,45 +89,45 @@ class OpenedFiles:
         compute_checksum = cache(_compute_checksum)
         changes = []
         for reading in self._list_input_readings(retry):
-            checksum = compute_checksum(reading.locate())
-            if checksum == reading.checksum:
-                continue
-            if checksum == MISSING:
-                changes.append(f"the file {reading.shown_path} has disappeared")
-            elif reading.checksum == MISSING:
-                changes.append(f"the file {reading.shown_path} has appeared")
-            else:
-                changes.append(f"the file {reading.shown_path} has changed")
+            for place in reading.list_candidates(self._code_files):
+                checksum = compute_checksum(place)
+                if checksum != reading.checksum:
+                    path = reading.shown_path if place == reading.locate() else place
+                    changes.append(f"the file {path} has {_name_change(reading.checksum, checksum)}")
         return list(dict.fromkeys(changes))
 
-    def collect_checksums(self) -> dict[Path, set[str]]:
-        """Return the checksums with which runs have found each input, by its absolute path."""
+    def collect_checksums(self) -> dict[str, set[str]]:
+        """Return the checksums with which runs have found each input. Copies of a project have the same inputs."""
         checksums = defaultdict(set)
         for reading in self._list_input_readings():
-            checksums[reading.locate()].add(reading.checksum)
+            checksums[reading.portable_path].add(reading.checksum)
         return checksums
 
-    def list_edited_inputs(self) -> list[Path]:
-        """Return the files that have changed between two runs, or during one."""
-        return [
-            place for place, found in self.collect_checksums().items() if len(found) > 1 or EDITED in found
-        ]
+    def list_edited_inputs(self) -> list[str]:
+        """Return the paths of the files that have changed between two runs, or during one."""
+        return [path for path, found in self.collect_checksums().items() if len(found) > 1 or EDITED in found]
 
     def _list_input_readings(self, retry: Collection[str] = ()) -> list[Reading]:
         kept = [reading for reading in self._readings if reading.status not in retry]
         return [reading for reading in kept if reading.locate() not in self.outputs]
 
 
-def find_contradicting_file(folders: Iterable[Path]) -> Path | None:
-    """Return a file that the runs in some folders have read with different contents, if there is one."""
-    records = [OpenedFiles(folder) for folder in folders]
-    outputs = set().union(*(record.outputs for record in records))
-    first_checksums: dict[Path, set[str]] = {}
-    for record in records:
-        for place, checksums in record.collect_checksums().items():
-            if place not in outputs and first_checksums.setdefault(place, checksums) != checksums:
-                return place
-    return None
+def find_contradicting_file(folders: Collection[Path]) -> str:
+    """Return the path of a file that the runs in some folders have read with different contents; empty if none."""
+    readings = (reading for folder in folders for reading in load_readings(folder))
+    outputs = {reading.portable_path for reading in readings if reading.checksum == WRITTEN}
+    first_checksums: dict[str, set[str]] = {}
+    for folder in folders:
+        for path, checksums in OpenedFiles(folder).collect_checksums().items():
+            if path not in outputs and first_checksums.setdefault(path, checksums) != checksums:
+                return path
+    return ""
+
+
+def warn_of_changed_files(folder: Path) -> None:
+    """Name a file that the runs in a folder have read, and that is now different."""
+    if changes := OpenedFiles(folder).describe_changes():
+        getLogger(__name__).warning("%s since the runs in %s", changes[0], folder)
 
 
 def merge_opened_files(sources: Iterable[Path], folder: Path) -> None:
@@ -133,6 +135,12 @@ def merge_opened_files(sources: Iterable[Path], folder: Path) -> None:
     readings = dict.fromkeys(reading for source in (folder, *sources) for reading in load_readings(source))
     if readings:
         write_readings(readings, folder)
+
+
+def _name_change(recorded: str, present: str) -> str:
+    if present == MISSING:
+        return "disappeared"
+    return "appeared" if recorded == MISSING else "changed"
 
 
 def _compute_checksum(place: Path) -> str:

@@ -7,16 +7,25 @@ or is refused therefore changes nothing.
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from logging import getLogger
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from ...core.errors import shorten_text
 from ...core.file_record import RECORD, FileRecord, format_entries, hash_content
 from ...core.own_files import OwnFiles
 from .links import check_destination
 from .manifest import has_manifest
 from .questions import QUESTION, list_all_sweeps
 
-__all__ = ["add_file_record", "check_outputs", "draft_outputs", "open_own_files", "write_outputs"]
+__all__ = [
+    "add_file_record",
+    "check_outputs",
+    "draft_outputs",
+    "drop_foreign_exhibits",
+    "open_own_files",
+    "write_outputs",
+]
 
 
 def open_own_files(folder: Path) -> OwnFiles:
@@ -69,6 +78,21 @@ def add_file_record(
         yield name, copy
     if entries:
         yield RECORD, format_entries(entries)
+
+
+def drop_foreign_exhibits(folder: Path, files: Mapping[str, Path]) -> dict[str, Path]:
+    """Return the files for an archive without the tables and figures that the user has added, and name these."""
+    recorded = {folder / name for name in FileRecord(folder).list_files()}
+    foreign = [
+        name
+        for name, path in files.items()
+        if name.startswith(("tables/", "figures/")) and path not in recorded
+    ]
+    if foreign:
+        getLogger(__name__).warning(
+            "the archive leaves out %s, which accord did not write", shorten_text(", ".join(foreign))
+        )
+    return {name: path for name, path in files.items() if name not in foreign}
 
 
 def _is_results_folder(folder: Path) -> bool:

@@ -90,7 +90,7 @@ class RunEffects:
         if edited := self._opened.list_edited_inputs():
             cautions.append(
                 Caution(
-                    f"the file {edited[0].name} changed during the sweep, so the runs may have read different "
+                    f"the file {Path(edited[0]).name} changed during the sweep, so the runs may have read different "
                     "data; repeat the sweep with overwrite=True",
                     CautionKind.DIFFERING_REPEAT,
                     plain="an input file changed while the runs were made",

@@ -1,32 +1,25 @@
 """The data files of the user's code in an archive. It has only their checksums, so its readers must supply them."""
 
 import os
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from pathlib import Path
 
 from ..folders.file_readings import MISSING, WRITTEN, Reading, format_readings, load_readings
 from ..result import Result
-from ..user_code.file_paths import HERE, shorten_absolute_paths
+from ..user_code.file_paths import shorten_absolute_paths
 from ..user_code.origins import list_data_files
 
 __all__ = ["format_opened_files", "list_omitted_data_files"]
 
 
-def format_opened_files(folder: Path, code_folders: Mapping[Path, Path]) -> bytes:
-    """Return a folder's record of opened files, with the paths at which readers can put them; empty if it has none.
-
-    `code_folders` has the place of the user's code in the archive, by its place here. Readers can put a file that lies
-    beside this code beside its copy, and any file into their working directory.
-    """
+def format_opened_files(folder: Path) -> bytes:
+    """Return a folder's record of opened files, with the paths at which readers can put them; empty if it has none."""
     readings = []
     for reading, public_path in _name_inputs(folder).items():
-        place = reading.locate()
-        beside_code = [
-            HERE + (copy / place.relative_to(original)).as_posix()
-            for original, copy in code_folders.items()
-            if place.is_relative_to(original)
-        ]
-        readings.append(reading._replace(paths=(*beside_code, public_path)))
+        is_below_code = not reading.portable_path.startswith(os.pardir)
+        readings.append(
+            reading._replace(paths=(public_path,), beside=reading.beside if is_below_code else ())
+        )
     return format_readings(readings, folder)
 
 

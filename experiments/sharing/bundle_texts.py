@@ -92,6 +92,8 @@ _OMITTED_DATA = """
 The authors' code or its parameters name these files. Ask the authors for those that the runs read.
 
 {files}
+
+Put them where the code looks: in your working directory or, if it uses `__file__`, beside its copy in `files/`.
 """
 
 _ANSWERS = """

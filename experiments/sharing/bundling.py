@@ -37,9 +37,11 @@ from ..folders.links import refuse_symbolic_links
 from ..folders.manifest import NETWORKS, get_stored_files, read_manifest_and_layout
 from ..folders.manifest_keys import Manifest, Session
 from ..folders.old_report import old_report
+from ..folders.opened_files import warn_of_changed_files
 from ..folders.other_programs import ATTRIBUTES, UNCONVERTED, is_left_over
-from ..folders.outputs import add_file_record
+from ..folders.outputs import add_file_record, drop_foreign_exhibits
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
+from ..folders.revisions import get_revision
 from ..folders.separators import build_folder_pattern
 from ..folders.shards import encode_table, write_shards
 from ..maintenance.verifying import check_question, check_runs
@@ -134,6 +136,8 @@ def bundle(folder: Path | str, out: Path | str | None = None, *, all_columns: bo
         _LOG.warning(
             "the archive lacks these data files of your code: %s; send them separately", ", ".join(omitted)
         )
+    for result in results:
+        warn_of_changed_files(result.folder)
     if not has_question:
         _warn_of_old_report(results[0])
     if answer_count := sum(len(content.answers) for content in contents):
@@ -332,8 +336,7 @@ class _Content:
         yield from self.code.items()
         yield from self._input_contents.items()
         yield from _find_files(self._folder, [f"{NETWORKS}/*.npz"]).items()
-        code_folders = {Path(address).parent: Path(copy).parent for address, copy in self.addresses.items()}
-        if record := format_opened_files(self._folder, code_folders):
+        if record := format_opened_files(self._folder):
             yield OPENED_FILES, record
         if self.answers:
             yield f"{ANSWERS}/{PACKED}", b"".join(self.answers.values())
@@ -350,6 +353,8 @@ class _Content:
         `sweep_prefix` is the relative path from this folder to that of the sweep, such as "check/".
         """
         files = _find_files(folder, _REPORT_PATTERNS)
+        if get_revision(self._manifest) > 0:  # older folders have no record of their reports
+            files = drop_foreign_exhibits(folder, files)
         new_names = {path.relative_to(folder).as_posix(): name for name, path in files.items()}
         changed_names = {old: new for old, new in new_names.items() if old != new}
         for name, path in files.items():

@@ -18,6 +18,7 @@ from accord.analysis import write_fit
 from accord.core.errors import InputError
 from accord.experiments import Result, bundle, read_run, resume, sweep, verify, write_run
 from accord.experiments.designs.design import grid
+from accord.experiments.folders.outputs import write_outputs
 from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
 from accord.models import Generals
 from typer.testing import CliRunner
@@ -295,3 +296,13 @@ def test_the_sweeps_of_a_fit_are_checked_and_its_data_keep_only_what_was_fitted(
     fit("averaging", {**factors, "parties": "survey.csv"}, "observed.csv", out="second", **options)
     with pytest.raises(InputError, match=r"\(survey.csv: email, opinion, age\)"):
         bundle("second")
+
+
+def test_a_table_that_the_user_has_added_stays_out(tmp_path, caplog):
+    folder = sweep("averaging", max_steps=1, out=tmp_path / "own").folder
+    write_outputs(folder, {"tables/means.csv": b"mean\n0.3\n"})
+    (folder / "tables/means.csv").write_text("average\n0.3\n")
+    (folder / "tables/raw.csv").write_text("email\nann@example.org\n")
+    with ZipFile(bundle(folder)) as archive:
+        assert [name for name in archive.namelist() if "tables" in name] == ["own/tables/means.csv"]
+    assert "leaves out tables/raw.csv" in caplog.text

@@ -34,7 +34,7 @@ def get_settings():
     return {}
 
 class Shop(mesa.Model):
-    def __init__(self, year=0, rng=None):
+    def __init__(self, year=0, file='', rng=None):
         super().__init__(rng=rng)
         path = f"data/year-{year}"
         BODY
@@ -156,7 +156,7 @@ def test_failed_runs_can_be_repeated_with_a_corrected_file():
     FILE.write_text("no number")
     assert sweep_shop().counts == {"ok": 1, "failed": 1}
     write_text(FILE, 7)
-    with pytest.raises(InputError, match="year-2 has changed"):
+    with pytest.raises(InputError, match=r"year-2 has changed.*accord resume out --retry failed"):
         sweep_shop()
     assert resume("out", model=sys.modules["__main__"].Shop, retry="failed").runs["rate"].tolist() == [3, 7]
     assert not sweep_shop().cautions
@@ -183,12 +183,12 @@ def test_a_cached_file_of_a_failed_run_counts_for_the_others():
 @pytest.mark.parametrize("is_level", [False, True])
 def test_a_named_file_can_be_corrected_for_failed_runs(is_level):
     FILE.write_text("no number")
-    body = "rate = read(year)" if is_level else "rate = read('data/year-2') if year == 2 else 3"
-    years = ["data/year-1", "data/year-2"] if is_level else [1, 2]
-    assert sweep_shop(body, year=years).counts == {"ok": 1, "failed": 1}
+    body = "rate = read(file)" if is_level else "rate = read('data/year-2') if year == 2 else 3"
+    levels = {"year": 0, "file": ["data/year-1", "data/year-2"]} if is_level else {}
+    assert sweep_shop(body, **levels).counts == {"ok": 1, "failed": 1}
     write_text(FILE, 7)
     assert resume("out", model=sys.modules["__main__"].Shop, retry="failed").runs["rate"].tolist() == [3, 7]
-    assert sweep_shop(body, year=years, replicates=2).counts == {"ok": 4}
+    assert sweep_shop(body, **levels, replicates=2).counts == {"ok": 4}
 
 
 def test_an_output_of_the_script_that_the_model_can_reach_refuses_nothing():
@@ -295,11 +295,37 @@ def test_absolute_paths_are_not_stored_and_survive_a_move(move, tmp_path, monkey
         sweep_shop(body, out=out, replicates=2)
 
 
+def test_a_copy_of_the_project_must_have_the_same_files(tmp_path):
+    Path("copied_shop.py").write_text(
+        SOURCE.replace("BODY", "rate = read(pathlib.Path(__file__).parent / path)")
+    )
+    shutil.copytree(".", "../copy")
+    os.chdir(tmp_path)
+    sweep("project/copied_shop.py:Shop", year=[1, 2], out="out")
+    sweep("project/copied_shop.py:Shop", year=[2], replicates=2, out="parts", part="1/2")
+    assert sweep("copy/copied_shop.py:Shop", year=[1, 2], out="out").counts == {"ok": 2}
+
+    write_text("copy" / FILE, 9)
+    with pytest.raises(InputError, match=r"copy.data.year-2 has changed"):
+        sweep("copy/copied_shop.py:Shop", year=[1, 2], replicates=2, out="out")
+    sweep("copy/copied_shop.py:Shop", year=[2], replicates=2, out="parts", part="2/2")
+    with pytest.raises(InputError, match="different versions of the file data/year-2"):
+        merge("parts")
+
+
+@pytest.mark.parametrize("use", [lambda result: result.replay(0), lambda result: bundle(result.folder)])
+def test_a_replay_and_a_bundle_name_a_changed_file(use, caplog):
+    result = sweep_shop()
+    write_text(FILE, 9)
+    use(result)
+    assert "the file data/year-2 has changed since the runs in" in caplog.text
+
+
 def test_parts_merge_their_files_unless_these_differ():
     for part in ("1/2", "2/2"):
         sweep_shop(replicates=2, part=part)
         write_text(FILE, 9)
-    with pytest.raises(InputError, match="the parts have read different versions of the file .*year-2"):
+    with pytest.raises(InputError, match="the parts have read different versions of the file data/year-2"):
         merge("out")
 
     sweep_shop(replicates=2, part="1/2", overwrite=True)
