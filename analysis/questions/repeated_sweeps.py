@@ -143,7 +143,7 @@ def _refuse_other_question(folder: Path, stored: Mapping[str, Any], current: Map
             raise CannotContinueError(f"{folder} contains another search: {change}", ANOTHER_FOLDER, folder)
 
 
-def claim(folder: Path, question: Mapping[str, Any], *, overwrite: bool) -> None:
+def claim(folder: Path, question: Mapping[str, Any], *, overwrite: bool = False) -> None:
     """Write the question of a search to its folder.
 
     Raises

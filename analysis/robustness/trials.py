@@ -144,7 +144,8 @@ def _repeat_original(
     points = {position: setting.levels for position, setting in enumerate(settings)}
     plan = original.plan_with_baselines(column, points, [1] * len(points))
     warn_of_changed_builders(result.manifest, plan.points.builders.values())
-    can_reuse_runs = is_stored.sum() == sum(counts) and _has_same_code(result, plan)
+    has_same_files = not OpenedFiles(result.folder, plan.read_values().code_files).describe_changes()
+    can_reuse_runs = is_stored.sum() == sum(counts) and has_same_files and _has_same_code(result, plan)
     if not can_reuse_runs:
         plan = original.plan_with_baselines(column, points, counts)
     repetition = run(plan)
@@ -166,10 +167,9 @@ def _repeat_original(
 
 
 def _has_same_code(result: Result, plan: Plan) -> bool:
-    """Return whether checksums show that all stored runs come from the present code, files and packages."""
+    """Return whether checksums show that all stored runs come from the present code and packages."""
     now = plan.identity()
-    opened = OpenedFiles(result.folder, plan.read_values().code_files)
-    if list_names_without_full_checksum(now) or opened.describe_changes():
+    if list_names_without_full_checksum(now):
         return False
     return all(
         session.get("code") == now["code"] and now["versions"].items() <= session["versions"].items()

@@ -67,17 +67,19 @@ class Reading(NamedTuple):
         return list(dict.fromkeys(existing)) or [self.locate()]
 
 
-def build_reading(path: str, checksum: str, status: str, code_files: Iterable[Path]) -> Reading:
+def build_reading(path: str, checksum: str, status: str, folder: Path, code_files: Iterable[Path]) -> Reading:
     """Return the reading of a file that the code has opened under a path.
 
-    A relative path stays as it is. An absolute one is stored relative to the results folder, which suits a call from
+    A relative path stays as it is. An absolute one is stored relative to the results `folder`, which suits a call from
     another working directory. A second path begins at the working directory, which suits a moved results folder.
     """
     place = Path(path)
     if not place.is_absolute():
         return Reading((place.as_posix(),), checksum, status)
 
-    from_working_folder = _find_way(place, Path.cwd())
+    # from an unrelated working directory, the way would spell out the folders of the project
+    is_in_project = place.is_relative_to(Path.cwd()) or folder.resolve().is_relative_to(Path.cwd())
+    from_working_folder = _find_way(place, Path.cwd()) if is_in_project else ""
     paths = (path, from_working_folder) if from_working_folder else (path,)
     ways = [(code.name, way) for code in sorted(code_files) if (way := _find_way(place, code.parent))]
     nearest = min(ways, key=lambda name_and_way: name_and_way[1].count("/"), default=())

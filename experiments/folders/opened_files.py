@@ -58,7 +58,7 @@ class OpenedFiles:
                 checksum = WRITTEN
             else:
                 checksum = EDITED if access is Access.EDITED else _compute_checksum(place)
-            readings.append(build_reading(path, checksum, status, self._code_files))
+            readings.append(build_reading(path, checksum, status, self._folder, self._code_files))
 
         new_readings = [reading for reading in readings if reading not in self._readings]
         if new_readings:

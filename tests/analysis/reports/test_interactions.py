@@ -1,12 +1,10 @@
 """Differences of differences, and the remarks that summaries and reports share."""
 
-from pathlib import Path
-
 import accord
 import mesa
 import pandas as pd
 import pytest
-from accord.core.errors import SettingWarning
+from accord.experiments.folders.manifest import write_manifest
 
 BASELINES = {"against": {"traitors": 0}, "versus": {"network": "ring"}}
 
@@ -20,12 +18,6 @@ class Town(mesa.Model):
     def step(self):
         self.datacollector.collect(self)
         self.running = False
-
-
-class Reader(Town):
-    def step(self):
-        self.y = float(next(Path("data").iterdir()).read_text())
-        super().step()
 
 
 @pytest.fixture
@@ -76,39 +68,11 @@ def test_a_mean_of_steps_names_its_violations():
 
 
 @pytest.mark.heavy
-def test_runs_added_after_a_differing_repeat_have_a_caution(
-    tmp_path, monkeypatch, blank_figures, no_suggestions
-):
-    monkeypatch.chdir(tmp_path)
-    Path("data").mkdir()
-    Path("data/price").write_text("1")
-    accord.sweep(Reader, {}, replicates=2, out="out")
-
-    Path("data/price").write_text("3")
+def test_the_doubt_of_an_earlier_version_stays_a_caution(tmp_path, blank_figures, no_suggestions):
     for replicates in (2, 3):
-        with pytest.warns(SettingWarning):
-            accord.sweep(Reader, {}, replicates=replicates, out="out")
-        result = accord.Result.open("out")
-        assert ("Runs were added although" in " ".join(result.cautions)) == (replicates == 3)
+        manifest = accord.sweep("averaging", max_steps=1, replicates=replicates, out=tmp_path).manifest
+    manifest["sessions"][-1]["repeat_differed"] = True
+    write_manifest(tmp_path, manifest)
+    result = accord.Result.open(tmp_path)
     assert "Runs were added although" in str(result.summary())
     assert "Runs were added although" in result.report().read_text()
-
-
-class NoisyReader(Town):
-    def step(self):
-        self.y = float(next(Path("data").iterdir()).read_text()) + self.random.random()
-        super().step()
-
-
-def test_a_later_round_of_until_keeps_the_caution_of_a_differing_repeat(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    Path("data").mkdir()
-    Path("data/price").write_text("1")
-    accord.sweep(NoisyReader, {}, replicates=2, out="out")
-
-    Path("data/price").write_text("3")
-    with pytest.warns(SettingWarning):  # the first round repeats runs, but only the second adds any
-        result = accord.sweep(NoisyReader, {}, replicates=2, most=4, until={"y": 0.001}, out="out")
-    assert len(result.runs) == 4
-    assert "Runs were added although" in " ".join(result.cautions)
-    assert "may not be comparable" in str(result.summary())

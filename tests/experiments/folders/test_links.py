@@ -26,7 +26,7 @@ WRITERS: dict[str, Callable[[Path], Any]] = {
     "odd": lambda folder: write_odd(Result(folder), folder),
     "run file": lambda folder: write_run(Generals(rng=1).run(), folder / "figures" / "1.json"),
     "any file": lambda folder: check_writable(folder / "figures" / "run.svg"),
-    "search": lambda folder: claim(folder, {}, overwrite=False),
+    "search": lambda folder: claim(folder, {}),
 }
 
 
