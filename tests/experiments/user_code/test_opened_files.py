@@ -383,3 +383,17 @@ def test_a_killed_sweep_knows_its_files():
     write_text(FILE, 4)
     assert sweep_shop(body, year=[1, 2, 3]).runs["rate"].tolist() == [3, 4, 5]
     assert OpenedFiles(Path("out")).list_inputs() == ["data/year-1", "data/year-2", "data/year-3"]
+
+
+@pytest.mark.heavy
+def test_a_killed_sweep_knows_the_named_file_that_its_runs_write():
+    body = "rate = 1; year == 3 and os.path.exists('kill') and os._exit(9)\n"
+    body += "        with open('log', 'a') as log: log.write(str(year))"
+    call = "accord.sweep(Shop, year=[1, 2, 3], seed=1, out='out')"
+    Path("log").write_text("0")
+    Path("kill").mkdir()
+    killed = subprocess.run([sys.executable, "-c", SOURCE.replace("BODY", body) + call], check=False)
+    Path("kill").rmdir()
+    assert killed.returncode == 9
+    assert sweep_shop(body, year=[1, 2, 3]).counts == {"ok": 3}
+    assert Path("log").read_text() == "0123"
