@@ -74,8 +74,11 @@ class FileRecord:
 
 def format_entries(entries: Iterable[Entry]) -> bytes:
     """Return the lines of a record. They omit the fields that are empty or false."""
-    objects = [{key: value for key, value in entry._asdict().items() if value} for entry in entries]
-    return "".join(f"{json.dumps(fields)}\n" for fields in objects).encode()
+    lines = []
+    for entry in entries:
+        fields = {key: value for key, value in entry._asdict().items() if value}
+        lines.append(f"{json.dumps(fields)}\n")
+    return "".join(lines).encode()
 
 
 def hash_content(content: bytes) -> str:

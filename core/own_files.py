@@ -8,7 +8,6 @@ where they are. There, accord refuses to write anything.
 
 import os
 from collections.abc import Mapping, Sequence
-from itertools import count
 from logging import getLogger
 from pathlib import Path
 from typing import Final
@@ -116,9 +115,10 @@ class OwnFiles:
 
 def _choose_folder_aside(results: Path, names: Sequence[str]) -> Path:
     """Return the first of the subfolders ``set-aside-1``, ``set-aside-2`` and so on in which these names are free."""
-    subfolders = (Path(f"{ASIDE}-{number}") for number in count(1))
-    free = (aside for aside in subfolders if all(_is_free(results, aside / name) for name in names))
-    return results / next(free)
+    number = 1
+    while not all(_is_free(results, Path(f"{ASIDE}-{number}", name)) for name in names):
+        number += 1
+    return results / f"{ASIDE}-{number}"
 
 
 def _is_free(folder: Path, name: Path) -> bool:

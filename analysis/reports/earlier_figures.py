@@ -24,8 +24,8 @@ def hash_runs(result: Result) -> str:
 
 def list_figures_of_runs(folder: Path, runs: str) -> list[str]:
     """Return the names of accord's own figures of the runs with this checksum."""
-    figures = _find_own_figures(folder)
-    return [path.stem for path, entry in figures.items() if path.suffix == ".png" and entry.runs == runs]
+    paths = [path for path, entry in _find_own_figures(folder).items() if entry.runs == runs]
+    return [path.stem for path in paths if path.suffix == ".png"]
 
 
 def remove_outdated_figures(folder: Path, runs: str) -> None:

@@ -81,9 +81,7 @@ def build_reading(path: str, checksum: str, status: str, folder: Path, code_file
     is_in_project = place.is_relative_to(Path.cwd()) or folder.resolve().is_relative_to(Path.cwd())
     from_working_folder = _find_way(place, Path.cwd()) if is_in_project else ""
     paths = (path, from_working_folder) if from_working_folder else (path,)
-    ways = [(code.name, way) for code in sorted(code_files) if (way := _find_way(place, code.parent))]
-    nearest = min(ways, key=lambda name_and_way: name_and_way[1].count("/"), default=())
-    return Reading(paths, checksum, status, nearest)
+    return Reading(paths, checksum, status, _find_nearest_code(place, code_files))
 
 
 def load_readings(folder: Path) -> list[Reading]:
@@ -132,6 +130,15 @@ def _format_path(path: str, folder: Path) -> str:
         with suppress(ValueError):  # on Windows, the file and the folder can be on different drives
             return HERE + Path(os.path.relpath(path, folder.resolve())).as_posix()
     return Path(path).as_posix()
+
+
+def _find_nearest_code(place: Path, code_files: Iterable[Path]) -> tuple[str, ...]:
+    """Return the name of the file of code that is nearest to a file, and the way from there; empty if none is near."""
+    names_and_ways = []
+    for code in sorted(code_files):
+        if way := _find_way(place, code.parent):
+            names_and_ways.append((code.name, way))  # noqa: PERF401
+    return min(names_and_ways, key=lambda name_and_way: name_and_way[1].count("/"), default=())
 
 
 def _find_way(place: Path, start: Path) -> str:

@@ -68,9 +68,11 @@ class OpenedFiles:
 
     def keep_statuses(self, statuses: Collection[str]) -> None:
         """Forget the inputs of all runs with other statuses, because the folder no longer has such runs."""
-        kept = [
-            reading for reading in self._readings if reading.status in statuses or reading.checksum == WRITTEN
-        ]
+
+        def is_needed(reading: Reading) -> bool:
+            return reading.status in statuses or reading.checksum == WRITTEN
+
+        kept = list(filter(is_needed, self._readings))
         if len(kept) < len(self._readings):
             write_readings(kept, self._folder)
             self._readings = dict.fromkeys(kept)
@@ -105,7 +107,11 @@ class OpenedFiles:
 
     def list_edited_inputs(self) -> list[str]:
         """Return the paths of the files that have changed between two runs, or during one."""
-        return [path for path, found in self.collect_checksums().items() if len(found) > 1 or EDITED in found]
+        paths = []
+        for path, checksums in self.collect_checksums().items():
+            if len(checksums) > 1 or EDITED in checksums:
+                paths.append(path)
+        return paths
 
     def _list_input_readings(self, retry: Collection[str] = ()) -> list[Reading]:
         kept = [reading for reading in self._readings if reading.status not in retry]

@@ -83,11 +83,8 @@ def add_file_record(
 def drop_foreign_exhibits(folder: Path, files: Mapping[str, Path]) -> dict[str, Path]:
     """Return the files for an archive without the tables and figures that the user has added, and name these."""
     recorded = {folder / name for name in FileRecord(folder).list_files()}
-    foreign = [
-        name
-        for name, path in files.items()
-        if name.startswith(("tables/", "figures/")) and path not in recorded
-    ]
+    exhibits = [name for name in files if name.startswith(("tables/", "figures/"))]
+    foreign = [name for name in exhibits if files[name] not in recorded]
     if foreign:
         getLogger(__name__).warning(
             "the archive leaves out %s, which accord did not write", shorten_text(", ".join(foreign))

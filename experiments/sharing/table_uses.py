@@ -85,7 +85,8 @@ def list_table_uses(part: Parameters, reading: PartyReading) -> Iterator[TableUs
 
 def describe_node_attributes(network: Network) -> ColumnUse:
     """Return the attributes of the nodes as unread columns. The weights of self-loops belong to the links."""
-    names = [name for name in network.attributes or () if name != SELF_WEIGHT]
+    attributes = network.attributes or ()
+    names = [name for name in attributes if name != SELF_WEIGHT]
     if network.positions is not None:
         names.append("pos")
     return ColumnUse(unread=tuple(names))
