@@ -13,6 +13,7 @@ __all__ = [
     "VALUE",
     "describe_differing_versions",
     "have_comparable_code_checksums",
+    "list_appeared_files",
     "list_changed_inputs",
     "list_changed_names",
     "list_data_files",
@@ -150,21 +151,24 @@ def with_current_code(recorded: Mapping[str, Any], identity: Mapping[str, Any]) 
     """Return the entries that a folder stores as its "code" when its sweep is continued.
 
     These are the present entries, but accord's own source and the unstable entries stay as they were recorded. A file
-    that the same code names only now is left out: the stored runs did not need it, so it is likely to be an output.
+    that has only appeared is left out: the stored runs did not need it, so it is likely to be an output.
     """
-    recorded_code = recorded["code"]
-    has_new_code = any(key.startswith(LOADED) and key not in recorded_code for key in identity["code"])
-    code = {}
-    for key, entry in identity["code"].items():
-        is_new_file = key.startswith(INPUT + FILE) and key not in recorded_code
-        if has_new_code or not is_new_file:
-            code[key] = entry
+    appeared = {INPUT + name for name in list_appeared_files(recorded, identity)}
+    code = {key: entry for key, entry in identity["code"].items() if key not in appeared}
+    unstable = {key: entry for key, entry in recorded["code"].items() if entry == _UNSTABLE}
+    return {**code, **unstable, "accord": recorded["code"]["accord"]}
 
-    for key, recorded_entry in recorded_code.items():
-        is_kept = key == "accord" or recorded_entry == _UNSTABLE
-        if is_kept:
-            code[key] = recorded_entry
-    return code
+
+def list_appeared_files(recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> list[str]:
+    """Return the names of the files that the code names, and that did not exist for the stored runs.
+
+    New levels can name further files, so nothing is known if the sweep has gained any.
+    """
+    counts_then, counts_now = (list(map(len, origin["factors"].values())) for origin in (recorded, identity))
+    if counts_then != counts_now:
+        return []
+    new_keys = sorted(identity["code"].keys() - recorded["code"].keys())
+    return [_remove_prefix(key) for key in new_keys if key.startswith(INPUT + FILE)]
 
 
 def describe_differing_versions(origins: Sequence[Mapping[str, Any]]) -> list[str]:
