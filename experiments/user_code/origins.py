@@ -13,7 +13,6 @@ __all__ = [
     "VALUE",
     "describe_differing_versions",
     "have_comparable_code_checksums",
-    "list_appeared_files",
     "list_changed_inputs",
     "list_changed_names",
     "list_data_files",
@@ -153,13 +152,13 @@ def with_current_code(recorded: Mapping[str, Any], identity: Mapping[str, Any]) 
     These are the present entries, but accord's own source and the unstable entries stay as they were recorded. A file
     that has only appeared is left out: the stored runs did not need it, so it is likely to be an output.
     """
-    appeared = {INPUT + name for name in list_appeared_files(recorded, identity)}
+    appeared = {INPUT + name for name in _list_appeared_files(recorded, identity)}
     code = {key: entry for key, entry in identity["code"].items() if key not in appeared}
     unstable = {key: entry for key, entry in recorded["code"].items() if entry == _UNSTABLE}
     return {**code, **unstable, "accord": recorded["code"]["accord"]}
 
 
-def list_appeared_files(recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> list[str]:
+def _list_appeared_files(recorded: Mapping[str, Any], identity: Mapping[str, Any]) -> list[str]:
     """Return the names of the files that the code names, and that did not exist for the stored runs.
 
     New levels can name further files, so nothing is known if the sweep has gained any.

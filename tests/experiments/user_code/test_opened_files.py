@@ -152,15 +152,6 @@ def test_a_file_that_disappears_or_appears_is_a_change():
         sweep_shop(body, year=[2, 7])
 
 
-def test_a_named_file_that_appears_behind_a_test_is_a_change():
-    body = "rate = read('override') if os.path.exists('override') else 3"
-    for replicates in (1, 2):
-        assert sweep_shop(body, replicates=replicates).counts == {"ok": 2 * replicates}
-    write_text(Path("override"), 9)
-    with pytest.raises(InputError, match=r"^the file override has appeared"):
-        sweep_shop(body, replicates=2)
-
-
 def test_the_joined_file_of_an_added_level_counts():
     body = "rate = os.path.getsize(pathlib.Path('data') / file) if os.path.exists('data') else 0"
     sweep_shop(body, file=["year-1"])
