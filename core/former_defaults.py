@@ -54,6 +54,24 @@ FORMER_DEFAULTS = [
         last_revision=0,
         applies=lambda stored: "connected" in stored and "undirected" not in stored,
     ),
+    FormerDefault(
+        "models.deals.trading:TradingScenario",
+        "conduct",
+        "misreport",
+        last_revision=0,
+        applies=lambda stored: stored.get("conduct") == "misreport",
+    ),
+    # conducts by name or from an attribute choose their own traitors
+    FormerDefault(
+        "models.deals.trading:TradingScenario",
+        "placement",
+        "random",
+        last_revision=0,
+        applies=lambda stored: (
+            stored.get("placement") == "random"
+            and not str(stored.get("conduct")).startswith(("{", "attribute"))
+        ),
+    ),
 ]
 """The table of former defaults, with the oldest rows first."""
 

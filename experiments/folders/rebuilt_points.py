@@ -46,13 +46,13 @@ class RebuiltPoints:
         scenario = self._build_scenario(point, settings)
         if scenario is None:
             return []
-        fields = type(scenario).model_fields
-        values = {name: build_part(fields[name], label) for name, label in expected.items()}
-        return [
-            name
-            for name in values
-            if level_to_manifest(values[name]) != level_to_manifest(vars(scenario)[name])
-        ]
+        return [name for name, label in expected.items() if not _has_level(scenario, name, label)]
+
+    def has_default(self, point: int, settings: Mapping[str, Any], name: str) -> bool:
+        """Return whether one of the further settings of a point is also its default."""
+        others = {other: value for other, value in settings.items() if other != name}
+        scenario = self._build_scenario(point, others)
+        return scenario is not None and _has_level(scenario, name, settings[name])
 
     def _build_scenario(self, point: int, settings: Mapping[str, Any]) -> Scenario | None:
         """Return None if the scenario is refused, or needs code or files that are missing."""
@@ -63,3 +63,8 @@ class RebuiltPoints:
                 return self._model.Scenario(**(levels | dict(settings)))
         except InputError:
             return None
+
+
+def _has_level(scenario: Scenario, name: str, label: Any) -> bool:
+    value = build_part(type(scenario).model_fields[name], label)
+    return bool(level_to_manifest(value) == level_to_manifest(vars(scenario)[name]))

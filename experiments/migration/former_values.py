@@ -49,6 +49,7 @@ class FormerValues:
             former |= self._find_other_derivations(former)
         if former:
             self._drop_refused_values(former)
+            self._drop_needless_values(former)
         return {name: values for name, values in former.items() if values}
 
     def _list_changed_defaults(self) -> list[str]:
@@ -83,6 +84,15 @@ class FormerValues:
             for point in range(len(self._design)):
                 for name in points.list_refused(point, _select_point(former, point)):
                     del former[name][point]
+
+    def _drop_needless_values(self, former: _ByPoint) -> None:
+        """Drop the values that all points get anyway, because a dependent default has changed only for other settings."""
+        points = RebuiltPoints(self._manifest, self._model)
+        if len(points.sample) < len(self._design):
+            return
+        for name, values in [*former.items()]:
+            if all(points.has_default(point, _select_point(former, point), name) for point in values):
+                del former[name]
 
     def _read_values(self, name: str) -> dict[int, Any]:
         """Return the value of an untyped parameter at each point; its declared default if the folder has no other."""

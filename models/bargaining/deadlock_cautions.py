@@ -5,7 +5,6 @@ from typing import TYPE_CHECKING
 
 from ...core.cautions import Caution
 from ..deals.deal import Ending
-from ..deals.default_conduct import HARMED_RESULTS
 from ..scenario import Scenario
 from .split_cautions import SPLIT_RESULTS
 
@@ -15,7 +14,7 @@ if TYPE_CHECKING:
 __all__ = ["list_deadlock_cautions"]
 
 _NEEDED_COLUMNS = {"ended", "zone", "deals", "tables", "outcome_count", "traitor_nodes"}
-_RESULTS = (*HARMED_RESULTS, *SPLIT_RESULTS, "deals", "welfare")
+_RESULTS = ("efficiency", "deal_share", "total_gain", "honest_gain", *SPLIT_RESULTS, "deals", "welfare")
 
 # These tactics ignore the clock, so more rounds mean more concessions. `tit-for-tat` only follows the others.
 _STEPWISE_TACTICS = {"micro", "zeuthen"}

@@ -1,5 +1,6 @@
 """The parameters of the model `Negotiation`, and its warnings. `checks.py` checks that they fit together."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
@@ -23,7 +24,7 @@ from ...core.cautions import Caution, Finding
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord, list_changed_parameters
 from ...core.row_labels import USE_DICT
-from ..deals.base import DealingScenario
+from ..deals.trading import TradingScenario
 from ..limits import UTILITIES, Sizes
 from ..networks.built import count_nodes_and_edges
 from ..networks.network import Network
@@ -56,7 +57,7 @@ __all__ = ["NegotiationScenario"]
 _TacticChoice = Annotated[Tactic, *tactics.choice]
 
 
-class NegotiationScenario(DealingScenario):
+class NegotiationScenario(TradingScenario):
     """Parameters of `Negotiation`."""
 
     network: Annotated[Topology, *topologies.choice] = topologies.option(
@@ -138,7 +139,6 @@ class NegotiationScenario(DealingScenario):
     keeps_directions: ClassVar[bool | None] = False
     sometimes_idle: ClassVar[tuple[str, ...]] = DeferredAcceptance.unused
     sorts_nodes: ClassVar[bool] = True
-    has_buyers_and_sellers: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "tactic", "domain.value", "domain.cost", "capacity")
     acting: ClassVar[tuple[str, ...]] = ("tactic", "rivals", "tactics", "conduct")
 
@@ -159,6 +159,10 @@ class NegotiationScenario(DealingScenario):
     def _cast(self) -> tuple[Network, Sequence[str]]:
         seating = Seating(self)
         return seating.network, seating.node_roles
+
+    def _count_roles(self) -> Counter[str]:
+        has_roles = self.roles is not None  # without them, no role has several parties
+        return Counter(Seating(self).node_roles if has_roles else ())
 
     def _is_limit(self, field: str) -> bool:
         return field in ROLE_OF_LIMIT and isinstance(self.domain, Trade)

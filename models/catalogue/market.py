@@ -30,7 +30,6 @@ from ...core.cautions import Caution
 from ...core.parameters import is_of_accord
 from ..deals.base import DealingModel
 from ..deals.deal import Deal
-from ..deals.default_conduct import list_mild_conduct_cautions
 from ..deals.frame import build_deal_columns
 from ..declarations import Theory
 from ..market import batch
@@ -452,11 +451,8 @@ class Market(DealingModel[MarketScenario]):
 
     @classmethod
     def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
-        """Return the cautions about the default limit of shouts, and about the mild default conduct."""
-        return [
-            *list_shout_cautions(runs, cls.Scenario),
-            *list_mild_conduct_cautions(runs, cls.Scenario, 'conduct="bluff(share=0.5)"'),
-        ]
+        """Return the cautions about the limit of shouts."""
+        return list_shout_cautions(runs, cls.Scenario)
 
     @classmethod
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:

@@ -55,7 +55,6 @@ from ..bargaining.setup import Luck, open_sessions
 from ..bargaining.stability import list_price_war_warnings
 from ..deals.base import DealingModel
 from ..deals.deal import Deal
-from ..deals.default_conduct import list_mild_conduct_cautions
 from ..deals.party_gains import Parties, describe_parties
 from ..declarations import Theory
 from ..records import Detail
@@ -359,11 +358,8 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     @classmethod
     def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
-        """Return the cautions about the mild default conduct, and about defaults that prevent deals."""
-        of_conduct = list_mild_conduct_cautions(
-            runs, cls.Scenario, 'domain="trade" with conduct="bluff(share=0.6)"'
-        )
-        return [*of_conduct, *list_deadlock_cautions(runs, cls.Scenario)]
+        """Return the cautions about settings that prevent deals."""
+        return list_deadlock_cautions(runs, cls.Scenario)
 
     @classmethod
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:

@@ -43,7 +43,7 @@ from .deal import Catch, Deal, Ending
 from .party_gains import GAINS_COLUMN, Parties, describe_parties, encode_gains
 from .same_parties import Choice, choose_nodes_by_loss
 
-__all__ = ["DealingModel", "DealingScenario", "summarise_gains", "tabulate_gains"]
+__all__ = ["DealingConduct", "DealingModel", "DealingScenario", "summarise_gains", "tabulate_gains"]
 
 Values = NDArray[np.float64]
 
@@ -57,15 +57,16 @@ def _for_deals(conduct: Any) -> Any:
     return conduct.for_deals() if Agents in type(conduct).__mro__ else conduct
 
 
+DealingConduct = Annotated[Conduct, *conducts.choice, AfterValidator(_for_deals)]
+
+
 class DealingScenario(PartyScenario):
     """Parameters of every model that is based on `DealingModel`."""
 
     traitors: int = Field(
         0, ge=0, title="Number of traitors", description="number of parties that lie or break deals"
     )
-    conduct: Annotated[Conduct, *conducts.choice, AfterValidator(_for_deals)] = conducts.option(
-        "misreport", "behaviour of the traitors", "Conduct of traitors"
-    )
+    conduct: DealingConduct = conducts.option("misreport", "behaviour of the traitors", "Conduct of traitors")
     placement: Annotated[Placement, *placements.choice] = placements.option(
         "random", "choice of the traitors' nodes", "Placement of traitors"
     )

@@ -1,5 +1,6 @@
 """The parameters of a market, and their checks."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import compress
@@ -22,7 +23,7 @@ from ...core.errors import InputError, shorten_text
 from ...core.fields import Proportion
 from ...core.loop_cache import Loops
 from ...core.parameters import is_of_accord, list_changed_parameters
-from ..deals.base import DealingScenario
+from ..deals.trading import TradingScenario
 from ..limits import MARKET_LINKS, PARTIES, UNITS, Sizes
 from ..networks.attributes import entries_of, name_in
 from ..networks.built import build, build_undirected_network
@@ -61,7 +62,7 @@ _DRAWS = 20
 _MOST_TICKS = 2.0**52  # limit for prices, because larger numbers of ticks would be rounded
 
 
-class MarketScenario(DealingScenario, FittedScenario):
+class MarketScenario(TradingScenario, FittedScenario):
     """Parameters of `Market`."""
 
     valuation: Annotated[Valuation, *valuations.choice] = valuations.option(
@@ -180,7 +181,6 @@ class MarketScenario(DealingScenario, FittedScenario):
     fitted: ClassVar[str] = "valuation"
     sorts_nodes: ClassVar[bool] = True
     has_random_seats: ClassVar[bool] = True
-    has_buyers_and_sellers: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "trader")
     acting: ClassVar[tuple[str, ...]] = ("trader", "sellers", "traders", "mix", "conduct")
     sometimes_idle: ClassVar[tuple[str, ...]] = ("shouts", "tolerance", "trader", "sellers", "mix_side")
@@ -339,6 +339,10 @@ class MarketScenario(DealingScenario, FittedScenario):
         network = build_undirected_network(self.topology, rng)
         network, seats = seat_traders_and_name_nodes(network, schedules, self, rng)
         return network, schedules.sides(np.argsort(seats))
+
+    def _count_roles(self) -> Counter[str]:
+        schedules = self.valuation.build_example()
+        return Counter(buyer=schedules.buyers, seller=schedules.sellers)
 
     def _read_attributes(self) -> Iterator[tuple[str, str]]:
         yield from super()._read_attributes()
