@@ -86,7 +86,7 @@ class FormerValues:
                     del former[name][point]
 
     def _drop_needless_values(self, former: _ByPoint) -> None:
-        """Drop the values that all points get anyway, because a dependent default has changed only for other settings."""
+        """Drop the values that all points get anyway, as they do if a default has changed only for other settings."""
         points = RebuiltPoints(self._manifest, self._model)
         if len(points.sample) < len(self._design):
             return
