@@ -10,6 +10,9 @@ from ..experiments.folders.file_names import FRAMES
 from ..experiments.frames.trade_names import add_trade_names
 from ..experiments.result import Result
 from ..models.records import choose_unused_column_names, has_traitors
+from .runs.final_parties import has_trajectories, select_final_parties
+from .runs.flags import is_flag
+from .runs.frames import select_last_steps
 from .runs.headlines import find_stable_headlines
 from .runs.level_names import name_levels
 from .runs.nodes import build_nodes_frame, has_nodes_table
@@ -38,6 +41,7 @@ class PlainFactor(TypedDict):
 
 def build_frame(result: Result, table: str, *, carry: bool) -> pd.DataFrame:
     """Return a table of a sweep with its factors, in plain types. A selection has the columns of its sweep."""
+    table = "parties" if table == "agents" else table
     whole = result._find_whole()
     frame = _join_factors(result, whole, table, carry=carry)
     result._report_failures_once()
@@ -78,15 +82,16 @@ def _drop_empty_columns(frame: pd.DataFrame) -> pd.DataFrame:
 
 def _find_columns_empty_in_sweep(whole: Result, table: str, selected: pd.DataFrame) -> list[str]:
     """Return the columns of a selection's table that have no values in the other runs either."""
-    stored = "parties" if table == "agents" else table
     empty = [name for name in selected.columns if selected[name].isna().all()]
-    if not empty or stored not in FRAMES:
+    if not empty or table not in FRAMES:
         return []
 
     # the table with all its columns may not fit in memory
-    rows = whole._read_frame(stored, columns={"run", "step", *empty})
+    rows = whole._read_frame(table, columns={"run", "step", *empty})
     if rows.empty:
         return []
+    if table == "parties" and not has_trajectories(whole):
+        rows = select_last_steps(rows)
     return [name for name in empty if name in rows and rows[name].isna().all()]
 
 
@@ -115,8 +120,11 @@ def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> 
 
     names = dict.fromkeys(name for name in (*first, *rows.columns) if name in rows.columns)
     order = sorted(names, key=lambda name: name in last and name not in first)
-    simplify = _simplify_type_except_flags if is_nodes else _simplify_type
-    rows = pd.DataFrame({name: simplify(rows[name]) for name in order}, copy=False)
+    is_of_collector = table == "nodes" and not is_nodes
+    flags = {name for name in order if not is_of_collector and is_flag(whole, table, name)}
+    rows = pd.DataFrame(
+        {name: _simplify_type(rows[name], keeps_truth=name in flags) for name in order}, copy=False
+    )
     if table == "deals" and "outcome" in rows and not pd.api.types.is_numeric_dtype(rows["outcome"]):
         rows = rows.rename(columns={"outcome": "outcome_text"})  # in markets, the outcome is a price
     rows = rows.rename(columns=choose_unused_column_names([*rows.columns], [*factors.columns], "_recorded"))
@@ -148,8 +156,8 @@ def build_summary_frame(summary: pd.DataFrame, factors: Mapping[str, PlainFactor
         if factor["labels"]:
             texts = pd.Series([factor["labels"].get(cell, cell) for cell in frame[name]], index=frame.index)
             frame[name] = _convert_to_categories(texts, [*factor["labels"].values()])
-        elif frame[name].dtype != bool:
-            frame[name] = _simplify_type(frame[name])
+        else:
+            frame[name] = _simplify_type(frame[name], keeps_truth=True)
     return frame.rename(columns={name: factor["name"] for name, factor in factors.items()})
 
 
@@ -159,7 +167,7 @@ def label_factor(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.S
     if result._levels.get_names(factor):
         texts, order = name_levels(result, factor, column), [*typed.values()]
     elif pd.api.types.is_numeric_dtype(column):
-        return column if column.dtype == bool else _simplify_type(column)
+        return _simplify_type(column, keeps_truth=True)
     else:
         labels = factor_labels(result, factor) | typed
         texts = column.map(lambda cell: labels.get(cell, cell))
@@ -175,18 +183,16 @@ def _convert_to_categories(texts: "pd.Series[Any]", order: list[str]) -> "pd.Ser
     return texts.astype(pd.CategoricalDtype(categories, ordered=True)).cat.remove_unused_categories()
 
 
-def _simplify_type(column: "pd.Series[Any]") -> "pd.Series[Any]":
-    """Return a column without the nullable types of pandas, and with 1 and 0 for true and false."""
-    if column.name == "carried" or column.dtype.kind not in "bif":
+def _simplify_type(column: "pd.Series[Any]", *, keeps_truth: bool) -> "pd.Series[Any]":
+    """Return a column without the nullable types of pandas, and with 1 and 0 for true and false.
+
+    With `keeps_truth`, booleans stay booleans. They are nullable only if values are missing.
+    """
+    if keeps_truth and column.dtype.kind == "b":
+        return column if column.hasnans else column.astype(bool)
+    if column.dtype.kind not in "bif":
         return column
     return column.astype("float64") if column.hasnans or column.dtype.kind == "f" else column.astype("int64")
-
-
-def _simplify_type_except_flags(column: "pd.Series[Any]") -> "pd.Series[Any]":
-    """Return a column in a plain type, but keep booleans. They stay nullable only if values are missing."""
-    if column.dtype.kind != "b":
-        return _simplify_type(column)
-    return column if column.hasnans else column.astype(bool)
 
 
 def _rename_witnesses(runs: pd.DataFrame) -> pd.DataFrame:
@@ -203,10 +209,12 @@ def _read_table(result: Result, table: str) -> pd.DataFrame:
     """Return a recorded table of the model, the table of nodes, or a table of a Mesa model's DataCollector."""
     if _means_computed_nodes(result, table):
         return build_nodes_frame(result)
+    if table == "parties" and not has_trajectories(result):
+        return select_final_parties(result)
 
     known = [name for name in result.columns if name != "tables"]
-    if table in (*known, "agents", "answers"):
-        rows: pd.DataFrame = getattr(result, "parties" if table == "agents" else table)
+    if table in (*known, "answers"):
+        rows: pd.DataFrame = getattr(result, table)
         return rows
 
     is_recorded = "tables" in result.manifest["plan"]["record"]

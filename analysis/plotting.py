@@ -17,6 +17,7 @@ from ..core.calls import count_as_one_call
 from ..core.errors import InputError, quote_value
 from ..experiments.frames.interval_choice import use_interval
 from ..experiments.result import Result
+from .styles.pyplot_figures import add_to_pyplot
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -61,8 +62,8 @@ def plot(
 ) -> Any:
     """Draw a run or the result of a sweep, using the fonts, sizes and colours that you have set in matplotlib.
 
-    The figure of a run stays outside pyplot, so that your own plots do not land in it. Use ``figure.savefig(...)``,
-    ``display(figure)`` or ``ax=`` in place of ``plt.savefig`` and ``plt.show``.
+    Without `ax`, the picture is a new figure of pyplot, and the current one, for ``plt.savefig`` and ``plt.show``.
+    In a loop, close it with ``plt.close()``.
 
     Parameters
     ----------
@@ -91,6 +92,17 @@ def plot(
     InputError
         If the object cannot be drawn, or if a column does not exist. The message names a call that works.
     """
+    picture = _draw_picture(drawn, columns, ax, width, options)
+    return add_to_pyplot(picture) if ax is None else picture
+
+
+def _draw_picture(
+    drawn: Any,
+    columns: Sequence[str | Sequence[str]],
+    ax: "Axes | None",
+    width: float | None,
+    options: dict[str, Any],
+) -> Any:
     if isinstance(drawn, Result):
         from .runs.renamed_columns import find_meant_column
         from .statistics.of_result import list_column_names

@@ -169,7 +169,7 @@ class Figure:
         width: float | None = None,
         **options: Any,
     ) -> "Axes | Page":
-        """Draw a frame on the given Axes, or on the Axes of a new figure. Return the Axes.
+        """Draw a frame on the given Axes, or on the Axes of a new figure of pyplot. Return the Axes.
 
         If the frame has more settings than one panel can separate, the title names the runs that are shown. For a
         result or a model instead of a frame, return a `page`, or draw its only panel on `ax`. A new figure with a
@@ -183,14 +183,16 @@ class Figure:
         """
         from ..runs.single import convert_to_result
         from ..styles.fitting import check_place
+        from ..styles.pyplot_figures import add_to_pyplot
 
         check_place(ax, width)
         result = convert_to_result(frame)
         if result is None:  # the argument is a plain frame
             frame = cast("DataFrame", frame)
-            return self._adapt_to(frame)._draw_frame(frame, ax, width, options)
+            drawn = self._adapt_to(frame)._draw_frame(frame, ax, width, options)
+            return add_to_pyplot(drawn) if ax is None else drawn
         if ax is None:
-            return self.page(result, width=width, **options)
+            return add_to_pyplot(self.page(result, width=width, **options))
         adapted = self._adapt_to(result.runs)
         # `adapt` may choose a factor that gets a column of panels for each level, but `ax` is only one panel. This
         # choice is therefore undone. The panel then shows the first level of the factor, and its title names it.
@@ -273,7 +275,7 @@ class Figure:
         from ..styles.style import COLUMN, SMALL, font_size, recolour, style, use_print_settings
 
         page = cast("Page", ax.figure)
-        use_print_settings(page.figure, keeps_resolution=True)
+        use_print_settings(page.figure)
         # The page can be the user's own figure. What it already contains keeps its colours and its formulas.
         earlier_artists = page.findobj()
         formulas = formulas_in(page)
@@ -421,7 +423,8 @@ class Figure:
         If the result has more settings than the page can separate, the text above the panels names the runs that are
         shown. To show others, select them first, as in ``figure.page(result.select(weights="uniform"))``.
 
-        With a `width` in inches, the page has exactly this width, and its legend is below the panels.
+        With a `width` in inches, the page has exactly this width, and its legend is below the panels. Unlike a call of
+        the figure itself, this method leaves the page outside pyplot.
 
         Raises
         ------

@@ -124,7 +124,7 @@ def progress(found: Attack, *, ax: Axes | None = None) -> Axes:
     notes = describe_observers(found.check, [found.response.name])
     if ax is None:
         ax = axes(aspect=0.75 + FOOTNOTE_HEIGHT * len(notes) / COLUMN)
-    use_print_settings(ax.figure.figure, keeps_resolution=True)
+    use_print_settings(ax.figure.figure)
     table = found.strategies
     formulas = formulas_in(ax)
     so_far = table["value"].cummin() if found.smallest else table["value"].cummax()

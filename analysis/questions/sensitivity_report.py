@@ -11,7 +11,6 @@ from typing import Any
 import numpy as np
 import pandas as pd
 from matplotlib.axes import Axes
-from matplotlib.figure import Figure
 
 from ...core.cautions import CautionKind
 from ...core.frame_copies import ReturnsFrameCopies
@@ -31,6 +30,7 @@ from ..statistics.cells import format_plain_table
 from ..styles.fitting import wrap_rows
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.pages import FOOTNOTE_HEIGHT, add_footnote
+from ..styles.pyplot_figures import add_to_pyplot
 from ..styles.style import COLUMN, axes, colour_of, marker_of, style, use_print_settings
 from ..vocabulary.factors import name_factor
 from .indices import METHODS, Index, Method, Noise
@@ -190,9 +190,11 @@ class Sensitivity(ReturnsFrameCopies):
 
     def plot(self, *, ax: Axes | None = None) -> Axes:
         """Draw the indices with their 95 % confidence intervals, and return the axes."""
+        if ax is None:
+            return add_to_pyplot(self.plot(ax=axes(aspect=self._height / COLUMN)))
+
         rows = np.arange(len(self.table))
-        ax = axes(aspect=self._height / COLUMN) if ax is None else ax
-        use_print_settings(ax.figure.figure, keeps_resolution=True)
+        use_print_settings(ax.figure.figure)
         formulas = formulas_in(ax)  # the formulas that the caller's axes already have
         with style():
             for position, (name, label) in enumerate(self._method.names.items()):
@@ -241,9 +243,7 @@ class Sensitivity(ReturnsFrameCopies):
     def _write_draft(self, folder: Path) -> None:
         report = self.report
         doc = self._method.__doc__
-        with style():
-            page = Figure(figsize=(COLUMN, self._height), layout="constrained")
-            self.plot(ax=page.subplots())
+        ax = self.plot(ax=axes(aspect=self._height / COLUMN))
 
         # The docstring of the method explains the indices. Its citation marks, such as "[1]_", are removed.
         meaning = re.sub(r" \[\d\]_", "", caption(doc)).replace("the response", format_code(self.response))
@@ -265,7 +265,7 @@ class Sensitivity(ReturnsFrameCopies):
             "",
             *(f"- {work}" for work in list_cited_works(doc)),
         ]
-        figure = save_report_figure(page, "Sensitivity indices", folder, report.stem)
+        figure = save_report_figure(ax, "Sensitivity indices", folder, report.stem)
         write_document(replace(report.first_screen, figure=figure), lines, folder / report.name)
 
     @property

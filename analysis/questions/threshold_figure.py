@@ -16,6 +16,7 @@ from ..statistics.summary_tables import list_key_columns
 from ..styles import style
 from ..styles.lettering import formulas_in, keep_as_text, keep_in_legend
 from ..styles.pages import FOOTNOTE_HEIGHT, add_footnote
+from ..styles.pyplot_figures import add_to_pyplot
 from ..vocabulary.levels import write_setting
 from ..vocabulary.results import SHARE_OF_RUNS
 from ..vocabulary.text_forms import panel_title
@@ -48,8 +49,14 @@ def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axe
     by
         The factor on the horizontal axis. The default is the first other factor with numbers.
     ax
-        The Axes on which to draw. The default is a new figure.
+        The Axes on which to draw. The default is a new figure of pyplot.
     """
+    drawn = draw_search(found, by, ax)
+    return add_to_pyplot(drawn) if ax is None else drawn
+
+
+def draw_search(found: Threshold, by: str | None, ax: Axes | None = None) -> Axes:
+    """Draw the result of a search on the given Axes, or on a new figure outside pyplot."""
     table = found.table
     # The table has a row for each search. Its key columns have the levels of the other factors.
     numeric = [column for column in list_key_columns(table) if pd.api.types.is_numeric_dtype(table[column])]
@@ -63,7 +70,7 @@ def draw(found: Threshold, by: str | None = None, ax: Axes | None = None) -> Axe
             height += _ROW_HEIGHT * table[by].value_counts().max()
         height += FOOTNOTE_HEIGHT * len(found._notes)
         ax = style.axes(width, aspect=height / width)
-    style.use_print_settings(ax.figure.figure, keeps_resolution=True)
+    style.use_print_settings(ax.figure.figure)
     formulas = formulas_in(ax)  # the formulas that the caller's axes already have
     with style.style():
         if len(table) == 1:

@@ -18,7 +18,7 @@ from ..reports.tables import shorten_paths, write_csv
 from ..statistics.summary_tables import name_row
 from .report_parts import reproduction_lines, save_report_figure, table_lines
 from .threshold_answer import Threshold
-from .threshold_figure import draw
+from .threshold_figure import draw_search
 
 __all__ = ["answer", "first_screen", "write_report"]
 
@@ -93,7 +93,7 @@ def write_report(found: Threshold, folder: Path, by: str | None = None) -> Repor
 def _write_draft(found: Threshold, folder: Path, by: str | None) -> Report:
     table, shares = shorten_paths(found.table, found.shares)
     found = replace(found, table=table, shares=shares)
-    figure = save_report_figure(draw(found, by), "Threshold", folder, "threshold")
+    figure = save_report_figure(draw_search(found, by), "Threshold", folder, "threshold")
     caption = (
         f"Threshold of `{found.factor}`: the level at which the share of runs with {found.response} crosses "
         f"{100 * found.target:g} %. `theory` is the threshold that theory guarantees or predicts."

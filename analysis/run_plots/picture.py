@@ -124,7 +124,7 @@ def picture_on(ax: Axes, model: "mesa.Model", panel: int | None = None) -> Axes:
             "ax is one panel, but the picture of this run has two; add panel=0 for the parties, or panel=1 for the "
             "values over time"
         )
-    use_print_settings(ax.figure.figure, keeps_resolution=True)
+    use_print_settings(ax.figure.figure)
     # What the user has already drawn keeps its colours and its formulas.
     user_artists = ax.figure.findobj()
     user_formulas = formulas_in(ax.figure)

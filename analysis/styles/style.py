@@ -12,6 +12,7 @@ from contextlib import contextmanager
 from functools import partial
 from io import BytesIO
 from pathlib import Path
+from traceback import walk_stack
 from typing import Any, cast
 
 import matplotlib as mpl
@@ -112,16 +113,26 @@ _COLOUR_PROPERTIES = {
 
 
 class Page(Figure):
-    """A figure that notebooks display, although pyplot does not know it.
+    """A figure that notebooks display once, whether or not pyplot knows it.
 
     With `is_drawing`, notebooks display vector graphics, which suit charts with many lines and texts.
     """
 
     is_drawing = False
+    _was_displayed = False
 
     def savefig(self, *args: Any, **options: Any) -> None:
         """Save the figure with fonts and a resolution that publishers accept."""
         _save_for_print(super().savefig, False, *args, **options)
+
+    def _ipython_display_(self) -> None:
+        """Display nothing at the end of a cell that has displayed the figure already, for example as its value."""
+        # After each cell, this function of IPython's inline backend displays all figures of pyplot.
+        is_end_of_cell = any(frame.f_code.co_name == "flush_figures" for frame, _ in walk_stack(None))
+        is_repeated = is_end_of_cell and self._was_displayed
+        self._was_displayed = not is_end_of_cell
+        if not is_repeated:
+            raise NotImplementedError  # IPython then displays the figure in its usual formats
 
     def _repr_png_(self) -> bytes | None:
         return None if self.is_drawing else self._render_image("png")
@@ -136,10 +147,10 @@ class Page(Figure):
         return content.getvalue()
 
 
-def use_print_settings(figure: Figure, *, keeps_resolution: bool = False) -> None:
-    """Let a figure of pyplot save its files as a `Page` does. With `keeps_resolution`, only its fonts change."""
+def use_print_settings(figure: Figure) -> None:
+    """Let a figure of the user save its files with the fonts of a `Page`. It keeps its resolution."""
     if "savefig" not in vars(figure):
-        figure.savefig = partial(_save_for_print, figure.savefig, keeps_resolution)  # type: ignore[method-assign]
+        figure.savefig = partial(_save_for_print, figure.savefig, True)  # type: ignore[method-assign]
 
 
 def _save_for_print(
@@ -241,13 +252,9 @@ def _replace_colours(artist: Artist, new_rgb_by_hex: dict[str, tuple[float, floa
 
 
 def axes(width: float = COLUMN, aspect: float = 0.75) -> Axes:
-    """Return the Axes of a new figure with one panel. Pyplot knows the figure, so notebooks show it."""
-    from matplotlib import pyplot as plt  # reports do not need it
-
+    """Return the Axes of a new figure with one panel, outside pyplot."""
     with style():
-        figure, ax = plt.subplots(figsize=(width, width * aspect), layout="constrained")
-    use_print_settings(figure)
-    return ax
+        return Page(figsize=(width, width * aspect), layout="constrained").subplots()
 
 
 def colour_of(place: int) -> str:

@@ -1,12 +1,10 @@
 """Drawing: fill the panels of a picture with marks, and add its labels, its note and its legend."""
 
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Mapping, Sequence
 from logging import getLogger
 from math import ceil
 from typing import TYPE_CHECKING, Any, cast
 
-import matplotlib.pyplot as plt
 import numpy as np
 import pandas as pd
 
@@ -79,8 +77,7 @@ def _draw_panels(
 
     if ax is None:
         grid = _build_grid(picture, look, frames, width, options)
-        with _close_after_refusal(grid):
-            key = _fill_grid(grid, picture, look, frames)
+        key = _fill_grid(grid, picture, look, frames)
         grid.finish(x_label, y_label, note, _choose_entries(key, look.hue, options), key_title)
         add_cautions(grid.figure, cautions)
         marks.drop_crowded_annotations(grid.figure.axes)
@@ -136,16 +133,6 @@ def _build_grid(
         factors.append(Factor(RESULT, [*frames], [str(picture.estimates[y].title) for y in frames]))
     data = pd.concat(frames.values(), ignore_index=True)
     return Panels(data, factors, width, options, look.along, rows_first=roles.rows_first)
-
-
-@contextmanager
-def _close_after_refusal(grid: Panels) -> Iterator[None]:
-    """Close the figure if this block raises InputError. A notebook would otherwise show its empty panels."""
-    try:
-        yield
-    except InputError:
-        plt.close(grid.figure)
-        raise
 
 
 def _fill_grid(

@@ -3,17 +3,19 @@
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import product
 from math import ceil
+from types import FunctionType, SimpleNamespace
 from typing import Any
 
 import numpy as np
 import pandas as pd
 import seaborn as sns
 from matplotlib.axes import Axes
+from matplotlib.backends.backend_agg import FigureCanvasAgg
 
 from ..styles.fitting import NARROWEST, fit, panels_across
 from ..styles.lettering import keep_as_text
 from ..styles.pages import name_row
-from ..styles.style import COLUMN, PAGE, SMALL, font_size, use_print_settings
+from ..styles.style import COLUMN, PAGE, SMALL, Page, font_size
 from .factors import Factor
 
 __all__ = ["GRID_OPTIONS", "RESULT", "Panels"]
@@ -50,6 +52,25 @@ def _choose_aspect(width: float, across: int, rows: int) -> float:
 def _list_combinations(choices: Sequence[Sequence[Any]]) -> list[tuple[Any, ...]]:
     """Return all combinations of one item from each sequence. The first item changes fastest."""
     return [combination[::-1] for combination in product(*reversed(choices))]
+
+
+def _create_page(**options: Any) -> Page:
+    page = Page(**options)
+    FigureCanvasAgg(page)  # otherwise, each measurement makes a new renderer
+    return page
+
+
+def _initialise_outside_pyplot(grid: sns.FacetGrid, data: pd.DataFrame, **options: Any) -> None:
+    """Run seaborn's constructor, but let it draw on a `Page`.
+
+    It accepts no figure, and calls `plt.figure`. A copy of the constructor therefore gets its own `plt`, so that
+    seaborn stays unchanged for other threads.
+    """
+    original = sns.FacetGrid.__init__
+    names = original.__globals__ | {"plt": SimpleNamespace(figure=_create_page)}
+    initialise = FunctionType(original.__code__, names, closure=original.__closure__)
+    initialise.__kwdefaults__ = original.__kwdefaults__
+    initialise(grid, data, **options)
 
 
 class Panels(sns.FacetGrid):
@@ -106,7 +127,7 @@ class Panels(sns.FacetGrid):
                 facets[direction] = factor.name
                 facets[f"{direction}_order"] = factor.levels
         layout.setdefault("despine", False)
-        super().__init__(data, **facets, **layout)
+        _initialise_outside_pyplot(self, data, **facets, **layout)
         is_plain_grid = len(factors) == 2 and "col_wrap" not in layout and not rows_first
         self._names_rows_once = is_plain_grid and options.get("margin_titles", True)
 
@@ -122,7 +143,6 @@ class Panels(sns.FacetGrid):
             self._aspect = _choose_aspect(width, across, rows=ceil(self.axes.size / across))
         self.figure.set_figwidth(width)
         self.figure.set_layout_engine("constrained")
-        use_print_settings(self.figure)
 
     def tight_layout(self, *args: Any, **kwargs: Any) -> "Panels":
         """Do nothing, because the figure arranges its panels whenever it is drawn."""

@@ -32,9 +32,6 @@ def build_notebook(page: Path) -> str:
         }
         if position % 2 == 1:
             cell |= {"cell_type": "code", "execution_count": None, "outputs": []}
-            if lines[-1].startswith("figure.savefig("):
-                # pyplot does not know the figure of a run, so it appears only as the value of its cell
-                cell["source"] = [*lines, "\nfigure"]
         cells.append(cell)
 
     notebook = {"cells": cells, "metadata": _METADATA, "nbformat": 4, "nbformat_minor": 5}

@@ -160,6 +160,11 @@ class Fit(ReturnsFrameCopies):
 
     def plot(self) -> "Figure":
         """Return a figure of the posterior. If no parameter is free, it shows the predicted and observed values."""
+        from ...styles.pyplot_figures import add_to_pyplot
+
+        return add_to_pyplot(self._draw_figure())
+
+    def _draw_figure(self) -> "Figure":
         from . import figures
 
         if self.table.empty and (persons := self.persons) is not None:

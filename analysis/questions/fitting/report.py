@@ -201,7 +201,7 @@ def _draw_posterior(found: Fit, folder: Path, suffix: str) -> _Exhibit:
         "Probability of each value before (prior) and after (posterior) the data are known. For pairs of parameters, "
         f"darker cells are more probable. [tables/{name}.csv](tables/{name}.csv) has the draws."
     )
-    figure = save_report_figure(found.plot(), "Posterior of the parameters", folder, name, marks)
+    figure = save_report_figure(found._draw_figure(), "Posterior of the parameters", folder, name, marks)
     caption = "Medians with 95 % credible intervals. `determined` is the share of the range that the interval excludes."
     if not found.fits:
         caption += " The setting does not fit, so these numbers are not reliable."

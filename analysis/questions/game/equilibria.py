@@ -88,9 +88,10 @@ class Equilibria(ReturnsFrameCopies):
 
     def plot(self) -> "Figure":
         """Draw the shares of the strategies in each equilibrium, beside its welfare and its regret."""
+        from ...styles.pyplot_figures import add_to_pyplot
         from .figure import draw
 
-        return draw(self.equilibria, self.menu, describe_payoff_coverage(self.sweeps))
+        return add_to_pyplot(draw(self.equilibria, self.menu, describe_payoff_coverage(self.sweeps)))
 
 
 def describe_payoff_coverage(sweeps: Mapping[str, Result]) -> list[str]:
