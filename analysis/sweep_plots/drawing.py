@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Any, cast
 import numpy as np
 import pandas as pd
 
-from ...core.errors import InputError
 from ...experiments.frames.gain_changes import list_changes
 from ..styles.fitting import add_cautions, fit_axes
 from ..styles.lettering import formulas_in, keep_as_text
