@@ -39,7 +39,15 @@ def choose_lead(runs: Any) -> str | None:
         return None
     if has_traitors(runs):
         return "honest_gain"
-    return "first_role_gain" if "roles" in runs.columns else "first_party_gain"
+    return "first_role_gain" if _has_roles(runs) else "first_party_gain"
+
+
+def _has_roles(runs: Any) -> bool:
+    """Return whether the gains of the roles lead. In one session, they are those of the parties."""
+    if "first_role_gain" not in runs.columns or not runs["first_role_gain"].count():
+        return False
+    has_several_sessions = "tables" in runs.columns and bool((runs["tables"] > 1).any())
+    return has_several_sessions or "roles" in runs.columns or "capacity" in runs.columns
 
 
 def _choose_gains_and_price(runs: Any, usual: tuple[str, ...]) -> tuple[str, ...]:
@@ -52,9 +60,7 @@ def _choose_gains_and_price(runs: Any, usual: tuple[str, ...]) -> tuple[str, ...
     issues = [name for name in runs.columns if str(name).startswith("issue_")]
     price = find_price_column(select_columns_with_values(*issues))
     has_capacity = "capacity" in runs.columns and (runs["capacity"].dropna().astype(str) != "None").any()
-    has_roles = select_columns_with_values("first_role_gain") and (
-        "roles" in runs.columns or "capacity" in runs.columns
-    )
+    has_roles = _has_roles(runs)
     has_traitor_gains = select_columns_with_values("traitor_gain")
 
     sides: tuple[str, ...] = ("first_role_gain", "other_roles_gain") if has_roles else ()

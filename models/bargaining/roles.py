@@ -2,8 +2,8 @@
 
 A node with a role has the preferences of this party in all its sessions. Neighbours with different roles have a
 session, in which the earlier role of the domain opens. Neighbours with the same role have no session. Without the
-parameter `roles`, the names of the nodes are their roles, if all of them are names of roles. Otherwise, the nodes have
-no roles: the earlier node of each link plays the first party.
+parameter `roles`, a column `role` assigns the roles, or else the names of the nodes do, if all of them are names of
+roles. Otherwise, the nodes have no roles: the earlier node of each link plays the first party.
 """
 
 from collections.abc import Mapping, Sequence
@@ -24,7 +24,16 @@ from ..networks.routes import is_complete
 from ..parties.gaps import listed
 from .domains import Domain
 
-__all__ = ["GivenRoles", "RoleAttribute", "Roles", "assign_roles", "names_of", "seats_of", "unclear_roles"]
+__all__ = [
+    "GivenRoles",
+    "RoleAttribute",
+    "Roles",
+    "assign_roles",
+    "list_assignable_roles",
+    "names_of",
+    "seats_of",
+    "unclear_roles",
+]
 
 _OTHERS = "*"
 _FORMS = "write attribute(name=COLUMN), or {NAME: ROLE, '*': ROLE}"
@@ -37,7 +46,7 @@ class RoleAttribute(FromAttribute):
 
     def of(self, network: Network) -> list[str]:
         """Return the role of each node, or raise InputError if a node has none."""
-        return [str(role) for role in values(network, self.attribute)]
+        return [str(role).strip() for role in values(network, self.attribute)]
 
 
 class GivenRoles(Parameters):
@@ -92,8 +101,12 @@ Roles = Annotated[
 
 def names_of(roles: Roles, domain: Domain) -> tuple[str, ...]:
     """Return the roles that nodes can have. The parameter `roles` can also name others, such as those of a pie."""
-    names = domain.role_names
-    return names if names or roles is None else build(domain, np.random.default_rng(0)).names
+    return domain.role_names if roles is None else list_assignable_roles(domain)
+
+
+def list_assignable_roles(domain: Domain) -> tuple[str, ...]:
+    """Return the roles that the parameter `roles` can name."""
+    return domain.role_names or build(domain, np.random.default_rng(0)).names
 
 
 def assign_roles(roles: Roles, network: Network, domain: Domain) -> list[int] | None:

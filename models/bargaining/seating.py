@@ -16,7 +16,7 @@ from ..networks.built import build, build_undirected_network
 from ..networks.names import with_names
 from ..networks.network import Network
 from ..networks.routes import is_complete
-from ..parties.ids_from_zero import name_nodes_by_id
+from ..parties.ids_from_zero import are_numbered_alike, name_nodes_by_id
 from ..seeds import UNUSED, Purpose, Seed
 from .bargain import Bargain
 from .domains import Domain
@@ -99,7 +99,8 @@ class Seating:
         network = build_undirected_network(scenario.topology, rng)
         if network.attributes and scenario.roles is None and is_complete(network):
             # the parties of one session must keep the attributes of the nodes with their ids
-            network = name_nodes_by_id(network, scenario.network, self._domain.party_names)
+            names = self._domain.party_names
+            network = name_nodes_by_id(network, scenario.network, names, are_numbered_alike(network, names))
         return name_parties(network, self._domain, scenario.roles)
 
     @cached_property

@@ -35,6 +35,7 @@ from ..messages.scenario import MessageScenario, declare_relay_field
 from ..messages.simulation import Decision
 from ..networks.built import build
 from ..parties.fitted import FittedScenario
+from ..parties.ids_from_zero import declare_node_ids_field
 from ..parties.numbering import declare_shuffling
 from ..records import Column, rows_to_step_columns
 from ..treaties.judge import PROPERTIES, Account, judge
@@ -81,6 +82,7 @@ class TreatyScenario(MessageScenario, FittedScenario):
         "best deal of all (selfish), or the deal with the greatest sum of utilities (utilitarian)",
     )
     relay: bool | None = declare_relay_field()
+    node_ids: bool | None = declare_node_ids_field()
 
     # These settings and the three private methods below are for `FittedScenario`. If the user omits the domain, it gets
     # one party for each node of the network. The nodes are sorted like the parties of the domain.

@@ -11,6 +11,7 @@ from numpy.typing import NDArray
 from scipy.sparse import csr_array, issparse, triu
 
 from ...core.errors import InputError
+from ..spreadsheets.flags import convert_flags
 from .frame_axes import align_columns
 from .phrases import arcs_as_edges, count, reason_against
 from .room import require_room
@@ -145,7 +146,9 @@ def _drop_default_labels(labels: tuple[str, ...]) -> tuple[str, ...] | None:
 def _attributes(graph: "nx.Graph[Any]", without: Collection[str]) -> dict[str, tuple[Any, ...]] | None:
     """Return the attributes of the nodes, except those in `without`; None if there are no others."""
     names = dict.fromkeys(name for _, data in graph.nodes(data=True) for name in data if name not in without)
-    return {str(name): tuple(value for _, value in graph.nodes(data=name)) for name in names} or None
+    return {
+        str(name): convert_flags([value for _, value in graph.nodes(data=name)]) for name in names
+    } or None
 
 
 def _positions(graph: "nx.Graph[Any]") -> NDArray[np.float64] | None:

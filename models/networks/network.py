@@ -30,11 +30,10 @@ from scipy.sparse.csgraph import breadth_first_order, connected_components
 from ...core.errors import InputError
 from ...core.printing import escape_unprintable_text
 from ..spreadsheets.column_use import ColumnUse
-from ..spreadsheets.flags import Flag
 from . import conversions, standstill
 from .graph_data import GraphData
 from .merging import extremes, merged_links, simple_links
-from .phrases import arcs_as_edges, count, reason_against
+from .phrases import MATRIX_WEIGHTS, arcs_as_edges, count, reason_against
 from .room import MAX_EDGES, MAX_NODES, require_room
 from .threads import in_threads
 
@@ -92,6 +91,8 @@ class Network:
         Whether the network comes from a symmetric matrix that was read as undirected.
     column_use : ColumnUse
         Which columns of its file the links come from, and which other data the reader has skipped.
+    has_ids : bool
+        Whether the network comes from a DataFrame of edges. Its numbers are then the user's ids, even from 0 to n-1.
 
     See Also
     --------
@@ -116,6 +117,7 @@ class Network:
     has_zero_entries: bool = field(default=False, repr=False)
     has_symmetric_source: bool = field(default=False, repr=False)
     column_use: ColumnUse = field(default=ColumnUse(), repr=False)
+    has_ids: bool = field(default=False, repr=False)
 
     @classmethod
     def from_edges(
@@ -330,8 +332,7 @@ class Network:
         for name, values in columns.items():
             for attributes_of_node, value in zip(node_attributes, values, strict=True):
                 if value is not None:
-                    # `Flag` is a subclass of `str`, which networkx cannot write to a file.
-                    attributes_of_node[name] = str(value) if isinstance(value, Flag) else value
+                    attributes_of_node[name] = value
         return node_attributes
 
     @property
@@ -502,6 +503,11 @@ class Network:
             graph_data=None if self.graph_data is None else self.graph_data.reversed,
             initial=None if self.initial is None else self.initial.reversed,
         )
+
+    @property
+    def is_from_matrix(self) -> bool:
+        """Whether a file or a DataFrame had the network as a matrix with zeros or weights."""
+        return self.has_zero_entries or MATRIX_WEIGHTS in self.notes
 
     @cached_property
     def is_mutual(self) -> bool:

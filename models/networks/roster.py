@@ -12,7 +12,7 @@ import numpy as np
 
 from ..spreadsheets import Spreadsheet
 from ..spreadsheets.decimals import is_missing, with_points
-from ..spreadsheets.flags import mark_flags
+from ..spreadsheets.flags import convert_flags
 from .network import Network
 from .phrases import count
 
@@ -56,14 +56,14 @@ class Roster(Network):
         return alike[0] if len(alike) == 1 else None
 
     def values(self, column: str) -> tuple[float | str | None, ...]:
-        """Return the entries of a column, as numbers or flags where possible. A missing entry is None.
+        """Return the entries of a column, as numbers or Booleans where possible. A missing entry is None.
 
         >>> Roster.of("survey.csv", {"income": ["1.250", "980,5", "NA", "secret"]}).values("income")
         (1250.0, 980.5, None, 'secret')
         """
         if column not in self._values:
             entries = with_points(entry or "" for entry in self.columns[column])
-            self._values[column] = mark_flags([_value(entry) for entry in entries])
+            self._values[column] = convert_flags([_value(entry) for entry in entries])
         return self._values[column]
 
     @cached_property

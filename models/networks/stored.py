@@ -15,14 +15,14 @@ from dataclasses import replace
 from functools import lru_cache
 from io import BytesIO
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, Self
 from zipfile import BadZipFile
 
 import numpy as np
 from scipy.sparse import save_npz
 
 from .. import files
-from ..spreadsheets.flags import Flag, mark_flags
+from ..spreadsheets.flags import convert_flags
 from .formats.matrix import matrix_in
 from .network import Network
 from .roster import Roster
@@ -44,6 +44,21 @@ _folders: list[Path] = []  # the folders that `find` searches, the latest first
 _kept: dict[str, Network] = {}  # the networks without files, by their digests, the oldest first
 _MAX_REMEMBERED: Final = 100
 _GIVEN_LABEL: Final = re.compile(r"\bgiven\(.*?#([0-9a-f]{8})", re.DOTALL)
+
+
+class _TextFlags(tuple[Any, ...]):
+    """Booleans that version 0.14.0 stored as `texts`. Its manifests have a checksum of the `repr` of these texts."""
+
+    texts: tuple[str | None, ...]
+
+    @classmethod
+    def of(cls, texts: tuple[str | None, ...]) -> Self:
+        flags = cls(convert_flags(texts))
+        flags.texts = texts
+        return flags
+
+    def __repr__(self) -> str:
+        return repr(self.texts)
 
 
 def serialise_networks(networks: Iterable[Network]) -> dict[str, bytes]:
@@ -147,12 +162,12 @@ def _serialise_network(network: Network) -> bytes:
         "mean_weights": mean_weights,
         "has_zero_entries": network.has_zero_entries,
     }
+    if network.has_ids:
+        details["has_ids"] = True
     attributes = network.attributes or {}
-    # A `Flag` is a string "true" or "false" that acts as a truth value. JSON turns it into a plain string, so the
-    # details list the columns that have flags.
-    flag_columns = [name for name, column in attributes.items() if Flag in map(type, column)]
-    if flag_columns:
-        details["flags"] = flag_columns
+    texts = {name: column.texts for name, column in attributes.items() if isinstance(column, _TextFlags)}
+    if texts:
+        details |= {"attributes": {**attributes, **texts}, "flags": [*texts]}
 
     stream = BytesIO()
     # Let scipy write its own format, and then add the details as one more array, so that scipy can still read the file.
@@ -180,7 +195,7 @@ def _read(file: Path, name: str) -> Network | None:
             details = json.loads(arrays[_DETAILS].tobytes())
         attributes = {key: tuple(values) for key, values in (details["attributes"] or {}).items()}
         for column in details.get("flags", ()):
-            attributes[column] = mark_flags(attributes[column])
+            attributes[column] = _TextFlags.of(attributes[column])
         # The labels and the positions stay None if the network has none.
         labels = details["labels"] and tuple(details["labels"])
         positions = details["positions"] and np.array(details["positions"], dtype=np.float64)
@@ -202,6 +217,7 @@ def _read(file: Path, name: str) -> Network | None:
         return None
 
     network = replace(network, labels=labels, notes=(), attributes=attributes or None, positions=positions)
+    network = replace(network, has_ids=bool(details.get("has_ids")))
     # The name of the file must be the digest of its network. If they differ and there are no links, the file may hold
     # a `Roster`, which is a table of parties. Its digest is different, because it also covers the attributes.
     if file.stem != network.digest and not network.m:

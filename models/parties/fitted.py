@@ -28,10 +28,15 @@ class FittedScenario(PartyScenario):
         """Whether the network has kept its size, and the parameter `fitted` follows it."""
         return self.fitted in self._defaults
 
+    @property
+    def _can_fit_default(self) -> bool:
+        """Whether neither the user nor a class of the user has chosen the parameter `fitted`."""
+        has_own_default = not is_of_accord(type(self)) and self.fitted in read_annotations(type(self))
+        return not has_own_default and self.fitted not in self.model_fields_set
+
     def _size_network(self) -> None:
         super()._size_network()
-        has_own_default = not is_of_accord(type(self)) and self.fitted in read_annotations(type(self))
-        if has_own_default or self.fitted in self.model_fields_set:
+        if not self._can_fit_default:
             return
         nodes = int(count_nodes_and_edges(self.network)[0])
         if nodes >= 2 and nodes != self._needed_nodes():

@@ -1,19 +1,23 @@
 """Decide whether parties with the ids 0 to n-1 get the nodes with these ids.
 
 A `Network` stores no names if its nodes are called 0 to n-1 in this order, so only its source shows what these numbers
-mean. In a file of edges, they are the user's ids. In a matrix or a Python graph, they may only count the nodes, and
-generators give similar numbers to neighbours. Seats by id would then put buyers beside buyers.
+mean. In a file or a DataFrame of edges, they are the user's ids. In a matrix or a Python graph, they may only count the
+nodes, and generators give similar numbers to neighbours. Seats by id would then put buyers beside buyers, so the user
+must say what they mean.
 """
 
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import lru_cache
+from typing import Any
 
+from pydantic import Field
+
+from ...core.errors import InputError
 from ...core.parameters import is_of_accord
 from ..networks.built import Same, build
 from ..networks.names import spelled_like
 from ..networks.network import Network
-from ..networks.phrases import MATRIX_WEIGHTS
 from ..networks.routes import is_complete
 from ..networks.topologies import Topology, find_innermost_topology
 from ..networks.topologies._function import FromFunction
@@ -22,42 +26,56 @@ from ..networks.topologies.given import Given
 from ..networks.topologies.shuffled import Shuffled
 from ..seeds import UNUSED
 
-__all__ = ["describe_ignored_ids", "is_users_network", "name_nodes_by_id"]
+__all__ = [
+    "are_numbered_alike",
+    "check_meaning_of_numbers",
+    "declare_node_ids_field",
+    "is_users_network",
+    "name_nodes_by_id",
+]
 
 
-def name_nodes_by_id(network: Network, topology: Topology | None, names: Sequence[str]) -> Network:
-    """Return the network with its ids as names, if they come from a file of edges and are the parties' `names` too.
+def declare_node_ids_field() -> Any:
+    """Return the field `node_ids`."""
+    return Field(
+        None,
+        title="Node numbers are ids",
+        description="whether the numbers 0 to n-1 of a matrix or a Python network are the ids of the parties, as they "
+        "always are in a file of edges; none: they are in a DataFrame of edges, and otherwise you must choose if the "
+        "parties have the same ids",
+    )
 
-    Any other network is returned unchanged. `topology` is the parameter from which the network was built.
+
+def name_nodes_by_id(
+    network: Network, topology: Topology | None, names: Sequence[str], node_ids: bool | None
+) -> Network:
+    """Return the network with its numbers as names if they are the ids of the parties, and otherwise unchanged.
+
+    `topology` is the parameter from which the network was built, and `names` are those of the parties.
     """
-    if topology is not None and _could_ids_decide(network, topology, names) and _is_file_of_edges(topology):
+    if topology is None or not names or network.labels is not None:
+        return network
+    if node_ids or (_could_ids_decide(network, topology, names) and _has_ids(topology, node_ids)):
         return replace(network, labels=tuple(network.node_labels))
     return network
 
 
-def describe_ignored_ids(
-    network: Network, topology: Topology, names: Sequence[str], *, has_random_seats: bool, accepts_table: bool
-) -> list[str]:
-    """Return a warning if the parties and the user's nodes have the same ids, but the seats do not follow them.
-
-    `accepts_table` says whether a table of the ids as `parties` would seat the parties by id.
-    """
-    if not _could_ids_decide(network, topology, names) or _is_file_of_edges(topology):
-        return []
+def check_meaning_of_numbers(
+    network: Network, topology: Topology, names: Sequence[str], *, has_random_seats: bool
+) -> None:
+    """Raise InputError if the numbers of the user's nodes may or may not be the parties' ids, and the seats differ."""
+    if isinstance(topology, Shuffled) or not _could_ids_decide(network, topology, names):
+        return
     are_in_order = spelled_like(names, network.node_labels) == list(network.node_labels)
-    if are_in_order and not has_random_seats:
-        return []
+    if _has_ids(topology, None) or (are_in_order and not has_random_seats):
+        return
 
-    seats = "random nodes" if has_random_seats else "the nodes in the order in which they are listed"
-    fix = "give the network as a file of edges, or use ids from 1 for both parties and nodes"
-    if accepts_table:
-        fix = (
-            f'either add a table of the ids such as parties=pd.DataFrame({{"id": range({network.n})}}), {fix}'
-        )
-    return [
-        f"the parties get {seats}, because the ids 0 to {network.n - 1} of a matrix or a Python network may only "
-        f"count its nodes; to seat each party at the node with its id, {fix}"
-    ]
+    other_seats = "at random" if has_random_seats else "in the order in which they are listed"
+    raise InputError(
+        f"the parties and the nodes of network={topology} are both numbered 0 to {network.n - 1}, but a graph or a "
+        "matrix may only count its nodes; if these numbers are ids, add node_ids=True; if not, add node_ids=False to "
+        f"seat the parties {other_seats}, or use a shuffled network"
+    )
 
 
 def is_users_network(topology: Topology | None) -> bool:
@@ -68,11 +86,16 @@ def is_users_network(topology: Topology | None) -> bool:
     return isinstance(source, File | Given | FromFunction) or not is_of_accord(type(source))
 
 
-def _could_ids_decide(network: Network, topology: Topology, names: Sequence[str]) -> bool:
-    """Return whether the parties have the ids of nodes without names, and it matters who gets which node."""
+def are_numbered_alike(network: Network, names: Sequence[str]) -> bool:
+    """Return whether the nodes have no names, and the parties with these names have the ids 0 to n-1."""
     if network.labels is not None or len(names) != network.n:
         return False
-    if set(spelled_like(names, network.node_labels)) != set(network.node_labels):
+    return set(spelled_like(names, network.node_labels)) == set(network.node_labels)
+
+
+def _could_ids_decide(network: Network, topology: Topology, names: Sequence[str]) -> bool:
+    """Return whether the parties have the ids of nodes without names, and it matters who gets which node."""
+    if not are_numbered_alike(network, names):
         return False
     if network.attributes:
         return True
@@ -80,8 +103,11 @@ def _could_ids_decide(network: Network, topology: Topology, names: Sequence[str]
     return not are_links_alike and not isinstance(topology, Shuffled)
 
 
-def _is_file_of_edges(topology: Topology) -> bool:
+def _has_ids(topology: Topology, node_ids: bool | None) -> bool:
+    """Return whether the source is a file of edges, or a DataFrame of edges whose ids the user has not denied."""
     source = find_innermost_topology(topology)
+    if isinstance(source, Given):
+        return source.network.has_ids and node_ids is None
     return isinstance(source, File) and not _was_read_as_matrix(Same(source))
 
 
@@ -90,4 +116,4 @@ def _was_read_as_matrix(file: Same) -> bool:
     """Return whether the network of a file came from a matrix with zeros or weights."""
     unchanged = file.part.but(connected="any", reverse=False, undirected=None)
     network: Network = build(unchanged, UNUSED)
-    return network.has_zero_entries or MATRIX_WEIGHTS in network.notes
+    return network.is_from_matrix

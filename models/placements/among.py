@@ -82,9 +82,14 @@ class Among(Placement):
         return nodes
 
     def _find_nodes_with_value(self, entries: Sequence[object]) -> NDArray[np.intp]:
-        # a file can hold a number or a truth value as a string
-        nodes = np.flatnonzero([entry == self.value or str(entry) == str(self.value) for entry in entries])
+        nodes = np.flatnonzero([self._matches_entry(entry) for entry in entries])
         if not len(nodes):
             known = dict.fromkeys(str(entry) for entry in entries if entry is not None)
             raise UnknownNameError(f"value in placement={self}:", str(self.value), known)
         return nodes
+
+    def _matches_entry(self, entry: object) -> bool:
+        """Return whether an entry is the value. Either of them can be a number or a truth value in a string."""
+        if isinstance(entry, bool) and isinstance(self.value, str):
+            return str(entry).lower() == self.value.lower()
+        return entry == self.value or str(entry) == str(self.value)

@@ -1,53 +1,25 @@
 """Flags: the entries of a column that has only true and false."""
 
 from collections.abc import Sequence
-from numbers import Real
-from typing import Any, TypeVar
+from typing import TypeVar
 
 import numpy as np
 
-__all__ = ["Flag", "list_other_answers", "mark_flags"]
+__all__ = ["convert_flags", "list_other_answers"]
 
 _Entry = TypeVar("_Entry")
 
 
-class Flag(str):
-    """The string "true" or "false", in any capitals, which acts as its truth value in conditions, comparisons and sums.
+def convert_flags(column: Sequence[_Entry]) -> tuple[_Entry | bool, ...]:
+    """Return the entries of a column, as Booleans if all are true or false. A missing entry is None, and stays so.
 
-    It can have only one hash, so sets and dicts treat it as a string.
-
-    >>> flag = Flag("FALSE")
-    >>> bool(flag), flag == False, flag == "FALSE"
-    (False, True, True)
+    >>> convert_flags(["TRUE", None, "false"]), convert_flags(["true", "maybe"])
+    ((True, None, False), ('true', 'maybe'))
     """
-
-    __slots__ = ()
-
-    def __bool__(self) -> bool:
-        return self.lower() == "true"
-
-    def __eq__(self, other: object) -> bool:
-        if isinstance(other, Flag):
-            return bool(self) == bool(other)
-        if isinstance(other, Real | np.bool_):
-            return bool(other == bool(self))
-        return super().__eq__(other)
-
-    def __ne__(self, other: object) -> bool:
-        return object.__ne__(self, other)  # unlike the method of `str`, it negates `__eq__`
-
-    def __radd__(self, other: Any) -> Any:
-        """Count as 1 or 0 after a number, as in `sum`. After a string, a flag is text."""
-        return other + bool(self) if isinstance(other, Real) else NotImplemented
-
-    __hash__ = str.__hash__
-
-
-def mark_flags(column: Sequence[_Entry]) -> tuple[_Entry | Flag, ...]:
-    """Return the entries of a column, as flags if all are true or false. A missing entry is None, and stays so."""
-    if not all(_is_truth_word(entry) for entry in column if entry is not None):
+    answers = (entry for entry in column if entry is not None)
+    if not all(isinstance(answer, bool | np.bool_) or _is_truth_word(answer) for answer in answers):
         return tuple(column)
-    return tuple(entry if entry is None else Flag(entry) for entry in column)
+    return tuple(entry if entry is None else str(entry).lower() == "true" for entry in column)
 
 
 def list_other_answers(column: Sequence[_Entry | None]) -> list[_Entry]:
@@ -68,3 +40,15 @@ def list_other_answers(column: Sequence[_Entry | None]) -> list[_Entry]:
 
 def _is_truth_word(entry: object) -> bool:
     return isinstance(entry, str) and entry.lower() in ("true", "false")
+
+
+class Flag(str):
+    """The class of flags in the pickles of version 0.14.0. They load as Booleans."""
+
+    __slots__ = ()
+
+    def __new__(cls, text: str) -> bool:  # type: ignore[misc]
+        return text.lower() == "true"
+
+    def __bool__(self) -> bool:  # the protocols 0 and 1 of pickle bypass `__new__`
+        return self.lower() == "true"

@@ -24,6 +24,7 @@ class _Example(NamedTuple):
     nodes: int
     links: int
     digest: str
+    attributes: tuple[str, ...] = ()
 
 
 def is_function(choice: Any) -> bool:
@@ -43,6 +44,11 @@ class FromFunction(RandomTopology):
         """Numbers of nodes and links of one example; None if the examples differ in their nodes."""
         first, *others = self._examples
         return (first.nodes, first.links) if all(other.nodes == first.nodes for other in others) else None
+
+    @property
+    def attribute_names(self) -> tuple[str, ...]:
+        """The attributes of the nodes in one example."""
+        return self._examples[0].attributes
 
     @property
     def room(self) -> None:
@@ -88,7 +94,10 @@ class FromFunction(RandomTopology):
 
     def _draw_examples(self) -> list[_Example]:
         networks = map(self._call_function, range(_EXAMPLES))
-        return [_Example(network.n, network.m, network.digest) for network in networks]
+        return [
+            _Example(network.n, network.m, network.digest, (*(network.attributes or ()),))
+            for network in networks
+        ]
 
     def canonical(self) -> dict[str, Any]:
         """Return the digests of some graphs in the place of the function."""

@@ -120,7 +120,7 @@ def _apply_directedness(network: Network, directed: bool | None) -> Network:
         # The graph of networkx lacks the mean weights of merged links. So convert a copy that has them as its weights.
         mean_weights = _convert_to_network(network.with_lengths_as_weights(), directed).lengths
         converted = replace(converted, mean_weights=mean_weights)
-    return replace(converted, has_zero_entries=network.has_zero_entries)
+    return replace(converted, has_zero_entries=network.has_zero_entries, has_ids=network.has_ids)
 
 
 def _is_data_frame(value: Any) -> bool:
