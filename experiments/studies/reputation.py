@@ -32,7 +32,7 @@ def _market(sellers: int = 20, periods: int = 50, buyers: int = 20) -> dict[str,
     network.name = f"complete-{len(network)}"
     nx.set_node_attributes(network, dict(enumerate(["buyer"] * buyers + ["seller"] * sellers)), "role")
     valuation = f"uniform(buyers={buyers}, sellers={sellers}, low=0.75, high=3.25, redraw=true)"
-    return {"valuation": valuation, "network": network, "roles": "role", "periods": periods, **_COMMON}
+    return {"valuation": valuation, "network": network, "periods": periods, **_COMMON}
 
 
 def _ranked_market() -> dict[str, Any]:
@@ -41,7 +41,7 @@ def _ranked_market() -> dict[str, Any]:
     network.name = "ranked-40"
     path = str(Path(__file__).with_name("_reputation_values.csv"))
     valuation = f"file(path={written(path)}, low=0.75, high=3.25)"
-    return {**_market(), "valuation": valuation, "network": network, "roles": None}
+    return {**_market(), "valuation": valuation, "network": network}
 
 
 def _points_to_columns(points: list[dict[str, Any]]) -> dict[str, Any]:

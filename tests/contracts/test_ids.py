@@ -238,8 +238,8 @@ def write_parties(model, ids, rows=SHUFFLED):
     return {"valuation": write_file(f"traders-{ids[0]}.csv", traders.to_csv(index=False))}
 
 
-def build_model(model, ids, network, rows=SHUFFLED):
-    return getattr(models, model)(network=network, **write_parties(model, ids, rows), rng=1)
+def build_model(model, ids, network, rows=SHUFFLED, **settings):
+    return getattr(models, model)(network=network, **write_parties(model, ids, rows), **settings, rng=1)
 
 
 def list_people_by_node(model, ids):
@@ -276,16 +276,66 @@ def test_an_edge_list_with_the_shape_of_a_matrix_has_ids():
 
 
 @pytest.mark.parametrize("model", SEATED_MODELS)
-@pytest.mark.parametrize("form", ["graph", "edge list", "function", "matrix file"])
-def test_nodes_that_may_only_be_counted_keep_their_seats_and_get_a_warning(model, form):
+@pytest.mark.parametrize("form", ["graph", "edge list", "function", "matrix file", "matrix", "matrix frame"])
+def test_the_user_must_say_whether_nodes_that_may_only_be_counted_have_ids(model, form):
     graph = nx.wheel_graph(6)
-    np.savetxt("matrix.csv", nx.to_numpy_array(graph), fmt="%d", delimiter=",")
-    forms = {"graph": graph, "edge list": list(graph.edges), "function": lambda seed: graph}
-    network = forms.get(form, "matrix.csv")
-    with pytest.warns(SettingWarning, match="a file of edges, or use ids from 1"):
-        from_zero = build_model(model, IDS["from-0"], network)
+    matrix = nx.to_numpy_array(graph)
+    np.savetxt("matrix.csv", matrix, fmt="%d", delimiter=",")
+    network = {
+        "graph": graph,
+        "edge list": list(graph.edges),
+        "function": lambda seed: graph,
+        "matrix file": "matrix.csv",
+        "matrix": matrix,
+        "matrix frame": pd.DataFrame(matrix),
+    }[form]
+    ids = IDS["from-0"]
+    with pytest.raises(InputError, match="if these numbers are ids, add node_ids=True"):
+        build_model(model, ids, network)
+
+    by_id = build_model(model, ids, network, node_ids=True)
+    assert list_linked_people(by_id, ids) == set(map(frozenset, graph.edges))
+    counted = build_model(model, ids, network, node_ids=False)
+    with_letters = build_model(model, IDS["letters"], network)
+    assert list_people_by_node(counted, ids) == list_people_by_node(with_letters, IDS["letters"])
+
+
+@pytest.mark.parametrize("model", SEATED_MODELS)
+def test_the_ids_in_a_frame_of_edges_match_as_in_a_file(model):
+    ids = IDS["from-0"]
+    from_frame = build_model(model, ids, pd.DataFrame(LINKS, columns=["source", "target"]))
+    assert list_linked_people(from_frame, ids) == set(map(frozenset, LINKS))
+    assert from_frame.network == build_model(model, ids, write_links(ids)).network
+
+
+@pytest.mark.parametrize("model", SEATED_MODELS)
+def test_a_shuffled_network_needs_no_answer(model):
+    graph = nx.wheel_graph(6)
+    nx.set_node_attributes(graph, "north", "region")
+    network = {"name": "shuffled", "of": graph}
+    from_zero = build_model(model, IDS["from-0"], network)
     with_letters = build_model(model, IDS["letters"], network)
     assert list_people_by_node(from_zero, IDS["from-0"]) == list_people_by_node(with_letters, IDS["letters"])
+
+
+def test_counted_nodes_restore_a_market_of_0_14_0():
+    traders = pd.DataFrame(
+        {"trader": range(6), "side": ["buyer"] * 3 + ["seller"] * 3, "value": [9, 8, 7, 1, 2, 3]}
+    )
+    links = pd.DataFrame([(0, 3), (1, 4), (2, 5), (0, 4), (1, 5)], columns=["source", "target"])
+    settings = {
+        "valuation": traders,
+        "trader": "truthful",
+        "institution": "call-auction(price_rule=competitive)",
+    }
+    market = models.Market(**settings, network=links, node_ids=False, rng=3).run()
+    assert market.network.labels == ("0", "1", "4", "2", "3", "5")
+    assert market.outcome()["efficiency"] == pytest.approx(13 / 18)
+
+
+def test_nodes_that_are_declared_as_ids_must_match_the_parties():
+    with pytest.raises(InputError, match="6 only in valuation, 0 only in network"):
+        build_model("Market", IDS["from-1"], nx.wheel_graph(6), node_ids=True)
 
 
 @pytest.mark.parametrize("model", SEATED_MODELS)
@@ -306,35 +356,18 @@ def test_parties_in_the_order_of_their_ids_need_no_warning(model):
 
 
 @pytest.mark.parametrize("model", SEATED_MODELS)
-def test_the_first_advice_seats_the_parties_by_id(model):
+def test_a_table_of_the_ids_seats_the_parties_by_id(model):
     ids = IDS["from-0"]
-    settings = {"network": pd.DataFrame(LINKS, columns=["source", "target"]), **write_parties(model, ids)}
-    with pytest.warns(SettingWarning) as caught:
-        getattr(models, model)(**settings, rng=1)
-    assert 'its id, either add a table of the ids such as parties=pd.DataFrame({"id": range(6)}),' in str(
-        caught[0].message
-    )
-
-    seated = getattr(models, model)(**settings, parties=pd.DataFrame({"id": range(6)}), rng=1)
+    seated = build_model(model, ids, LINKS, parties=pd.DataFrame({"id": range(6)}))
     assert list_linked_people(seated, ids) == set(map(frozenset, LINKS))
 
 
-def test_a_market_with_roles_gets_no_advice_that_it_would_refuse():
-    graph = nx.wheel_graph(6)
-    nx.set_node_attributes(graph, dict(enumerate(SIDES)), "side")
-    with pytest.warns(SettingWarning, match="its id, give the network as a file of edges"):
-        models.Market(network=graph, roles="side", **write_parties("Market", IDS["from-0"]), rng=1)
-
-
-def test_a_sweep_warns_once_of_ids_from_zero_even_if_a_network_has_two_sides():
-    networks = [
-        pd.DataFrame(links, columns=["source", "target"]) for links in (LINKS, list(nx.path_graph(6).edges))
-    ]
-    with pytest.warns(SettingWarning, match="parties=") as caught:
+def test_a_sweep_asks_about_ids_from_zero_before_it_writes_anything():
+    with pytest.raises(InputError, match="node_ids=True"):
         accord.sweep(
-            "market", network=networks, **write_parties("Market", IDS["from-0"]), periods=1, replicates=2
+            "market", network=nx.path_graph(6), **write_parties("Market", IDS["from-0"]), out="results"
         )
-    assert len(caught) == 1
+    assert not Path("results").exists()
 
 
 def test_the_advice_on_random_sides_suits_named_traders():
@@ -343,12 +376,14 @@ def test_the_advice_on_random_sides_suits_named_traders():
 
 
 @with_all_ids
-def test_negotiators_keep_the_attributes_of_their_nodes(ids):
+@pytest.mark.parametrize("is_file", [True, False])
+def test_negotiators_keep_the_attributes_of_their_nodes(ids, is_file):
     graph = nx.complete_graph(ids)
     nx.set_node_attributes(graph, {node: node == ids[2] for node in ids}, "lies")
     nx.write_graphml(graph, "table.graphml")
     traitors = {"traitors": 1, "conduct": "breach", "placement": "attribute(name=lies)"}
-    model = models.Negotiation(network="table.graphml", **write_parties("Treaty", ids), **traitors, rng=1)
+    network = "table.graphml" if is_file else graph
+    model = models.Negotiation(network=network, **write_parties("Treaty", ids), **traitors, rng=1)
     assert [model.network.labels[node] for node in model.traitors] == [str(ids[2])]
 
 
@@ -363,6 +398,10 @@ def build_study(name):
     counts = pd.Series(COUNTS).rename_axis("id").iloc[SHUFFLED]
     studies = {
         "seats": ("market", {"network": write_links(ids), **write_parties("Market", ids), "periods": 1}),
+        "frame": (
+            "market",
+            {"network": pd.DataFrame(LINKS, columns=["source", "target"]), **write_parties("Market", ids)},
+        ),
         "opinions": (
             "averaging",
             {"network": graph, "initial": [shares], "rule": "deffuant", "rule.epsilon": [shares]},
@@ -372,7 +411,7 @@ def build_study(name):
     return studies[name]
 
 
-@pytest.mark.parametrize("name", ["seats", "opinions", "capacity"])
+@pytest.mark.parametrize("name", ["seats", "frame", "opinions", "capacity"])
 @pytest.mark.parametrize("workers", [1, pytest.param(2, marks=pytest.mark.heavy)])
 def test_followed_labels_survive_replay_resume_and_workers(name, workers):
     model, factors = build_study(name)

@@ -79,15 +79,13 @@ def test_roles_keep_the_sides_of_a_table_of_buyers_and_sellers(tmp_path: Path) -
     links = tmp_path / "links.csv"
     links.write_text("buyer,seller\nshop,farm\ninn,farm\ninn,mill\n")
     factors = {"domain": "trade", "network": str(links)}
-    with pytest.warns(SettingWarning, match=r'two sides.*roles="attribute\(name=role\)"'):
+    with pytest.warns(SettingWarning, match=r'two sides.*use parties="roles.csv"'):
         accord.sweep("negotiation", factors)
     assert not accord.sweep("negotiation", factors, roles=None).cautions
 
     roles = {"shop": "buyer", "inn": "buyer", "farm": "seller", "mill": "seller"}
     table = pd.DataFrame(roles.items(), columns=["name", "role"])
-    fixed = accord.sweep(
-        "negotiation", factors, parties=table, roles="attribute(name=role)", record=["parties"]
-    )
+    fixed = accord.sweep("negotiation", factors, parties=table, record=["parties"])
     assert fixed.parties["side"].tolist() == [roles[name] for name in fixed.parties["label"]]
 
 
