@@ -16,7 +16,13 @@ from accord.models import models
 from accord.models.records import Record
 
 TRADERS = nx.complete_graph(22)
-nx.set_node_attributes(TRADERS, {node: "buyer" if node % 2 else "seller" for node in TRADERS}, "role")
+nx.set_node_attributes(TRADERS, {node: "buyer" if node % 2 else "seller" for node in TRADERS}, "side")
+NUMBERED_TRADERS = {
+    "valuation": pd.DataFrame(
+        {"trader": [3, 0, 1, 2], "side": ["buyer", "seller"] * 2, "value": [9, 1, 8, 2]}
+    ),
+    "network": pd.DataFrame([(0, 1), (1, 2), (2, 3)], columns=["source", "target"]),
+}
 
 # settings in which a parameter matters, if the usual ones are not enough: the other parameters, and its value
 SPECIAL: dict[tuple[str, str], tuple[dict[str, Any], Any]] = {
@@ -55,7 +61,8 @@ SPECIAL: dict[tuple[str, str], tuple[dict[str, Any], Any]] = {
     ("market", "sellers"): ({}, "truthful"),  # gjerstad-dickhaut would need a compiled loop of its own
     ("market", "traders"): ({}, "{'buyer 1': truthful}"),
     ("market", "network"): ({}, "ring(n=22)"),
-    ("market", "roles"): ({"network": TRADERS}, "role"),
+    ("market", "node_ids"): (NUMBERED_TRADERS, False),
+    ("market", "roles"): ({"network": TRADERS}, "side"),
     ("negotiation", "capacity"): ({"network": "star(n=3)", "deadline": 10}, 1),
     ("negotiation", "rival_offers"): ({"network": "star(n=3)", "deadline": 10, "capacity": 1}, "told"),
     ("negotiation", "discounting"): ({"domain": "random(reservation=0.5, discount=0.8)"}, "deals"),
@@ -77,6 +84,8 @@ SPECIAL: dict[tuple[str, str], tuple[dict[str, Any], Any]] = {
     ("servers", "allow_below_bound"): ({"allow_below_bound": False, "traitors": 2, "f": 1}, True),
     ("servers", "client_conduct"): ({"liars": 1, "clients": 3}, "crash"),
     ("settlement", "network"): ({}, "ring(n=22)"),
+    ("settlement", "node_ids"): (NUMBERED_TRADERS, False),
+    ("settlement", "roles"): ({"network": TRADERS}, "side"),
     ("settlement", "ranked"): (
         {"valuation": "uniform", "traitors": 1, "placement": "given(nodes=['seller 1'])"},
         True,
@@ -110,6 +119,7 @@ SPECIAL |= {
 }
 
 UNUSED = {("settlement", "weights")}  # from earlier versions; accord accepts them with a warning
+NEED_FILES = {("dispatch", "node_ids"), ("treaty", "node_ids")}  # `test_ids.py` shows their effects
 
 
 def other_values(field: Any) -> Iterator[Any]:
@@ -164,7 +174,7 @@ def as_text(values: Any) -> Any:
         (name, each)
         for name in models
         for each in models[name].Scenario.model_fields
-        if (name, each) not in UNUSED
+        if (name, each) not in UNUSED | NEED_FILES
     ],
 )
 @pytest.mark.filterwarnings(
