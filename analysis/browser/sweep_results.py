@@ -9,7 +9,12 @@ from ...models.mesa_model.model import MesaModel
 from ...models.society.class_gains import list_class_gains, list_leading_class_gains
 from ..runs.headlines import find_declared_lead, find_varying_reporter
 from ..runs.quantities import quantities
-from ..runs.traitor_effects import add_honest_means, list_effect_columns, replace_gains_by_changes
+from ..runs.traitor_effects import (
+    add_honest_means,
+    drop_misleading_gains,
+    list_effect_columns,
+    replace_gains_by_changes,
+)
 
 __all__ = ["NUMBER_TYPES", "list_final_results", "prefer_traitor_effects", "results_of"]
 
@@ -78,7 +83,7 @@ def prefer_traitor_effects(results: list[str], runs: pd.DataFrame) -> list[str]:
     # The change of a gain is its difference from the runs without traitors. The honest mean of a reporter of agents
     # is its mean over the honest agents only.
     with_changes = replace_gains_by_changes(results, runs)
-    preferred = add_honest_means(with_changes, runs)
+    preferred = add_honest_means(drop_misleading_gains(with_changes, runs), runs)
     return list(dict.fromkeys([*preferred, *results]))
 
 

@@ -10,6 +10,7 @@ from ..runs.frames import number_groups, require_rows_and_columns, select_finish
 from ..runs.spelling import spell_out_objects
 from ..statistics.summary_tables import name_row
 from ..styles.style import BLACK, BLUE, GREY, VERMILION, font_size
+from ..subjects.certainty import UNDECIDED
 from ..subjects.incentives import average_over_liars, equilibria, estimate, has_roles, pairs_of, settings_of
 from . import Overview, figure
 
@@ -56,7 +57,8 @@ def incentives(runs: DataFrame, *, ax: Axes) -> None:
     The curve is the expected gain if each other party lies with this probability. The share of liars moves towards a
     stable share, and away from a tipping point. Welfare is the gain of all parties, as a share of their gain without
     liars. The curve needs placement=random and all numbers of traitors, from none to all. If parties have roles, the
-    curve is their mean, and no shares are marked; `accord.incentives` finds the shares by role.
+    curve is their mean, and no shares are marked; `accord.incentives` finds the shares by role. Shares that could be
+    noise are not marked either.
     """
     is_bluff = (
         "conduct" in runs.columns and runs["conduct"].astype(str).str.fullmatch(r"bluff(\([^()]*\))?").all()
@@ -77,17 +79,29 @@ def incentives(runs: DataFrame, *, ax: Axes) -> None:
             shares, curve.clip(min=0), facecolor=VERMILION, alpha=0.3, label=f"{lying.capitalize()} pays"
         )
         ax.fill_between(shares, curve.clip(max=0), facecolor=BLUE, alpha=0.3, label="Honesty pays")
-    for point in (point for point in points if point["kind"] != "no effect" and not has_roles(runs)):
+    for point in (
+        point for point in points if point["kind"] not in ("no effect", UNDECIDED) and not has_roles(runs)
+    ):
         share, is_stable = point["share"], point["kind"] == "stable"
         face, label = (BLACK, "Stable share") if is_stable else ("white", "Tipping point")
         ax.plot(share, 0, "o", color=BLACK, markerfacecolor=face, markersize=6, label=label)
-        text = f"{100 * share:.0f} % {lie}" + ("?" if point["certainty"] < 0.95 else "")
+        text = f"{100 * share:.0f} % {lie}"
         if is_stable and point["welfare"] >= 0:
             text += f"\nwelfare {100 * point['welfare']:.0f} %"
         side = -1 if share > 0.5 else 1  # the text is where the curve leaves room
         shift = (2 * side, 13 * (side if is_stable else -side))
         note = ax.annotate(text, (share, 0), shift, textcoords="offset points", fontsize=font_size(7.5))
         note.set(ha="right" if side < 0 else "left", va="center")
+    if points and points[0]["kind"] == UNDECIDED and not has_roles(runs):
+        ax.text(
+            0.5,
+            0.98,
+            "Equilibria undecided",
+            transform=ax.transAxes,
+            ha="center",
+            va="top",
+            fontsize=font_size(7.5),
+        )
     ax.margins(y=0.2)
     ax.set_xlim(-0.05, 1.05)
     ax.xaxis.set_major_formatter(PercentFormatter(1, decimals=0))

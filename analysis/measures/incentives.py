@@ -45,19 +45,20 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
     the shares. The share of liars moves towards a stable share, and away from a tipping point.
 
     `welfare` is the gain of all parties there, as a share of their gain without liars; it is empty if parties are
-    replaced after a deal. `certainty` is the share of resamples with the same pattern of equilibria; below 95 %, it is
-    uncertain.
+    replaced after a deal. `certainty` is the share of resamples with the same pattern of equilibria. They are named
+    only if it is at least 95 % with five or more replicates, or if equal replicates show that the game is deterministic.
+    Otherwise, a single row says "undecided", and you need more replicates.
 
     Returns
     -------
     DataFrame
         The table has rows for each `conduct` and the other settings that vary. Their `kind` is "one more liar", with a
-        row for each number of `others`, or that of an equilibrium: "stable", "tipping point" or "no effect". `runs` and
-        `failed` count pairs of runs. `temptation` is a mean with an interval, and columns such as
-        "temptation_of_buyer" have it for each role. Equal values have no interval, and a column "temptation_note" says
-        where too few replicates differ for a reliable one. An equilibrium has the `share` of liars and the `welfare`
-        with intervals, the `certainty`, and the expected number of `others`. If parties have roles, there are no
-        equilibria, and a column "share_note" says so.
+        row for each number of `others`, or that of an equilibrium: "stable", "tipping point", "no effect" or
+        "undecided". `runs` and `failed` count pairs of runs. `temptation` is a mean with an interval, and columns such
+        as "temptation_of_buyer" have it for each role. Equal values have no interval, and a column "temptation_note"
+        says where too few replicates differ for a reliable one. An equilibrium has the `share` of liars and the
+        `welfare` with intervals, the `certainty`, and the expected number of `others`. If parties have roles, there are
+        no equilibria, and a column "share_note" says so.
     """
     pairs = pairs_of(runs, parties)
     by, rows = settings_of(pairs), []

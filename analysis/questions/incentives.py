@@ -63,8 +63,9 @@ class Incentives(ReturnsFrameCopies):
     that the liars of the curve favour each other.
 
     `equilibria` has the shares of liars if each party chooses between honesty and the best lie, with the columns of the
-    same measure. If parties have roles, it has a row for each `equilibrium` and `role`. `replies` has the best other
-    lie that a search found for each role in each stable equilibrium, with its `gain` there and a 95 % interval.
+    same measure. If parties have roles, it has a row for each `equilibrium` and `role`. If they could be noise, the
+    `kind` is "undecided". `replies` has the best other lie that a search found for each role in each stable
+    equilibrium, with its `gain` there and a 95 % interval.
     `setting_cautions` has the cautions about the settings, of which the search warned before its first run.
     """
 
@@ -146,7 +147,9 @@ def incentives(
         the levels of `conduct`, or failing that, among the menu's conducts with other parameters. A budget of 0 keeps
         the menu fixed.
     replicates
-        The number of replicates for each conduct of the search, each number of liars, and each profile of a menu.
+        The number of replicates for each conduct of the search, each number of liars, and each profile of a menu. An
+        equilibrium is undecided unless it recurs in 95 % of the resamples of five or more replicates, or the game is
+        deterministic.
     checks
         The number of fresh replicates that measure the best lie, each best response and each regret.
     seed, workers, out, overwrite, time_limit, progress

@@ -58,6 +58,7 @@ from .tally import count_undecided, describe_tally, marks_of, tally_of
 
 __all__ = ["ResponseError", "sensitivity"]
 
+_REPLICATES = 10
 _ROUNDING = 1e-12  # smaller relative differences between responses are rounding errors
 
 
@@ -73,7 +74,7 @@ def sensitivity(
     *,
     method: str = "sobol",
     samples: int | None = None,
-    replicates: int = 1,
+    replicates: int | None = None,
     seed: int = 0,
     workers: int = 1,
     out: Path | str | None = None,
@@ -104,8 +105,8 @@ def sensitivity(
         Number of samples, by default 512 for Sobol and PAWN, and 20 for Morris. For d parameters, Sobol needs d + 2
         points for each sample, Morris d + 1, and PAWN one. Equal points are run only once.
     replicates
-        Number of runs at each point. Replicate k uses the same random numbers at every point. A random model
-        needs about ten, and gets a warning with one.
+        Number of runs at each point. Replicate k uses the same random numbers at every point. The default is 10,
+        or 1 if language models or persons take part. A deterministic model needs only one.
     seed
         Seed of the samples and of the runs.
     workers, overwrite, time_limit
@@ -150,7 +151,8 @@ def sensitivity(
         return round_sample(model_class, {**first_values, **sampled_columns}, continuous_ranges)
 
     # A plan with a single point checks the other arguments before the ranges are sampled.
-    first_plan = Plan.of(model_class, build_design({}), replicates, seed, ())
+    most_replicates = _REPLICATES if replicates is None else replicates
+    first_plan = Plan.of(model_class, build_design({}), most_replicates, seed, ())
     _check_response(model_class, first_plan, response)
     _check_number_of_runs(estimator, len(varying), samples, first_plan.replicates)
 
@@ -161,7 +163,9 @@ def sensitivity(
     distinct_columns, point_numbers = _find_distinct_points(columns)
     record = needed_record([response])
     design = replace(build_design(distinct_columns), named=select_factors_with_named_levels(factors))
-    plan = build_plan(model_class, design, replicates, seed, record)
+    plan = build_plan(model_class, design, most_replicates, seed, record)
+    if replicates is None and plan.points.speakers:  # their answers cost money or time
+        plan = replace(plan, replicates=1)
     if out is None:
         out = Path("results") / file_name("-".join([get_public_name(model_class), method, *record]))
     result = run_plan(

@@ -23,11 +23,12 @@ from ...models.placements.random import Random
 from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ..labels import plural
+from ..runs.dependent_defaults import find_dependent_defaults, fingerprint_fault_thresholds
 from ..runs.object_texts import merge_object_texts
 from ..runs.points import Points, rebuild_points
 from ..runs.setting_columns import find_model_class
 from ..runs.stored_fields import read_field_values
-from .dependent_defaults import describe_dependent_defaults, fingerprint_fault_thresholds
+from .dependent_defaults import describe_dependent_defaults
 from .escaping import format_code
 
 __all__ = ["describe_assumptions", "does_f_follow_traitors"]
@@ -54,7 +55,7 @@ def describe_assumptions(runs: pd.DataFrame, *, brief: bool = False) -> list[str
     if not are_all_rebuilt and _list_declared_choices(model):
         sentences.append(_SOME_UNKNOWN if choices else _ALL_UNKNOWN)
     return sentences + describe_dependent_defaults(
-        points.scenarios, points.levels, points.unknown, model.reported_assumptions
+        find_dependent_defaults(model.reported_assumptions, points)
     )
 
 

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 import pandas as pd
 
+from ...experiments.frames.populations import describe_observers
 from ...experiments.result import Result
 from ...models.records import find_price_column
 from ..labels import headings
@@ -26,7 +27,6 @@ from ..statistics.excerpts import describe_excerpt
 from ..statistics.misleading_means import describe_misleading_means
 from ..statistics.missing_values import describe_missing_values
 from ..statistics.of_result import summarise_result
-from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_cautions
 from .first_screen import describe_symbols
 from .summary_labels import label_summary
@@ -56,7 +56,7 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
         explain_changes(result.runs, names),
         *describe_misleading_means(result.runs, names),
         *describe_missing_values(result.runs, names),
-        *describe_populations(result, names),
+        *describe_observers(result, names),
         describe_missing_runs(result),
         headlines.note,
         *map(format_caution, list_result_cautions(result, names)),

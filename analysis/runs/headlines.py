@@ -27,7 +27,13 @@ from .frames import select_finished_runs
 from .outcomes import list_numeric_outcomes, list_properties
 from .quantities import quantities
 from .reporter_names import is_user_column
-from .traitor_effects import add_honest_means, list_effect_columns, replace_gains_by_changes
+from .traitor_effects import (
+    add_honest_means,
+    advise_on_missing_change,
+    drop_misleading_gains,
+    list_effect_columns,
+    replace_gains_by_changes,
+)
 
 __all__ = [
     "Headlines",
@@ -49,7 +55,7 @@ class Headlines(NamedTuple):
     names
         The columns, properties or quantities, the most important one first.
     note
-        A sentence about declared outcomes that the runs lack; usually empty.
+        Sentences about outcomes that the runs lack; usually empty.
     """
 
     names: tuple[str, ...]
@@ -76,8 +82,13 @@ def find_model_headlines(result: Result) -> Headlines:
 def _show_traitor_effects(
     result: Result, headlines: Headlines, against: Mapping[str, Any] | None
 ) -> Headlines:
-    names = replace_gains_by_changes(headlines.names, result.runs, against=against)
-    return headlines._replace(names=tuple(add_honest_means(names, result.runs)))
+    runs = result.runs
+    with_changes = replace_gains_by_changes(headlines.names, runs, against)
+    names = drop_misleading_gains(with_changes, runs, against)
+    note = headlines.note
+    if names != with_changes and (advice := advise_on_missing_change(runs, "honest_change")):
+        note = f"{note} To see the effect on honest parties, {advice}.".lstrip()
+    return Headlines(tuple(add_honest_means(names, runs)), note)
 
 
 def _find_lead(result: Result, names: tuple[str, ...]) -> str | None:

@@ -3,7 +3,8 @@
 Two kinds of headline mislead in a sweep with traitors:
 
 - `honest_gain` is a mean over whoever is honest, so it falls if a rich party merely counts as a traitor. Its *change*,
-  `honest_change`, compares each party with itself in the run without traitors. The changes replace the gains.
+  `honest_change`, compares each party with itself in the run without traitors. The changes replace the gains. If
+  the runs lack the changes although the traitors vary, `honest_gain` is left out.
 - The mean of an agents' reporter, such as `intact`, includes the traitors. Its *honest mean*, `honest_intact`, goes
   before it.
 
@@ -28,10 +29,13 @@ from ...experiments.frames.outcomes import marks
 from ...models.records import has_traitors
 from ...models.shares import SHARE
 from ...models.society.class_gains import list_class_gains
+from .setting_columns import add_traitor_share
+from .varied_traitors import list_factors_that_move_traitors
 
 __all__ = [
     "add_honest_means",
     "advise_on_missing_change",
+    "drop_misleading_gains",
     "explain_changes",
     "find_pooled_gain",
     "list_effect_columns",
@@ -101,7 +105,7 @@ def replace_gains_by_changes(
 ) -> list[str]:
     """Return some results with the changes in place of the gains, and with those of the honest classes or roles.
 
-    The gains stay if there are no traitors, or if some run lacks the changes. They also stay in a comparison
+    Nothing is replaced if there are no traitors, or if some run lacks the changes. The same holds in a comparison
     `against` anything but the runs without traitors, since the changes would hide what another factor does by itself.
     """
     has_gains = any(find_change(runs, name) for name in names)
@@ -116,6 +120,25 @@ def replace_gains_by_changes(
     if not affected_groups:
         return replaced
     return _insert_group_changes(replaced, list_main_changes(runs), affected_groups)
+
+
+def drop_misleading_gains(
+    names: Sequence[str], runs: pd.DataFrame, against: Mapping[str, Any] | None = None
+) -> list[str]:
+    """Return some results without the honest gains, if the compared runs have different traitors.
+
+    Differences `against` a baseline with the same traitors keep these gains. So does a model without other results.
+    """
+    honest_gains = ["honest_gain", *list_class_gains(runs)]
+    others = [name for name in names if name not in honest_gains]
+    if not others or len(others) == len(names):
+        return list(names)
+
+    moving = list_factors_that_move_traitors(runs)
+    if isinstance(against, Mapping) and against:
+        compared = add_traitor_share(map(str, against))
+        moving = [factor for factor in moving if factor in compared]
+    return others if moving else list(names)
 
 
 def _insert_group_changes(

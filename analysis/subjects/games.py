@@ -11,7 +11,7 @@ References
        (1978) 145-156, doi:10.1016/0025-5564(78)90077-9.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import cached_property
 from itertools import combinations, islice
 from typing import Any, NamedTuple
@@ -61,9 +61,21 @@ class Game:
         The gain of all parties together.
     honest : (replicates,) array
         The same if all are honest.
+    has_same_seats : bool
+        Whether all replicates happen to give each strategy to the same parties.
     """
 
-    def __init__(self, roles: Any, counts: Any, gains: Floats, totals: Floats, honest: Floats) -> None:
+    def __init__(
+        self,
+        roles: Any,
+        counts: Any,
+        gains: Floats,
+        totals: Floats,
+        honest: Floats,
+        *,
+        has_same_seats: bool = False,
+    ) -> None:
+        self._has_same_seats = has_same_seats
         self.roles, self.counts, self.gains = np.asarray(roles), np.asarray(counts), gains
         self._totals, self._honest = totals, honest
         # multiplying by this matrix adds up the values within each strategy's role
@@ -88,6 +100,15 @@ class Game:
     def varies(self) -> bool:
         """Whether the advantage of a strategy differs between the replicates."""
         return not np.allclose(self._advantages, self._advantages[0], atol=self._rounding)
+
+    @property
+    def is_deterministic(self) -> bool:
+        """Whether the replicates show that chance affects no gain. A single replicate, or a single seating, cannot."""
+        if len(self.gains) == 1 or self._has_same_seats:
+            return False
+        return not self.varies and np.allclose(
+            self._totals, self._totals[0], rtol=_ROUNDING, atol=self._rounding
+        )
 
     def payoffs(self, mixture: Floats) -> Floats:
         """Return the expected gain of each strategy if all other parties draw theirs from a mixture."""
@@ -128,16 +149,25 @@ class Game:
 
     def resampled(self) -> list[list[Equilibrium]]:
         """Return the isolated equilibria of the mean table, followed by those of each resample of the replicates."""
+        (whole,) = self._solved(self._mean, self._random_starts(400))
+        starts = np.vstack([self._random_starts(16), *(point.shares for point in whole)])
+        return [whole, *self._solve_resamples(starts, ranges=False)]
+
+    def follow_in_resamples(self, points: Sequence[Equilibrium]) -> list[list[Equilibrium]]:
+        """Return for each resample of the replicates the equilibria that a search from these points finds."""
+        if not points or not self.varies:
+            return []
+        return self._solve_resamples(np.array([point.shares for point in points]), ranges=True)
+
+    def _solve_resamples(self, starts: Floats, *, ranges: bool) -> list[list[Equilibrium]]:
         size, draws = len(self.gains), int(np.clip(200_000 // len(self._others), 100, 1_000))
         resamples = np.random.default_rng(0).multinomial(size, [1 / size] * size, draws) / size
         weights, places = np.unique(resamples, axis=0, return_inverse=True)
-        (whole,) = self._solved(self._mean, self._random_starts(400))
-        starts = np.vstack([self._random_starts(16), *(point.shares for point in whole)])
         batch = 1 + 1_000_000 // (len(starts) * len(self._others))  # limits the memory
         found = []
         for first in range(0, len(weights), batch):
-            found += self._solved(weights[first : first + batch], starts)
-        return [whole, *(found[place] for place in places.ravel())]
+            found += self._solved(weights[first : first + batch], starts, ranges)
+        return [found[place] for place in places.ravel()]
 
     def _tables(self, weights: Floats) -> Floats:
         """Return the advantages for each row of weights of the replicates, (rows, profiles of the others, m)."""

@@ -19,6 +19,7 @@ from ..runs.verdicts import ATTACK_FACTORS
 from ..statistics.endings import is_cut
 from ..statistics.intervals import mean_interval
 from ..statistics.summary import factors
+from .certainty import UNDECIDED, is_established, measure_certainty
 from .games import Equilibrium, Floats, Game
 
 __all__ = [
@@ -154,7 +155,9 @@ def equilibria(pairs: pd.DataFrame) -> list[dict[str, Any]]:
     totals = np.vstack([whole["total_before"].to_numpy()[:1], whole["total"]]).T
     gains = np.zeros((*totals.shape, 2))
     gains[:, 1:, 1] = temptations  # only the difference between the two strategies matters
-    game = Game([0, 0], np.column_stack([liars[::-1], liars]), gains, totals, totals[:, 0])
+    has_same_seats = len(pairs.filter(["traitors", "traitor_nodes"]).drop_duplicates()) == len(counts)
+    profiles = np.column_stack([liars[::-1], liars])
+    game = Game([0, 0], profiles, gains, totals, totals[:, 0], has_same_seats=has_same_seats)
     return [{name: row[name] for name in row if name != "equilibrium"} for row in shares_of_liars(game)]
 
 
@@ -162,21 +165,24 @@ def shares_of_liars(game: Game) -> list[dict[str, Any]]:
     """Return a row for each equilibrium and role of a game in which each role has two strategies: honesty and a lie.
 
     The `certainty` is the share of resamples with the same pattern of equilibria, and only these resamples determine
-    the 95 % limits. Unstable equilibria are left out, unless they are tipping points.
+    the 95 % limits. Unstable equilibria are left out, unless they are tipping points. If the pattern could be noise,
+    each role has a single row of the kind "undecided", without a share.
     """
     samples = [
         [point for point in points if point.kind != "unstable" or (point.shares % 1).any()]
         for points in game.resampled()
     ]
     if not game.matters:
-        samples[0] = [Equilibrium("no effect", np.full(len(game.roles), np.nan), np.nan)]
+        samples[0] = [_make_placeholder(game, "no effect")]
     # equilibria of several roles have no natural order, so their strategies identify them
     if game.roles.any():
         patterns = [[f"{point.kind} {(point.shares > 0).tolist()}" for point in points] for points in samples]
     else:
         patterns = [[point.kind for point in points] for points in samples]
     alike = [points for points, pattern in zip(samples, patterns, strict=True) if pattern == patterns[0]]
-    certainty = (len(alike) - 1) / (len(samples) - 1) if game.varies else np.nan
+    certainty = measure_certainty(game, [pattern == patterns[0] for pattern in patterns[1:]])
+    if not is_established(game, certainty):
+        alike = [[_make_placeholder(game, UNDECIDED)]]
     rows = []
     for place, versions in enumerate(zip(*alike, strict=True), 1):
         whole = {"equilibrium": place, "kind": versions[0].kind.replace("unstable", "tipping point")}
@@ -185,6 +191,10 @@ def shares_of_liars(game: Game) -> list[dict[str, Any]]:
             share = _with_limits("share", [point.shares[lie] for point in versions], len(game.gains))
             rows.append({**whole, **share, **welfare, "certainty": certainty})
     return rows
+
+
+def _make_placeholder(game: Game, kind: str) -> Equilibrium:
+    return Equilibrium(kind, np.full(len(game.roles), np.nan), np.nan)
 
 
 def _with_limits(name: str, values: list[float], replicates: int) -> dict[str, float]:

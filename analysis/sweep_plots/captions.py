@@ -13,6 +13,7 @@ from ..runs.replicates import describe_replicates, describe_single_replicate
 from ..runs.traitor_effects import explain_changes
 from ..statistics.misleading_means import CHANGING_PARTIES, describe_composition_effect
 from ..statistics.population_notes import describe_populations
+from ..vocabulary.default_notes import write_default_note
 from ..vocabulary.definitions import define_in_words
 from ..vocabulary.factors import name_factor
 from ..vocabulary.settings import describe_named_levels
@@ -45,7 +46,7 @@ def write_caption(picture: Picture, look: Look) -> str:
     sentences += describe_populations(result, names)
     if describe_composition_effect(result.runs, names):
         sentences.append(CHANGING_PARTIES)
-    sentences.append(write_threshold_note(result, result.runs))
+    sentences += [write_threshold_note(result, result.runs), write_default_note(result.runs)]
     return " ".join(dict.fromkeys(filter(None, sentences)))
 
 

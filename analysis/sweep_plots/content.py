@@ -20,7 +20,7 @@ from ..runs.outcomes import list_numeric_outcomes, list_properties
 from ..runs.quantities import quantities
 from ..runs.reporter_names import find_reporters
 from ..runs.reporters import add_reporter_advice, add_reporter_means, find_honest_reporters
-from ..runs.traitor_effects import order_reporter_means
+from ..runs.traitor_effects import drop_misleading_gains, order_reporter_means
 from ..statistics.endings import read_outcome
 from ..statistics.misleading_means import describe_composition_effect
 from ..statistics.pairs import Pairs, pair_with_baseline
@@ -29,7 +29,7 @@ from ..vocabulary.setting_sentences import state_settings
 from ..vocabulary.settings import describe_fixed_settings, name_setting
 from ..vocabulary.title import Title
 from .estimates import STEP, Estimates, by_setting, over_time
-from .hints import refer_to_changes, refer_to_selection, refer_to_tolerance
+from .hints import refer_to_selection, refer_to_tolerance
 from .roles import (
     Choice,
     Roles,
@@ -88,7 +88,7 @@ def plan_picture(
         names, lacking_headlines = _choose_default_results(result, choice.x, against)
         if has_one_panel or wraps_columns:
             names = names[:1]
-        hints += [lacking_headlines, refer_to_changes(result, names)]
+        hints.append(lacking_headlines)
     if any(_is_over_time(result, name, choice.x, choice.by, factors) for name in names):
         _require_steps(result, names)
         choice = choice._replace(x=STEP)
@@ -162,7 +162,7 @@ def _choose_default_curve(result: Result) -> str:
     runs = result.runs
     headlines = find_stable_headlines(result).names
     declared = [order_reporter_means(runs, name)[0] for name in headlines]
-    recorded = list_step_columns(result)
+    recorded = drop_misleading_gains(list_step_columns(result), runs)
     for name in declared:
         if name in recorded:
             return name

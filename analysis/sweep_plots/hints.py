@@ -1,36 +1,18 @@
 """Hints: other calls that could answer the user's question. They go to the console, and never into a picture."""
 
-from collections.abc import Sequence
 from math import prod
 
-from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.outcomes import find_model_of_runs
 from ...experiments.result import Result
-from ...models.deals.party_gains import CHANGES
 from ...models.shares import SHARE
 from ..labels import join_names
 from ..statistics.pairs import list_varied_factors
 from ..statistics.worst_attacks import list_attack_factors
 from .roles import Roles
 
-__all__ = ["refer_to_changes", "refer_to_selection", "refer_to_tolerance"]
+__all__ = ["refer_to_selection", "refer_to_tolerance"]
 
 _FEW_PANELS = 6
-
-
-def refer_to_changes(result: Result, drawn: Sequence[str]) -> str:
-    """Return a sentence with the call that draws the changes, if one that is not `drawn` differs from 0.
-
-    A lie that only moves money leaves the efficiency flat, so that the default picture alone would show no harm.
-    """
-    runs = result.runs
-    pooled = [name for name in list_changes(runs) if name in CHANGES]
-    changes = [name for name in pooled if runs[name].notna().any()]
-    omitted = [name for name in changes if name not in drawn]
-    if not any(runs[name].fillna(0).any() for name in omitted):
-        return ""
-    listed = ", ".join(f'"{name}"' for name in changes)
-    return f"To see who gains and who loses, use result.plot([{listed}])."
 
 
 def refer_to_selection(roles: Roles, *, shows_worst: bool) -> str:

@@ -18,6 +18,7 @@ from ..runs.cautions import format_caution, select_placed_runs
 from ..runs.fault_thresholds import write_threshold_note
 from ..runs.withstanding import list_success_columns
 from ..vocabulary.cautions import list_paper_cautions
+from ..vocabulary.default_notes import write_default_note
 from ..vocabulary.results import name_result
 from ..vocabulary.setting_sentences import SettingSentences, state_settings
 from ..vocabulary.settings import describe_fixed_settings, describe_named_levels
@@ -71,6 +72,7 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
     scope = [re.sub(r"\.$", "; this is no proof.", tried), *warnings, *glossary]
     names = describe_named_levels(trials.result, varied)
     method = [success, *agents, limit, *scope, names, describe_fixed_settings(result, settings), threshold]
+    method.append(write_default_note(result.runs))
     return PaperNote(
         factors=list(rows[0].levels),
         row_count=len(rows),

@@ -35,7 +35,7 @@ bluffs = Study(
     record=("parties",),
     measures=("incentives",),
     figures=("incentives",),
-    small=Small(factors={"network": "ring(n=3)", "traitors": list(range(4))}, replicates=4),
+    small=Small(factors={"network": "ring(n=3)", "traitors": list(range(4))}, replicates=5),
     answer=Answer(
         "Yes, a bluff pays against an honest opponent who concedes gradually. Two parties split a pie, and a bluffer "
         "refuses any offer below a fixed share. "

@@ -3,6 +3,7 @@
 import numpy as np
 import pandas as pd
 
+from ...subjects.certainty import RULE, UNDECIDED
 from .equilibria import gain_text
 from .one_lie import resting
 
@@ -18,6 +19,8 @@ def outlook(equilibria: pd.DataFrame, replies: pd.DataFrame, choice: str) -> str
         return "The share of liars is unknown, because no replicate has runs with all numbers of liars."
     if equilibria["kind"][0] == "no effect":
         return "At random nodes, this lie changed the liar's gain in no run, with any number of other liars."
+    if equilibria["kind"][0] == UNDECIDED:
+        return f"The share of liars is undecided{_state_certainty(equilibria['certainty'][0])}. {RULE}"
     stable, tipping = resting(equilibria), equilibria[equilibria["kind"] == "tipping point"]
     text = f"If each party chooses only between honesty and {choice}, before it knows its place, "
     if stable.empty:
@@ -35,11 +38,15 @@ def outlook(equilibria: pd.DataFrame, replies: pd.DataFrame, choice: str) -> str
     stable = stable.drop_duplicates("equilibrium")
     if stable["welfare"].notna().all():
         text += f" Together, the parties then gain {_shares(stable, 'welfare')} of what honest parties do."
-    if (certainty := equilibria["certainty"][0]) < 0.95:
-        text += f" This pattern is uncertain: only {int(100 * certainty)} % of the resamples have it."
-    if np.isnan(certainty):
+    if np.isnan(equilibria["certainty"][0]):
         text += " No replicates differ, so they cannot show how certain this is."
     return text + _other_lies(replies, [*stable["equilibrium"]])
+
+
+def _state_certainty(certainty: float) -> str:
+    return (
+        "" if np.isnan(certainty) else f": {int(100 * certainty)} % of the resamples have the same equilibria"
+    )
 
 
 def _other_lies(replies: pd.DataFrame, places: list[int]) -> str:

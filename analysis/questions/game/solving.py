@@ -21,6 +21,7 @@ import pandas as pd
 from ....core.errors import InputError
 from ....core.user_line import warn_at_user_line
 from ...labels import plural
+from ...subjects.certainty import RULE, UNDECIDED, judge_kinds
 from ...subjects.games import Equilibrium, Game
 from ..stages import Stage
 from .equilibria import Equilibria, describe_mixture, describe_payoff_coverage, gain_text
@@ -78,11 +79,12 @@ class Solving:
                 found, basins = game.equilibria()
         mixtures = [mixture_of(point.shares, self._menu) for point in found]
         rows, is_fixed = [], bool(found)
+        kinds = judge_kinds(game, found)
         choosing = {role: choices for role, choices in self._menu.items() if len(choices) > 1}
         for place, (point, mixture, basin) in enumerate(zip(found, mixtures, basins, strict=True), 1):
             gains = deviations(self._search.players, mixture, choosing, self._search.checks, Stage.REGRETS)
             is_fixed &= not (gains.std() > 1e-9 * gains.abs().max()).any()
-            whole = {"equilibrium": place, "kind": point.kind, "basin": basin, "welfare": point.welfare}
+            whole = {"equilibrium": place, "kind": kinds[place - 1], "basin": basin, "welfare": point.welfare}
             whole |= _regret(gains)
             errors, whole["welfare_se"] = game.errors(point)
             payoffs = np.column_stack([game.payoffs(point.shares), errors])[point.shares > 0]
@@ -96,7 +98,11 @@ class Solving:
             replies=pd.DataFrame(self._replies, columns=_REPLIES),
             menu={role: [choice.name for choice in choices] for role, choices in self._menu.items()},
             converged=converged,
-            cautions=(*self._on_replies(mixtures, unsearched), *self._on_runs(game, converged, is_fixed)),
+            cautions=(
+                *_explain_undecided(kinds),
+                *self._on_replies(mixtures, unsearched),
+                *self._on_runs(game, converged, is_fixed),
+            ),
             sweeps=self._search.players.sweeps,
         )
 
@@ -154,6 +160,10 @@ class Solving:
         if errors := self._search.players.errors:
             yield f"{plural(len(errors), 'run')} failed; the first error is: {errors[0]}"
         yield from describe_payoff_coverage(self._search.players.sweeps)
+
+
+def _explain_undecided(kinds: list[str]) -> list[str]:
+    return [f"An undecided candidate could be noise. {RULE}"] if UNDECIDED in kinds else []
 
 
 def _rows(mixture: Mixture) -> list[dict[str, Any]]:

@@ -26,6 +26,7 @@ from ...statistics.misleading_means import (
 from ...statistics.missing_values import describe_missing_values
 from ...statistics.population_notes import describe_populations
 from ...statistics.worst_attacks import describe_valueless_attacks, find_worst_end
+from ...vocabulary.default_notes import write_default_note
 from ...vocabulary.definitions import define_in_words, explain_heading
 from ...vocabulary.level_phrases import write_setting_phrase
 from ...vocabulary.results import name_result, name_time
@@ -96,6 +97,7 @@ def rank_sentences(
     if not {"rule", "protocol"}.isdisjoint(means.levels.columns):  # some of them may have no threshold
         threshold = threshold.replace("The fault", "Any fault")
     ranked.append((Rank.SETTING, threshold))
+    ranked.append((Rank.NEEDED, write_default_note(result.runs)))
     return ranked
 
 

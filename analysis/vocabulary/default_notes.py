@@ -1,0 +1,59 @@
+"""The note of a caption on the defaults that change with a factor, whose effects readers would ascribe to it."""
+
+from numbers import Integral
+
+import pandas as pd
+
+from ..labels import join_names
+from ..runs.dependent_defaults import FAULT_THRESHOLDS, DependentDefault, find_dependent_defaults
+from ..runs.points import rebuild_points
+from ..runs.setting_columns import find_model_class
+from .factors import name_factor
+from .levels import write_value
+from .title import lower_first_word
+
+__all__ = ["write_default_note"]
+
+
+def write_default_note(runs: pd.DataFrame) -> str:
+    """Return a sentence for each set of factors that changes some defaults in these runs; usually empty.
+
+    >>> from accord import sweep
+    >>> write_default_note(sweep("price-ledger", network=["ring(n=9)", "ring(n=20)"]).runs)
+    'Changing the network also changes the default number of witnesses.'
+    """
+    model = find_model_class(runs)
+    if model is None or runs.empty:
+        return ""
+    phrases_by_factors: dict[tuple[str, ...], list[str]] = {}
+    for default in find_dependent_defaults(model.reported_assumptions, rebuild_points(model, runs)):
+        if not _is_threshold(default.name):
+            phrases_by_factors.setdefault(default.factors, []).append(_name_default(runs, default))
+
+    sentences = []
+    for factors, phrases in phrases_by_factors.items():
+        causes = " or the ".join(name_factor(runs, factor).phrase for factor in factors) or "settings"
+        sentences.append(f"Changing the {causes} also changes the default {join_names(phrases)}.")
+    return " ".join(sentences)
+
+
+def _is_threshold(name: str) -> bool:
+    """Return whether a parameter is the fault threshold, which has its own note, or a part of a protocol's definition."""
+    return name in FAULT_THRESHOLDS or name.startswith("protocol.")
+
+
+def _name_default(runs: pd.DataFrame, default: DependentDefault) -> str:
+    """Return a phrase such as "number of periods (5 or 1)"."""
+    phrase = name_factor(runs, default.name).phrase
+    if not default.values:
+        return phrase
+    *others, last = (_write_default_value(runs, default.name, value) for value in default.values)
+    return f"{phrase} ({', '.join(others)} or {last})"
+
+
+def _write_default_value(runs: pd.DataFrame, name: str, value: object) -> str:
+    if value is None:
+        return "none"
+    if isinstance(value, Integral) and not isinstance(value, bool):
+        return f"{value:,}"
+    return lower_first_word(write_value(runs, name, value))
