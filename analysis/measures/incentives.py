@@ -46,8 +46,8 @@ def incentives(runs: DataFrame, parties: DataFrame) -> DataFrame:
 
     `welfare` is the gain of all parties there, as a share of their gain without liars; it is empty if parties are
     replaced after a deal. `certainty` is the share of resamples with the same pattern of equilibria. They are named
-    only if it is at least 95 % with five or more replicates, or if equal replicates show that the game is deterministic.
-    Otherwise, a single row says "undecided", and you need more replicates.
+    only if it is at least 95 % with five or more replicates, or if equal replicates show that the game is
+    deterministic. Otherwise, a single row says "undecided", and you need more replicates.
 
     Returns
     -------

@@ -20,6 +20,7 @@ import pandas as pd
 
 from ...core.by_party import walk_named_parts
 from ...models.declarations import Assumptions
+from ...models.placements.given import Given
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .default_sources import FAULTS, find_sources, read_source
@@ -90,7 +91,12 @@ def _list_effective_defaults(
     """Yield the defaults that can affect the runs. `unknown` has the parts whose classes are not loaded."""
     for default in _list_defaults(declared, scenario):
         field = get_field_name(default.parameter.name)  # "rule" in "rule.f"
-        if field not in unknown and declared.can_affect_runs(field, scenario, unknown):
+        is_named_by_conduct = isinstance(default.value, Given)  # as in ``conduct={0: "bluff"}``
+        if (
+            field not in unknown
+            and not is_named_by_conduct
+            and declared.can_affect_runs(field, scenario, unknown)
+        ):
             yield default
 
 

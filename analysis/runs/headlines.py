@@ -22,6 +22,7 @@ from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
 from ...models.agreement import AgreementModel
 from ...models.records import has_traitors
+from ...models.shares import SHARE
 from ...models.society.class_gains import list_class_gains, list_leading_class_gains
 from .frames import select_finished_runs
 from .outcomes import list_numeric_outcomes, list_properties
@@ -85,10 +86,15 @@ def _show_traitor_effects(
     runs = result.runs
     with_changes = replace_gains_by_changes(headlines.names, runs, against)
     names = drop_misleading_gains(with_changes, runs, against)
-    note = headlines.note
-    if names != with_changes and (advice := advise_on_missing_change(runs, "honest_change")):
-        note = f"{note} To see the effect on honest parties, {advice}.".lstrip()
-    return Headlines(tuple(add_honest_means(names, runs)), note)
+    advice = "" if names == with_changes else _advise_on_dropped_gain(runs)
+    return Headlines(tuple(add_honest_means(names, runs)), f"{headlines.note} {advice}".strip())
+
+
+def _advise_on_dropped_gain(runs: pd.DataFrame) -> str:
+    if "traitors" not in runs.columns and SHARE not in runs.columns:  # the traitors are named instead
+        return ""
+    advice = advise_on_missing_change(runs, "honest_change")
+    return f"To see the effect on honest parties, {advice}." if advice else ""
 
 
 def _find_lead(result: Result, names: tuple[str, ...]) -> str | None:

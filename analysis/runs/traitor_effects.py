@@ -95,9 +95,10 @@ def advise_on_missing_change(runs: pd.DataFrame, name: str) -> str:
         return ""
     if runs.loc[marks(runs["traitor_nodes"] != ""), changes].notna().any(axis=None):
         return ""
+    count = SHARE if SHARE in list_traitor_factors(list(runs.columns)) else "traitors"
     if marks(runs["traitor_nodes"] == "").any():
-        return "the runs with `traitors=0` must have the same settings, parties and links as the others"
-    return "add `traitors=0` to the sweep"
+        return f"the runs with `{count}=0` must have the same settings, parties and links as the others"
+    return f"add `{count}=0` to the sweep"
 
 
 def replace_gains_by_changes(

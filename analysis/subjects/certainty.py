@@ -1,7 +1,7 @@
 """Certainty: whether the replicates of a game establish an equilibrium, or whether it could be noise.
 
 The solver finds equilibria in any table of payoffs, also in a noisy one. An equilibrium is therefore named only if it
-recurs in 95 % of the resamples of at least five replicates, or if the game is deterministic. Otherwise, it is undecided.
+recurs in 95 % of the resamples of at least five replicates, or if the game is deterministic. If not, it is undecided.
 """
 
 from collections.abc import Sequence

@@ -20,7 +20,7 @@ def write_default_note(runs: pd.DataFrame) -> str:
 
     >>> from accord import sweep
     >>> write_default_note(sweep("price-ledger", network=["ring(n=9)", "ring(n=20)"]).runs)
-    'Changing the network also changes the default number of witnesses.'
+    'Changing the network also changes the default for the witnesses.'
     """
     model = find_model_class(runs)
     if model is None or runs.empty:
@@ -33,18 +33,18 @@ def write_default_note(runs: pd.DataFrame) -> str:
     sentences = []
     for factors, phrases in phrases_by_factors.items():
         causes = " or the ".join(name_factor(runs, factor).phrase for factor in factors) or "settings"
-        sentences.append(f"Changing the {causes} also changes the default {join_names(phrases)}.")
+        sentences.append(f"Changing the {causes} also changes the default for {join_names(phrases)}.")
     return " ".join(sentences)
 
 
 def _is_threshold(name: str) -> bool:
-    """Return whether a parameter is the fault threshold, which has its own note, or a part of a protocol's definition."""
+    """Return whether a parameter is the fault threshold, which has its own note, or belongs to a protocol."""
     return name in FAULT_THRESHOLDS or name.startswith("protocol.")
 
 
 def _name_default(runs: pd.DataFrame, default: DependentDefault) -> str:
-    """Return a phrase such as "number of periods (5 or 1)"."""
-    phrase = name_factor(runs, default.name).phrase
+    """Return a phrase such as "the number of periods (5 or 1)"."""
+    phrase = f"the {name_factor(runs, default.name).phrase}"
     if not default.values:
         return phrase
     *others, last = (_write_default_value(runs, default.name, value) for value in default.values)
