@@ -13,7 +13,7 @@ from .games import Equilibrium, Game
 __all__ = ["RULE", "UNDECIDED", "is_established", "judge_kinds", "measure_certainty"]
 
 UNDECIDED = "undecided"
-RULE = "An equilibrium must recur in 95 % of the resamples of at least five replicates; use more replicates."
+RULE = "A finding must recur in 95 % of the resamples of at least five replicates; use more replicates."
 
 _LEAST_CERTAINTY = 0.95
 _LEAST_REPLICATES = 5
@@ -32,8 +32,14 @@ def is_established(game: Game, certainty: float) -> bool:
     return not game.varies or certainty >= _LEAST_CERTAINTY
 
 
-def judge_kinds(game: Game, points: Sequence[Equilibrium]) -> list[str]:
-    """Return the kind of each equilibrium, or "undecided". It recurs if one has the same kind and strategies."""
+def judge_kinds(game: Game, points: Sequence[Equilibrium], *, are_checks_equal: bool) -> list[str]:
+    """Return the kind of each equilibrium, or "undecided". It recurs if one has the same kind and strategies.
+
+    `are_checks_equal` says that further runs with new seeds all gave the same gains. They show that a game is
+    deterministic even if it has a single replicate.
+    """
+    if are_checks_equal and not game.varies:
+        return [point.kind for point in points]
     samples = [set(map(_describe_pattern, sample)) for sample in game.follow_in_resamples(points)]
     kinds = []
     for point in points:

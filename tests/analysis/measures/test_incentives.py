@@ -69,5 +69,5 @@ def test_it_refuses_runs_that_differ_by_more_than_one_liar():
 @pytest.mark.parametrize(("matching", "has_welfare"), [("replacement(rounds=5)", False), ("leaving", True)])
 def test_parties_that_are_replaced_have_no_welfare(matching, has_welfare):
     factors = {"network": "path(n=3)", "matching": matching, "conduct": "breach", "traitors": [0, 1, 2, 3]}
-    points = table_of("matching", factors, 4).query("kind == 'stable'")
+    points = table_of("matching", factors, 10).query("kind == 'stable'")
     assert points["welfare"].notna().tolist() == [has_welfare]

@@ -88,4 +88,6 @@ def cube() -> dict[str, Any]:
 @pytest.fixture(scope="session")
 def analysed(tmp_path_factory: pytest.TempPathFactory) -> Sensitivity:
     """Return the sensitivity analysis of the function, with 64 samples."""
-    return sensitivity(Ishigami, CUBE, "y", samples=64, out=tmp_path_factory.mktemp("sensitivity") / "y")
+    return sensitivity(
+        Ishigami, CUBE, "y", samples=64, replicates=1, out=tmp_path_factory.mktemp("sensitivity") / "y"
+    )

@@ -47,6 +47,8 @@ def test_a_bidder_gains_under_the_first_price_but_not_under_the_second():
     assert second.best["temptation"] <= 0
     assert str(second).startswith("None of the 1 lie tried surely paid; others may.")
     assert "equilibrium" not in str(second)
+    assert set(first.equilibria["kind"]) == {"undecided"}
+    assert "The share of liars is undecided." in str(first)
 
 
 @pytest.mark.heavy

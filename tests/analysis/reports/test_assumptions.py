@@ -112,7 +112,7 @@ def test_a_choice_is_named_only_if_it_has_an_effect(model, factors, named, omitt
         (
             "averaging",
             {"network": "ring", "network.n": [10, 30], "traitor_share": 0.1},
-            "traitors follows network.n.",
+            "traitors follows network.n. Here, traitors is 1 or 3.",
         ),
         (
             "generals",
@@ -144,7 +144,7 @@ def test_a_choice_is_named_only_if_it_has_an_effect(model, factors, named, omitt
         ),
         ("coalition", {"benefits": [[1, 2, 3], [1, 2, 3, 4]]}, "countries follows benefits."),
         ("coalition", {"benefits": [[1, 2, 3], [1, 2, 4]]}, ""),
-        ("market", {"trader": ["truthful", "zero-intelligence"]}, "sellers follows trader."),
+        ("market", {"trader": ["truthful", "zero-intelligence"]}, ""),
         ("settlement", {"traitors": [0, 11]}, "faulty_servers follows traitors."),
         ("optimisation", {"network": ["ring(n=6)", "complete(n=6)"]}, "algorithm.step follows network."),
     ],

@@ -151,18 +151,6 @@ def test_the_label_of_lies_says_that_it_counts_only_deals():
     assert find_result_title("lies", [*totals, "lies_of_deals"]) == "Lies"  # the user's own reporter
 
 
-@pytest.mark.heavy
-@pytest.mark.slow
-def test_the_assumptions_end_with_the_call_that_tests_them(bluffs):
-    calls = 'result.robustness("realised_efficiency") and result.robustness("honest_change")'
-    assert str(bluffs.summary()).endswith(f"Test them: {calls}")
-    assert str(bluffs.summary("deal_share")).endswith('Test them: result.robustness("deal_share")')
-    assert "Test them" not in read_words("locks", max_steps=5)
-    assert "Test them" not in read_words("averaging", network="ring")  # no alternative applies
-    assert "Test them" not in str(bluffs.summary("seconds"))
-    assert "Test them" not in str(bluffs.select(traitors=0).summary("traitor_gain"))
-
-
 def test_a_headline_without_values_takes_no_room(bluffs):
     assert "no value" not in str(bluffs.summary(against={"traitors": 0}))
     assert "no value" in str(bluffs.summary("traitor_gain", against={"traitors": 0}))

@@ -368,9 +368,9 @@ def test_equal_weights_make_the_star_fast() -> None:
     "arguments", [{"network": ["ring", "random-regular"]}, {"rule": "median"}, {"rule": "voter"}]
 )
 def test_weights_need_unequal_degrees_and_a_rule_that_uses_them(arguments: dict[str, Any]) -> None:
-    summary = str(sweep("averaging", max_steps=1, **arguments).summary())
-    assert "weights" not in summary
-    assert "Test them" not in summary
+    result = sweep("averaging", max_steps=1, **arguments)
+    assert "weights" not in str(result.summary())
+    assert not can_test_assumptions(result)
 
 
 @pytest.mark.parametrize(

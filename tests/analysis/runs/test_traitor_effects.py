@@ -5,6 +5,7 @@ import mesa
 import pandas as pd
 import pytest
 from accord.analysis.reports.short_summary import build_short_summary
+from accord.analysis.robustness.trials import suggest_columns
 from accord.analysis.runs.headlines import find_headlines
 
 STAR = {
@@ -18,7 +19,6 @@ PEOPLE = pd.DataFrame({"name": list("abcdef"), "role": ["seller", "buyer"] * 3})
 ROLES = STAR | {"network": "ring(n=6)", "parties": PEOPLE, "roles": "attribute(name=role)"}
 ROLE_CHANGES = ("honest_change_buyer", "honest_change_seller")
 NO_TRAITORS = {"traitors": 0}
-PLOT_OF_CHANGES = 'plot(["honest_change", "traitor_change"])'
 
 
 class Toll(accord.Society):
@@ -104,19 +104,19 @@ def test_the_gains_stay_in_other_comparisons_and_without_traitors(star):
     assert "honest_change" in find_headlines(star.select(traitors=1)).names
 
 
-def test_the_gains_lead_if_a_whole_setting_lacks_the_changes():
+def test_neither_honest_result_leads_if_a_whole_setting_lacks_the_changes():
     factors = {"traitors": [0, 1], "network": ["star(n=6)", "star(n=7)"]}
     result = accord.sweep(Toll, LIES | factors, where="traitors == 1 or network == 'star(n=6)'")
     assert result.runs["honest_change"].count() == 2
-    assert find_headlines(result).names == ("honest_gain", "traitor_gain")
+    assert find_headlines(result).names == ("traitor_gain",)
 
 
-def test_the_gains_lead_if_until_stops_the_runs_without_traitors_early():
+def test_the_changes_are_not_shown_if_until_stops_the_runs_without_traitors_early():
     settings = {"traitors": [0, 4], "conduct": "breach", "replicates": 5, "most": 10, "seed": 1}
     result = accord.sweep("market", until={"honest_gain": 0.3}, workers=1, **settings)
     assert result.runs.groupby("traitors").size().tolist() == [5, 10]
-    for shown in (result, result.select(traitors=4)):
-        assert "honest_gain" in find_headlines(shown).names
+    assert {"honest_gain", "honest_change"}.isdisjoint(find_headlines(result).names)
+    assert "honest_gain" in find_headlines(result.select(traitors=4)).names
 
 
 def test_the_changes_of_the_roles_come_before_the_gains_of_the_sides(roles):
@@ -167,31 +167,15 @@ def test_the_plot_of_a_society_has_the_change(tolls):
     assert tolls.plot("traitor_change", against=NO_TRAITORS).ax.lines[0].get_ydata().tolist() == [50]
 
 
-def test_the_default_plot_keeps_its_result_and_refers_to_the_changes(star, caplog):
+def test_the_default_plot_keeps_its_result_and_notes_the_changes(star):
     grid = star.plot()
     assert grid.ax.get_ylabel() == "Share of possible gains realised"
     assert grid.ax.lines[0].get_ydata().tolist() == [1, 1]
-    assert PLOT_OF_CHANGES in caplog.text
     assert (
         read_note(grid)
         == "The traitors leave this mean unchanged, but they do change the gains of honest parties."
     )
     assert read_note(star.plot("realised_efficiency")) == ""
-
-
-@pytest.mark.heavy
-def test_only_a_default_plot_that_omits_a_change_refers_to_the_changes(star, tolls, caplog):
-    def read_hints(result, *names):
-        caplog.clear()
-        result.plot(*names)
-        return caplog.text
-
-    assert PLOT_OF_CHANGES in read_hints(tolls)  # it has only the honest change
-    assert "plot(" not in read_hints(star, "realised_efficiency")
-    harmless = accord.sweep("negotiation", STAR | {"conduct": "honest"}, traitors=[0, 1], workers=1)
-    assert "plot(" not in read_hints(harmless)
-    only_traitors = accord.sweep("negotiation", STAR, traitors=[0, 5], workers=1).select(traitors=5)
-    assert 'plot(["traitor_change"])' in read_hints(only_traitors)
 
 
 def test_the_plot_of_the_changes_does_not_count_runs_without_traitors_as_missing(star):
@@ -213,12 +197,12 @@ def test_a_change_is_still_missing_in_a_run_with_traitors():
 
 
 @pytest.mark.heavy
-def test_a_summary_suggests_testing_the_honest_change_if_it_shows_it(star):
-    assert 'robustness("honest_change")' in str(star.summary("deal_share", "honest_change"))
-    assert 'robustness("honest_change")' in str(star.summary(against=NO_TRAITORS))
-    assert 'robustness("realised_efficiency")' in str(star.summary(against={"deadline": 100}))
+def test_the_honest_change_is_worth_testing_if_it_is_shown(star):
+    shown = ["deal_share", "honest_change"]
+    assert suggest_columns(star, shown) == shown
+    assert suggest_columns(star, ["realised_efficiency", "honest_gain"]) == ["realised_efficiency"]
     without_baseline = accord.sweep("negotiation", STAR, traitors=1, workers=1)
-    assert 'robustness("deal_share")' in str(without_baseline.summary("deal_share", "honest_change"))
+    assert suggest_columns(without_baseline, shown) == ["deal_share"]
 
 
 def test_robustness_repeats_the_runs_without_traitors_that_a_selection_lacks(tolls):

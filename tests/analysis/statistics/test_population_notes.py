@@ -78,11 +78,12 @@ def test_the_weights_are_stated_only_if_the_size_of_a_shown_group_varies():
         assert WEIGHTS not in flatten(result.select(placement=placement).summary("traitor_change_buyer"))
 
 
-def test_a_column_without_room_needs_no_note():
+def test_a_default_summary_does_not_state_the_weights():
     result = accord.sweep("market", traitors=[0, 4], conduct="breach", periods=1, replicates=4, seed=1)
-    table, _, hidden = flatten(result.summary()).partition("Not shown")
-    assert "honest_change_buyer" in hidden
-    assert WEIGHTS not in table + hidden
+    with pd.option_context("display.width", 400):
+        printed = str(result.summary())
+    assert "honest_change_buyer" in printed.splitlines()[0]
+    assert WEIGHTS not in flatten(printed) + build_short_summary(result)[1]
 
 
 @pytest.mark.parametrize("traitors", [{}, {"traitors": 1, "placement": "first", "conduct": "honest"}])

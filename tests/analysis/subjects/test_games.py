@@ -106,10 +106,10 @@ def test_each_resample_finds_its_own_close_equilibria():
 
 
 def test_the_interval_of_a_stable_share_can_reach_the_border():
-    """A lie gains 1 against honesty, and 3 or -1 against a lie. The stable share is 1, or else 1/2."""
-    gains = np.zeros((2, 3, 2))
-    gains[:, 1:, 1] = [[1, 3], [1, -1]]
-    (row,) = shares_of_liars(Game([0, 0], [[2, 0], [1, 1], [0, 2]], gains, np.ones((2, 3)), np.ones(2)))
+    """A lie gains 1 against honesty, and 3 or -1 against a lie. The stable share is 1, or down to 1/2."""
+    gains = np.zeros((5, 3, 2))
+    gains[:, 1:, 1] = [[1, 3]] * 2 + [[1, -1]] * 3
+    (row,) = shares_of_liars(Game([0, 0], [[2, 0], [1, 1], [0, 2]], gains, np.ones((5, 3)), np.ones(5)))
     assert [row[name] for name in ("share", "share_low", "share_high", "certainty")] == pytest.approx(
         [1, 0.5, 1, 1]
     )

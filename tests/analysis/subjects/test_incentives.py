@@ -28,14 +28,14 @@ def game(*temptations, placement="random"):
     ],
 )
 def test_known_games(temptations, points):
-    found = pd.DataFrame(equilibria(game(temptations, temptations)))
+    found = pd.DataFrame(equilibria(game(*[temptations] * 5)))
     kinds, shares = zip(*points, strict=True)
     assert tuple(found["kind"]) == kinds
     assert found["share"].tolist() == pytest.approx(shares, abs=1e-5, nan_ok=True)
     welfare = 1 - len(temptations) * np.array(shares) / 10
     assert found["welfare"].tolist() == pytest.approx(welfare, abs=1e-5, nan_ok=True)
     assert found.filter(regex="_low|_high|certainty").isna().all(axis=None)  # the replicates are equal
-    scaled = pd.DataFrame(equilibria(game(temptations, 2 * np.array(temptations))))
+    scaled = pd.DataFrame(equilibria(game(*np.outer([1, 2, 3, 4, 5], temptations))))
     assert (scaled["certainty"] == 1).all() == any(temptations)
 
 
@@ -44,9 +44,33 @@ def test_equilibria_need_random_nodes_and_all_numbers_of_liars():
     assert equilibria(game([1, -2, -3]).query("traitors < 3")) == []
 
 
-def test_a_pattern_that_depends_on_a_replicate_is_uncertain():
-    _, point, _ = equilibria(game([-1, 3], [-1, -1], [-1, -1]))
-    assert point["certainty"] == pytest.approx(1 - (2 / 3) ** 3, abs=0.05)
+def test_a_pattern_that_depends_on_a_replicate_is_undecided():
+    (point,) = equilibria(game([-1, 30], *[[-1, -1]] * 4))
+    assert point["kind"] == "undecided"
+    assert np.isnan([point["share"], point["welfare"]]).all()
+    assert point["certainty"] == pytest.approx(1 - (4 / 5) ** 5, abs=0.05)
+
+
+@pytest.mark.parametrize(("count", "kind"), [(2, "undecided"), (4, "stable")])
+def test_a_pattern_needs_a_certainty_of_95_percent(count, kind):
+    """A resample lacks all `count` of these 10 replicates with a probability of 0.107 or 0.006."""
+    points = equilibria(game(*[[-1, 30]] * count, *[[-1, -1]] * (10 - count)))
+    assert points[0]["kind"] == kind
+
+
+@pytest.mark.parametrize(("replicates", "kind"), [(1, "undecided"), (4, "undecided"), (5, "stable")])
+def test_a_random_game_needs_five_replicates(replicates, kind):
+    (point,) = equilibria(game(*np.outer(range(1, replicates + 1), [1, -2])))
+    assert point["kind"] == kind
+
+
+def test_two_replicates_with_other_liars_show_that_a_game_is_deterministic():
+    pairs = game([1, -2], [1, -2])
+    other_liars = pairs.assign(traitor_nodes=["0", "0 1", "1", "0 1"])
+    same_liars = pairs.assign(traitor_nodes=["0", "0 1", "0", "0 1"])
+    other_totals = other_liars.assign(total=[9, 8, 9, 7])
+    kinds = [equilibria(each)[0]["kind"] for each in (other_liars, same_liars, other_totals)]
+    assert kinds == ["stable", "undecided", "undecided"]
 
 
 def test_equal_values_and_one_value_have_no_interval():

@@ -129,14 +129,12 @@ def test_a_definition_adds_something_to_the_title():
 
 
 def test_a_hint_goes_to_the_log(caplog):
-    result = accord.sweep("market", traitors=[0, 4], conduct="bluff(share=0.3)", periods=1, seed=1)
+    result = accord.sweep("market", traitors=[1, 4], conduct="bluff(share=0.3)", periods=1, seed=1)
     caplog.clear()
     grid = result.plot()
-    assert caplog.messages == [
-        'To see who gains and who loses, use result.plot(["honest_change", "traitor_change"]).'
-    ]
+    assert caplog.messages == ["To see the effect on honest parties, add traitors=0 to the sweep."]
     assert grid.figure.get_suptitle() == ""
-    assert "plot" not in grid.caption
+    assert "To see" not in grid.caption
 
 
 @pytest.mark.heavy

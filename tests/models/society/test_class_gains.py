@@ -64,7 +64,7 @@ def test_the_nodes_have_their_classes(shops):
 
 @pytest.mark.heavy
 def test_the_plot_has_each_class_that_gains_even_if_all_its_members_can_be_traitors():
-    result = accord.sweep(Shop, fee=[3, 5], traitors=[1, 4], placement="first", **LIES)
+    result = accord.sweep(Shop, fee=[3, 5], clerks=[4, 5], traitors=4, placement="first", **LIES)
     labels = [" ".join(ax.get_ylabel().split()) for ax in result.plot().figure.axes]
     assert labels == ["Gain per honest Clerk", "Gain per honest Shopper"]
     assert len(result.plot(col="fee", col_wrap=1).figure.axes) == 2

@@ -53,13 +53,20 @@ def test_nobody_bluffs_if_an_honest_party_may_concede_late():
 @pytest.mark.heavy
 def test_three_bidders_shade_a_first_price_by_a_third():
     found = accord.incentives(
-        "market", FIRST_PRICE, menu={"buyer": bluffs(0.15, 0.333, 0.55)}, **EXACT | {"replicates": 2}
+        "market", FIRST_PRICE, menu={"buyer": bluffs(0.15, 0.333, 0.55)}, **EXACT | {"replicates": 6}
     )
     assert used(found) == [
         [("buyer", f"bluff(share={share})"), ("seller", "honest")] for share in (0.333, 0.55)
     ]
     assert found.equilibria["payoff"][1] / 60 == pytest.approx(50, abs=3)  # the revenue
     assert "No best replies were searched" in str(found)
+
+
+def test_one_replicate_of_a_random_game_leaves_the_equilibria_undecided():
+    found = accord.incentives("market", FIRST_PRICE | {"periods": 3}, menu={"buyer": bluffs(0.3)}, **EXACT)
+    assert set(found.equilibria["kind"]) == {"undecided"}
+    assert "Candidate 1 is undecided" in str(found)
+    assert "use more replicates" in str(found)
 
 
 @pytest.mark.heavy
@@ -88,10 +95,10 @@ def test_both_sides_of_a_double_auction_bluff_a_little():
         "valuation": "uniform(buyers=1, sellers=1, redraw=true)",
         "institution": "call-auction",
     }
-    found = accord.incentives("market", auction, menu=bluffs(0.1, 0.2, 0.333), **EXACT | {"replicates": 12})
+    found = accord.incentives("market", auction, menu=bluffs(0.1, 0.2, 0.333), **EXACT | {"replicates": 40})
     assert used(found) == [[("buyer", "bluff(share=0.2)"), ("seller", "bluff(share=0.2)")]]
     assert found.equilibria["welfare"][0] == pytest.approx(27 / 32, abs=0.03)
-    assert 0.005 < found.equilibria["welfare_se"][0] < 0.02
+    assert 0.003 < found.equilibria["welfare_se"][0] < 0.011
 
 
 @pytest.mark.heavy
