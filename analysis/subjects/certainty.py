@@ -32,19 +32,18 @@ def is_established(game: Game, certainty: float) -> bool:
     return not game.varies or certainty >= _LEAST_CERTAINTY
 
 
-def judge_kinds(game: Game, points: Sequence[Equilibrium], *, are_checks_equal: bool) -> list[str]:
+def judge_kinds(game: Game, points: Sequence[Equilibrium], have_equal_checks: Sequence[bool]) -> list[str]:
     """Return the kind of each equilibrium, or "undecided". It recurs if one has the same kind and strategies.
 
-    `are_checks_equal` says that further runs with new seeds all gave the same gains. They show that a game is
-    deterministic even if it has a single replicate.
+    `have_equal_checks` says for each whether its further runs with new seeds all gave the same gains. They show that it
+    does not depend on chance, even if the game has a single replicate.
     """
-    if are_checks_equal and not game.varies:
-        return [point.kind for point in points]
     samples = [set(map(_describe_pattern, sample)) for sample in game.follow_in_resamples(points)]
     kinds = []
-    for point in points:
+    for point, has_equal_checks in zip(points, have_equal_checks, strict=True):
         certainty = measure_certainty(game, [_describe_pattern(point) in sample for sample in samples])
-        kinds.append(point.kind if is_established(game, certainty) else UNDECIDED)
+        is_exact = has_equal_checks and not game.varies
+        kinds.append(point.kind if is_exact or is_established(game, certainty) else UNDECIDED)
     return kinds
 
 

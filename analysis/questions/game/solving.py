@@ -78,18 +78,19 @@ class Solving:
                 game = self._table.game(self._menu)
                 found, basins = game.equilibria()
         mixtures = [mixture_of(point.shares, self._menu) for point in found]
-        rows, is_fixed = [], bool(found)
+        rows, have_equal_checks = [], []
         choosing = {role: choices for role, choices in self._menu.items() if len(choices) > 1}
         for place, (point, mixture, basin) in enumerate(zip(found, mixtures, basins, strict=True), 1):
             gains = deviations(self._search.players, mixture, choosing, self._search.checks, Stage.REGRETS)
-            is_fixed &= not (gains.std() > 1e-9 * gains.abs().max()).any()
+            have_equal_checks.append(not (gains.std() > 1e-9 * gains.abs().max()).any())
             whole = {"equilibrium": place, "basin": basin, "welfare": point.welfare}
             whole |= _regret(gains)
             errors, whole["welfare_se"] = game.errors(point)
             payoffs = np.column_stack([game.payoffs(point.shares), errors])[point.shares > 0]
             for row, (payoff, error) in zip(_rows(mixture), payoffs, strict=True):
                 rows.append({**row, "payoff": payoff, "payoff_se": error, **whole})
-        kinds = judge_kinds(game, found, are_checks_equal=is_fixed)
+        is_fixed = bool(found) and all(have_equal_checks)
+        kinds = judge_kinds(game, found, have_equal_checks)
         rows = [row | {"kind": kinds[row["equilibrium"] - 1]} for row in rows]
         converged = round(float(basins.sum()), 9)
         unsearched = {place for place, _, _ in waiting}

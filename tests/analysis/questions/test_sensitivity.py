@@ -30,19 +30,21 @@ def test_the_indices_are_those_of_salib_for_the_runs(analysed: Sensitivity, cube
 @pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
 def test_another_response_or_more_samples_repeat_no_run(tmp_path: Path, ishigami: Any, cube: Any) -> None:
-    first = sensitivity(ishigami, cube, "y", samples=4, out=tmp_path / "a")
-    again = sensitivity(ishigami, cube, "high", samples=4, out=tmp_path / "a")
+    first = sensitivity(ishigami, cube, "y", samples=4, replicates=1, out=tmp_path / "a")
+    again = sensitivity(ishigami, cube, "high", samples=4, replicates=1, out=tmp_path / "a")
     assert again.result.sessions[-1]["runs"] == []
     assert first.report.exists()
     assert again.report.exists()
-    more = sensitivity(ishigami, cube, "y", samples=8, out=tmp_path / "a")
+    more = sensitivity(ishigami, cube, "y", samples=8, replicates=1, out=tmp_path / "a")
     assert more.result.sessions[-1]["runs"] == [[20, 39]]
 
 
 @pytest.mark.usefixtures("blank_figures")
 def test_equal_points_run_once(tmp_path: Path, ishigami: Any) -> None:
     values = [0, pi / 2]
-    found = sensitivity(ishigami, {"x1": values, "x2": values, "x3": 0}, "y", samples=256, out=tmp_path / "a")
+    found = sensitivity(
+        ishigami, {"x1": values, "x2": values, "x3": 0}, "y", samples=256, replicates=1, out=tmp_path / "a"
+    )
     assert len(found.result.runs) == 4
     # the response is 0 or 1, plus 0 or 7, so the variances are 1/4 and 49/4
     total = found.table.set_index("parameter")["ST"]
@@ -108,11 +110,16 @@ def test_a_mesa_model_names_its_responses_before_the_runs(tmp_path: Path, ishiga
 
 def test_a_constant_or_missing_response_keeps_the_runs(tmp_path: Path, ishigami: Any, cube: Any) -> None:
     with pytest.raises(ResponseError, match=r"one is 1 at all 10 points.*the runs are kept in"):
-        sensitivity(ishigami, cube, "one", samples=2, out=tmp_path / "a")
+        sensitivity(ishigami, cube, "one", samples=2, replicates=1, out=tmp_path / "a")
     assert Result.open(tmp_path / "a").counts == {"ok": 10}
     with pytest.raises(ResponseError, match=r"\d of \d runs have no finite termination_step, first run \d;"):
         sensitivity(
-            "averaging", {**SMALL, "traitors": "0..1"}, "termination_step", samples=8, out=tmp_path / "b"
+            "averaging",
+            {**SMALL, "traitors": "0..1"},
+            "termination_step",
+            samples=8,
+            replicates=1,
+            out=tmp_path / "b",
         )
 
 
@@ -121,7 +128,7 @@ def test_failed_runs_say_why(tmp_path: Path) -> None:
     with pytest.raises(
         ResponseError, match=r"2 of 2 runs have no finite steps, first run 0 \(failed: .*giant"
     ):
-        sensitivity("averaging", factors, "steps", samples=4, out=tmp_path / "a")
+        sensitivity("averaging", factors, "steps", samples=4, replicates=1, out=tmp_path / "a")
 
 
 @pytest.mark.usefixtures("blank_figures")
@@ -169,7 +176,12 @@ def test_the_response_of_a_property_is_its_share_among_the_runs_that_decided_it(
 @pytest.mark.filterwarnings("ignore:the response is random")
 def test_cut_durations_are_lower_bounds(tmp_path: Path) -> None:
     found = sensitivity(
-        "averaging", {"network": "path(n=4)", "max_steps": [2, 500]}, "steps", method="morris", out=tmp_path
+        "averaging",
+        {"network": "path(n=4)", "max_steps": [2, 500]},
+        "steps",
+        method="morris",
+        replicates=1,
+        out=tmp_path,
     )
     assert "Means with unfinished durations (1 run) are lower bounds." in found.answer
     assert "lower bounds in 1 of 2 runs" in found.plot().get_xlabel()

@@ -5,20 +5,17 @@ import pytest
 from accord.models import Market
 from pydantic import model_validator
 
-SUMMARY = "Unless set, shouts follows tax. Here, shouts is 30 or 1200."
-CAPTION = (
-    "Changing the tax per trade also changes the default for the number of shouts per period (30 or 1,200)."
-)
+SUMMARY = "Unless set, shouts follows tax. Here, shouts is 3000 or 1200."
+CAPTION = "Changing the tax per trade also changes the default for the number of shouts per period (3,000 or 1,200)."
 
 
 class Taxed(Market):
-    """A tax brings more shouts."""
+    """A tax brings fewer shouts."""
 
     class Scenario(Market.Scenario):
         @model_validator(mode="after")
         def _choose_shouts(self):
-            if "shouts" not in self.model_fields_set:
-                self._set_default("shouts", 1200 if self.tax else 30)
+            self._set_default("shouts", 1200 if self.tax else 3000)
             return self
 
 
@@ -51,7 +48,7 @@ def test_an_idle_or_constant_default_has_no_note(taxed, selection):
 
 
 def test_a_typed_value_has_no_note():
-    assert "Unless set" not in flatten(accord.sweep(Taxed, tax=[0, 0.1], periods=1, shouts=30).summary())
+    assert "Unless set" not in flatten(accord.sweep(Taxed, tax=[0, 0.1], periods=1, shouts=3000).summary())
 
 
 def test_named_traitors_have_no_default_placement():

@@ -29,7 +29,7 @@ def harmless():
         ({"parties": [mark_liars("A"), mark_liars("B", "C")], "placement": "attribute(name=liar)"}, False),
         ({"conduct": ["{3: breach}", "{3: bluff}"]}, True),
         ({"traitors": 2, "conduct": ["breach", "bluff"], "network": ["star(n=5)", "ring(n=9)"]}, True),
-        ({"deadline": [10, 12]}, True),
+        ({"traitors": 1, "deadline": [10, 12]}, True),
     ],
 )
 def test_the_honest_gain_is_a_headline_only_with_the_same_traitors(factors, is_shown):
