@@ -23,7 +23,7 @@ def solve(deadline: int, tactics: int = 0, ring: int | None = None, seed: int = 
     }  # one pair in both seatings gives the exact payoffs
     if ring is not None:
         factors |= {"network": f"ring(n={ring})", "capacity": 1}
-        sizes = {"replicates": 5, "checks": 8}
+        sizes = {"replicates": 20, "checks": 8}
     menu = [*_BLUFFS, *_TOUGH[:tactics]]
     return accord.incentives("negotiation", factors, menu=menu, budget=0, seed=seed, **sizes)
 

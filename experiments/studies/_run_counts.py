@@ -9,7 +9,7 @@ RUN_COUNTS = {
     "bargaining-power": (240, 24),
     "ben-or": (11_200, 400),
     "bias": (72, 24),
-    "bluffs": (990, 48),
+    "bluffs": (990, 60),
     "byzantine-threshold": (788_800, 1_990),
     "clusters": (360, 40),
     "collusion": (20, 6),

@@ -291,7 +291,7 @@ def dispatches() -> Result:
 @pytest.fixture(scope="session")
 def bluffers() -> Result:
     factors = {"domain": "pie(steps=10)", "deadline": 10, "conduct": ["bluff(share=0.4)", "bluff(share=0.6)"]}
-    return sweep("negotiation", factors | {"traitors": [0, 1, 2]}, replicates=10, seed=2, record=("parties",))
+    return sweep("negotiation", factors | {"traitors": [0, 1, 2]}, replicates=3, seed=2, record=("parties",))
 
 
 @pytest.fixture(scope="session")

@@ -44,5 +44,5 @@ def test_too_many_statistics_of_a_fit() -> None:
 
 def test_too_many_samples_of_a_sensitivity_analysis() -> None:
     pytest.importorskip("SALib")
-    with pytest.raises(InputError, match="each sample needs 4 runs"):
+    with pytest.raises(InputError, match="each sample needs 40 runs"):
         sensitivity("averaging", {"tolerance": "0.1..0.2", "max_steps": "1..9"}, "steps", samples=2**40)

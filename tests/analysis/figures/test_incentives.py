@@ -5,7 +5,11 @@ from accord.analysis.figures.incentives import incentives
 from accord.analysis.measures import measures
 
 
-def test_each_setting_has_a_panel_with_its_stable_share(bluffers):
+def test_each_setting_has_a_panel_with_its_stable_share():
+    factors = {"domain": "pie(steps=10)", "deadline": 10, "conduct": ["bluff(share=0.4)", "bluff(share=0.6)"]}
+    bluffers = accord.sweep(
+        "negotiation", factors, traitors=[0, 1, 2], replicates=10, seed=2, record=["parties"]
+    )
     shares = measures["incentives"].of(bluffers).query("kind == 'stable'")["share"]
     assert len(shares) == 2
     lines = [line for ax in incentives.page(bluffers).axes for line in ax.lines]
