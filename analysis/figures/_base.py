@@ -381,6 +381,7 @@ class Figure:
         from ..runs.fault_thresholds import write_threshold_note
         from ..statistics.ending_notes import describe_endings
         from ..statistics.endings import is_cut
+        from ..vocabulary.default_notes import write_default_note
         from ..vocabulary.levels import show_level_words
         from ..vocabulary.shown_levels import describe_shown_levels
 
@@ -400,6 +401,7 @@ class Figure:
         sentences = (
             shown_levels,
             write_threshold_note(result, shown),
+            write_default_note(shown),
             *describe_observers(result, shown_columns),
             describe_endings(DataFrame([counts])),
         )

@@ -106,7 +106,6 @@ class Market(DealingModel[MarketScenario]):
     reported_assumptions = MarketAssumptions(
         choices=("institution", "trader", "periods", "shouts", "escrow", "reputation"),
         alternatives=ALTERNATIVES,
-        default_sources={"sellers": ("trader",)},
     )
     theory = (Theory.MARKET,)
     quantity = ("prices", "money")

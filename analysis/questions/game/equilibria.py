@@ -12,6 +12,7 @@ from ....core.printing import escape_unprintable_text
 from ....experiments.frames.populations import describe_observers
 from ....experiments.result import Result
 from ...labels import number
+from ...subjects.certainty import UNDECIDED
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -29,7 +30,8 @@ class Equilibria(ReturnsFrameCopies):
     equilibria : DataFrame
         A row for each `strategy` that an `equilibrium` uses, with its `role`, its `share` in this role and its expected
         `payoff`. The other columns describe the whole equilibrium. Its `kind` is "stable", "unstable" or "neutral"
-        under the replicator dynamics, and its `basin` is the share of random starts from which they reach it. `welfare`
+        under the replicator dynamics, and its `basin` is the share of random starts from which they reach it. The kind
+        is "undecided" if the runs are too few or too noisy to establish it. `welfare`
         is the gain of all parties, as a share of their gain if all are honest. `regret` is the most that one party
         gains, in new runs, by switching to a strategy on its menu, namely `best_switch`. `regret_high` is its 95 %
         upper bound. `payoff_se` and `welfare_se` are standard errors that take the shares as given.
@@ -74,8 +76,9 @@ class Equilibria(ReturnsFrameCopies):
                 error = _error(100 * whole["welfare_se"], 100)
                 gains += f"; welfare is {100 * whole['welfare']:z.0f}{error} % of that under honesty"
             regret, bound = (_format_number(whole[name]) or "unknown" for name in ("regret", "regret_high"))
+            noun = "Candidate" if whole["kind"] == UNDECIDED else "Equilibrium"
             lines += [
-                f"Equilibrium {place} is {whole['kind']}, and attracts {100 * whole['basin']:.0f} % of the starts.",
+                f"{noun} {place} is {whole['kind']}, and attracts {100 * whole['basin']:.0f} % of the starts.",
                 f"  Shares: {describe_mixture(rows)}.",
                 f"  Gain: {gains}.",
                 f"  Regret: {regret} (at most {bound}).",
