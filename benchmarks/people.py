@@ -47,7 +47,13 @@ def _steps(page: dict[str, Any], quotes: pd.DataFrame, setting: dict[str, str] |
             ]
             parts[market] = accord.observed_deals("market", deals, valuation=values, periods=periods).steps
         else:
-            factors = {**page["rules"], **setting, "valuation": values, "shouts": round(len(rows) / periods)}
+            factors = {
+                **page["rules"],
+                **setting,
+                "valuation": values,
+                "valuation.low": 0,
+                "shouts": round(len(rows) / periods),
+            }
             parts[market] = accord.sweep("market", factors, replicates=12, seed=market, workers=1).steps
     steps = pd.concat(parts, names=["market"]).query("step > 0")
     steps[GAP] = 100 * (steps.price / steps.equilibrium_price - 1)

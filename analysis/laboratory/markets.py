@@ -63,7 +63,8 @@ def _market(table: Export, parameters: dict[str, Any]) -> Frames:
     last = int(max(periods, default=1))
     if last > _MOST_PERIODS:  # probably a date
         raise InputError(f"{table.file}: period {last} exceeds {_MOST_PERIODS:,}; number the periods from 1")
-    scenario = MarketScenario(**{"periods": last, **parameters})
+    # no quotes are simulated, and truthful traders suit every valuation and price range
+    scenario = MarketScenario(**{"periods": last, "trader": "truthful", **parameters})
     if "valuation" not in parameters or scenario.valuation.is_random:
         raise InputError("observed deals need known values; give valuation=TABLE with trader, side, value")
     if scenario.periods < last:

@@ -8,7 +8,6 @@ those of its own parameters in its `Assumptions`. A source is either another par
 
 - "n": the number of parties
 - `FAULTS`: the number of faults that a protocol must tolerate
-- "has_network": whether the model was given a network
 """
 
 from collections.abc import Collection
@@ -28,7 +27,6 @@ _SOURCES: dict[str, tuple[str, ...]] = {
     "rule.f": ("traitors",),
     "rule.meetings": ("n",),
     "rule.susceptibility": _SPECTRUM,
-    "institution.price_rule": ("has_network",),
     "algorithm.step": (*_SPECTRUM, "data", "loss", "ridge"),
     "controller.proportional": _SPECTRUM,
     "controller.integral": _SPECTRUM,
@@ -123,8 +121,6 @@ def read_source(declared: Assumptions[Any], scenario: Scenario, source: str) -> 
     if source == FAULTS:
         computed_by_model = declared.count_tolerated_faults(scenario)
         return getattr(scenario, "f", None) if computed_by_model is None else computed_by_model
-    if source == "has_network":
-        return getattr(scenario, "network", None) is not None
 
     part_name, _, field = source.rpartition(".")
     part = getattr(scenario, part_name) if part_name else scenario

@@ -22,6 +22,7 @@ from ...core.signatures import read_signature
 from ...models.declarations import Theory
 from .frames import number_groups, require_rows_and_columns
 from .object_texts import merge_object_texts
+from .scenarios import add_default_settings
 from .setting_columns import find_model_class
 from .stored_fields import UNKNOWN, read_field_values
 
@@ -74,6 +75,7 @@ class Prediction(Generic[T]):
 
         # an argument can be spread over several columns: network="ring" and network.n=8 become network="ring(n=8)"
         runs = merge_object_texts(runs, self._parameter_names)
+        runs = add_default_settings(runs, self._parameter_names)  # a default can depend on other settings
 
         # runs with the same arguments form a group, and its first run stands for all
         argument_columns = [name for name in self._parameter_names if name in runs.columns]

@@ -8,7 +8,8 @@ from ..runs.setting_columns import add_traitor_share, find_model_class, get_fiel
 
 __all__ = ["factors"]
 
-_LIMITS = ("max_steps", "max_events", "allow_below_bound")  # settings of the simulation, not of the parties
+# settings of the simulation, not of the parties
+_LIMITS = ("max_steps", "max_events", "shouts", "allow_below_bound")
 
 
 def factors(

@@ -213,14 +213,6 @@ def _match_points(
         old_indices[factor] = _match_levels(old_pairs, new_pairs)
         new_indices[factor] = _match_levels(new_pairs, new_pairs)
 
-    # On a network, a call auction without a price rule equals one with the rule "pairs", so these also match.
-    is_market_on_network = "institution" in old_indices and None not in old_levels.get("network", [None])
-    if is_market_on_network:
-        auction_indices = [
-            _find_auction_with_pairs(level, new_levels["institution"]) for level in old_levels["institution"]
-        ]
-        is_unmatched = old_indices["institution"] < 0
-        old_indices["institution"] = np.where(is_unmatched, auction_indices, old_indices["institution"])
     if any((indices < 0).any() for indices in old_indices.values()):
         return None
     old_columns = _index_levels_at_points(old, old_indices)  # one column for each point
@@ -246,17 +238,6 @@ def _match_columns(old: NDArray[np.int64], new: NDArray[np.int64]) -> NDArray[np
     ranks = np.searchsorted(new_keys, old_keys, sorter=order)
     indices = order[np.minimum(ranks, len(new_keys) - 1)]
     return indices if np.array_equal(new_keys[indices], old_keys) else None
-
-
-def _find_auction_with_pairs(level: Any, new_levels: Sequence[Any]) -> int:
-    """Return the index of the level that equals a call auction, but states its price rule; -1 if there is none.
-
-    On a network, a call auction without a price rule uses the rule "pairs".
-    """
-    if not isinstance(level, Mapping) or level.get("name") != "call-auction" or level.get("price_rule"):
-        return -1
-    with_rule = {**level, "price_rule": "pairs"}
-    return new_levels.index(with_rule) if with_rule in new_levels else -1
 
 
 def _index_levels_at_points(design: Design, level_ids: Mapping[str, NDArray[np.int64]]) -> NDArray[np.int64]:

@@ -26,7 +26,6 @@ from numpy.typing import NDArray
 from ...agents.party.deal_stage import DealStage
 from ...agents.trader import Buyer, Seller
 from ...core.calls import count_as_one_call
-from ...core.cautions import Caution
 from ...core.parameters import is_of_accord
 from ..deals.base import DealingModel
 from ..deals.deal import Deal
@@ -47,7 +46,7 @@ from ..market.scenario import MarketScenario
 from ..market.sealed import prices_to_sealed_orders, require_sealed_bids
 from ..market.session import Session
 from ..market.setup import seat_traders_and_name_nodes
-from ..market.shout_limit import SHOUT_OUTCOMES, count_market_units, list_shout_cautions
+from ..market.shout_limit import SHOUT_OUTCOMES
 from ..market.strategies import assign_strategies
 from ..market.supply_demand import Schedules, Units
 from ..market.theft import ACCUSATION_OUTCOMES, THEFT_OUTCOMES
@@ -158,7 +157,6 @@ class Market(DealingModel[MarketScenario]):
         buys = self._traders < self.schedules.buyers
 
         self._assign_strategies(network, buys, initial)
-        self._rules = scenario.rules
         self.session: Session = self._create_session(network, buys)
         self.session.offers = [] if Detail.OFFERS in self.record else None
         self.community: Community | None = self._create_reputation_keeper()
@@ -201,7 +199,7 @@ class Market(DealingModel[MarketScenario]):
             traders=self._playing,
             traitors=self.liars,
             conduct=self.conduct,
-            shouts=scenario.shouts,
+            shouts=scenario.shout_limit,
             seed=self.seed,
             catch=self.catch,
             signals=signals,
@@ -213,7 +211,7 @@ class Market(DealingModel[MarketScenario]):
             accidents=scenario.accidents,
             reputation=scenario.reputation.wording,
             details=scenario.institution.details,
-            pricing=self._rules.pricing(on_network=scenario.network is not None),
+            pricing=scenario.institution.pricing(on_network=scenario.network is not None),
         )
 
     def _create_reputation_keeper(self) -> Community | None:
@@ -254,7 +252,7 @@ class Market(DealingModel[MarketScenario]):
 
         if self.session.period == finished:  # otherwise, `upcoming_units` has opened it
             self._open_period()
-        self._rules.trade(self.session)
+        self.scenario.institution.trade(self.session)
         if self.community is not None:
             self.community.close_period()
         self.session.close()
@@ -409,12 +407,12 @@ class Market(DealingModel[MarketScenario]):
         return DealCounts(len(self.deals) - len(self.session.broken_by), len(self.session.broken_by))
 
     def outcome(self) -> dict[str, Any]:
-        has_shout_limit = isinstance(self._rules, ContinuousDoubleAuction)
+        has_shout_limit = isinstance(self.scenario.institution, ContinuousDoubleAuction)
         outcome = {
             **self.shared(),
             **self._periods.outcomes(),
             "late_surplus": self.session.late_surplus if has_shout_limit else nan,
-            "market_units": count_market_units(self.schedules),
+            "market_units": self.schedules.most_units,
         }
         return self.add_reporter_means(outcome, self.stage.average_reporters() if self.stage else {})
 
@@ -447,11 +445,6 @@ class Market(DealingModel[MarketScenario]):
         from ..mesa_model.values import add_reporter_columns  # it imports pandas
 
         return add_reporter_columns(columns, [self.stage.read_reporters()])
-
-    @classmethod
-    def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
-        """Return the cautions about the limit of shouts."""
-        return list_shout_cautions(runs, cls.Scenario)
 
     @classmethod
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:

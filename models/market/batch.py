@@ -31,7 +31,6 @@ from .minds import follows_periods
 from .results import STRETCH, Benchmark, Results, early_periods
 from .scenario import MarketScenario
 from .session import BLOCK
-from .shout_limit import count_market_units
 from .supply_demand import Schedules, all_dues, crossings
 from .theft import NO_THEFT
 from .ticks import digits, limits, padded, permitted
@@ -224,8 +223,8 @@ def simulate_runs(scenario: MarketScenario, first: Schedules, seeds: Sequence[Se
         buys=buys,
     )
     pairs = _find_gainful_pairs(worths, deals.count_last_units(), buys, tick)
-    late_surplus = deals.sum_surplus_after(scenario.shouts // 2)
-    return Runs(results, pairs, deals.find_first_losses(), late_surplus, count_market_units(first))
+    late_surplus = deals.sum_surplus_after(scenario.shout_limit // 2)
+    return Runs(results, pairs, deals.find_first_losses(), late_surplus, first.most_units)
 
 
 def _hold_auctions(
@@ -250,7 +249,7 @@ def _hold_auctions(
         buys=seats.buys,
         low=seats.low,
         high=seats.high,
-        most=scenario.shouts,
+        most=scenario.shout_limit,
         block=BLOCK,
     )
 
@@ -325,7 +324,7 @@ def _stack_worths(markets: Sequence[Schedules]) -> Values | None:
 
     worths = [padded((*market.values, *market.costs)) for market in markets]
     shapes = {units.shape for units in worths}
-    settings = {(market.buyers, market.low, market.high, count_market_units(market)) for market in markets}
+    settings = {(market.buyers, market.low, market.high, market.most_units) for market in markets}
     return np.stack(worths) if len(shapes) == len(settings) == 1 else None
 
 

@@ -3,7 +3,7 @@
 Most strategies start from the ends of the range. If the values that can trade fill little of it, few quotes meet. If
 these values span few ticks, rounding decides the prices.
 
-Efficiency suffers even before accord warns. These are its means in the default double auction, for seeds 0 to 19:
+Efficiency suffers even before accord warns. These are its means in a double auction with 200 shouts, for seeds 0 to 19:
 
 =====================================  =====  ====  ====  ====
 Share of the range that `smith` fills  62 %   25 %  20 %  10 %
@@ -46,7 +46,15 @@ from .valuations.given import Given
 if TYPE_CHECKING:
     from .scenario import MarketScenario
 
-__all__ = ["LEAST_SHARE", "Spread", "price_ranges", "range_cautions", "spreads"]
+__all__ = [
+    "LEAST_SHARE",
+    "Spread",
+    "find_permitted_range",
+    "is_truthful",
+    "price_ranges",
+    "range_cautions",
+    "spreads",
+]
 
 LEAST_SHARE: Final = 0.2  # of the range, for the values that can trade
 _FEW_TICKS: Final = 50
@@ -119,7 +127,7 @@ def price_ranges(scenario: MarketScenario) -> list[str]:
     """Return each range of permitted prices of a `MarketScenario` in words."""
     tick, ranges = scenario.tick, dict[tuple[float, float], int]()
     for stage in spreads(scenario.valuation):
-        ranges.setdefault(_find_permitted_range(scenario, stage), stage.period)
+        ranges.setdefault(find_permitted_range(scenario, stage), stage.period)
     return [
         range_text("prices", low, high, tick) + (f" from period {period} on" if period > 1 else "")
         for (low, high), period in ranges.items()
@@ -133,7 +141,7 @@ def range_cautions(scenario: MarketScenario) -> Iterator[str]:
         return
     few = _FEW_TICKS if tick == scenario.default_of("tick") else _FEW_CHOSEN_TICKS
     coarse = min(stages, key=lambda stage: stage.span)
-    if coarse.span / tick < few + ROUNDING and not (_is_truthful(scenario) and _is_on_grid(scenario)):
+    if coarse.span / tick < few + ROUNDING and not (is_truthful(scenario) and _is_on_grid(scenario)):
         yield Finding(
             f"{coarse.text} span only {coarse.span / tick:.2g} times the tick of {tick:g}, so rounding can "
             f"decide the results; use tick={10.0 ** floor(log10(coarse.span / 100)):g}",
@@ -147,8 +155,8 @@ def range_cautions(scenario: MarketScenario) -> Iterator[str]:
             plain="ZIP traders can miss many trades, because the values and costs span only a few ticks",
         )
     for stage in stages:
-        low, high = _find_permitted_range(scenario, stage)
-        if stage.span < LEAST_SHARE * (high - low) * (1 - ROUNDING) and not _is_truthful(scenario):
+        low, high = find_permitted_range(scenario, stage)
+        if stage.span < LEAST_SHARE * (high - low) * (1 - ROUNDING) and not is_truthful(scenario):
             yield Caution.decisive(
                 "valuation",
                 f"{stage.text} fill only {100 * stage.span / (high - low):.2g} % of the price range "
@@ -159,7 +167,7 @@ def range_cautions(scenario: MarketScenario) -> Iterator[str]:
             return
 
 
-def _find_permitted_range(scenario: MarketScenario, stage: Spread) -> tuple[float, float]:
+def find_permitted_range(scenario: MarketScenario, stage: Spread) -> tuple[float, float]:
     """Return the lowest and the highest price that traders may name, in money."""
     tick = scenario.tick
     low, _, high = scenario.interventions.prices(stage.low, stage.high, tick)
@@ -179,7 +187,7 @@ def _narrower(valuation: Valuation, tick: float) -> str:
     )
 
 
-def _is_truthful(scenario: MarketScenario) -> bool:
+def is_truthful(scenario: MarketScenario) -> bool:
     """Return whether all quotes are true values and costs, which do not depend on the range."""
     lies = scenario.traitors and scenario.conduct.lies
     return not lies and all(type(trader) is Truthful for trader in scenario.used_strategies)

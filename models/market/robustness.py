@@ -3,6 +3,7 @@
 from typing import TYPE_CHECKING
 
 from ...agents.market.traders._reinforced import Reinforced
+from ...agents.market.traders.equilibrium import Equilibrium
 from ...agents.reputation.rules.accusers import Accusers
 from ..deals.assumptions import declare_wider_rings
 from ..declarations import Alternative
@@ -10,7 +11,6 @@ from ..parties.robustness import TRAITORS_AT_HUBS
 from .idle_conducts import sells_one_lot
 from .institutions import WithReserve
 from .scenario import MarketScenario
-from .shout_limit import count_ample_shouts
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -24,15 +24,6 @@ _SUMS_OVER_PERIODS = (
 )
 
 
-def _has_units(_scenario: MarketScenario, runs: "pd.DataFrame") -> bool:
-    """Return whether the size of the market is known. Failed runs and early releases did not record it."""
-    return "market_units" in runs.columns and bool(runs["market_units"].notna().any())
-
-
-def _count_shouts(_scenario: MarketScenario, runs: "pd.DataFrame") -> int:
-    return count_ample_shouts(int(runs["market_units"].max()))
-
-
 def _has_memory(scenario: MarketScenario, _runs: "pd.DataFrame") -> bool:
     """Return whether traders learn from quotes, from their profits or from a reputation system."""
     has_learners = any(trader.learns or isinstance(trader, Reinforced) for trader in scenario.used_strategies)
@@ -43,16 +34,16 @@ def _has_accusers(scenario: MarketScenario, _runs: "pd.DataFrame") -> bool:
     return isinstance(scenario.reputation, Accusers)
 
 
-def _is_one_sided(scenario: MarketScenario, _runs: "pd.DataFrame") -> bool:
-    return isinstance(scenario.institution, WithReserve)
+def _suits_shading(scenario: MarketScenario, _runs: "pd.DataFrame") -> bool:
+    """Return whether the market has two sides, and its strategy is not given by auction theory."""
+    return not isinstance(scenario.institution, WithReserve) and not isinstance(scenario.trader, Equilibrium)
 
 
 ALTERNATIVES: tuple[Alternative[MarketScenario], ...] = (
-    Alternative("shouts", compute=_count_shouts, rule="max(400, 50*market_units)", applies=_has_units),
+    Alternative("shouts", compute=lambda scenario, runs: 4 * scenario.shout_limit, rule="200*market_units"),
     Alternative("periods", 20, applies=_has_memory, sums=_SUMS_OVER_PERIODS),
     Alternative("tick", 0.001),
-    Alternative("trader", "shaded", applies=lambda scenario, runs: not _is_one_sided(scenario, runs)),
-    Alternative("trader", "equilibrium", applies=_is_one_sided),
+    Alternative("trader", "shaded", applies=_suits_shading),
     Alternative("reputation.q", 1, applies=_has_accusers),
     Alternative("reputation.record", False, applies=_has_accusers),
     Alternative("conduct", "breach"),

@@ -14,6 +14,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.conducts.crash import Crash
 from ...agents.market.traders import Trader
 from ...agents.market.traders import traders as strategies
+from ...agents.market.traders.equilibrium import Equilibrium
 from ...agents.reputation.rules import Reputation, reputations
 from ...agents.reputation.rules.accusers import Accusers
 from ...agents.reputation.rules.none import NoMemory
@@ -23,6 +24,7 @@ from ...core.errors import InputError, shorten_text
 from ...core.fields import Proportion
 from ...core.loop_cache import Loops
 from ...core.parameters import is_of_accord, list_changed_parameters
+from ...core.signatures import read_annotations
 from ..deals.trading import TradingScenario
 from ..limits import MARKET_LINKS, PARTIES, UNITS, Sizes
 from ..networks.attributes import entries_of, name_in
@@ -35,6 +37,8 @@ from ..parties.joining import Join, WithParties
 from ..parties.tables import Parties, declare_parties_field
 from ..scenario import Grain
 from .acting import wrong_side
+from .default_range import check_default_range
+from .defaults import count_default_shouts, implies_equilibrium_bids, repeats_first_period
 from .idle_conducts import count_listeners, hinders, idle_defences, largest_ring
 from .idle_settings import idle_settings
 from .institutions import Institution, institutions
@@ -76,7 +80,8 @@ class MarketScenario(TradingScenario, FittedScenario):
     trader: Annotated[Trader, *strategies.choice] = strategies.option(
         "zero-intelligence",
         "strategy of the buyers, and of the sellers unless `sellers` is given; attribute(name=...) "
-        "gives each trader its own",
+        "gives each trader its own; with private-values and common-values, the default is equilibrium, and an auction "
+        "without a known equilibrium has no default",
         "Strategy",
     )
     sellers: Annotated[Trader | None, *strategies.choice_or_none] = Field(
@@ -94,14 +99,16 @@ class MarketScenario(TradingScenario, FittedScenario):
         5,
         ge=1,
         title="Number of trading periods",
-        description="number of trading periods; at the start of each period, traders have all their units again",
+        description="number of trading periods; at the start of each period, traders have all their units again; "
+        "with trader=equilibrium, the default is 1 unless values are redrawn",
     )
-    shouts: int = Field(
-        200,
+    shouts: int | None = Field(
+        None,
         ge=1,
         title="Limit on quotes per period",
         description="maximum number of bids and asks in a period of a continuous double auction, including the turns "
-        "of banned traders; a low limit reduces efficiency",
+        "of banned traders; a low limit reduces efficiency; none: 50 for each unit of the buyers and sellers, but 200 "
+        "in all if language models or persons name prices",
     )
     tick: PositiveFloat = Field(
         0.01,
@@ -209,6 +216,12 @@ class MarketScenario(TradingScenario, FittedScenario):
         """The number of periods that a run holds."""
         return min(self.periods, self.max_steps)
 
+    @property
+    def shout_limit(self) -> int:
+        """The parameter `shouts`, which the validation has made a number."""
+        assert self.shouts is not None
+        return self.shouts
+
     def estimate_loop_savings(self) -> dict[Loops, float]:
         if type(self.institution) is not ContinuousDoubleAuction or self.disturbed:
             return {}
@@ -217,7 +230,7 @@ class MarketScenario(TradingScenario, FittedScenario):
 
         traders, _ = self.valuation.traders_and_units
         learns = any(strategy.learns for strategy in self.sides)
-        per_period = self.institution.estimate_period_microseconds(self.shouts, traders, learns=learns)
+        per_period = self.institution.estimate_period_microseconds(self.shout_limit, traders, learns=learns)
         per_run = self._placements * self.held_periods * per_period
         return dict.fromkeys(list_needed_loops(self.sides), per_run)
 
@@ -289,14 +302,6 @@ class MarketScenario(TradingScenario, FittedScenario):
         return super().collect_given_parameters() | ({"network": None} if self._has_implied_network else {})
 
     @property
-    def rules(self) -> Institution:
-        """The institution of the runs. A network that only the table implies does not change the price rule."""
-        auction = self.institution
-        if self._has_implied_network and isinstance(auction, CallAuction) and auction.price_rule is None:
-            return auction.model_copy(update={"price_rule": "competitive"})
-        return auction
-
-    @property
     def topology(self) -> Any:
         """The nodes of the traders; None if the valuation names them. A table with roles has all links."""
         if self.network is None and self.roles is not None and self.parties is not None:
@@ -360,10 +365,9 @@ class MarketScenario(TradingScenario, FittedScenario):
     @property
     def is_brief(self) -> bool:
         """Whether this is a double auction with few units and few shouts."""
-        if type(self.institution) is not ContinuousDoubleAuction or self.shouts * self.periods > 1000:
+        if type(self.institution) is not ContinuousDoubleAuction or self.shout_limit * self.periods > 6000:
             return False
-        schedules = self.valuation.build_example()
-        return (len(schedules.demand) + len(schedules.supply)) * self.periods <= 500
+        return self.valuation.count_units() * self.periods <= 500
 
     @property
     def sides(self) -> tuple[Trader, Trader]:
@@ -523,10 +527,30 @@ class MarketScenario(TradingScenario, FittedScenario):
         for strategy in self.used_strategies:
             strategy.check(self.institution, self.valuation, disturbed=self.disturbed)
 
+    @classmethod
+    def _has_own_default(cls, field: str) -> bool:
+        """Return whether a user's subclass declares a parameter again."""
+        return any(field in read_annotations(base) for base in cls.__mro__ if not is_of_accord(base))
+
+    def _derive_defaults(self) -> None:
+        """Set the strategy, the periods and the shouts, unless the user has chosen them."""
+        has_own_class = not is_of_accord(type(self))
+        own = {name for name in ("trader", "periods") if has_own_class and self._has_own_default(name)}
+        if "trader" not in own and implies_equilibrium_bids(self):
+            self._set_default("trader", Equilibrium())
+        if "periods" not in own and repeats_first_period(self):
+            self._set_default("periods", 1)
+
+        if self.shouts is None:  # this asks for the default, which a changed copy derives again
+            self.model_fields_set.discard("shouts")
+        if type(self).model_fields["shouts"].default is None or self.shouts is None:
+            self._set_default("shouts", count_default_shouts(self))
+
     @model_validator(mode="after")
     def _fits(self) -> "MarketScenario":
-        """Check everything that can be checked before a run."""
+        """Derive the dependent defaults, and check everything that can be checked before a run."""
         self.institution.check(self.valuation, disturbed=self.disturbed)
+        self._derive_defaults()
         self._check_strategies()
         self._check_reputation()
         if self.topology is None and self.roles is not None:
@@ -540,7 +564,17 @@ class MarketScenario(TradingScenario, FittedScenario):
             self._check_draws()
         else:  # a draw costs time, and only its price range matters here
             _check_tick(spreads(self.valuation)[-1], self.tick)
+        check_default_range(self)
         return self
+
+    def __setstate__(self, state: dict[Any, Any]) -> None:
+        """Restore a pickle. Up to version 0.14.0, a call auction on a given network set its prices in pairs."""
+        super().__setstate__(state)
+        auction = self.institution
+        if isinstance(auction, CallAuction) and vars(auction).get("price_rule", "") is None:
+            is_in_pairs = self.network is not None and not self._has_implied_network
+            rule = "pairs" if is_in_pairs else "competitive"
+            self.__dict__["institution"] = auction.model_copy(update={"price_rule": rule})
 
     def _check_draw(self, rng: np.random.Generator) -> None:
         schedules = build(self.valuation, rng)

@@ -220,6 +220,11 @@ class Schedules:
         """These schedules and those of all shocks, in order of time. The last ones have the widest price range."""
         return (self, *(shocked for _, shocked in self.shocks))
 
+    @property
+    def most_units(self) -> int:
+        """The greatest number of units that buyers and sellers together have in a period."""
+        return max(len(stage.demand) + len(stage.supply) for stage in self.stages)
+
     def at(self, period: int) -> "Schedules":
         """Return the schedules that apply in a period; the first period is 1."""
         if self.redrawn and period > 1 and (drawn := self.redrawn(period)):

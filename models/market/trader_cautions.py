@@ -62,9 +62,9 @@ def _generate_zero_cost_cautions(scenario: MarketScenario) -> Iterator[Caution]:
 
 def _does_each_ask_set_a_price(scenario: MarketScenario) -> bool:
     """Return whether a low ask lowers its own deal's price. Otherwise, competing bids still raise that price."""
-    rules = scenario.rules
+    rules = scenario.institution
     if type(rules) is CallAuction:
-        return rules.is_in_pairs(on_network=scenario.network is not None)
+        return rules.price_rule == "pairs"
     return isinstance(rules, ContinuousDoubleAuction | PostedPrices)
 
 

@@ -59,11 +59,11 @@ RELEASED = {
     "market.ContinuousDoubleAuction": "clear=True",
     "market.Dutch": "step=1 >=1",
     "market.English": "step=1 >=1",
-    "market.File": "low=0.0 >=0",
-    "market.Frame": "low=0.0 >=0",
+    "market.File": "low=None >=0",
+    "market.Frame": "low=None >=0",
     "market.GjerstadDickhaut": "memory=5 >=1",
     "market.GodeSunder": "market=1 >=1 <=5",
-    "market.MarketScenario": "periods=5 >=1; shouts=200 >=1; tick=0.01 >0; tolerance=0.05 >=0; tax=0.0 >=0; "
+    "market.MarketScenario": "periods=5 >=1; shouts=None >=1; tick=0.01 >0; tolerance=0.05 >=0; tax=0.0 >=0; "
     "escrow=True; accidents=0.0 >=0 <=1; gang=True",
     "market.Mix": "strategies=(); shares=()",
     "market.PrivateValues": "buyers=6 >=2 <=1e+06; units=1 >=1; low=0.0 >=0; high=100.0; cost=0.0 >=0; "

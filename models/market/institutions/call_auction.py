@@ -56,17 +56,12 @@ class CallAuction(Institution):
         title="Pricing parameter k",
         description="position of the price in the range of possible prices, from the lowest (0) to the highest (1)",
     )
-    price_rule: Literal["competitive", "pairs"] | None = Field(
-        None,
+    price_rule: Literal["competitive", "pairs"] = Field(
+        "competitive",
         title="Pricing rule",
         description="competitive: the units with the greatest surplus trade, at competitive prices; pairs: each bid "
-        "meets the lowest ask of a neighbour, at a price between the two; none: pairs if there is a network, and "
-        "otherwise competitive",
+        "meets the lowest ask of a neighbour, at a price between the two",
     )
-
-    def is_in_pairs(self, *, on_network: bool) -> bool:
-        """Return whether the price rule is `pairs`."""
-        return self.price_rule == "pairs" or (self.price_rule is None and on_network)
 
     @property
     def format(self) -> Format | None:
@@ -81,7 +76,7 @@ class CallAuction(Institution):
         )
 
     def pricing(self, *, on_network: bool) -> str:
-        if self.is_in_pairs(on_network=on_network):
+        if self.price_rule == "pairs":
             return super().pricing(on_network=True)
         if on_network:
             return (
@@ -109,7 +104,7 @@ class CallAuction(Institution):
 
     def trades(self, bids: list[Order], asks: list[Order], reach: Reach | None) -> list[Trade]:
         """Return the orders that trade, with the range of each price. `competitive_trades` describes the parameters."""
-        rule = _match_in_pairs if self.is_in_pairs(on_network=reach is not None) else competitive_trades
+        rule = _match_in_pairs if self.price_rule == "pairs" else competitive_trades
         return rule(bids, asks, reach)
 
 

@@ -40,6 +40,10 @@ class Valuation(Parameters, ABC):
         """Return the number of buyers and sellers."""
         return self.traders_and_units[0] or self.build_example().n
 
+    def count_units(self) -> int:
+        """Return the greatest number of units that buyers and sellers together have in a period."""
+        return self.traders_and_units[1] or self.build_example().most_units
+
     def build_example(self) -> Schedules:
         """Return supply and demand for checks before a run. A random valuation always gives the same draw."""
         schedules: Schedules = build(self, np.random.default_rng(0))

@@ -26,7 +26,10 @@ _MOST_UNITS: Final = 2_000_000  # a file of the largest size has fewer lines
 _SIDES: Final = ("buyer", "seller")
 
 Low = Annotated[
-    float, Field(ge=0, title="Lowest permitted price (monetary units)", description="lowest permitted price")
+    float | None,
+    Field(
+        ge=0, title="Lowest permitted price (monetary units)", description="lowest permitted price; none: 0"
+    ),
 ]
 High = Annotated[
     float | None,
@@ -41,7 +44,7 @@ class Tabulated(FromTable, Valuation):
     """Base of the valuations that read a table. A subclass declares the fields `low` and `high`."""
 
     if TYPE_CHECKING:
-        low: float = 0.0
+        low: float | None = None
         high: float | None = None
 
         def spreadsheet(self, known: Collection[str]) -> Spreadsheet: ...
@@ -54,6 +57,11 @@ class Tabulated(FromTable, Valuation):
             for note in notes_on(self):  # a scenario repeats them as warnings
                 getLogger(__name__).info("%s", note)
         return self
+
+    @property
+    def has_default_range(self) -> bool:
+        """Whether the user has chosen neither end of the price range."""
+        return self.low is None and self.high is None
 
     @property
     def notes(self) -> tuple[str, ...]:
@@ -97,7 +105,7 @@ class Tabulated(FromTable, Valuation):
             values, costs = (tuple(tuple(units[trader]) for trader in side) for side in (buyers, sellers))
             most = max(most, *map(max, units.values()))
             high = 2 * (most or 1.0) if self.high is None else self.high
-            markets[period] = Schedules(values, costs, self.low, high, str(self), (*buyers, *sellers))
+            markets[period] = Schedules(values, costs, self.low or 0.0, high, str(self), (*buyers, *sellers))
         first = markets.pop(1)
         return first.with_shocks(markets) if markets else first
 

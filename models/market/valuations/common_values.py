@@ -5,6 +5,8 @@ minus `error` to the value plus `error`. Buyers quote from their signals, but th
 the price. One seller offers the unit at cost 0.
 **Prices.** Prices are from 0 to `high` plus `error` in steps of the market's `tick`. Results depend on this range and
 this step.
+**Bidders.** By default, they play the `equilibrium`, for one period unless values are redrawn. If no equilibrium is
+known, the market asks for a `trader`.
 **Known.** The highest of n signals exceeds the value by (n-1)/(n+1) times `error` on average. If all buyers bid their
 signals in a first-price auction, the winner loses this amount. This is the winner's curse [1]_.
 **Names.** Common-value auction, mineral rights model, winner's curse, Kagel and Levin's design.

@@ -8,7 +8,8 @@ names of the traders. Each trader then gets the node with its name.
 A column `quantity` has the number of such units. A column `cost` can have the costs of the sellers.
 
 **Prices.** Prices are from `low` to `high`, by default from 0 to twice the greatest amount so far, in steps of the
-market's `tick`. Results depend on this range and this step.
+market's `tick`. Results depend on this range and this step. If the amounts fill less than a fifth of the default
+range, a market asks for `low` and `high`, unless all its traders are truthful.
 **Shocks.** A further column `period` has the period from which a line applies. The lines of a period replace all
 earlier lines, and apply until the next period in the file. The first period is 1, and each period has all traders.
 **Format.** `docs/tables.md` has the rules for all tables. A note names further columns. In Python, a data frame with
@@ -43,7 +44,7 @@ class File(FromFile, Tabulated):
         title="Valuation file",
         description="path of the table: a text file, which may be compressed, or a workbook",
     )
-    low: Low = 0.0
+    low: Low = None
     high: High = None
     sheet: SheetName = None
     where: Where = None

@@ -11,6 +11,6 @@ class Frame(table_parts.FromFrame, Tabulated):
     """Values and costs from a data frame."""
 
     frame: table_parts.Frame
-    low: Low = 0.0
+    low: Low = None
     high: High = None
     where: Where = None

@@ -3,6 +3,8 @@
 **Valuation.** Each buyer wants one unit, and draws its value uniformly from an interval. It knows only its own value.
 The seller has the same cost for all its units.
 **Prices.** Prices are from 0 to `high` in steps of the market's `tick`. Results depend on this range and this step.
+**Bidders.** By default, they play the `equilibrium`, for one period unless values are redrawn. If no equilibrium is
+known, the market asks for a `trader`.
 **Known.** Assume n buyers with values on [0, 1], and m < n units at cost 0. In equilibrium, the seller of a
 uniform-price auction receives m(n-m)/(n+1) on average. For one unit, this is also the revenue of first-price,
 second-price, English and Dutch auctions [1]_.

@@ -60,6 +60,9 @@ class Shift(Valuation):
     def traders_and_units(self) -> tuple[int, int]:
         return self.of.traders_and_units
 
+    def count_units(self) -> int:
+        return self.of.count_units()
+
     def build(self, rng: np.random.Generator | None = None) -> Schedules:
         return self.moved(self.unshifted.build(rng))
 

@@ -126,6 +126,9 @@ class Shocks(Valuation):
         traders, units = zip(*(valuation.traders_and_units for valuation in self.valuations), strict=True)
         return max(traders), sum(units)
 
+    def count_units(self) -> int:
+        return max(valuation.count_units() for valuation in self.valuations)
+
     def build(self, rng: np.random.Generator | None = None) -> Schedules:
         # Every entry uses up its random numbers, so the seats and the strategies do not depend on the shifts.
         drawn = [valuation.build(rng) for valuation in self._origins]

@@ -192,7 +192,7 @@ def test_the_comparisons_of_an_opening_scene_have_deals_and_no_warning(model: st
     assert sweep.warnings == []
     gains = dict(point["value"] for point in sweep.option("honest_gain")["series"][0]["data"])
     if (model, path) == ("market", "traitors"):  # eight thieves take more than the honest traders gain
-        assert gains.pop(8) == pytest.approx(-73.67, abs=0.01)
+        assert gains.pop(8) == pytest.approx(-71.49, abs=0.01)
     assert all(gain > 0 for gain in gains.values())
 
 
@@ -204,6 +204,6 @@ def test_a_mean_has_only_the_digits_that_its_interval_supports(rows: dict[str, s
     sweep = SmallSweep(playback, {"traitors": "4", **rows}, 10)
     list(sweep.compute())
     (item,) = sweep.option("honest_gain")["series"][0]["data"]
-    assert item["value"][-1] == pytest.approx(31.63, abs=0.01)
-    assert item["label"]["formatter"] == "32"
-    assert item["name"].endswith("32, the mean of 10 runs" + ("" if rows else " (95 % interval 12 to 52)"))
+    assert item["value"][-1] == pytest.approx(29.63, abs=0.01)
+    assert item["label"]["formatter"] == "30"
+    assert item["name"].endswith("30, the mean of 10 runs" + ("" if rows else " (95 % interval 10 to 49)"))

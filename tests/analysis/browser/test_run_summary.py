@@ -123,7 +123,7 @@ def read_groups(clause: str, nothing: str) -> dict[str, int]:
         (
             "thieving-neighbours",
             {},
-            "In the end, there were 47 deals: 33 kept, 14 broken. The mean price of the kept deals is 44.6.",
+            "In the end, there were 49 deals: 34 kept, 15 broken. The mean price of the kept deals is 51.7.",
         ),
         (
             "bluffing-neighbours",

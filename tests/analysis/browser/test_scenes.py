@@ -823,10 +823,10 @@ def test_one_change_turns_the_result_around(name: str) -> None:
 @pytest.mark.parametrize(
     ("title", "wrong"),
     [
-        ("Eight cheaters destroy almost three quarters, or 70 % of 22", []),
-        ("Eight cheaters destroy three quarters, or 70 %", ["three quarters"]),
-        ("Nine cheaters destroy half, or 70 % at step 19", ["nine", "half", "step 19"]),
-        ("One deal in five fails, and 71 % are lost", ["one deal in five", "71 %", "not 0.69"]),
+        ("Eight cheaters destroy almost 70 %, or 67 % of 22", []),
+        ("Eight cheaters destroy three quarters, or 67 %", ["three quarters"]),
+        ("Nine cheaters destroy half, or 67 % at step 19", ["nine", "half", "step 19"]),
+        ("One deal in five fails, and 71 % are lost", ["one deal in five", "71 %", "not 0.67"]),
     ],
 )
 def test_a_wrong_number_in_a_text_is_found(title: str, wrong: list[str]) -> None:

@@ -161,9 +161,9 @@ def test_tiles_are_compared_when_the_run_rests(rendered: Callable[..., Any]) -> 
     playback = Playback(models["market"], named("broken-deals").side.address.at(20))
     playing, resting = (rendered(Happened(playback, 0, is_playing)) for is_playing in (True, False))
     wait_until(lambda: "without lies" in texts(resting()))
-    assert 'title="efficiency">Allocative efficiency <b>28 %</b> without lies: 94 %' in texts(resting())
+    assert 'title="efficiency">Allocative efficiency <b>31 %</b> without lies: 96 %' in texts(resting())
     assert "due to chance" in texts(resting())
-    assert "Number of broken deals <b>72</b>" in texts(playing())
+    assert "Number of broken deals <b>79</b>" in texts(playing())
     assert "without lies" not in texts(playing())
 
 

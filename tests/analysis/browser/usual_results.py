@@ -16,10 +16,7 @@ USUAL_RESULTS = {
     "true-and-false-price": [Usual(0.1, lambda run: run["false_share"])],
     "one-liar-averaging": [Usual(0.35, lambda run: run["false_share"])],
     "too-few-witnesses": [Usual(0.65, lambda run: run["missing_share"])],
-    "defaulting-neighbours": [
-        Usual(0.42, lambda run: run["efficiency"]),
-        Usual(0.66, lambda run: run["efficiency"], "counterpart"),
-    ],
+    "defaulting-neighbours": [Usual(0.74, lambda run: run["efficiency"], "counterpart")],
     "liar-loses": [Usual(2, lambda run: round(run["traitor_gain"], 6), "counterpart")],
     "two-jobs": [
         Usual(47_500, lambda run: run.filter(like="salary").item()),

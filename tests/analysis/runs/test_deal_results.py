@@ -55,7 +55,7 @@ def test_tiles_have_the_titles_of_figures(name: str, settings: dict[str, Any]) -
 
 
 def test_a_cheated_market_is_told_with_its_losses() -> None:
-    model = Market(**CHEATED).run()
+    model = Market(**CHEATED, shouts=200).run()
     assert model.verdict.story == "By step 20, there were 112 deals: 40 kept, 72 broken."
     told = (
         "By step 20, there were 112 deals: 40 kept, 72 broken (without lies: 112 kept). Allocative efficiency 28 % "

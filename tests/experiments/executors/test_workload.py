@@ -61,7 +61,7 @@ def test_a_market_with_traitors_compiles_if_all_its_loops_pay(monkeypatch, setti
     monkeypatch.setattr(Session, "compile_strategies", lambda session: attempts.append(session))
     monkeypatch.setattr(Session, "close", Mock(side_effect=KeyboardInterrupt))
     with pytest.raises(KeyboardInterrupt):
-        accord.sweep("market", settings, traitors=2, replicates=runs)
+        accord.sweep("market", settings, traitors=2, shouts=200, replicates=runs)
     assert bool(attempts) == compiles
 
 

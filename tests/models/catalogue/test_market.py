@@ -75,7 +75,7 @@ def test_liars_meet_the_same_parties_as_honest_ones() -> None:
 
 
 def test_rounds_are_numbers_of_shouts() -> None:
-    model = market(trader="zero-intelligence", periods=3)
+    model = market(trader="zero-intelligence", periods=3, shouts=200)
     rounds = [deal.round for deal in model.deals]
     assert rounds == sorted(rounds)
     assert rounds[-1] <= model.outcome()["shouts_made"] == 600

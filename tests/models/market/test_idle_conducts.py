@@ -9,7 +9,12 @@ from accord.agents.reputation.tally import Accusation
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
-AUCTION = {"valuation": "private-values(buyers=4)", "institution": "first-price", "traitors": 1}
+AUCTION = {
+    "valuation": "private-values(buyers=4)",
+    "institution": "first-price",
+    "traitors": 1,
+    "trader": "zero-intelligence",
+}
 FREE = {"traitors": 1, "trader": "zero-intelligence(constrained=false)"}
 STUBBORN = {"traitors": 1, "conduct": "stubborn", "periods": 1}
 ACCUSERS = {"traitors": 1, "network": "complete(n=22)", "reputation": "accusers"}
@@ -24,7 +29,7 @@ UNEVEN = Schedules(((9,), (8, 7)), ((1,), (2,)), 0, 10)
         ({"traitors": 2, "conduct": "ring(active=2)"}, True),
         ({"traitors": 2, "conduct": "ring", "placement": "given(nodes=['buyer 1', 'seller 1'])"}, True),
         ({"traitors": 1, "conduct": "ring", "valuation": "uniform(units=2)"}, False),
-        ({**AUCTION, "placement": "last"}, True),
+        ({**AUCTION, "placement": "last", "conduct": "misreport"}, True),
         ({**AUCTION, "placement": "first"}, False),
         ({**AUCTION, "placement": "last", "conduct": "bluff + misreport"}, False),
         ({**AUCTION, "conduct": "stubborn", "periods": 1}, True),

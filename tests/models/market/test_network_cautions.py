@@ -19,18 +19,6 @@ def people(*roles):
     return pd.DataFrame({"name": [f"p{row}" for row in range(len(roles))], "role": roles})
 
 
-def test_a_sweep_warns_once_of_the_default_price_rule_and_keeps_pairs():
-    factors = {"network": "complete(n=22)", "trader": "truthful", "periods": 1}
-    with pytest.warns(SettingWarning, match="price_rule") as caught:
-        usual = sweep("market", factors | {"institution": ["call-auction", "call-auction(k=0.2)"]}).runs
-    chosen = sweep(
-        "market", factors | {"institution": "call-auction(price_rule=pairs)", "institution.k": [0.5, 0.2]}
-    )
-    assert len(caught) == 1
-    assert usual["alpha"].tolist() == chosen.runs["alpha"].tolist()
-    assert usual["alpha"][1] > 0
-
-
 @pytest.mark.parametrize("institution", ["call-auction(k=0.2)", "uniform-price", "continuous-double-auction"])
 def test_roles_from_a_table_make_no_network(institution):
     settings = {
@@ -61,8 +49,6 @@ def test_reputation_links_the_people_of_a_table_and_keeps_the_price_rule():
     free, linked = (Market(**settings, reputation=rule).run() for rule in ("none", "own"))
     assert not linked.session.public
     assert linked.deals == free.deals != []
-    with pytest.warns(SettingWarning, match="price_rule"):
-        assert Market(**settings, network="complete(n=6)", reputation="own").run().deals != free.deals
 
 
 @pytest.mark.parametrize(

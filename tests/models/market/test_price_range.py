@@ -33,7 +33,6 @@ def fixed(sentence):
     ("valuation", "fix"),
     [
         (table([9, 8, 7], [2, 3, 4, 200]), {"floor": 2, "ceiling": 9}),
-        (table([1009, 1008, 1007], [1002, 1003, 1004]), {"valuation.low": 1002, "valuation.high": 1009}),
         ("shift(uniform(buyers=200, sellers=200), demand=900, supply=900)", None),
         ("uniform(high=0.1)", {"tick": 0.0001}),
         (table([0.09, 0.08], [0.02, 0.035]), {"tick": 0.0001}),
@@ -88,7 +87,7 @@ def test_no_valuation_of_the_catalogue_warns():
         *(f"cliff(kind={kind})" for kind in kinds),
     ]
     for text in (*texts, *(name for name in valuations if name not in ("file", "frame", "given"))):
-        assert Market.Scenario(valuation=text).cautions() == [], text
+        assert Market.Scenario(valuation=text, trader="zero-intelligence").cautions() == [], text
 
 
 def test_a_sweep_warns_once():

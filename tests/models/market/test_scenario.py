@@ -40,14 +40,15 @@ def test_roles_need_a_network() -> None:
 @pytest.mark.parametrize(
     ("settings", "is_brief"),
     [
-        ({"shouts": 200}, True),  # five periods
-        ({"shouts": 143, "periods": 7}, False),
-        ({"valuation": "uniform(buyers=30, sellers=70)"}, True),
-        ({"valuation": "uniform(buyers=100, sellers=67)", "periods": 3}, False),
+        ({}, True),
+        ({"shouts": 1200}, True),  # five periods
+        ({"shouts": 858, "periods": 7}, False),
+        ({"valuation": "uniform(buyers=30, sellers=70)", "shouts": 200}, True),
+        ({"valuation": "uniform(buyers=100, sellers=67)", "shouts": 200, "periods": 3}, False),
         ({"institution": "call-auction"}, False),
     ],
 )
-def test_a_brief_run_has_at_most_1000_shouts_and_500_units(settings: Any, is_brief: bool) -> None:
+def test_a_brief_run_has_at_most_6000_shouts_and_500_units(settings: Any, is_brief: bool) -> None:
     assert MarketScenario(**settings).is_brief == is_brief
 
 

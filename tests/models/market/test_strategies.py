@@ -34,7 +34,8 @@ def test_a_mix_can_apply_to_one_side(side: str, mixed: slice) -> None:
 
 @pytest.mark.parametrize("mix", [{"zip": 0.5}, {"zip": 1}, {"zip": 0.5, "shaded": 0.5}])
 def test_the_only_seller_keeps_its_strategy(mix: dict[str, float]) -> None:
-    *buyers, seller = Market(valuation="private-values(buyers=4)", sellers="truthful", mix=mix, rng=1).types
+    auction = {"valuation": "private-values(buyers=4)", "institution": "first-price"}
+    *buyers, seller = Market(**auction, sellers="truthful", mix=mix, rng=1).types
     assert (buyers.count("zip"), seller) == (4 * mix["zip"], "truthful")
 
 

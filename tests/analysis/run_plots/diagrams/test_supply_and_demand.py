@@ -42,7 +42,7 @@ def test_the_equilibrium_price_follows_a_shock() -> None:
 
 def test_the_title_says_what_broken_deals_cost() -> None:
     kept, robbed = (Market(traitors=4, conduct="breach", escrow=each, rng=1).run() for each in (True, False))
-    assert supply_and_demand(kept)[1].title.endswith("12 of them broken; 43 % of the possible gains")
+    assert supply_and_demand(kept)[1].title.endswith("14 of them broken; 45 % of the possible gains")
     assert supply_and_demand(robbed)[1].title.endswith(f"traitors stole {robbed.outcome()['stolen']:.3g}")
 
 

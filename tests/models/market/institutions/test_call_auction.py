@@ -15,7 +15,7 @@ units = st.lists(st.integers(0, 20).map(float), min_size=1, max_size=3).map(tupl
 sides = st.lists(units, min_size=1, max_size=5).map(tuple)
 
 
-def call(schedules: Schedules, k: float = 0.5, rule: str = "none", **but: object) -> Market:
+def call(schedules: Schedules, k: float = 0.5, rule: str = "competitive", **but: object) -> Market:
     return Market(
         valuation=schedules,
         institution=f"call-auction(k={k}, price_rule={rule})",

@@ -144,7 +144,7 @@ def test_the_reserve_price_is_the_last_parameter() -> None:
     ("settings", "told"),
     [
         ({"institution": "dutch(reserve=101)"}, "use reserve <= 100"),
-        ({"institution": "dutch(reserve=50)", "ceiling": 40}, "use reserve <= 40"),
+        ({"institution": "dutch(reserve=50)", "ceiling": 40, "trader": "truthful"}, "use reserve <= 40"),
         (
             {"institution": "dutch(reserve=50)", "valuation": "common-values", "trader": "equilibrium"},
             "<= 25",

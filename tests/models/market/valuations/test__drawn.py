@@ -19,6 +19,7 @@ RANDOM = ["uniform", "private-values", "common-values"]
 
 def values(valuation, periods=4, rng=1, **settings):
     """Return the values and costs with which the traders played in each period, buyers first."""
+    settings = {"trader": "zero-intelligence", **settings}
     model = Market(valuation=valuation, periods=periods, rng=rng, **settings).run()
     return np.array([[worths[node][0] for node in model.seats] for worths, _ in model.session.history])
 
