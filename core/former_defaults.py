@@ -37,6 +37,20 @@ class FormerDefault(NamedTuple):
     applies: Callable[[Mapping[str, Any]], bool] = lambda _: True
 
 
+def _has_auction_values(stored: Mapping[str, Any]) -> bool:
+    """Return whether a market can have private or common values. A user's class can derive from either."""
+    return any(mark in str(stored.get("valuation")) for mark in ("private-values", "common-values", ":"))
+
+
+def _had_prices_in_pairs(stored: Mapping[str, Any]) -> bool:
+    """Return whether a market has a network, and a call auction without a pricing rule."""
+    institution = str(stored.get("institution"))
+    has_rule = "price_rule" in institution
+    return stored.get("network") is not None and institution.startswith("call-auction") and not has_rule
+
+
+_MARKET = "models.market.scenario:MarketScenario"
+
 FORMER_DEFAULTS = [
     # the default of `f` changed when `warmup` was added
     FormerDefault(
@@ -72,6 +86,26 @@ FORMER_DEFAULTS = [
             and not str(stored.get("conduct")).startswith(("{", "attribute"))
         ),
     ),
+    FormerDefault(
+        "models.market.institutions.call_auction:CallAuction",
+        "price_rule",
+        "competitive",
+        last_revision=0,
+        applies=lambda stored: stored.get("price_rule", "") is None,
+    ),
+    # a market asks for the price range only if a table has neither `low` nor `high`
+    FormerDefault("models.market.valuations.file:File", "low", 0.0, last_revision=0),
+    FormerDefault("models.market.valuations.frame:Frame", "low", 0.0, last_revision=0),
+    FormerDefault(_MARKET, "trader", "zero-intelligence", last_revision=0, applies=_has_auction_values),
+    FormerDefault(_MARKET, "periods", 5, last_revision=0, applies=_has_auction_values),
+    FormerDefault(_MARKET, "institution.price_rule", "pairs", last_revision=0, applies=_had_prices_in_pairs),
+    FormerDefault(
+        _MARKET,
+        "institution.price_rule",
+        "competitive",
+        last_revision=0,
+        applies=lambda stored: "institution.price_rule" in stored,  # as None, which is no longer a value
+    ),
 ]
 """The table of former defaults, with the oldest rows first."""
 
@@ -92,7 +126,7 @@ def find_former_settings(
     former: dict[str, Any] = {}
     for row in list_former_defaults(owner, revision):
         field = owner.model_fields.get(row.parameter)
-        is_derived = field is not None and field.default is None  # a typed None then asks for the default
+        is_derived = field is None or field.default is None  # a typed None then asks for the default
         is_unset = row.parameter not in typed or (is_derived and typed[row.parameter] is None)
         if is_unset and row.applies({**(defaults or {}), **typed}):
             former.setdefault(row.parameter, row.value)

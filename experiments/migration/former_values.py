@@ -91,6 +91,8 @@ class FormerValues:
         if len(points.sample) < len(self._design):
             return
         for name, values in [*former.items()]:
+            if name not in self._owner.model_fields:  # a parameter of a part
+                continue
             if all(points.has_default(point, _select_point(former, point), name) for point in values):
                 del former[name]
 

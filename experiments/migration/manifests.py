@@ -16,6 +16,7 @@ from ..folders.manifest_keys import Manifest
 from ..frames.columns import build_factor_column
 from .former_values import FormerValues
 from .part_texts import PartTexts
+from .price_rules import name_price_rules
 
 __all__ = ["migrate_manifest"]
 
@@ -40,6 +41,7 @@ def migrate_manifest(manifest: Manifest, model: type[AgreementModel] | None) -> 
         return
 
     manifest["plan"].pop("former_settings", None)  # a merged folder has those of its day
+    name_price_rules(manifest["identity"]["factors"].get("institution"))
     for factor in manifest["plan"]["factors"]:
         _rewrite_levels(manifest, model, factor)
     for name, value_by_point in FormerValues(manifest, model).find_all().items():

@@ -128,7 +128,7 @@ class PartTexts:
         if self._stored:
             return self._stored.get(name, {}).get(BASE)
         recorded = _read_shared_values(self._content, name).items()
-        if not recorded or name in catalogue:
+        if not recorded or catalogue.get(name) is not None:
             return None
         for base, part_class in catalogue.items():
             rows = list_former_defaults(part_class, self._revision)

@@ -31,6 +31,7 @@ from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
 from ..parties.gaps import check_answers
 from ..parties.hooks import Calls, list_agent_calls, list_hook_calls
+from ..parties.role_column import RoleColumn, RoleScenario
 from ..parties.tables import Parties, declare_parties_field
 from .alternatives import RivalOffers
 from .checks import check_scenario, collect_tactics, suggest_roles
@@ -42,7 +43,7 @@ from .procedures.alternating_offers import AlternatingOffers
 from .procedures.deferred_acceptance import DeferredAcceptance
 from .procedures.sealed_offers import SealedOffers
 from .procedures.single_text import SingleText
-from .roles import Roles, assign_roles, unclear_roles
+from .roles import RoleAttribute, Roles, assign_roles, list_assignable_roles, unclear_roles
 from .sealed_bids import sealed_cautions
 from .seating import Seating
 from .session import Discounting
@@ -57,7 +58,7 @@ __all__ = ["NegotiationScenario"]
 _TacticChoice = Annotated[Tactic, *tactics.choice]
 
 
-class NegotiationScenario(TradingScenario):
+class NegotiationScenario(TradingScenario, RoleScenario):
     """Parameters of `Negotiation`."""
 
     network: Annotated[Topology, *topologies.choice] = topologies.option(
@@ -116,8 +117,9 @@ class NegotiationScenario(TradingScenario):
         None,
         title="Assigned roles",
         description="party of the domain that each node plays, as attribute(name=...) or by name, such as "
-        "{ann: seller, '*': buyer}; neighbours with the same role have no session; none: the names of the nodes if "
-        "all of them are roles, or else the earlier node of each link plays the first party",
+        "{ann: seller, '*': buyer}; neighbours with the same role have no session; by default, a column or "
+        "attribute `role` that has only the domain's roles; none: the names of the nodes if all of them are roles, or "
+        "else the earlier node of each link plays the first party",
     )
     capacity: int | None = Field(
         None,
@@ -163,6 +165,12 @@ class NegotiationScenario(TradingScenario):
     def _count_roles(self) -> Counter[str]:
         has_roles = self.roles is not None  # without them, no role has several parties
         return Counter(Seating(self).node_roles if has_roles else ())
+
+    def _list_role_names(self) -> Sequence[str]:
+        return list_assignable_roles(self.domain)
+
+    def _derive_default_roles(self, column: RoleColumn) -> RoleAttribute:
+        return RoleAttribute(attribute=column.name)
 
     def _is_limit(self, field: str) -> bool:
         return field in ROLE_OF_LIMIT and isinstance(self.domain, Trade)

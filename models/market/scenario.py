@@ -8,7 +8,7 @@ from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
 
 import numpy as np
-from pydantic import BeforeValidator, Field, NonNegativeFloat, PositiveFloat, PrivateAttr, model_validator
+from pydantic import Field, NonNegativeFloat, PositiveFloat, PrivateAttr, model_validator
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.conducts.crash import Crash
@@ -20,19 +20,18 @@ from ...agents.reputation.rules.accusers import Accusers
 from ...agents.reputation.rules.none import NoMemory
 from ...agents.trader import Buyer, Seller
 from ...core.by_party import PerParty
-from ...core.errors import InputError, shorten_text
+from ...core.errors import InputError
 from ...core.fields import Proportion
 from ...core.loop_cache import Loops
 from ...core.parameters import is_of_accord, list_changed_parameters
 from ...core.signatures import read_annotations
 from ..deals.trading import TradingScenario
 from ..limits import MARKET_LINKS, PARTIES, UNITS, Sizes
-from ..networks.attributes import entries_of, name_in
 from ..networks.built import build, build_undirected_network
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
-from ..parties.fitted import FittedScenario
 from ..parties.hooks import Calls, conduct_calls, list_agent_calls, list_hook_calls
+from ..parties.ids_from_zero import declare_node_ids_field
 from ..parties.joining import Join, WithParties
 from ..parties.tables import Parties, declare_parties_field
 from ..scenario import Grain
@@ -50,6 +49,7 @@ from .network_cautions import network_cautions
 from .price_range import Spread, price_ranges, range_cautions, spreads
 from .session import does_conduct_fit_loops
 from .setup import everybody, seat_traders_and_name_nodes
+from .sides import SideAttribute, TraderScenario, declare_roles_field
 from .strategies import BY_NAME, BY_SHARE, Mix, OwnStrategies
 from .supply_demand import Schedules
 from .table_values import USE_VALUATION, generate_value_cautions
@@ -58,7 +58,6 @@ from .trader_cautions import generate_trader_cautions
 from .valuations import Valuation, valuations
 from .valuations._table import Tabulated
 from .valuations.shocks import Shocks
-from .valuations.smith import Smith
 
 __all__ = ["MarketScenario"]
 
@@ -66,7 +65,7 @@ _DRAWS = 20
 _MOST_TICKS = 2.0**52  # limit for prices, because larger numbers of ticks would be rounded
 
 
-class MarketScenario(TradingScenario, FittedScenario):
+class MarketScenario(TradingScenario, TraderScenario):
     """Parameters of `Market`."""
 
     valuation: Annotated[Valuation, *valuations.choice] = valuations.option(
@@ -120,12 +119,7 @@ class MarketScenario(TradingScenario, FittedScenario):
         title="Relative price tolerance",
         description="greatest price difference that counts as agreement, as a share of the mean price",
     )
-    roles: Annotated[str | None, BeforeValidator(name_in)] = Field(
-        None,
-        title="Assigned roles",
-        description="node attribute of the network with the values buyer and seller, such as attribute(name=role); "
-        "none: the buyers and the sellers are placed at random",
-    )
+    roles: SideAttribute = declare_roles_field()
     traders: Annotated[OwnStrategies, *BY_NAME] = strategies.option(
         "{}",
         "strategies of single traders, by name, such as {ann: zip}; they replace all other strategies for these "
@@ -180,6 +174,7 @@ class MarketScenario(TradingScenario, FittedScenario):
         description="whether traitors neither seek nor accuse each other, although they can still break their deals "
         "with each other; false: they treat each other like honest traders",
     )
+    node_ids: bool | None = declare_node_ids_field()
 
     _has_implied_network: bool = PrivateAttr(False)
 
@@ -311,14 +306,6 @@ class MarketScenario(TradingScenario, FittedScenario):
             )
         return super().topology
 
-    def _fit_default(self, nodes: int) -> Valuation:
-        sellers = nodes // 2
-        if self.roles is not None:
-            roles = [str(role).strip().lower() for role in entries_of(self._get_party_network(), self.roles)]
-            if 0 < roles.count("seller") < nodes:
-                sellers = roles.count("seller")
-        return Smith(buyers=nodes - sellers, sellers=sellers)
-
     def _needed_nodes(self) -> int:
         return self.valuation.count_traders()
 
@@ -348,11 +335,6 @@ class MarketScenario(TradingScenario, FittedScenario):
     def _count_roles(self) -> Counter[str]:
         schedules = self.valuation.build_example()
         return Counter(buyer=schedules.buyers, seller=schedules.sellers)
-
-    def _read_attributes(self) -> Iterator[tuple[str, str]]:
-        yield from super()._read_attributes()
-        if self.roles is not None:
-            yield "roles", self.roles
 
     def find_individual_strategies(self, names: Sequence[str]) -> OwnStrategies:
         """Return the strategies of single traders, from `traders` and from an attribute. The nodes have these names."""
@@ -553,10 +535,6 @@ class MarketScenario(TradingScenario, FittedScenario):
         self._derive_defaults()
         self._check_strategies()
         self._check_reputation()
-        if self.topology is None and self.roles is not None:
-            raise InputError(
-                f"roles={shorten_text(self.roles)} is an attribute of the network's nodes; give a network"
-            )
         is_referred_to = self.interventions or self.traders.by_name or isinstance(self.valuation, Shocks)
         if is_referred_to or not self.valuation.is_random:
             self._check_draw(np.random.default_rng(0))

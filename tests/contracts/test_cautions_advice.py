@@ -10,7 +10,7 @@ import networkx as nx
 import pytest
 from accord.agents import Categorical, Profile, Space
 from accord.core.text_form import text_to_value
-from accord.models import Bargain, Market
+from accord.models import Bargain
 from accord.models.market.supply_demand import Schedules
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
@@ -108,7 +108,6 @@ def test_each_named_fix_ends_the_cautions(model, settings):
     ("model", "parameter", "settings"),
     [
         ("generals", "placement", {**LIAR, "network": "ring(n=5)", "placement": "highest-degree"}),
-        ("market", "institution", {"network": "complete(n=22)", "institution": "call-auction"}),
         (
             "market",
             "reputation",
@@ -125,16 +124,6 @@ def test_each_named_entry_ends_the_caution(model, parameter, settings):
     (caution,) = accord.sweep(model, settings, seed=1).cautions
     entries = re.findall(r"[\w-]+\(.*?\)", caution.rpartition("; ")[2])
     assert not accord.sweep(model, settings | {parameter: entries}, seed=1).cautions
-
-
-def test_a_wide_price_range_is_not_blamed_on_the_shouts():
-    values = [100 + step for step in range(11)]
-    settings = {
-        "valuation": Schedules([[value] for value in values], [[value] for value in values], low=0, high=200)
-    }
-    result = accord.sweep("market", settings, replicates=5, seed=1)
-    assert [caution.subject for caution in Market.list_outcome_cautions(result.runs)] == ["shouts"]
-    assert [caution.subject for caution in result.cautions] == ["valuation"]
 
 
 def test_the_advised_control_has_the_same_traitors():

@@ -58,7 +58,12 @@ def test_only_unvaried_choices_that_matter_are_named():
     ("model", "factors", "named", "omitted"),
     [
         ("market", {"institution": "call-auction", "periods": 3}, "periods=3", "shouts"),
-        ("market", {"institution": ["call-auction", "continuous-double-auction"]}, "shouts=200", "placement"),
+        (
+            "market",
+            {"institution": ["call-auction", "continuous-double-auction"]},
+            "shouts=1100",
+            "placement",
+        ),
         ("market", {"traitors": 1, "conduct": "bluff"}, "placement=random", "escrow"),
         ("market", {"accidents": 0.1, "mix": "{zip: 1}"}, "escrow=True", "trader="),
         (

@@ -71,7 +71,7 @@ def check_finding(table: pd.DataFrame, alternative: str, verdict: str, before: f
 
 
 @pytest.mark.heavy
-def test_ample_shouts_reverse_the_gain_from_bluffing_as_a_second_sweep_does() -> None:
+def test_few_shouts_reverse_the_gain_from_bluffing_as_a_second_sweep_does() -> None:
     honest = {"conduct": "honest"}
     arguments: dict[str, Any] = {
         "traitors": 8,
@@ -80,14 +80,14 @@ def test_ample_shouts_reverse_the_gain_from_bluffing_as_a_second_sweep_does() ->
         "replicates": 60,
         "seed": 1,
     }
-    table = sweep("market", **arguments).robustness("traitor_gain")
-    check_finding(table, "shouts=1100", "reverses", -0.10, 0.13)
+    table = sweep("market", **arguments).robustness("traitor_gain", shouts=200)
+    check_finding(table, "shouts=200", "reverses", 0.13, -0.10)
     assert table["finding"][0] == "difference: conduct=bluff minus honest"
-    assert "Not varied: institution=continuous-double-auction, periods=5, " in read_text(table)
+    assert "Not varied: institution=continuous-double-auction, trader=" in read_text(table)
     assert "reverses:" not in read_text(table)
     assert "vanishes" not in set(table["verdict"])
 
-    summary = sweep("market", shouts=1100, **arguments).summary("traitor_gain", against=honest)
+    summary = sweep("market", shouts=200, **arguments).summary("traitor_gain", against=honest)
     assert table.filter(like="after").iloc[0].tolist() == pytest.approx(
         summary.filter(like="gain").iloc[0].tolist()
     )
@@ -150,9 +150,9 @@ def test_theorems_hold() -> None:
         (
             "market",
             {"traitors": 1, "tick": [0.01, 0.05]},
-            "shouts=1100 trader=shaded conduct=breach placement=buyer",
+            "shouts=4400 trader=shaded conduct=breach placement=buyer",
         ),
-        ("market", {"institution": "dutch", "valuation": "private-values"}, "tick=0.001 trader=equilibrium"),
+        ("market", {"institution": "dutch", "valuation": "private-values"}, "tick=0.001"),
         (
             "negotiation",
             {"domain": "trade(value=80, cost=30, steps=100)", "deadline": 9},

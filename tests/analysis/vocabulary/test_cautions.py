@@ -42,11 +42,6 @@ SWEEPS = [
             "other institutions"
         ],
     ),
-    (
-        "market",
-        {"institution": "call-auction", "network": "complete(n=22)"},
-        ["on a network, the call auction sets a price for each pair of traders, and no common price"],
-    ),
     ("market", {"escrow": False}, ["the setting “escrow” has no effect if nobody breaks a deal"]),
     (
         "market",
@@ -77,7 +72,7 @@ SWEEPS = [
     ),
     (
         "market",
-        {"valuation": "private-values(buyers=5)", "network": "path(n=6)"},
+        {"valuation": "private-values(buyers=5)", "network": "path(n=6)", "trader": "truthful"},
         ["buyers and sellers are placed on the network at random, so chance decides who can trade"],
     ),
     ("negotiation", {"traitors": 1}, ["the conduct “Misreport” has no effect in these runs"]),

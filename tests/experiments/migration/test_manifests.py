@@ -76,14 +76,11 @@ def list_replayed(result, column):
 @pytest.fixture
 def shouts_followed_traitors(monkeypatch):
     """Write the folder "market" as a version would in which the default of `shouts` is 10 with traitors."""
-    size_network = Market.Scenario._size_network
-
-    def derive_shouts(scenario):
-        size_network(scenario)
-        scenario._set_default("shouts", 10 if scenario.traitors else 200)
-
     with monkeypatch.context() as patch:
-        patch.setattr(Market.Scenario, "_size_network", derive_shouts)
+        patch.setattr(
+            "accord.models.market.scenario.count_default_shouts",
+            lambda scenario: 10 if scenario.traitors else 1100,
+        )
         result = accord.sweep(
             "market", traitors=[0, 2, 3], conduct="breach", periods=1, replicates=2, out="market"
         )
@@ -97,20 +94,20 @@ def assert_shouts_are_kept(stored):
     result = accord.Result.open("market")
     assert [*result.factors] == ["traitors", "conduct", "periods"]
     assert result.runs.drop(columns="results_folder").equals(stored)  # also the changes of gains
-    assert described(result.runs)["shouts"].tolist() == [200, 200, 10, 10, 10, 10]
+    assert described(result.runs)["shouts"].tolist() == [1100, 1100, 10, 10, 10, 10]
     assert list_replayed(result, "shouts_made") == stored["shouts_made"].tolist()
     assert reopened(result, 2, models).scenario(Market).shouts == 10
     assert result.robustness("efficiency").size
     original = Original(result)
     plan = original.build_plan([setting.levels for setting in original.settings], [1, 1, 1])
-    assert [plan.scenario(point).shouts for point in range(3)] == [200, 10, 10]
+    assert [plan.scenario(point).shouts for point in range(3)] == [1100, 10, 10]
 
 
 def test_a_manifest_has_all_settings_and_the_defaults_of_their_parts():
     result = accord.sweep("market", traitors=[0, 1], periods=1, mix="{zip: 0.5}")
     settings = json.loads((result.folder / "manifest.json").read_text())["plan"]["settings"]
     assert {*settings["shared"], *result.factors} == {*Market.Scenario.model_fields}
-    assert (settings["shared"]["shouts"], settings["shared"]["conduct"]) == (200, "misreport")
+    assert (settings["shared"]["shouts"], settings["shared"]["conduct"]) == (1100, "misreport")
     assert settings["parts"]["conduct"] == {"misreport": {"factor": 1.1}}
     assert settings["parts"]["mix"]["zip"]["rate"] == [0.1, 0.5]
 
@@ -153,7 +150,7 @@ def test_a_row_concerns_neither_later_revisions_nor_typed_values(monkeypatch):
     monkeypatch.setattr(
         former_defaults, "FORMER_DEFAULTS", [FormerDefault(MARKET, "shouts", 10, last_revision=0)]
     )
-    assert accord.Result.open("later").replay(0).scenario.shouts == 200
+    assert accord.Result.open("later").replay(0).scenario.shouts == 1100
     assert accord.Result.open("typed").replay(0).scenario.shouts == 30
 
 

@@ -27,7 +27,7 @@ def test_a_complete_folder_is_resumed_and_compared_but_not_returned_by_a_sweep(c
     assert read_files(folder) == before
 
     is_wrong = commit == "4da5140"  # in its ZIP traders
-    assert compare(folder, sweep("market", ZIP, replicates=2, record=())).empty != is_wrong
+    assert compare(folder, sweep("market", ZIP, shouts=200, replicates=2, record=())).empty != is_wrong
 
 
 @pytest.mark.parametrize("commit", COMMITS)
@@ -79,7 +79,9 @@ def test_a_level_without_a_later_parameter_equals_only_its_default():
 def test_new_columns_are_no_difference():
     unpack_archive("0100_gains")
     market = {"valuation": "uniform(buyers=3, sellers=2)", "conduct": "bluff(share=0.4)", "periods": 1}
-    assert compare("market", sweep("market", market, traitors=[0, 1], placement="last", seed=1)).empty
+    assert compare(
+        "market", sweep("market", market, traitors=[0, 1], placement="last", shouts=200, seed=1)
+    ).empty
 
     unpack_archive("090_classes")
     liar = {"traitors": 1, "conduct": "stubborn(value=70)", "placement": "first", "max_steps": 1}

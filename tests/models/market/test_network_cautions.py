@@ -100,16 +100,14 @@ def test_a_file_of_buyers_and_sellers_keeps_its_sides_by_the_advice(tmp_path, mo
     links = pd.DataFrame(rows, columns=["buyer", "seller"])
     links.to_csv("links.csv", index=False)
     for network in ("links.csv", links):
-        with pytest.warns(SettingWarning, match='parties="roles.csv" and roles="role"'):
+        with pytest.warns(SettingWarning, match='use parties="roles.csv"'):
             Market(network=network)
     assert not sweep("market", network="links.csv", roles=None, shouts=50).cautions
 
     links.melt(var_name="role", value_name="name")[["name", "role"]].drop_duplicates().to_csv(
         "roles.csv", index=False
     )
-    with pytest.warns(SettingWarning, match='; use roles="role"'):
-        Market(network="links.csv", parties="roles.csv")
-    model = Market(network="links.csv", parties="roles.csv", roles="role")
+    model = Market(network="links.csv", parties="roles.csv")
     assert model.session.buys.tolist() == [name.startswith("shop") for name in model.network.labels]
 
 
