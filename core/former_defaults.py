@@ -3,9 +3,11 @@
 When you change a default, or add a parameter whose default changes the runs, raise `REVISION` and add a row here.
 """
 
+import re
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
+from . import former_games
 from .parameters import Parameters, list_class_addresses
 
 __all__ = ["FORMER_DEFAULTS", "REVISION", "FormerDefault", "find_former_settings", "list_former_defaults"]
@@ -35,6 +37,16 @@ class FormerDefault(NamedTuple):
     value: Any
     last_revision: int
     applies: Callable[[Mapping[str, Any]], bool] = lambda _: True
+
+
+def _has_own_network(stored: Mapping[str, Any]) -> bool:
+    """Return whether the network comes from the user's file, object or code."""
+    return re.search(r"\b(file|given|function)\(|\.py:", str(stored.get("network"))) is not None
+
+
+def _has_own_nodes(stored: Mapping[str, Any]) -> bool:
+    """Return whether the nodes can have attributes, from a table or from the user's network."""
+    return stored.get("parties") is not None or _has_own_network(stored)
 
 
 def _has_auction_values(stored: Mapping[str, Any]) -> bool:
@@ -105,6 +117,93 @@ FORMER_DEFAULTS = [
         "competitive",
         last_revision=0,
         applies=lambda stored: "institution.price_rule" in stored,  # as None, which is no longer a value
+    ),
+    # two procedures have another default tactic, or none
+    FormerDefault(
+        "models.bargaining.scenario:NegotiationScenario",
+        "tactic",
+        "time-dependent",
+        last_revision=0,
+        applies=lambda stored: former_games.has_unfit_tactic(stored, "tactic"),
+    ),
+    FormerDefault(
+        "models.bargaining.scenario:NegotiationScenario",
+        "rivals",
+        "time-dependent",
+        last_revision=0,
+        applies=lambda stored: former_games.has_unfit_tactic(stored, "rivals"),
+    ),
+    # impatient parties that play the equilibrium get no deadline, and a fine grid
+    FormerDefault(
+        "models.bargaining.scenario:NegotiationScenario",
+        "deadline",
+        100,
+        last_revision=0,
+        applies=lambda stored: stored.get("deadline") == 100 and former_games.may_play_rubinstein(stored),
+    ),
+    FormerDefault(
+        "models.bargaining.scenario:NegotiationScenario",
+        "domain.steps",
+        100,
+        last_revision=0,
+        applies=lambda stored: (
+            former_games.has_default_grid(stored) and former_games.may_play_rubinstein(stored)
+        ),
+    ),
+    # the step limit covers the plan
+    FormerDefault(
+        "models.catalogue.matching:MatchingScenario",
+        "max_steps",
+        10_000,
+        last_revision=0,
+        applies=lambda stored: former_games.read_number(stored, "matching.rounds") > 10_000,
+    ),
+    FormerDefault(
+        "models.parties.scenario:PartyScenario",
+        "max_steps",
+        1000,
+        last_revision=0,
+        applies=former_games.has_many_periods,
+    ),
+    FormerDefault(
+        "models.catalogue.sampling:SamplingScenario",
+        "max_steps",
+        1000,
+        last_revision=0,
+        applies=lambda stored: former_games.read_number(stored, "beta") > 900,
+    ),
+    FormerDefault(
+        "models.catalogue.generals:GeneralsScenario",
+        "max_steps",
+        1000,
+        last_revision=0,
+        applies=former_games.may_have_long_protocol,
+    ),
+    FormerDefault(
+        "models.stores.scenario:StoreScenario",
+        "max_steps",
+        1000,
+        last_revision=0,
+        applies=former_games.has_many_commands,
+    ),
+    # a column `role` had no effect
+    *(
+        FormerDefault(owner, "roles", None, last_revision=0, applies=_has_own_nodes)
+        for owner in (
+            "models.market.scenario:MarketScenario",
+            "models.settlement.scenario:SettlementScenario",
+            "models.bargaining.scenario:NegotiationScenario",
+        )
+    ),
+    # the numbers from 0 were ids only in a file of edges
+    *(
+        FormerDefault(owner, "node_ids", False, last_revision=0, applies=_has_own_network)
+        for owner in (
+            "models.market.scenario:MarketScenario",
+            "models.settlement.scenario:SettlementScenario",
+            "models.dispatch.scenario:DispatchScenario",
+            "models.catalogue.treaty:TreatyScenario",
+        )
     ),
 ]
 """The table of former defaults, with the oldest rows first."""

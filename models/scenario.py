@@ -94,7 +94,11 @@ class Scenario(Parameters):
     """
 
     max_steps: int = Field(
-        1000, ge=1, le=_MAX_STEP_LIMIT, title="Step limit", description="maximal number of steps in a run"
+        1000,
+        ge=1,
+        le=_MAX_STEP_LIMIT,
+        title="Step limit",
+        description="maximal number of steps in a run; the default grows to cover a planned length, such as periods",
     )
 
     per_party: ClassVar[tuple[str, ...]] = ()
@@ -196,6 +200,7 @@ class Scenario(Parameters):
     @model_validator(mode="after")
     def _resolve_parties(self) -> Self:
         """Pydantic calls this method before the checks of subclasses, which can then use the values of all parties."""
+        self._extend_step_limit()
         self._check_size_limits()
         self._assign_party_values()
         self._resolve_node_names_to_ids()
@@ -203,6 +208,21 @@ class Scenario(Parameters):
             self._set_traitors_from_share()
             self._check_size_limits()
         return self
+
+    def _extend_step_limit(self) -> None:
+        """Let the default of `max_steps` cover the plan. A validator that derives a longer plan calls this again."""
+        if "max_steps" not in self.model_fields_set:
+            self.__dict__["max_steps"] = self.default_of("max_steps")
+
+    def default_of(self, field: str) -> Any:
+        """Return the default of a parameter. That of `max_steps` covers the planned steps."""
+        default = super().default_of(field)
+        return self.cover_planned_steps(default) if field == "max_steps" and default else default
+
+    def cover_planned_steps(self, usual_limit: int) -> int:
+        """Return the usual step limit, or the planned steps if they are more."""
+        planned = max(self.count_planned_steps().values(), default=0)
+        return max(usual_limit, ceil(min(planned, _MAX_STEP_LIMIT)))
 
     def _set_traitors_from_share(self) -> None:
         """Set `traitors` to the number that `traitor_share` stands for."""
@@ -332,19 +352,15 @@ class Scenario(Parameters):
         """
         return []
 
-    def _find_step_limit(self) -> int:
-        """Return the limit with which the planned steps are compared."""
-        return int(self.max_steps or Scenario.model_fields["max_steps"].default)
-
     def cautions(self) -> list[str]:
         """Return one sentence for each setting that decides the results although users may not notice it, with a fix.
 
         A model or a sweep issues these sentences as a `SettingWarning`, in the same way as those of `idle_settings`. By
-        default, the only one says that the default of `max_steps` cuts the planned steps.
+        default, the only one says that the user has typed the usual `max_steps`, which cuts the planned steps.
         """
-        if self.max_steps != type(self).model_fields["max_steps"].default:
-            return []  # another limit than the default is a cut that the user has chosen
-        limit = self._find_step_limit()
+        limit = self.max_steps
+        if limit is None or limit != type(self).model_fields["max_steps"].default:
+            return []  # another limit than the usual one is a cut that the user has chosen
         return [
             Finding(
                 f"{name}={getattr(self, name)} plans a longer run than max_steps={limit} allows; use "
@@ -356,7 +372,10 @@ class Scenario(Parameters):
         ]
 
     def count_planned_steps(self) -> Mapping[str, float]:
-        """Return the steps that a run needs for a parameter that plans its length, such as ``{"periods": 1500}``."""
+        """Return the steps that a run needs for a parameter that plans its length, such as ``{"periods": 1500}``.
+
+        The default of `max_steps` covers them. This method runs before the other checks of the scenario.
+        """
         return {}
 
     def price_ranges(self) -> list[str]:

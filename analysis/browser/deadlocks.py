@@ -26,7 +26,7 @@ def explain_deadlocks(playback: Playback) -> list[str]:
     if cautions := list_deadlock_cautions(pd.DataFrame([row]), model.Scenario):
         return [str(caution) for caution in cautions]
 
-    # A sweep blames only the default tactic, and only without traitors. The sessions of a run reveal more.
+    # A sweep blames only the default deadline and sealed offers. The sessions of a run reveal more.
     if len(model.tables) > 1 and all(table.ending is Ending.DEADLINE for table in model.tables):
         return _explain_missed_deadlines(model)
     stuck = [table for table in model.tables if table.ending is Ending.STUCK]

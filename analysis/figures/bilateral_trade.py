@@ -26,7 +26,7 @@ def _cases(result: Result) -> DataFrame:
 @figure(
     features=("deals",),
     theory=("bargaining",),
-    needs=("procedure", "tactic", "rivals", "domain", "deals", "welfare"),
+    needs=("procedure", "domain", "deals", "welfare"),
     cases=_cases,
     separates=lambda runs: auction_weight.of(runs).to_frame("k"),
     aspect=0.85,
@@ -42,7 +42,7 @@ def bilateral_trade(runs: DataFrame, *, ax: Axes) -> None:
     Parameters
     ----------
     runs
-        `procedure`, `tactic`, `rivals`, `domain`, `deals` and `welfare`, one row for each run.
+        `procedure`, `domain`, `deals` and `welfare`, one row for each run.
     """
     table, weights = measured(runs), np.linspace(0, 1, 101)
     lines = [("Gains", "efficiency", theory.efficiency), ("Trades", "traded", theory.trade_probability)]

@@ -11,12 +11,13 @@ from numpy.typing import NDArray
 
 from ...agents.bargaining.outcomes import Continuous, Integer, Issue, Space
 from ...core.errors import InputError
+from ...models.bargaining import scenario as simulated
 from ...models.bargaining.bargain import Bargain
 from ...models.bargaining.columns import has_numbers
 from ...models.bargaining.deal_quality import measure_session
 from ...models.bargaining.domains.trade import Trade
 from ...models.bargaining.history import Discounting, RecordedSession
-from ...models.bargaining.scenario import NegotiationScenario
+from ...models.bargaining.seating import Seating
 from ...models.bargaining.stability import realised_efficiency
 from ...models.deals.deal import Deal, Ending
 from ...models.records import find_price_column
@@ -34,6 +35,13 @@ _NEEDS_PREFERENCES = (
     "observed deals need known preferences; give a domain that is not random, or the value and the cost of each "
     "trade, as in columns=['value=COLUMN', 'cost=COLUMN']"
 )
+
+
+class NegotiationScenario(simulated.NegotiationScenario):
+    """The parameters of observed negotiations. No tactic plays, so no default decides a result."""
+
+    def _check_defaults_fit_game(self, seating: Seating) -> None:
+        pass
 
 
 class _ObservedSession(RecordedSession):

@@ -17,7 +17,7 @@ __all__ = ["bilateral_trade"]
 @measure(
     features=("deals",),
     theory=("bargaining",),
-    needs=("procedure", "tactic", "rivals", "domain", "deals", "welfare"),
+    needs=("procedure", "domain", "deals", "welfare"),
     digest=lambda table: build_digest(table, "efficiency", "efficiency_formula", "traded", "trade_formula"),
 )
 def bilateral_trade(runs: DataFrame) -> DataFrame:

@@ -12,6 +12,7 @@ from ...agents.bargaining.tactics.equilibrium import Equilibrium
 from ...models.bargaining.domains import Domain, one_each
 from ...models.bargaining.domains.pie import Pie
 from ...models.bargaining.domains.trade import Trade
+from ...models.bargaining.impatience import derive_steps
 from ...models.bargaining.legislature.continuation import Recognition
 from ...models.bargaining.legislature.per_member import PerMember
 from ...models.bargaining.legislature.scenario import LegislatureScenario
@@ -113,6 +114,9 @@ def division(domain: Domain, deadline: int | None, break_off: float = 0.0) -> Di
     is_waiting_free = first_discount == second_discount == 1
     if is_waiting_free and deadline is None:
         return None
+
+    if not is_waiting_free:
+        domain = domain.with_default_steps(derive_steps(domain, first_discount * second_discount))
 
     # A simulated share is a multiple of 1 / domain.steps, so each round can add an error of this size. The number of
     # such errors is limited by the deadline, and by the discounted sum that `Division` explains.

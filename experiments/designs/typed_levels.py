@@ -67,7 +67,8 @@ def is_label_ambiguous(model: type[AgreementModel], factors: Mapping[str, Any], 
     if not isinstance(level, Parameters) or _list_unconverted_values(level):
         return True
     if not isinstance(level, Topology):
-        return False
+        stated_defaults = level.model_fields_set - list_changed_parameters(level)
+        return not stated_defaults.isdisjoint(getattr(level, "adaptable_defaults", ()))
 
     source = find_innermost_topology(level)
     in_label = list_changed_parameters(source)

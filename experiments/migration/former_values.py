@@ -1,6 +1,7 @@
 """Find the parameters of a model for which the runs of a folder had other values than they would get today."""
 
 from collections.abc import Collection
+from importlib import import_module
 from typing import Any
 
 from ...core.former_defaults import REVISION, find_former_settings, list_former_defaults
@@ -41,6 +42,10 @@ class FormerValues:
                 tabled = find_former_settings(self._owner, self._revision, typed, self._declared)
                 for name, value in tabled.items():
                     former.setdefault(name, {})[point] = self._state_defaults(name, value)
+        if self._revision == 0 and "trade" in str(self._design.levels.get("domain")):
+            # only these folders need the modules of negotiations
+            price_ranges = import_module(".price_ranges", __package__)
+            former |= price_ranges.find_former_price_ranges(self._manifest, self._model)
         if not is_of_accord(self._model):  # a scenario would run the user's code
             return former
 

@@ -15,6 +15,7 @@ from ..folders.layout import read_design
 from ..folders.manifest_keys import Manifest
 from ..frames.columns import build_factor_column
 from .former_values import FormerValues
+from .grids import forget_typed_grids
 from .part_texts import PartTexts
 from .price_rules import name_price_rules
 
@@ -42,6 +43,8 @@ def migrate_manifest(manifest: Manifest, model: type[AgreementModel] | None) -> 
 
     manifest["plan"].pop("former_settings", None)  # a merged folder has those of its day
     name_price_rules(manifest["identity"]["factors"].get("institution"))
+    if revision == 0:
+        forget_typed_grids(manifest)
     for factor in manifest["plan"]["factors"]:
         _rewrite_levels(manifest, model, factor)
     for name, value_by_point in FormerValues(manifest, model).find_all().items():

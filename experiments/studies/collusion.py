@@ -25,7 +25,6 @@ collusion = Study(
     factors={
         "institution": ["first-price", "second-price"],
         "periods": [100_000, 500_000],
-        "max_steps": 500_000,
         "valuation": f"file(path={written(str(Path(__file__).with_name('_collusion_values.csv')))}, high=1)",
         "trader": "q-learning",
         "sellers": "truthful",

@@ -15,7 +15,7 @@ from .seating import Seating
 if TYPE_CHECKING:
     from .scenario import NegotiationScenario
 
-__all__ = ["check_scenario", "collect_tactics", "suggest_roles"]
+__all__ = ["check_scenario", "collect_tactics", "list_playing_tactics", "suggest_roles"]
 
 
 def check_scenario(scenario: "NegotiationScenario", seating: Seating) -> None:
@@ -59,6 +59,14 @@ def collect_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic]:
             raise InputError(f"tactic={scenario.tactic} gives all parties their tactics; omit rivals")
         used = {f"the tactic of {name}": tactic for name, tactic in scenario.tactic.by_name.items()}
     return used | {f"tactics.{name}": tactic for name, tactic in scenario.tactics.by_name.items()}
+
+
+def list_playing_tactics(scenario: "NegotiationScenario") -> list[Tactic]:
+    """Return the tactics, without those that `tactics` replaces in every session."""
+    if not scenario.tactics.by_name or scenario.network.is_random:
+        return list(collect_tactics(scenario).values())
+    seating = Seating(scenario)
+    return [tactic for session in seating.tactics(seating.seats) for tactic in session]
 
 
 def _check_knowledge(scenario: "NegotiationScenario", seating: Seating, name: str, tactic: Tactic) -> None:

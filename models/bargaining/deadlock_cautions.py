@@ -1,11 +1,13 @@
 """The cautions about defaults that prevent possible deals: the deadline, and tactics that do not suit the procedure."""
 
 from collections.abc import Iterator
+from math import inf
 from typing import TYPE_CHECKING
 
 from ...core.cautions import Caution
 from ..deals.deal import Ending
 from ..scenario import Scenario
+from .default_tactics import USUAL_TACTIC
 from .split_cautions import SPLIT_RESULTS
 
 if TYPE_CHECKING:
@@ -18,8 +20,8 @@ _RESULTS = ("efficiency", "deal_share", "total_gain", "honest_gain", *SPLIT_RESU
 
 # These tactics ignore the clock, so more rounds mean more concessions. `tit-for-tat` only follows the others.
 _STEPWISE_TACTICS = {"micro", "zeuthen"}
-# These tactics open with a demand from which they expect to concede. An empty name stands for the default.
-_HAGGLING_TACTICS = {"", "time-dependent", "tit-for-tat", "annealing", *_STEPWISE_TACTICS}
+# These tactics open with a demand from which they expect to concede.
+_HAGGLING_TACTICS = {"time-dependent", "tit-for-tat", "annealing", *_STEPWISE_TACTICS}
 # With these conducts, a traitor's offers still come from its tactic.
 _CONDUCTS_WITHOUT_OFFERS = {"", "honest", "misreport", "bluff", "ring", "breach"}
 
@@ -36,14 +38,8 @@ def list_deadlock_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario])
         late = _find_deadlocked_settings(runs, factors, Ending.DEADLINE)
         sizes = [int(setting["outcome_count"].max()) for setting in late if _concede_stepwise(setting)]
         if sizes:
-            default_limit = scenario_class.model_fields["max_steps"].default
-            step_limit = runs["max_steps"].min() if "max_steps" in runs.columns else default_limit
+            step_limit = runs["max_steps"].min() if "max_steps" in runs.columns else inf
             cautions.append(_describe_early_deadline(max(sizes), step_limit))
-
-    if "procedure" in chosen and not chosen & {"tactic", "rivals", "tactics"}:
-        stuck = _find_deadlocked_settings(runs, factors, Ending.STUCK)
-        if any(_read_entry_name(setting, "procedure") == "monotonic-concession" for setting in stuck):
-            cautions.append(_describe_stuck_tactics())
 
     if "procedure" in chosen and any(map(_has_sealed_hagglers, _find_sealed_deadlocks(runs, factors))):
         has_other_procedures = not runs["procedure"].astype(str).str.startswith("sealed-offers").all()
@@ -117,10 +113,12 @@ def _is_haggling_seat(setting: "pd.DataFrame", seat: str) -> bool:
     """Return whether `tactic` or `rivals` haggles. With the parameter `k`, the user has chosen the first offer."""
     has_factor_k = f"{seat}.k" in setting.columns and setting[f"{seat}.k"].any()
     has_k = has_factor_k or "k=" in str(setting.iloc[0].get(seat))
-    return _read_entry_name(setting, seat) in _HAGGLING_TACTICS and not has_k
+    has_parameters = any(name.startswith(f"{seat}.") for name in setting.columns)  # of the usual tactic
+    name = _read_entry_name(setting, seat) or (USUAL_TACTIC if has_parameters else "")
+    return name in _HAGGLING_TACTICS and not has_k
 
 
-def _describe_early_deadline(outcome_count: int, step_limit: int) -> Caution:
+def _describe_early_deadline(outcome_count: int, step_limit: float) -> Caution:
     rounds = 2 * outcome_count
     fix = f"deadline={rounds}"
     if rounds > step_limit:
@@ -135,25 +133,13 @@ def _describe_early_deadline(outcome_count: int, step_limit: int) -> Caution:
     )
 
 
-def _describe_stuck_tactics() -> Caution:
-    fix = 'tactic="zeuthen", rivals="zeuthen" and information="complete"'
-    return Caution.decisive(
-        "tactic",
-        "possible deals failed, because the default tactic concedes late, and monotonic concession ends after one "
-        f"round without a concession; use {fix}",
-        results=_RESULTS,
-        caption="the default tactic gets stuck",
-        plain="monotonic concession missed possible deals, because the parties' tactic concedes too late for it",
-    )
-
-
 def _describe_sealed_hagglers(*, has_other_procedures: bool) -> Caution:
     fix = 'tactic="chatterjee-samuelson" and rivals="chatterjee-samuelson"'
     if has_other_procedures:  # with these tactics, they would no longer haggle
         fix += " only for this procedure, in a separate sweep or with nested"
     return Caution.decisive(
         "tactic",
-        "sealed offers led to no deal, because a tactic that haggles, like the default, opens with its highest demand "
+        "sealed offers led to no deal, because a tactic that haggles opens with its highest demand "
         f"and gets no second round; use {fix}",
         results=_RESULTS,
         caption="tactics that haggle make no deal with sealed offers",

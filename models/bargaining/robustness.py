@@ -9,7 +9,7 @@ from ..parties.numbering import declare_shuffling
 from ..parties.robustness import TRAITORS_AT_HUBS
 from ..placements.random import Random
 from .assumptions import describe_earlier_node
-from .domains.pie import Pie
+from .domains import GridDomain
 from .domains.trade import Trade
 from .procedures.alternating_offers import AlternatingOffers
 from .scenario import NegotiationScenario
@@ -36,14 +36,26 @@ def _has_random_limits(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> 
     return isinstance(scenario.domain, Trade) and scenario.domain.is_random
 
 
+def _has_coarse_grid(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> bool:
+    domain = scenario.domain
+    return isinstance(domain, GridDomain) and ("steps" in domain.model_fields_set or domain.steps < 1000)
+
+
 def _find_deadline_change(scenario: NegotiationScenario) -> int:
     """Return the rounds to add to a typed deadline, so that another party offers last; 0 if it should stay."""
     if "deadline" not in scenario.model_fields_set or not isinstance(scenario.procedure, AlternatingOffers):
         return 0
-    deadline = scenario.deadline or inf
-    if deadline == 1 or deadline > scenario.max_steps:  # an ultimatum, or a deadline that no run reaches
+    deadline, limit = scenario.deadline, _find_step_limit(scenario)
+    if (
+        deadline is None or deadline == 1 or deadline > limit
+    ):  # an ultimatum, or a deadline that no run reaches
         return 0
-    return 1 if deadline < scenario.max_steps else -1  # the step limit would cut a further round
+    return 1 if deadline < limit else -1  # the step limit would cut a further round
+
+
+def _find_step_limit(scenario: NegotiationScenario) -> float:
+    """Return the typed step limit. The default follows any deadline."""
+    return scenario.max_steps if "max_steps" in scenario.model_fields_set else inf
 
 
 def _declare_deadline_change(change: int) -> Alternative[NegotiationScenario]:
@@ -67,7 +79,7 @@ ALTERNATIVES: tuple[Alternative[NegotiationScenario], ...] = (
     Alternative("domain", "trade", applies=lambda scenario, _: not isinstance(scenario.domain, Trade)),
     Alternative("deadline", 101, applies=lambda scenario, _: scenario.max_steps >= 101),
     Alternative("deadline", 1000, applies=lambda scenario, _: scenario.max_steps >= 1000),
-    Alternative("domain.steps", 1000, applies=lambda scenario, _: isinstance(scenario.domain, Pie | Trade)),
+    Alternative("domain.steps", 1000, applies=_has_coarse_grid),
     Alternative("domain.high", 200, applies=_has_random_limits),
     Alternative("domain.high", compute=_add_value_and_cost, rule="value+cost", applies=_has_lopsided_range),
     Alternative("conduct", "breach"),

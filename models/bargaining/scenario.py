@@ -34,10 +34,13 @@ from ..parties.hooks import Calls, list_agent_calls, list_hook_calls
 from ..parties.role_column import RoleColumn, RoleScenario
 from ..parties.tables import Parties, declare_parties_field
 from .alternatives import RivalOffers
-from .checks import check_scenario, collect_tactics, suggest_roles
-from .domains import Domain, domains
+from .checks import check_scenario, collect_tactics, list_playing_tactics, suggest_roles
+from .default_range import check_default_range
+from .default_tactics import USUAL_TACTIC, check_tactic_is_chosen, derive_default_tactics
+from .domains import Domain, GridDomain, domains
 from .domains.random import Random as RandomDomain
 from .domains.trade import Trade
+from .impatience import derive_deadline, derive_steps, measure_patience
 from .procedures import Procedure, procedures
 from .procedures.alternating_offers import AlternatingOffers
 from .procedures.deferred_acceptance import DeferredAcceptance
@@ -74,12 +77,15 @@ class NegotiationScenario(TradingScenario, RoleScenario):
         "alternating-offers", "rules for offers and agreements", "Procedure"
     )
     tactic: _TacticChoice = tactics.option(
-        "time-dependent",
-        "tactic of the first party of each session, or of all parties as attribute(name=...)",
+        USUAL_TACTIC,
+        "tactic of the first party of each session, or of all parties as attribute(name=...); sealed-offers over one "
+        "price has the default chatterjee-samuelson, and monotonic-concession has none",
         "First party's tactic",
     )
     rivals: _TacticChoice = tactics.option(
-        "time-dependent", "tactic of all parties of a session except the first", "Opponents' tactic"
+        USUAL_TACTIC,
+        "tactic of all parties of a session except the first; it has the same default as `tactic`",
+        "Opponents' tactic",
     )
     tactics: Annotated[OwnTactics, *own_tactics] = tactics.option(
         "{}",
@@ -97,7 +103,8 @@ class NegotiationScenario(TradingScenario, RoleScenario):
         100,
         ge=1,
         title="Deadline (rounds)",
-        description="maximum number of rounds; none: max_steps is the only limit",
+        description="maximum number of rounds; none: max_steps is the only limit; by default, impatient parties that "
+        "all play equilibrium get none, or, if a deal may be impossible, one that is too late to change the split",
     )
     break_off: float = Field(
         0.0,
@@ -252,16 +259,53 @@ class NegotiationScenario(TradingScenario, RoleScenario):
 
     def limited_sizes(self) -> Sizes:
         """Return the utilities of all sessions. If the domain is random, each session has its own."""
+        utilities = self.domain.number_of_utilities * self.count_different_bargains()
+        return {**super().limited_sizes(), UTILITIES: utilities}
+
+    def count_different_bargains(self) -> float:
+        """Return the number of sessions if each has its own preferences, and 1 otherwise."""
         nodes, edges = count_nodes_and_edges(self.network)
         differ = self.domain.is_random or (isinstance(self.domain, Trade) and self.domain.reads_limits)
-        count = edges if differ and nodes != getattr(self.domain, "parties", 2) else 1
-        return {**super().limited_sizes(), UTILITIES: self.domain.number_of_utilities * count}
+        return max(edges, 1) if differ and nodes != getattr(self.domain, "parties", 2) else 1
+
+    def _fit_defaults_to_game(self) -> None:
+        """Set the tactics that the procedure needs, and the grid and the deadline that impatient parties need."""
+        for field, tactic in derive_default_tactics(self).items():
+            if tactic is None:
+                self._defaults[field] = None  # any typed tactic then counts as a change
+            else:
+                self._set_default(field, tactic)
+
+        self._set_default_steps(None)  # the domain can come from another scenario
+        patience = measure_patience(self)
+        if patience >= 1:
+            return
+        if isinstance(self.domain, GridDomain):
+            self._set_default_steps(derive_steps(self.domain, patience, self.count_different_bargains()))
+        # `_set_default` would replace a typed None, which here means no deadline
+        self._defaults["deadline"] = derive_deadline(self, patience)
+        if "deadline" not in self.model_fields_set:
+            self.__dict__["deadline"] = self._defaults["deadline"]
+
+    def _set_default_steps(self, steps: int | None) -> None:
+        if isinstance(self.domain, GridDomain):
+            self.__dict__["domain"] = self.domain.with_default_steps(steps)
+
+    def _check_defaults_fit_game(self, seating: Seating) -> None:
+        """Ask for a tactic or a price range if the default would decide the result."""
+        check_tactic_is_chosen(self, seating)
+        if isinstance(self.domain, Trade):
+            uses_tactics = not isinstance(self.procedure, DeferredAcceptance)
+            check_default_range(self.domain, list_playing_tactics(self) if uses_tactics else [])
 
     @model_validator(mode="after")
     def _fits(self) -> Self:
         """Check the parameters. With a capacity and without roles, give both seats the same tactic."""
+        self._fit_defaults_to_game()
+        self._extend_step_limit()
         seating = Seating(self)
         check_scenario(self, seating)
+        self._check_defaults_fit_game(seating)
         if self.capacity is not None and seating.roles is None and not isinstance(self.tactic, PerParty):
             self._replaced_rivals = self._replaced_rivals or self.rivals
             self._set_default("rivals", self.tactic)

@@ -47,6 +47,8 @@ __all__ = ["Sampling"]
 # possible chances. They are therefore computed on demand, in blocks of this size.
 _BLOCK = 32
 
+_ROUNDS_TO_MAJORITY = 100
+
 
 class SamplingScenario(Scenario):
     """Parameters of `Sampling`."""
@@ -86,8 +88,8 @@ class SamplingScenario(Scenario):
         return {PARTIES: self.voters}
 
     def count_planned_steps(self) -> dict[str, int]:
-        """Return one step for each round that a voter needs before it can decide."""
-        return {"beta": self.beta}
+        """Return one step for each round that a voter needs before it can decide, and time to form a majority."""
+        return {"beta": self.beta + _ROUNDS_TO_MAJORITY}
 
     @model_validator(mode="after")
     def _fits(self) -> "SamplingScenario":

@@ -298,8 +298,13 @@ class MessageModel(AgreementModel[_Scenario_co]):
         """The factor of the default limits. It is read only at the usual limits, because it can need all routes."""
         return find_limit_factor(self.party_setup)
 
+    @cached_property
+    def _planned_step_limit(self) -> int:
+        return self.scenario.cover_planned_steps(USUAL_STEPS)
+
     def _exceeds_step_limit(self, steps: int) -> bool:
-        return self._exceeds_limit(steps, self.scenario.max_steps, USUAL_STEPS)
+        usual = self._planned_step_limit if steps > USUAL_STEPS else USUAL_STEPS
+        return self._exceeds_limit(steps, self.scenario.max_steps, usual)
 
     def _exceeds_event_limit(self, events: int) -> bool:
         return self._exceeds_limit(events, self.scenario.max_events, USUAL_EVENTS)

@@ -75,8 +75,8 @@ class MessageScenario(PartyScenario):
         ge=1,
         le=10_000_000,
         title="Fixed time limit (rounds)",
-        description="maximal number of steps in a run; none: 1,000, times the length of a relay's longest route if "
-        "termination is guaranteed",
+        description="maximal number of steps in a run; none: 1,000 or the planned steps if they are more, times the "
+        "length of a relay's longest route if termination is guaranteed",
     )
     network: Annotated[Topology, *topologies.choice] = topologies.option(
         "complete(n=4)",
@@ -214,14 +214,6 @@ class MessageScenario(PartyScenario):
                 self.setup_class.of(self, Seed(0))
         elif self.traitors:
             self.conduct.check(opinions=False)
-
-    def _find_step_limit(self) -> int:
-        """Return the limit, which a relay can extend. One draw stands for all those of a random network."""
-        limit = super()._find_step_limit()
-        if self.max_steps is None and any(steps > limit for steps in self.count_planned_steps().values()):
-            with suppress(InputError):  # the runs report a draw that does not fit
-                return limit * find_limit_factor(self.setup_class.of(self, Seed(0)))
-        return limit
 
     def list_called_hooks(self) -> Calls:
         """Return the methods of the conduct that the model can call."""

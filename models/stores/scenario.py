@@ -22,6 +22,9 @@ from .setup import StoreSetup
 
 __all__ = ["StoreScenario"]
 
+_HOPS_PER_COMMAND = 12  # hotstuff needs ten, and the other protocols fewer
+_ARRIVAL_RESERVE = 2  # commands with a rate are due at random times
+
 
 class StoreScenario(MessageScenario):
     """Parameters of all models in which servers store data for clients."""
@@ -162,11 +165,11 @@ class StoreScenario(MessageScenario):
         return sentences
 
     def count_planned_steps(self) -> dict[str, float]:
-        """Return the time of the commands, if each needs only one message to the servers and one back."""
-        if self.rate is not None:
-            return {"commands": self.warmup + self.clients * self.commands / self.rate}
-        trip = 2 * self.channel.delay if isinstance(self.channel, Constant) else 0
-        return {"commands": self.warmup + self.commands * trip + (self.commands - 1) * self.pause}
+        """Return enough time for the commands if no server fails. A delay that varies counts as one round."""
+        delay = self.channel.delay if isinstance(self.channel, Constant) else 1
+        service = self.commands * (_HOPS_PER_COMMAND * delay + self.pause)
+        arrivals = 0 if self.rate is None else _ARRIVAL_RESERVE * self.clients * self.commands / self.rate
+        return {"commands": self.warmup + arrivals + service}
 
     @property
     def does_f_follow_traitors(self) -> bool:

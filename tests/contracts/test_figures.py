@@ -355,6 +355,7 @@ SHOWN: dict[str, tuple[str, dict[str, tuple[Any, Any]]]] = {
         {
             "tactic": ("language-model(scripted)", "language-model(scripted, 0)"),
             "procedure": ("alternating-offers", "monotonic-concession"),
+            "rivals": ("time-dependent", "time-dependent"),
         },
     ),
     "concession-curves": ("negotiation", {}),

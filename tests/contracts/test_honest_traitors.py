@@ -79,6 +79,8 @@ NEEDS: dict[tuple[str, str], Settings] = {
     ("loss", "logistic"): {"ridge": 0.1},
     ("optimisation", "rule"): {"algorithm": "gradient-descent"},
     ("procedure", "deferred-acceptance"): SIDES | {"capacity": 1},
+    ("procedure", "monotonic-concession"): {"tactic": "time-dependent"},
+    ("procedure", "sealed-offers"): {"tactic": "time-dependent"},
     ("rule", "deffuant"): {"rule": "deffuant(epsilon=0.5)"},
     ("rule", "galam"): {"network": "complete(n=7)", "initial": "bits"},
     ("rule", "q-voter"): {"initial": "bits"},

@@ -42,7 +42,7 @@ VARIANTS = {
     ("settlement", "server_conduct"): [{"quorum": False}],
     ("negotiation", "tactic"): [
         {"procedure": "single-text"},
-        {"procedure": "monotonic-concession"},
+        {"procedure": "monotonic-concession", "rivals": "time-dependent"},
         {"procedure": "sealed-offers", "domain": "trade"},
         {"break_off": 0.01},
         {"traitors": 1, "conduct": "drift", "placement": "first"},

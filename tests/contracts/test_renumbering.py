@@ -123,7 +123,12 @@ def build_settings(model: str, entry: str, nodes: tuple[int, ...]) -> dict[str, 
         case "negotiation":
             roles = dict(zip("012345", move_values(["first", "second"] * 3), strict=True))
             capacity = 1 if entry in ("alternating-offers", "deferred-acceptance") else None
-            return {**common, "domain": "pie(steps=10)", "roles": roles, "capacity": capacity, "deadline": 4}
+            game = {"domain": "pie(steps=10)", "roles": roles, "capacity": capacity, "deadline": 4}
+            return {
+                **common,
+                **game,
+                **({"tactic": "time-dependent"} if entry == "monotonic-concession" else {}),
+            }
         case "price-ledger":
             return {**common, "witnesses": [nodes[0], nodes[1], nodes[2]], "pairs": 1, "max_steps": 120}
         case "generals":
@@ -188,7 +193,8 @@ def read_reference(model: str, parameter: str, entry: str) -> str:
     scenario = models[model].Scenario
     if not scenario.choices(parameter):
         return scenario.model_fields[parameter].description
-    part = getattr(scenario(**{parameter: entry}), parameter)
+    chosen = {"tactic": "time-dependent"} if parameter == "procedure" else {}  # some have no default tactic
+    part = getattr(scenario(**{parameter: entry}, **chosen), parameter)
     return " ".join(sys.modules[type(part).__module__].__doc__.split())
 
 

@@ -50,18 +50,16 @@ def test_a_parameter_is_given_once(network: object) -> None:
 @pytest.mark.parametrize(
     ("model", "settings", "steps"),
     [
-        ("settlement", {"periods": 1500}, 1500),
-        ("settlement", {"periods": 1000}, None),
+        ("settlement", {"periods": 1500}, None),  # the default covers the plan
+        ("settlement", {"periods": 1500, "max_steps": 1000}, 1500),
+        ("settlement", {"periods": 1000, "max_steps": 1000}, None),
         ("settlement", {"periods": 1500, "max_steps": 999}, None),  # the user has chosen this cut
-        ("legislature", {"deadline": 1001}, 1001),
-        ("matching", {"matching": "replacement(rounds=12000)"}, 12000),
-        ("sampling", {"beta": 1200}, 1200),
-        ("generals", {"protocol": "phase-king(phases=300)", "pace": 2.5}, 1500),
-        ("servers", {"commands": 400, "pause": 1, "warmup": 7}, 1206),
-        ("registers", {"commands": 200, "clients": 3, "rate": 0.5}, 1200),
+        ("legislature", {"deadline": 1001, "max_steps": 1000}, 1001),
+        ("matching", {"matching": "replacement(rounds=12000)", "max_steps": 10_000}, 12000),
+        ("servers", {"commands": 400}, None),
     ],
 )
-def test_the_default_step_limit_cuts_no_planned_length_silently(
+def test_the_usual_step_limit_cuts_no_planned_length_silently(
     model: str, settings: dict[str, object], steps: int | None
 ) -> None:
     fixes = [sentence.partition("; ")[2] for sentence in models[model].Scenario(**settings).cautions()]

@@ -13,6 +13,9 @@ without a deadline and have the discount factors d1 and d2, the party that offer
 A risk p has the same effect as multiplying both factors by 1 - p. If the pie can be cut only in steps of s, the party's
 share differs from this value by at most ``s (1 + d2) / (1 - d1 d2)``. The difference can be greater than s, because
 rounding in one round also changes the offers in the rounds before it.
+**Defaults.** If all parties have this tactic and waiting is costly, a negotiation has no deadline. `pie` and `trade`
+then get a grid on which rounding changes a share by at most 0.002, but the grids of a run have at most a million steps
+together. With traitors, or if a deal may be impossible, the default deadline comes when 0.1 % of the gain is left.
 **Names.** Rubinstein bargaining, Stahl's finite game, subgame-perfect equilibrium, backward induction.
 
 References

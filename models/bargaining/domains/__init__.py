@@ -6,9 +6,9 @@ the path of their own file, a `Bargain`, or an array of utilities.
 
 from ....core.catalogue import Catalogue, FileCatalogue
 from ..files import SUFFIXES
-from ._base import Discount, Domain, Reservation, one_each
+from ._base import Discount, Domain, GridDomain, Reservation, one_each
 
-__all__ = ["Discount", "Domain", "Reservation", "domains", "one_each"]
+__all__ = ["Discount", "Domain", "GridDomain", "Reservation", "domains", "one_each"]
 
 
 domains: Catalogue[type[Domain]] = FileCatalogue(__name__, "domain", SUFFIXES, "bargain")

@@ -1,7 +1,7 @@
 """The base class of domains, and the definitions that they share."""
 
 from abc import ABC, abstractmethod
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Self
 
 import numpy as np
 from pydantic import Field
@@ -12,7 +12,7 @@ from ...networks.built import build
 from ...seeds import UNUSED
 from ..bargain import Bargain
 
-__all__ = ["Discount", "Domain", "Reservation", "one_each"]
+__all__ = ["Discount", "Domain", "GridDomain", "Reservation", "one_each"]
 
 
 Reservation = Annotated[
@@ -70,6 +70,30 @@ class Domain(Parameters, ABC):
     @abstractmethod
     def build(self, rng: np.random.Generator | None = None) -> Bargain:
         """Return the bargain. A random domain draws it with `rng`, or with a new generator if `rng` is None."""
+
+
+class GridDomain(Domain):
+    """Base of the domains with one issue in equal `steps`, whose default a negotiation can refine."""
+
+    adaptable_defaults: ClassVar[tuple[str, ...]] = ("steps",)
+    """The parameters for which typing the declared default can change the runs."""
+
+    if TYPE_CHECKING:
+        steps: int = 100
+
+    def with_default_steps(self, steps: int | None) -> Self:
+        """Return the domain with another default of `steps`; with None, the declared one. Given steps stay."""
+        steps = steps or type(self).model_fields["steps"].default
+        if "steps" in self.model_fields_set or steps == self.steps:
+            return self
+        refined = self.model_copy(update={"steps": steps})
+        refined.model_fields_set.remove("steps")
+        return refined
+
+    def default_of(self, field: str) -> Any:
+        """Return the default of a parameter. The text form thus omits a refined grid, which is derived again."""
+        is_derived = field == "steps" and field not in self.model_fields_set
+        return self.steps if is_derived else super().default_of(field)
 
 
 def one_each(field: str, value: float | tuple[float, ...], parties: int) -> tuple[float, ...]:

@@ -3,7 +3,8 @@
 **Domain.** The only issue is the first party's share, in evenly spaced steps. The second party gets the rest. The
 utility of a share x is x^power. With a power of 1, the utility is linear. With a power below 1, the party is
 risk-averse.
-**Shares.** By default, the share goes from 0 to 1 in steps of 0.01. Results depend on this step.
+**Shares.** By default, the share goes from 0 to 1 in steps of 0.01. Results depend on this step. Impatient parties
+that all play `equilibrium` get a finer grid, on which they reach Rubinstein's split.
 **Known.** With linear utilities, every outcome is efficient. The Nash, Kalai-Smorodinsky and egalitarian solutions give
 each party its reservation value and half of the remaining pie, rounded to a possible share.
 **Names.** Divide the dollar, split the pie, constant-sum bargaining; the domain of Rubinstein's, Stahl's and Zeuthen's
@@ -29,12 +30,12 @@ from ....agents.bargaining.outcomes import MOST_OUTCOMES, Continuous, Space
 from ....agents.bargaining.preferences.cobb_douglas import CobbDouglas
 from ....agents.bargaining.profile import Profile
 from ..bargain import Bargain
-from . import Discount, Domain, Reservation, one_each
+from . import Discount, GridDomain, Reservation, one_each
 
 __all__ = ["Pie"]
 
 
-class Pie(Domain):
+class Pie(GridDomain):
     """A pie that two parties divide."""
 
     size: PositiveFloat = Field(1.0, title="Size of the pie", description="size of the pie")
@@ -43,7 +44,8 @@ class Pie(Domain):
         ge=1,
         lt=MOST_OUTCOMES,
         title="Number of slices of the pie",
-        description="number of steps; shares are multiples of size/steps",
+        description="number of steps; shares are multiples of size/steps; impatient parties that all play "
+        "equilibrium get more by default",
     )
     powers: tuple[Annotated[float, Field(gt=0)], Annotated[float, Field(gt=0)]] = Field(
         (1.0, 1.0),

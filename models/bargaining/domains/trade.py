@@ -6,9 +6,10 @@ uniformly from the price range. The two draws are independent. If the nodes have
 cost for all its sessions, which can also come from an attribute. Otherwise, each link has its own draws.
 **Prices.** By default, prices go from 0 to 100 in steps of 1. Results depend on this range and this step, because
 tactics start from the ends of the range. With a `capacity`, the haggled price also depends on the deadline and on an
-end of the range that binds nobody. The procedure `deferred-acceptance` gives stable prices. If the value exceeds the
-cost but no default price lies between them, the prices go from the cost to the value instead. With attributes, these
-are the sellers' lowest cost and the buyers' highest value. A range that you give with `low` or `high` never changes.
+end of the range that binds nobody. The procedure `deferred-acceptance` gives stable prices. If equal tactics would miss
+the deal in the default range, or split the gain worse than 65 to 35, a negotiation asks for `low` and `high`. With
+attributes, the sellers' lowest cost and the buyers' highest value count. Where nobody haggles, as in a treaty or in
+observed deals, the prices go from the cost to the value if no default price lies between them.
 **Known.** If the value exceeds the cost, trade is efficient at any price between them. If both are drawn from [0, 1],
 the two parties can together gain at most 1/6 on average. If participation is voluntary and there is no subsidy, no
 mechanism can realise more than 27/32 of this gain [1]_.
@@ -24,8 +25,8 @@ Examples
 >>> bargain = Trade(value=80, cost=30).build()
 >>> bargain.space.outcome(50), bargain.utilities[50]
 ({'price': 50.0}, array([30., 20.]))
->>> Trade(value=8000, cost=3000).price_ranges()
-['prices from 3,000 to 8,000 in steps of 50']
+>>> Trade(value=8000, cost=3000, low=0, high=11_000).price_ranges()
+['prices from 0 to 11,000 in steps of 110']
 """
 
 from collections.abc import Sequence
@@ -44,7 +45,7 @@ from ....core.errors import InputError
 from ....core.parameters import Derived, is_complete
 from ...deals.ranges import OWN_RANGES, range_text
 from ..bargain import Bargain
-from . import Discount, Domain, one_each
+from . import Discount, GridDomain, one_each
 
 __all__ = ["Trade"]
 
@@ -53,25 +54,27 @@ _FEW_STEPS = 5  # between the limits; with fewer, tactics often miss the deal
 _ROUNDING = 1e-10  # as a share of a step
 
 
-class Trade(Domain):
+class Trade(GridDomain):
     """A buyer and a seller of one good."""
 
     low: float | None = Field(
         None,
         title="Lowest price (monetary units)",
-        description="lowest price; none: 0, or the cost if no price from 0 to 100 permits a deal",
+        description="lowest price; none: 0, but a negotiation asks for the range if the default would decide who gains",
     )
     high: float | None = Field(
         None,
         title="Highest price (monetary units)",
-        description="highest price; none: 100, or the value if no price from 0 to 100 permits a deal",
+        description="highest price; none: 100, but a negotiation asks for the range if the default would decide who "
+        "gains",
     )
     steps: int = Field(
         100,
         ge=1,
         lt=MOST_OUTCOMES,
         title="Number of price steps",
-        description="number of equal steps between the lowest and the highest price",
+        description="number of equal steps between the lowest and the highest price; impatient parties that all "
+        "play equilibrium get more by default",
     )
     # the types are those of common limits, so that ranges and sliders treat the fields as numbers
     value: float | None = Field(
@@ -161,6 +164,7 @@ class Trade(Domain):
                 low, high = cost, value
         elif (
             ends == _USUAL
+            and "steps" in self.model_fields_set
             and (value - cost) / high * self.steps < min(_FEW_STEPS, self.steps / 4) - _ROUNDING
         ):
             fault, low, high = "so the value and the cost are only a few steps apart", cost, value

@@ -7,8 +7,8 @@ possible value.
 **Guarantee.** For prices, a deal gives each party at least the utility of the price that it named. A party can gain
 more if it asks for a better price than its true value. Some profitable trades therefore fail. If participation is
 voluntary and there is no subsidy, no procedure can avoid this loss.
-**Tactics.** Give `chatterjee-samuelson` to both parties. A tactic that haggles, like the default, submits its
-opening demand, and so usually gets no deal.
+**Tactics.** If the issue is a price, both parties play `chatterjee-samuelson` by default. Other issues need a chosen
+tactic. A tactic that haggles submits its opening demand, and so usually gets no deal.
 **Cost.** One round with two offers.
 **Names.** Sealed-bid k-double auction, split the difference (k = 1/2). With k = 1 or k = 0, one party alone sets the
 price.

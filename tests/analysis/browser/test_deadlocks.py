@@ -13,10 +13,12 @@ from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.scenes import named
 from accord.models import Negotiation
 
+STUCK = {"procedure": "monotonic-concession", "tactic": "time-dependent"}
+
 
 def explain(scene: str, changes: dict[str, str]) -> list[str]:
     run = named(scene).side.run
-    settings = {**run.settings, "procedure": "monotonic-concession", **changes}
+    settings = {**run.settings, **STUCK, **changes}
     playback = Playback(Negotiation, Address(run.model, settings, run.seed))
     assert explain_deadlocks(playback) == []
     playback.go(maxsize)
@@ -26,7 +28,7 @@ def explain(scene: str, changes: dict[str, str]) -> list[str]:
 @pytest.mark.parametrize(
     ("scene", "changes", "words"),
     [
-        ("defaulting-hub", {"traitors": "0"}, "the default tactic concedes late"),
+        ("defaulting-hub", {"traitors": "0"}, "one round without a concession"),
         ("defaulting-hub", {"network": "star(n=12)"}, "one round without a concession"),
         ("defaulting-hub", {"procedure": "single-text"}, "the tactics got stuck"),
         # the session of the two bluffers would fail with any tactic
@@ -49,10 +51,10 @@ def test_the_tactics_are_not_blamed_for_the_traitors(changes: dict[str, str]) ->
 
 
 def test_the_warning_appears_when_the_run_ends(rendered: Callable[..., Any]) -> None:
-    address = Address("negotiation", {"procedure": "monotonic-concession"}, step=1)
+    address = Address("negotiation", STUCK, step=1)
     every = rendered(ModelPage(Negotiation, address))
     assert not any(isinstance(widget, vw.Alert) for widget in every())
     buttons = {(getattr(widget, "attributes", None) or {}).get("aria-label"): widget for widget in every()}
     buttons["Step"].click()
     (alert,) = (widget for widget in every() if isinstance(widget, vw.Alert))
-    assert "possible deals failed" in alert.children[0]
+    assert "the tactics got stuck" in alert.children[0]

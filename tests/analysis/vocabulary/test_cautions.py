@@ -78,11 +78,6 @@ SWEEPS = [
     ("negotiation", {"traitors": 1}, ["the conduct “Misreport” has no effect in these runs"]),
     (
         "negotiation",
-        {"domain": "trade(cost=1,value=30)"},
-        ["the parties concede from the ends of a price range that favours the seller"],
-    ),
-    (
-        "negotiation",
         {"domain": "trade(value=500)"},
         [
             "the range of possible prices fits the buyer's value and the seller's cost poorly, which can decide the "
@@ -101,7 +96,7 @@ SWEEPS = [
     ),
     (
         "negotiation",
-        {"procedure": "sealed-offers"},
+        {"procedure": "sealed-offers", "tactic": "time-dependent"},
         ["sealed offers never lead to a deal on several issues, whatever the tactics and conducts"],
     ),
     (
@@ -329,7 +324,11 @@ def test_the_console_keeps_its_short_names():
             {"traitors": 1},
             "the conduct “Misreport” has no effect in some or all of these runs",
         ),
-        ("negotiation", {"domain": "trade(cost=1, value=30)"}, "the default price range favours the seller"),
+        (
+            "negotiation",
+            {"domain": "pie", "tactic": "equilibrium", "rivals": "equilibrium", "information": "complete"},
+            "a default shifts the split",
+        ),
         (
             "servers",
             {

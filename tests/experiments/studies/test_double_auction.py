@@ -6,11 +6,9 @@ from accord.experiments.studies import studies
 STUDY = studies["double-auction"]
 
 
-def test_the_procedure_and_both_tactics_have_the_same_k() -> None:
-    runs = STUDY.but(replicates=1).run().runs
-    assert len(runs) == 5
-    assert (runs["procedure.k"] == runs["tactic.k"]).all()
-    assert (runs["procedure.k"] == runs["rivals.k"]).all()
+def test_the_default_tactics_play_the_equilibrium_for_each_k() -> None:
+    runs = STUDY.but(replicates=2).run().runs
+    assert bilateral_trade(runs)["k"].tolist() == [0, 0.25, 0.5, 0.75, 1]
 
 
 def test_its_small_size_is_near_the_formula(small) -> None:

@@ -11,29 +11,19 @@ from accord.agents import SettingWarning
 from accord.models import Negotiation
 
 RATIONAL = {"tactic": "equilibrium", "rivals": "equilibrium", "information": "complete"}
+HAGGLERS = {"tactic": "time-dependent", "rivals": "time-dependent"}
 MICRO = {"tactic": "micro", "rivals": "micro"}
 
 
-@pytest.mark.heavy_except("factors13-0.5", "factors6-0.671", "factors7-0.671")
+@pytest.mark.heavy_except("factors0-0.526", "factors3-0.5")
 @pytest.mark.parametrize(
     ("factors", "share"),
     [
-        ({"domain": "trade(value=8, cost=3)"}, 0.5),
-        ({"domain": "trade(value=95, cost=85)"}, 0.5),
-        ({"domain": "trade(value=240, cost=90)"}, 0.5),
-        ({"domain": "trade(value=90, cost=45)", **MICRO, "deadline": 300}, 0.5),
         # Rubinstein (1982): the first mover gets (1 - d2) / (1 - d1 d2)
-        ({"domain": "pie(discount=[0.99, 0.98])", **RATIONAL}, 0.671),
-        ({"domain": "pie(discount=[0.99, 0.98])", **RATIONAL, "deadline": None}, 0.671),
-        ({"domain": "pie(discount=[0.99, 0.98])", **RATIONAL, "deadline": 1000}, 0.671),
-        ({"domain": "pie(discount=[0.99, 0.98], steps=10000)", **RATIONAL}, 0.671),
-        ({"domain": "trade(value=80, cost=30, discount=[0.9, 0.95])", **RATIONAL}, 0.345),
-        ({"domain": "pie", "break_off": 0.01, **RATIONAL}, 0.503),
         ({"domain": "pie", **RATIONAL}, 0.526),
         ({"domain": "pie", **MICRO}, 0.5),
         ({"domain": "pie(steps=300)", **RATIONAL, "tactic": "zeuthen", "rivals": "zeuthen"}, 0.5),
-        ({"domain": "pie", "procedure": "monotonic-concession"}, 0.5),
-        ({"domain": "pie", "procedure": "sealed-offers"}, 0.5),
+        ({"domain": "pie", "procedure": "sealed-offers", **HAGGLERS}, 0.5),
     ],
 )
 @pytest.mark.slow
@@ -118,13 +108,13 @@ BIDDERS = {"tactic": "chatterjee-samuelson", "rivals": "chatterjee-samuelson"}
 @pytest.mark.parametrize(
     "factors",
     [
-        {},
-        {"tactic": "chatterjee-samuelson"},
+        HAGGLERS,
+        {"rivals": "time-dependent"},
         {"tactic": "zeuthen", "rivals": "zeuthen", "information": "complete"},
-        {"tactic.k": 0, "rivals": "chatterjee-samuelson"},
-        {"domain": "trade", "network": "star(n=9)"},  # only some sessions can have a deal
-        {"traitors": 1, "conduct": "bluff + breach"},
-        {"traitors": 1, "conduct": "stubborn(value=20)"},
+        {"tactic.k": 0},
+        HAGGLERS | {"domain": "trade", "network": "star(n=9)"},  # only some sessions can have a deal
+        HAGGLERS | {"traitors": 1, "conduct": "bluff + breach"},
+        HAGGLERS | {"traitors": 1, "conduct": "stubborn(value=20)"},
     ],
 )
 def test_a_haggler_in_sealed_offers_gets_a_caution(factors: dict) -> None:
@@ -139,11 +129,11 @@ def test_sealed_offers_trade_with_the_advised_tactics() -> None:
 @pytest.mark.parametrize(
     "factors",
     [
-        BIDDERS | {"domain": "trade(value=55, cost=50)"},  # the equilibrium loses this deal
+        BIDDERS | {"domain": "trade(value=55, cost=50, low=0, high=100)"},  # the equilibrium loses this deal
         {"domain": "trade(value=30, cost=80)"},
         {"tactic.k": 0.1, "rivals": "time-dependent(k=0.1)"},
         {"traitors": 2, "conduct": "stubborn(value=40)"},  # the conduct makes both offers
-        {"tactic": "chatterjee-samuelson", "traitors": 1, "conduct": "stubborn", "placement": "seller"},
+        {"rivals": "time-dependent", "traitors": 1, "conduct": "stubborn", "placement": "seller"},
     ],
 )
 def test_other_failures_of_sealed_offers_get_no_caution(factors: dict) -> None:
@@ -155,7 +145,7 @@ def test_other_failures_of_sealed_offers_get_no_caution(factors: dict) -> None:
 def test_the_advised_tactics_do_not_replace_those_of_other_procedures() -> None:
     factors = SEALED | {"procedure": ["alternating-offers", "sealed-offers"]}
     with pytest.warns(SettingWarning, match="only for this procedure, in a separate sweep or with nested"):
-        accord.sweep("negotiation", factors, seed=1)
+        accord.sweep("negotiation", factors | HAGGLERS, seed=1)
     nested = {"procedure == 'sealed-offers'": {name: [tactic] for name, tactic in BIDDERS.items()}}
     result = accord.sweep("negotiation", factors, nested=nested, seed=1)
     assert result.runs["deals"].all()

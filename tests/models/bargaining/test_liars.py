@@ -1,6 +1,5 @@
 """How negotiators bargain that have a conduct."""
 
-from contextlib import nullcontext
 from typing import Any
 
 import numpy as np
@@ -133,7 +132,7 @@ def test_a_liar_may_harm_itself_and_an_honest_party_never() -> None:
 
 @pytest.mark.heavy_except(
     "{'network': 'ring(n=5)', 'traitors': 2}-bluff",
-    "{'procedure': 'monotonic-concession'}-extreme",
+    "{'procedure': 'monotonic-concession', 'tactic': 'time-dependent'}-extreme",
     "{'procedure': 'sealed-offers', 'domain': 'trade'}-silent",
     "{'tactic': 'micro', 'rivals': 'tit-for-tat'}-misreport",
 )
@@ -144,7 +143,7 @@ def test_a_liar_may_harm_itself_and_an_honest_party_never() -> None:
         {},
         {"tactic": "micro", "rivals": "tit-for-tat"},
         {"tactic": "zeuthen", "rivals": "equilibrium", "information": "complete"},
-        {"procedure": "monotonic-concession"},
+        {"procedure": "monotonic-concession", "tactic": "time-dependent"},
         {"procedure": "sealed-offers", "domain": "trade"},
         {"procedure": "single-text", "tactic": "annealing"},
         {"network": "ring(n=5)", "traitors": 2},
@@ -219,15 +218,19 @@ def test_the_gain_of_a_misreport_comes_from_the_true_value() -> None:
     ("domain", "node", "conduct", "limit"),
     [
         ("trade(value=80, cost=70, high=100)", 1, "misreport(factor=2)", 100),  # the highest credible cost
-        ("trade(value=150, cost=70)", 0, "misreport(factor=1.2)", 125),  # a true value is always credible
+        (
+            "trade(value=150, cost=70, high=100)",
+            0,
+            "misreport(factor=1.2)",
+            125,
+        ),  # a true value is always credible
         ("trade(value=60, cost=70, low=50)", 0, "misreport(factor=2)", 50),
         ("trade(value=80, cost=20)", 1, "bluff(share=0.25) + misreport(factor=2)", 80),
         ("trade(value=80, cost=20)", 1, "misreport(factor=2) + bluff(share=0.25)", 55),
     ],
 )
 def test_the_claim_in_a_trade(domain: str, node: int, conduct: str, limit: float) -> None:
-    with pytest.warns(SettingWarning, match="outside this range") if "150" in domain else nullcontext():
-        model = run(domain=domain, conduct=conduct, placement=f"given(nodes=[{node}])")
+    model = run(domain=domain, conduct=conduct, placement=f"given(nodes=[{node}])")
     assert model.scenario.domain.limit(model.tables[0].profiles[node]) == pytest.approx(limit)
 
 

@@ -41,7 +41,14 @@ def test_a_second_traitor_decides_for_itself_and_leaves_the_luck_of_other_sessio
         (1, {"domain": "pie", "deadline": 1, "rivals": "stubborn"}),  # it rejects, and no round follows
         (2, {**THREE, "domain.reservation": [0, 2, 0]}),  # the party before it leaves
         (0, {"domain": "pie(reservation=[0, 2])", "procedure": "sealed-offers"}),
-        (0, {"domain": "pie(reservation=[0, 2])", "procedure": "monotonic-concession"}),
+        (
+            0,
+            {
+                "domain": "pie(reservation=[0, 2])",
+                "procedure": "monotonic-concession",
+                "tactic": "time-dependent",
+            },
+        ),
         (0, {"domain": "pie(reservation=[0.6, 0.7])", "procedure": "single-text"}),  # nobody makes offers
     ],
 )
@@ -55,7 +62,9 @@ def test_a_traitor_without_a_chance_to_offer_is_not_silent(node, settings):
 @pytest.mark.parametrize("node", [0, 1])
 def test_a_silent_traitor_is_caught_in_both_seats(procedure, node):
     domain = "pie(reservation=[0.45, 0.5])"
-    assert caught([node], "silent", domain=domain, procedure=procedure) == {node: "silence"}
+    assert caught([node], "silent", domain=domain, procedure=procedure, tactic="time-dependent") == {
+        node: "silence"
+    }
 
 
 @pytest.mark.parametrize("method", ["advance", "step"])

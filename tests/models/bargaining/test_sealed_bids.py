@@ -63,4 +63,4 @@ def test_k_has_a_slider() -> None:
 def test_values_without_an_order_have_nothing_between_them() -> None:
     bargain = Bargain(Space([Categorical("pet", [*"abc"])]), [Profile([3, 1, 2]), Profile([1, 3, 2])])
     with pytest.warns(SettingWarning, match="the order in which the values of pet are listed decides"):
-        Negotiation(domain=bargain, procedure="sealed-offers")
+        Negotiation(domain=bargain, procedure="sealed-offers", tactic="time-dependent")

@@ -81,7 +81,8 @@ def test_every_party_hears_once_of_the_final_result(settings: dict[str, Any]) ->
     for seed in range(5):
         tactic, log = listening()
         model = Negotiation(**settings, tactic=tactic, rivals=tactic, rng=seed).run()
-        assert model.deals == Negotiation(**settings, rng=seed).run().deals
+        usual = Negotiation(**settings, tactic="time-dependent", rivals="time-dependent", rng=seed).run()
+        assert model.deals == usual.deals
         heard = [(view.transcript.nodes, view.seat, result.ending) for view, result in log]
         assert sorted(heard) == sorted(
             (deal.parties, seat, deal.ending) for deal in model.deals for seat in range(len(deal.parties))

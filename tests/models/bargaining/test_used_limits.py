@@ -16,10 +16,10 @@ def build_people(**columns):
 @pytest.mark.parametrize("outsiders", [(1000, 1100), (500, 2000)])
 def test_parties_that_cannot_trade_do_not_move_the_price(outsiders):
     domain = "trade(value=attribute(name=limit), cost=attribute(name=limit))"
-    model = Negotiation(
-        parties=build_people(limit=[1200, 900, *outsiders]), roles=ROLES, domain=domain, rng=1
-    )
-    assert model.scenario.domain.ends == (900, 1200)
+    settings = {"parties": build_people(limit=[1200, 900, *outsiders]), "roles": ROLES, "domain": domain}
+    with pytest.raises(InputError, match=r"domain\.low=600 and domain\.high=1500,"):
+        Negotiation(**settings)
+    model = Negotiation(**settings, **{"domain.low": 900, "domain.high": 1200}, rng=1)
     assert model.run().tables[0].gains().tolist() == [1200 - 1053, 1053 - 900]
 
 
@@ -42,8 +42,7 @@ def test_a_real_gap_names_only_the_party_that_needs_the_cell():
     assert filled.scenario.domain.value.by_name["C"] == 70
 
 
-@pytest.mark.parametrize("domain", ["trade(value=8, cost=3)", "trade(value=240, cost=90)"])
-def test_advice_on_the_range_says_that_it_suits_one_setting(domain):
-    (caution,) = Negotiation.Scenario(domain=domain).cautions()
+def test_advice_on_the_range_says_that_it_suits_one_setting():
+    (caution,) = Negotiation.Scenario(domain="trade(value=120, cost=30)").cautions()
     assert "domain.low=" in caution
     assert "each value or cost needs its own range" in caution

@@ -57,7 +57,7 @@ def test_an_invalid_answer_goes_back_with_its_reason() -> None:
 @pytest.mark.parametrize("party", ["tactic", "rivals"])
 @pytest.mark.parametrize("procedure", ["alternating-offers", "monotonic-concession", "sealed-offers"])
 def test_after_all_tries_the_session_is_invalid(procedure: str, party: str) -> None:
-    using = {"tactic": "micro", party: "language-model(model=scripted, tries=2)"}
+    using = {"tactic": "micro", "rivals": "time-dependent", party: "language-model(model=scripted, tries=2)"}
     model, asked = played("Sure!", procedure=procedure, **using)
     assert (model.outcome()["ended"], model.outcome()["deals"], len(asked)) == ("invalid", 0, 2)
     assert moves(model)[-1] == (party == "rivals", "invalid", "", "")
@@ -65,7 +65,7 @@ def test_after_all_tries_the_session_is_invalid(procedure: str, party: str) -> N
 
 @pytest.mark.parametrize("procedure", ["alternating-offers", "monotonic-concession", "sealed-offers"])
 def test_a_model_can_offer_a_bad_deal_and_the_verdict_says_so(procedure: str) -> None:
-    model, asked = played(offer(0), procedure=procedure)
+    model, asked = played(offer(0), procedure=procedure, rivals="time-dependent")
     assert (model.outcome()["deal"], model.verdict.violated, len(asked)) == ("share=0.0", ("validity",), 1)
 
 

@@ -87,7 +87,8 @@ def test_it_is_for_two_parties() -> None:
 
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_with_several_issues_no_difference_can_be_split() -> None:
-    assert Negotiation(domain="random", procedure="sealed-offers", rng=1).run().outcome()["ended"] == "left"
+    model = Negotiation(domain="random", procedure="sealed-offers", tactic="time-dependent", rng=1)
+    assert model.run().outcome()["ended"] == "left"
 
 
 @pytest.mark.parametrize(

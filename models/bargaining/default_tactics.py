@@ -1,0 +1,68 @@
+"""The tactics of the two procedures in which the usual default, which concedes late, never reaches a deal."""
+
+from typing import TYPE_CHECKING
+
+from ...agents.bargaining.tactics import Tactic
+from ...agents.bargaining.tactics.chatterjee_samuelson import ChatterjeeSamuelson
+from ...agents.bargaining.tactics.time_dependent import TimeDependent
+from ...core.by_party import PerParty
+from ...core.errors import InputError
+from .checks import list_playing_tactics
+from .procedures.monotonic_concession import MonotonicConcession
+from .procedures.sealed_offers import SealedOffers
+from .seating import Seating
+
+if TYPE_CHECKING:
+    from .scenario import NegotiationScenario
+
+__all__ = ["USUAL_TACTIC", "check_tactic_is_chosen", "derive_default_tactics"]
+
+USUAL_TACTIC = "time-dependent"
+
+
+def derive_default_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic | None]:
+    """Return the defaults of `tactic` and `rivals` that the procedure replaces. None means that there is no default."""
+    if type(scenario.procedure) not in (SealedOffers, MonotonicConcession):
+        return {}
+    if isinstance(scenario.tactic, PerParty):
+        return {}
+
+    # a subclass can declare another default
+    fields = [
+        name for name in ("tactic", "rivals") if type(scenario).model_fields[name].default == USUAL_TACTIC
+    ]
+    bids_price = type(scenario.procedure) is SealedOffers and Seating(scenario).whole.is_about_price
+    return dict.fromkeys(fields, ChatterjeeSamuelson() if bids_price else None)
+
+
+def check_tactic_is_chosen(scenario: "NegotiationScenario", seating: Seating) -> None:
+    """Raise InputError if a party needs a tactic, because the procedure has no default."""
+    if not _lacks_tactic(scenario):
+        return
+
+    procedure, domain = scenario.procedure, scenario.domain
+    if isinstance(procedure, MonotonicConcession):
+        raise InputError(
+            f"procedure={procedure} needs a tactic for each party, because it ends after a round without a "
+            f"concession, and {USUAL_TACTIC} concedes late; use tactic=zeuthen, rivals=zeuthen and "
+            "information=complete, or, with private information, give micro to both"
+        )
+    if len(seating.whole.space.shape) > 1:
+        raise InputError(
+            f"procedure={procedure} is for one issue, so no tactic reaches a deal in domain={domain}; use "
+            "domain=trade, which brings the tactic chatterjee-samuelson, or procedure=alternating-offers"
+        )
+    raise InputError(
+        f"procedure={procedure} needs a tactic, because the issue of domain={domain} is not a price; give tactic and "
+        f"rivals a first offer that concedes, such as '{USUAL_TACTIC}(k=0.5)'"
+    )
+
+
+def _lacks_tactic(scenario: "NegotiationScenario") -> bool:
+    """Return whether a party would play the usual tactic, although the user has chosen it for neither side."""
+    seats = {"tactic": scenario.tactic, "rivals": scenario.rivals}
+    typed = seats.keys() & scenario.model_fields_set
+    unchosen = [seats[name] for name in seats.keys() - typed if scenario.default_of(name) is None]
+    if not unchosen or any(isinstance(seats[name], TimeDependent) for name in typed):
+        return False
+    return any(tactic in unchosen for tactic in list_playing_tactics(scenario))
