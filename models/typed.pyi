@@ -284,7 +284,7 @@ class Coalition(_Coalition):
         r"""A self-enforcing treaty with open membership, with constant marginal benefits and quadratic costs.
 
         Args:
-            max_steps: maximal number of steps in a run
+            max_steps: maximal number of steps in a run; the default grows to cover a planned length, such as periods
             countries: number of countries; none: the length of `benefits` or `costs`, or else 10
             benefits: benefit b of a country from each unit that any country abates: one positive number for all countries, or a list with one for each
             costs: factor c in a country's cost c q^2 / 2 of abating q units: one positive number for all countries, or a list with one for each
@@ -322,7 +322,7 @@ class Deadlock(_Deadlock):
         r"""Processes that wait for each other in a circle.
 
         Args:
-            max_steps: maximal number of steps in a run
+            max_steps: maximal number of steps in a run; the default grows to cover a planned length, such as periods
             processes: number of processes that wait for each other
             recovery: rule that decides which processes give up their resource
         """
@@ -379,7 +379,7 @@ class Disks(_Disks):
         r"""Clients that store blocks on servers, and check every answer because the servers can lie.
 
         Args:
-            max_steps: maximal number of steps in a run; none: 1,000, times the length of a relay's longest route if termination is guaranteed
+            max_steps: maximal number of steps in a run; none: 1,000 or the planned steps if they are more, times the length of a relay's longest route if termination is guaranteed
             network: network of the n servers: who can send to whom; client k is linked with server k mod n and with its neighbours
             protocol: protocol by which servers store disks and clients check the answers
             traitors: number of faulty servers, which lie or fail
@@ -439,6 +439,7 @@ class Dispatch(_Dispatch):
         rest: float = 1e-10,
         tolerance: float = 1e-06,
         parties: Table | None | str | Any = None,
+        node_ids: bool | None = None,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -463,6 +464,7 @@ class Dispatch(_Dispatch):
             rest: the run ends when every price changes by less than this number in a round, in money per MWh
             tolerance: largest relative error of prices, power balance and costs with which a property still holds; a tighter tolerance needs a smaller rest, or else the run ends too early to meet it
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
+            node_ids: whether the numbers 0 to n-1 of a matrix or a Python network are the ids of the parties, as they always are in a file of edges; none: they are in a DataFrame of edges, and otherwise you must choose if the parties have the same ids
         """
 
 class _ExactlyExchange(Protocol):
@@ -502,7 +504,7 @@ class Exchange(_Exchange):
         r"""Pairwise exchange, of goods or of money.
 
         Args:
-            max_steps: maximal number of steps in a run
+            max_steps: maximal number of steps in a run; the default grows to cover a planned length, such as periods
             traitors: number of parties that lie or break deals
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
@@ -559,7 +561,7 @@ class Generals(_Generals):
         r"""One-shot agreement by messages on any network, with network faults and traitors.
 
         Args:
-            max_steps: maximal number of steps in a run; none: 1,000, times the length of a relay's longest route if termination is guaranteed
+            max_steps: maximal number of steps in a run; none: 1,000 or the planned steps if they are more, times the length of a relay's longest route if termination is guaranteed
             network: network of the parties: who can send to whom; messages travel along arcs only
             protocol: protocol that honest parties follow
             traitors: number of traitors: parties that lie or fail
@@ -659,7 +661,7 @@ class Legislature(_Legislature):
         r"""Bargaining over the division of a dollar, decided by a quota of votes.
 
         Args:
-            max_steps: maximal number of steps in a run
+            max_steps: maximal number of steps in a run; the default grows to cover a planned length, such as periods
             network: network of members; a proposer can only give shares to its neighbours; directions are ignored
             weights: number of votes of each member, such as [2, 1, 1] or {ann: 2, bob: 1, carl: 1}; other members have one vote; without a network, the weights define the members
             quota: number of votes that pass a proposal, including the proposer's own vote; as a number, as the least share of all votes (0.65 or 65%), or as majority (more than half of all votes), two-thirds or unanimity
@@ -704,7 +706,7 @@ class Locks(_Locks):
         r"""Threads that compete for a lock.
 
         Args:
-            max_steps: maximal number of steps in a run
+            max_steps: maximal number of steps in a run; the default grows to cover a planned length, such as periods
             lock: lock that the threads use
             threads: number of threads
             hold: rounds that a thread stays in the critical section
@@ -730,7 +732,7 @@ class Market(_Market):
         max_steps: int = 1000,
         traitors: int = 0,
         traitor_share: float | None = None,
-        conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport',
+        conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'bluff',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         valuation: Valuation | str | Mapping[Any, Any] | PathLike[str] | DataFrame | Any | type[Valuation] = 'smith',
         institution: Institution | str | Mapping[Any, Any] | type[Institution] = 'continuous-double-auction',
@@ -738,7 +740,7 @@ class Market(_Market):
         sellers: Trader | None | str | Mapping[Any, Any] | type[Party] | type[Trader] = None,
         network: Topology | None | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = None,
         periods: int = 5,
-        shouts: int = 200,
+        shouts: int | None = None,
         tick: float = 0.01,
         tolerance: float = 0.05,
         roles: str | None | Any = None,
@@ -753,6 +755,7 @@ class Market(_Market):
         accidents: float = 0.0,
         reputation: Reputation | str | Mapping[Any, Any] | Any | type[Reputation] = 'none',
         gang: bool = True,
+        node_ids: bool | None = None,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -761,21 +764,21 @@ class Market(_Market):
         r"""A market of one good.
 
         Args:
-            max_steps: maximal number of steps in a run
+            max_steps: maximal number of steps in a run; the default grows to cover a planned length, such as periods
             traitors: number of parties that lie or break deals
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
-            placement: choice of the traitors' nodes
+            placement: choice of the traitors' nodes; if there is only one seller or one buyer, the default draws them from the other side
             valuation: values of the buyers' units and costs of the sellers' units; `shocks` changes them between periods
             institution: market institution, which turns prices into deals
-            trader: strategy of the buyers, and of the sellers unless `sellers` is given; attribute(name=...) gives each trader its own
+            trader: strategy of the buyers, and of the sellers unless `sellers` is given; attribute(name=...) gives each trader its own; with private-values and common-values, the default is equilibrium, and an auction without a known equilibrium has no default
             sellers: strategy of the sellers; none: the same strategy as the buyers
             network: network in which only neighbours can deal with each other; none: every buyer can deal with every seller; directions are ignored
-            periods: number of trading periods; at the start of each period, traders have all their units again
-            shouts: maximum number of bids and asks in a period of a continuous double auction, including the turns of banned traders; a low limit reduces efficiency
+            periods: number of trading periods; at the start of each period, traders have all their units again; with trader=equilibrium, the default is 1 unless values are redrawn
+            shouts: maximum number of bids and asks in a period of a continuous double auction, including the turns of banned traders; a low limit reduces efficiency; none: 50 for each unit of the buyers and sellers, but 200 in all if language models or persons name prices
             tick: smallest difference between two prices; all prices are multiples of the tick
             tolerance: greatest price difference that counts as agreement, as a share of the mean price
-            roles: node attribute of the network with the values buyer and seller, such as attribute(name=role); none: the buyers and the sellers are placed at random
+            roles: node attribute with the values buyer and seller, such as attribute(name=side); by default, a column or attribute `role` that has only these values; none: the buyers and the sellers are placed at random
             traders: strategies of single traders, by name, such as {ann: zip}; they replace all other strategies for these traders
             mix: shares of strategies on each side of `mix_side`, such as {zip: 0.5, truthful: 0.5}; if the shares leave a rest, it uses `trader` and `sellers`
             ceiling: highest price that a buyer may pay; none: no ceiling
@@ -787,6 +790,7 @@ class Market(_Market):
             accidents: probability that a trader fails in a deal by accident, which looks like a breach
             reputation: rule by which traders refuse partners after broken deals; it needs a network
             gang: whether traitors neither seek nor accuse each other, although they can still break their deals with each other; false: they treat each other like honest traders
+            node_ids: whether the numbers 0 to n-1 of a matrix or a Python network are the ids of the parties, as they always are in a file of edges; none: they are in a DataFrame of edges, and otherwise you must choose if the parties have the same ids
         """
 
 class _ExactlyMatching(Protocol):
@@ -852,7 +856,7 @@ class Negotiation(_Negotiation):
         max_steps: int = 1000,
         traitors: int = 0,
         traitor_share: float | None = None,
-        conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport',
+        conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'bluff',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=2)',
         domain: Domain | str | Mapping[Any, Any] | PathLike[str] | Any | type[Domain] = 'random',
@@ -876,23 +880,23 @@ class Negotiation(_Negotiation):
         r"""Bargaining over several issues.
 
         Args:
-            max_steps: maximal number of steps in a run
+            max_steps: maximal number of steps in a run; the default grows to cover a planned length, such as periods
             traitors: number of parties that lie or break deals
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
-            placement: choice of the traitors' nodes
+            placement: choice of the traitors' nodes; if there is only one seller or one buyer, the default draws them from the other side
             network: network in which neighbours negotiate with each other; all parties share one session if the network is complete and has one node for each party of the domain; directions are ignored
             domain: issues of the deal and preferences of the parties
             procedure: rules for offers and agreements
-            tactic: tactic of the first party of each session, or of all parties as attribute(name=...)
-            rivals: tactic of all parties of a session except the first
+            tactic: tactic of the first party of each session, or of all parties as attribute(name=...); sealed-offers over one price has the default chatterjee-samuelson, and monotonic-concession has none
+            rivals: tactic of all parties of a session except the first; it has the same default as `tactic`
             tactics: tactics of single parties, by name, such as {ann: micro}; they replace `tactic` and `rivals` for these parties
             information: whether parties know only their own preferences (private), also the utilities of the others but not their reservation values (utilities), or the preferences of all parties (complete)
-            deadline: maximum number of rounds; none: max_steps is the only limit
+            deadline: maximum number of rounds; none: max_steps is the only limit; by default, impatient parties that all play equilibrium get none, or, if a deal may be impossible, one that is too late to change the split
             break_off: probability that the negotiation breaks off after a round without a deal
             discounting: utilities that the discount factor reduces: those of deals and of no deal (all), or only those of deals (deals), in which case a party can reject a profitable last offer
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
-            roles: party of the domain that each node plays, as attribute(name=...) or by name, such as {ann: seller, '*': buyer}; neighbours with the same role have no session; none: the names of the nodes if all of them are roles, or else the earlier node of each link plays the first party
+            roles: party of the domain that each node plays, as attribute(name=...) or by name, such as {ann: seller, '*': buyer}; neighbours with the same role have no session; by default, a column or attribute `role` that has only the domain's roles; none: the names of the nodes if all of them are roles, or else the earlier node of each link plays the first party
             capacity: greatest number of deals of a party, or of each party as attribute(name=...); its best offers in other sessions are its outside option; haggled deals need not be stable, and depend on the deadline and the price range; none: no limit
             rival_offers: what a party learns about the outside option of the other: nothing (hidden), what the other says (told), or what the other can prove (signed); with information=complete, a tactic such as zeuthen also sees the true option as part of the other's reservation value
         """
@@ -1077,7 +1081,7 @@ class Registers(_Registers):
         r"""Registers that several servers replicate.
 
         Args:
-            max_steps: maximal number of steps in a run; none: 1,000, times the length of a relay's longest route if termination is guaranteed
+            max_steps: maximal number of steps in a run; none: 1,000 or the planned steps if they are more, times the length of a relay's longest route if termination is guaranteed
             network: network of the n servers: who can send to whom; client k is linked with server k mod n and with its neighbours
             protocol: protocol by which clients write and read
             traitors: number of faulty servers, which lie or fail
@@ -1203,7 +1207,7 @@ class Servers(_Servers):
         r"""A ledger that several servers replicate.
 
         Args:
-            max_steps: maximal number of steps in a run; none: 1,000, times the length of a relay's longest route if termination is guaranteed
+            max_steps: maximal number of steps in a run; none: 1,000 or the planned steps if they are more, times the length of a relay's longest route if termination is guaranteed
             network: network of the n servers: who can send to whom; client k is linked with server k mod n and with its neighbours
             protocol: protocol by which the servers replicate the ledger
             traitors: number of faulty servers, which lie or fail
@@ -1268,6 +1272,8 @@ class Settlement(_Settlement):
         server_placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         ranked: bool = False,
         parties: Table | None | str | Any = None,
+        roles: str | None | Any = None,
+        node_ids: bool | None = None,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -1276,7 +1282,7 @@ class Settlement(_Settlement):
         r"""A market whose deals are settled on a ledger.
 
         Args:
-            max_steps: maximal number of steps in a run
+            max_steps: maximal number of steps in a run; the default grows to cover a planned length, such as periods
             traitors: number of parties that lie or break deals
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
@@ -1297,6 +1303,8 @@ class Settlement(_Settlement):
             server_placement: choice of the faulty servers; first: the servers that lead the first votes
             ranked: whether the names of the traders follow their ranks in each run, so that a placement can choose by rank: buyer 1 has the highest value, and seller 1 the lowest cost
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
+            roles: node attribute with the values buyer and seller, such as attribute(name=side); by default, a column or attribute `role` that has only these values; none: the buyers and the sellers are placed at random
+            node_ids: whether the numbers 0 to n-1 of a matrix or a Python network are the ids of the parties, as they always are in a file of edges; none: they are in a DataFrame of edges, and otherwise you must choose if the parties have the same ids
         """
 
 class _ExactlyShards(Protocol):
@@ -1423,6 +1431,7 @@ class Treaty(_Treaty):
         domain: Domain | str | Mapping[Any, Any] | PathLike[str] | Any | type[Domain] = 'random(parties=4, reservation=0.4)',
         draft: Literal['passable', 'selfish', 'utilitarian'] | str = 'passable',
         relay: bool | None = None,
+        node_ids: bool | None = None,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -1433,7 +1442,7 @@ class Treaty(_Treaty):
         r"""Ratification of a deal: n parties vote, and a quorum of votes makes the deal binding.
 
         Args:
-            max_steps: maximal number of steps in a run; none: 1,000, times the length of a relay's longest route if termination is guaranteed
+            max_steps: maximal number of steps in a run; none: 1,000 or the planned steps if they are more, times the length of a relay's longest route if termination is guaranteed
             network: network of the parties: who can send to whom; messages travel along arcs only
             protocol: protocol by which countries vote; its parameters define how many votes a deal needs
             traitors: number of traitors: parties that lie or fail
@@ -1450,6 +1459,7 @@ class Treaty(_Treaty):
             domain: issues of the deal and preferences of the countries; the domain needs one party for each node, and its discount is ignored
             draft: deal that country 0 drafts: its best deal among those that a quorum would accept (passable), its best deal of all (selfish), or the deal with the greatest sum of utilities (utilitarian)
             relay: whether parties relay messages between parties without a link, over disjoint routes; none: they do so if the network is not complete, unless the protocol is a class of agents
+            node_ids: whether the numbers 0 to n-1 of a matrix or a Python network are the ids of the parties, as they always are in a file of edges; none: they are in a DataFrame of edges, and otherwise you must choose if the parties have the same ids
         """
 
 class _ExactlyTwoGenerals(Protocol):
@@ -1483,7 +1493,7 @@ class TwoGenerals(_TwoGenerals):
         r"""Coordinated attack of two generals over a channel that loses messages.
 
         Args:
-            max_steps: maximal number of steps in a run
+            max_steps: maximal number of steps in a run; the default grows to cover a planned length, such as periods
             strategy: messages in turn, which confirm each other (handshake), or messages of both generals in each round and a secret key (random-key)
             rounds: rounds before the attack; a handshake has one message in each round
             loss: probability that a copy of a message is lost
