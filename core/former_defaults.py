@@ -3,16 +3,15 @@
 When you change a default, or add a parameter whose default changes the runs, raise `REVISION` and add a row here.
 """
 
-import re
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from . import former_games
+from . import former_conditions as conditions
 from .parameters import Parameters, list_class_addresses
 
 __all__ = ["FORMER_DEFAULTS", "REVISION", "FormerDefault", "find_former_settings", "list_former_defaults"]
 
-REVISION = 1
+REVISION = 2
 """Rises when a release changes any run. Data without a revision, which versions up to 0.14.0 wrote, have revision 0."""
 
 
@@ -39,29 +38,9 @@ class FormerDefault(NamedTuple):
     applies: Callable[[Mapping[str, Any]], bool] = lambda _: True
 
 
-def _has_own_network(stored: Mapping[str, Any]) -> bool:
-    """Return whether the network comes from the user's file, object or code."""
-    return re.search(r"\b(file|given|function)\(|\.py:", str(stored.get("network"))) is not None
-
-
-def _has_own_nodes(stored: Mapping[str, Any]) -> bool:
-    """Return whether the nodes can have attributes, from a table or from the user's network."""
-    return stored.get("parties") is not None or _has_own_network(stored)
-
-
-def _has_auction_values(stored: Mapping[str, Any]) -> bool:
-    """Return whether a market can have private or common values. A user's class can derive from either."""
-    return any(mark in str(stored.get("valuation")) for mark in ("private-values", "common-values", ":"))
-
-
-def _had_prices_in_pairs(stored: Mapping[str, Any]) -> bool:
-    """Return whether a market has a network, and a call auction without a pricing rule."""
-    institution = str(stored.get("institution"))
-    has_rule = "price_rule" in institution
-    return stored.get("network") is not None and institution.startswith("call-auction") and not has_rule
-
-
 _MARKET = "models.market.scenario:MarketScenario"
+_NEGOTIATION = "models.bargaining.scenario:NegotiationScenario"
+_TRADING = "models.deals.trading:TradingScenario"
 
 FORMER_DEFAULTS = [
     # the default of `f` changed when `warmup` was added
@@ -81,125 +60,117 @@ FORMER_DEFAULTS = [
         applies=lambda stored: "connected" in stored and "undirected" not in stored,
     ),
     FormerDefault(
-        "models.deals.trading:TradingScenario",
+        _TRADING,
         "conduct",
         "misreport",
-        last_revision=0,
+        last_revision=1,
         applies=lambda stored: stored.get("conduct") == "misreport",
     ),
-    # conducts by name or from an attribute choose their own traitors
-    FormerDefault(
-        "models.deals.trading:TradingScenario",
-        "placement",
-        "random",
-        last_revision=0,
-        applies=lambda stored: (
-            stored.get("placement") == "random"
-            and not str(stored.get("conduct")).startswith(("{", "attribute"))
-        ),
-    ),
+    FormerDefault(_TRADING, "placement", "random", last_revision=1, applies=conditions.had_random_traitors),
     FormerDefault(
         "models.market.institutions.call_auction:CallAuction",
         "price_rule",
         "competitive",
-        last_revision=0,
+        last_revision=1,
         applies=lambda stored: stored.get("price_rule", "") is None,
     ),
     # a market asks for the price range only if a table has neither `low` nor `high`
-    FormerDefault("models.market.valuations.file:File", "low", 0.0, last_revision=0),
-    FormerDefault("models.market.valuations.frame:Frame", "low", 0.0, last_revision=0),
-    FormerDefault(_MARKET, "trader", "zero-intelligence", last_revision=0, applies=_has_auction_values),
-    FormerDefault(_MARKET, "periods", 5, last_revision=0, applies=_has_auction_values),
-    FormerDefault(_MARKET, "institution.price_rule", "pairs", last_revision=0, applies=_had_prices_in_pairs),
+    FormerDefault("models.market.valuations.file:File", "low", 0.0, last_revision=1),
+    FormerDefault("models.market.valuations.frame:Frame", "low", 0.0, last_revision=1),
+    FormerDefault(
+        _MARKET, "trader", "zero-intelligence", last_revision=1, applies=conditions.has_auction_values
+    ),
+    FormerDefault(_MARKET, "periods", 5, last_revision=1, applies=conditions.has_auction_values),
+    FormerDefault(
+        _MARKET, "institution.price_rule", "pairs", last_revision=1, applies=conditions.had_prices_in_pairs
+    ),
     FormerDefault(
         _MARKET,
         "institution.price_rule",
         "competitive",
-        last_revision=0,
+        last_revision=1,
         applies=lambda stored: "institution.price_rule" in stored,  # as None, which is no longer a value
     ),
     # two procedures have another default tactic, or none
     FormerDefault(
-        "models.bargaining.scenario:NegotiationScenario",
+        _NEGOTIATION,
         "tactic",
         "time-dependent",
-        last_revision=0,
-        applies=lambda stored: former_games.has_unfit_tactic(stored, "tactic"),
+        last_revision=1,
+        applies=lambda stored: conditions.has_unfit_tactic(stored, "tactic"),
     ),
     FormerDefault(
-        "models.bargaining.scenario:NegotiationScenario",
+        _NEGOTIATION,
         "rivals",
         "time-dependent",
-        last_revision=0,
-        applies=lambda stored: former_games.has_unfit_tactic(stored, "rivals"),
+        last_revision=1,
+        applies=lambda stored: conditions.has_unfit_tactic(stored, "rivals"),
     ),
     # impatient parties that play the equilibrium get no deadline, and a fine grid
     FormerDefault(
-        "models.bargaining.scenario:NegotiationScenario",
+        _NEGOTIATION,
         "deadline",
         100,
-        last_revision=0,
-        applies=lambda stored: stored.get("deadline") == 100 and former_games.may_play_rubinstein(stored),
+        last_revision=1,
+        applies=lambda stored: stored.get("deadline") == 100 and conditions.may_play_rubinstein(stored),
     ),
     FormerDefault(
-        "models.bargaining.scenario:NegotiationScenario",
+        _NEGOTIATION,
         "domain.steps",
         100,
-        last_revision=0,
-        applies=lambda stored: (
-            former_games.has_default_grid(stored) and former_games.may_play_rubinstein(stored)
-        ),
+        last_revision=1,
+        applies=lambda stored: conditions.has_default_grid(stored) and conditions.may_play_rubinstein(stored),
     ),
     # the step limit covers the plan
     FormerDefault(
         "models.catalogue.matching:MatchingScenario",
         "max_steps",
         10_000,
-        last_revision=0,
-        applies=lambda stored: former_games.read_number(stored, "matching.rounds") > 10_000,
+        last_revision=1,
+        applies=lambda stored: conditions.read_number(stored, "matching.rounds") > 10_000,
     ),
     FormerDefault(
         "models.parties.scenario:PartyScenario",
         "max_steps",
         1000,
-        last_revision=0,
-        applies=former_games.has_many_periods,
+        last_revision=1,
+        applies=conditions.has_many_periods,
     ),
     FormerDefault(
         "models.catalogue.sampling:SamplingScenario",
         "max_steps",
         1000,
-        last_revision=0,
-        applies=lambda stored: former_games.read_number(stored, "beta") > 900,
+        last_revision=1,
+        applies=lambda stored: conditions.read_number(stored, "beta") > 900,
     ),
     FormerDefault(
         "models.catalogue.generals:GeneralsScenario",
         "max_steps",
         1000,
-        last_revision=0,
-        applies=former_games.may_have_long_protocol,
+        last_revision=1,
+        applies=conditions.may_have_long_protocol,
     ),
     FormerDefault(
         "models.stores.scenario:StoreScenario",
         "max_steps",
         1000,
-        last_revision=0,
-        applies=former_games.has_many_commands,
+        last_revision=1,
+        applies=conditions.has_many_commands,
     ),
     # a column `role` had no effect
     *(
-        FormerDefault(owner, "roles", None, last_revision=0, applies=_has_own_nodes)
+        FormerDefault(owner, "roles", None, last_revision=1, applies=conditions.has_own_nodes)
         for owner in (
-            "models.market.scenario:MarketScenario",
+            _MARKET,
             "models.settlement.scenario:SettlementScenario",
-            "models.bargaining.scenario:NegotiationScenario",
+            _NEGOTIATION,
         )
     ),
     # the numbers from 0 were ids only in a file of edges
     *(
-        FormerDefault(owner, "node_ids", False, last_revision=0, applies=_has_own_network)
+        FormerDefault(owner, "node_ids", False, last_revision=1, applies=conditions.has_own_network)
         for owner in (
-            "models.market.scenario:MarketScenario",
+            _MARKET,
             "models.settlement.scenario:SettlementScenario",
             "models.dispatch.scenario:DispatchScenario",
             "models.catalogue.treaty:TreatyScenario",

@@ -42,7 +42,7 @@ class FormerValues:
                 tabled = find_former_settings(self._owner, self._revision, typed, self._declared)
                 for name, value in tabled.items():
                     former.setdefault(name, {})[point] = self._state_defaults(name, value)
-        if self._revision == 0 and "trade" in str(self._design.levels.get("domain")):
+        if self._revision <= 1 and "trade" in str(self._design.levels.get("domain")):
             # only these folders need the modules of negotiations
             price_ranges = import_module(".price_ranges", __package__)
             former |= price_ranges.find_former_price_ranges(self._manifest, self._model)

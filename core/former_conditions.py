@@ -1,4 +1,4 @@
-"""The conditions of the former defaults of tactics, deadlines, grids and step limits.
+"""The conditions under which the rows of `FORMER_DEFAULTS` apply.
 
 Each function gets the stored parameters of a scenario, with parts as their texts. A condition may hold needlessly,
 because a former default never changes a stored run.
@@ -9,9 +9,14 @@ from collections.abc import Mapping
 from typing import Any
 
 __all__ = [
+    "had_prices_in_pairs",
+    "had_random_traitors",
+    "has_auction_values",
     "has_default_grid",
     "has_many_commands",
     "has_many_periods",
+    "has_own_network",
+    "has_own_nodes",
     "has_unfit_tactic",
     "may_have_long_protocol",
     "may_play_rubinstein",
@@ -34,6 +39,34 @@ def read_number(stored: _Stored, name: str, default: float = 0) -> float:
     part, _, parameter = name.partition(".")
     found = re.search(rf"\b{parameter}=(\d[\d.e+-]*)", str(stored.get(part))) if parameter else None
     return float(found[1]) if found else default
+
+
+def has_own_network(stored: _Stored) -> bool:
+    """Return whether the network comes from the user's file, object or code."""
+    return re.search(r"\b(file|given|function)\(|\.py:", str(stored.get("network"))) is not None
+
+
+def has_own_nodes(stored: _Stored) -> bool:
+    """Return whether the nodes can have attributes, from a table or from the user's network."""
+    return stored.get("parties") is not None or has_own_network(stored)
+
+
+def has_auction_values(stored: _Stored) -> bool:
+    """Return whether a market can have private or common values. A user's class can derive from either."""
+    return any(mark in str(stored.get("valuation")) for mark in ("private-values", "common-values", ":"))
+
+
+def had_prices_in_pairs(stored: _Stored) -> bool:
+    """Return whether a market has a network, and a call auction without a pricing rule."""
+    institution = str(stored.get("institution"))
+    has_rule = "price_rule" in institution
+    return stored.get("network") is not None and institution.startswith("call-auction") and not has_rule
+
+
+def had_random_traitors(stored: _Stored) -> bool:
+    """Return whether the default placement chose the traitors, and no conduct by name or from an attribute."""
+    has_own_traitors = str(stored.get("conduct")).startswith(("{", "attribute"))
+    return stored.get("placement") == "random" and not has_own_traitors
 
 
 def has_unfit_tactic(stored: _Stored, seat: str) -> bool:
