@@ -42,10 +42,9 @@ def migrate_manifest(manifest: Manifest, model: type[AgreementModel] | None) -> 
         return
 
     manifest["plan"].pop("former_settings", None)  # a merged folder has those of its day
-    name_price_rules(manifest["identity"]["factors"].get("institution"))
     if revision <= 1:
+        name_price_rules(manifest["identity"]["factors"].get("institution"))
         forget_typed_grids(manifest)
-    if revision == 0:
     for factor in manifest["plan"]["factors"]:
         _rewrite_levels(manifest, model, factor)
     for name, value_by_point in FormerValues(manifest, model).find_all().items():

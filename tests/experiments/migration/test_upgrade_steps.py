@@ -1,0 +1,104 @@
+"""Each upgrade step of revision 2 restores the runs of 0.14.0, and the folders of 0.14.0 replay without it."""
+
+import accord
+import pandas as pd
+import pytest
+
+from ...models.old_pickles.releases import run_in_release
+
+pytestmark = [
+    pytest.mark.filterwarnings("ignore::accord.experiments.sharing.replaying.VersionWarning"),
+    pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning"),
+]
+
+OLD_MARKET = {"shouts": 200}
+AUCTION = {"valuation": "private-values(buyers=4)", "institution": "second-price"}
+STAR = {"network": "star(n=5)", "domain": "trade(value=80, cost=30)", "roles": "{0: seller, '*': buyer}"}
+RATIONAL = {"tactic": "equilibrium", "rivals": "equilibrium", "information": "complete"}
+HAGGLERS = {"tactic": "time-dependent", "rivals": "time-dependent"}
+
+# the model, the factors of the old program, and the upgrade step
+STEPS = {
+    "liars": ("market", {"traitors": [0, 5]}, OLD_MARKET | {"conduct": "misreport"}),
+    "size-of-lie": (
+        "market",
+        {"traitors": 5, "conduct.factor": [1.2, 1.7]},
+        OLD_MARKET | {"conduct": "misreport"},
+    ),
+    "hagglers": ("negotiation", {"domain": "trade", "traitors": [0, 1]}, {"conduct": "misreport"}),
+    "ring": (
+        "market",
+        AUCTION | {"trader": "truthful", "conduct": "ring", "traitors": [0, 3]},
+        {"placement": "random"},
+    ),
+    "star": ("negotiation", STAR | {"conduct": "bluff", "traitors": 3}, {"placement": "random"}),
+    "bidders": (
+        "market",
+        AUCTION | {"traitors": [0, 2]},
+        {"trader": "zero-intelligence", "periods": 5, "conduct": "misreport", "placement": "random"},
+    ),
+    "periods": ("market", AUCTION | {"trader": ["equilibrium", "truthful"]}, {"periods": 5}),
+    "call-auction": (
+        "market",
+        {"institution": "call-auction", "network": "ring(n=22)"},
+        {"institution.price_rule": "pairs"},
+    ),
+    "range": ("negotiation", {"domain": "trade(value=8, cost=3)"}, {"domain.low": 0, "domain.high": 100}),
+    "procedures": (
+        "negotiation",
+        {"domain": "trade(value=80, cost=30)", "procedure": ["sealed-offers", "monotonic-concession"]},
+        HAGGLERS,
+    ),
+    "rubinstein": (
+        "negotiation",
+        RATIONAL | {"domain": "pie(discount=0.99)"},
+        {"deadline": 100, "domain.steps": 100},
+    ),
+    "deadline": (
+        "negotiation",
+        {"domain": "trade(value=80, cost=30)", "deadline": 2500},
+        {"max_steps": 1000},
+    ),
+}
+RESULTS = ["honest_gain", "traitor_gain", "steps"]
+COMMON = {"replicates": 4, "seed": 2, "progress": False}
+
+PROGRAM = f"""
+import pickle, sys
+for name, (model, factors, _) in pickle.load(sys.stdin.buffer).items():
+    accord.sweep(model, factors, out=name, **{COMMON})
+pickle.dump(None, sys.stdout.buffer)
+"""
+
+
+@pytest.fixture(scope="module")
+def old_folders(tmp_path_factory):
+    place = tmp_path_factory.mktemp("release")
+    run_in_release("0.14.0", PROGRAM, place, STEPS)
+    return place
+
+
+def read_results(runs):
+    return runs[RESULTS].astype(float)
+
+
+@pytest.mark.parametrize("name", STEPS)
+def test_the_step_restores_the_runs(old_folders, name):
+    model, factors, step = STEPS[name]
+    stored = accord.Result.open(old_folders / name).runs
+    restored = accord.sweep(model, factors | step, **COMMON).runs
+    pd.testing.assert_frame_equal(read_results(restored), read_results(stored))
+
+
+@pytest.mark.parametrize("name", STEPS)
+def test_the_folder_replays_as_stored(old_folders, name):
+    result = accord.Result.open(old_folders / name)
+    models = [result.replay(run).run() for run in result.runs["run"]]
+    replayed = pd.DataFrame([{**model.outcome(), "steps": model.clock} for model in models])
+    pd.testing.assert_frame_equal(read_results(replayed), read_results(result.runs))
+    assert str(result.summary())
+
+
+def test_a_folder_gains_only_the_factors_that_it_needs(old_folders):
+    assert {*accord.Result.open(old_folders / "liars").factors} == {"traitors", "conduct", "shouts"}
+    assert accord.Result.open(old_folders / "star").factors["placement"] == ("random",)
