@@ -72,9 +72,11 @@ def list_playing_tactics(scenario: "NegotiationScenario") -> list[Tactic]:
 def _check_knowledge(scenario: "NegotiationScenario", seating: Seating, name: str, tactic: Tactic) -> None:
     """Check that a tactic knows the preferences that it needs, and that the game is the one that it solves."""
     if tactic.needs_rivals and scenario.information != "complete":
+        fix = "information='complete'"
+        if name == "tactic" and "rivals" not in scenario.model_fields_set:
+            fix += f" (and rivals={tactic} if both parties should play it)"
         raise InputError(
-            f"{name}={tactic} needs the other party's preferences; use "
-            "information='complete', or a tactic that does not need them"
+            f"{name}={tactic} needs the other party's preferences; use {fix}, or a tactic that does not need them"
         )
     if tactic.needs_utilities and scenario.information == "private":
         raise InputError(f"{name}={tactic} needs the other party's utilities; use information='utilities'")

@@ -20,6 +20,7 @@ from ...agents.reputation.rules.accusers import Accusers
 from ...agents.reputation.rules.none import NoMemory
 from ...agents.trader import Buyer, Seller
 from ...core.by_party import PerParty
+from ...core.cautions import Finding
 from ...core.errors import InputError
 from ...core.fields import Proportion
 from ...core.loop_cache import Loops
@@ -61,6 +62,11 @@ from .valuations.shocks import Shocks
 
 __all__ = ["MarketScenario"]
 
+_FEWER_PERIODS = Finding(
+    "only some settings have equilibrium bids and therefore a single period, so totals such as revenue and gains are "
+    "not comparable; set periods, as in periods=1",
+    plain="the settings differ in their number of periods, so totals such as revenue are not comparable",
+)
 _DRAWS = 20
 _MOST_TICKS = 2.0**52  # limit for prices, because larger numbers of ticks would be rounded
 
@@ -401,6 +407,13 @@ class MarketScenario(TradingScenario, TraderScenario):
             *generate_trader_cautions(self),
             *self._generate_table_cautions(),
         ]
+
+    def switched_rules(self) -> dict[str, bool]:
+        """Return whether equilibrium bids shorten the run, unless the user has chosen the periods."""
+        rules = super().switched_rules()
+        if "periods" not in self.model_fields_set:
+            rules[_FEWER_PERIODS] = self.periods == 1
+        return rules
 
     def _generate_table_cautions(self) -> Iterator[str]:
         if self.table is not None and "valuation" not in self.model_fields_set:

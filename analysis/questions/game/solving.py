@@ -78,11 +78,12 @@ class Solving:
                 game = self._table.game(self._menu)
                 found, basins = game.equilibria()
         mixtures = [mixture_of(point.shares, self._menu) for point in found]
-        rows, have_equal_checks = [], []
+        rows, have_equal_checks, are_doubtful = [], [], []
         choosing = {role: choices for role, choices in self._menu.items() if len(choices) > 1}
         for place, (point, mixture, basin) in enumerate(zip(found, mixtures, basins, strict=True), 1):
             gains = deviations(self._search.players, mixture, choosing, self._search.checks, Stage.REGRETS)
             have_equal_checks.append(not (gains.std() > 1e-9 * gains.abs().max()).any())
+            are_doubtful.append(_does_unused_strategy_pay(gains, mixture))
             whole = {"equilibrium": place, "basin": basin, "welfare": point.welfare}
             whole |= _regret(gains)
             errors, whole["welfare_se"] = game.errors(point)
@@ -91,6 +92,9 @@ class Solving:
                 rows.append({**row, "payoff": payoff, "payoff_se": error, **whole})
         is_fixed = bool(found) and all(have_equal_checks)
         kinds = judge_kinds(game, found, have_equal_checks)
+        kinds = [
+            UNDECIDED if is_doubtful else kind for kind, is_doubtful in zip(kinds, are_doubtful, strict=True)
+        ]
         rows = [row | {"kind": kinds[row["equilibrium"] - 1]} for row in rows]
         converged = round(float(basins.sum()), 9)
         unsearched = {place for place, _, _ in waiting}
@@ -164,8 +168,15 @@ class Solving:
         yield from describe_payoff_coverage(self._search.players.sweeps)
 
 
+def _does_unused_strategy_pay(gains: pd.DataFrame, mixture: Mixture) -> bool:
+    """Return whether the checks, which have new seeds, favour a strategy that the equilibrium does not use."""
+    used = [(role, choice.name) for role, shares in mixture.items() for choice in shares]
+    return bool(gains.drop(columns=used, errors="ignore").mean().gt(0).any())
+
+
 def _explain_undecided(kinds: list[str]) -> list[str]:
-    return [f"An undecided candidate could be noise. {RULE}"] if UNDECIDED in kinds else []
+    finding = "An undecided candidate could be noise, or an unused strategy did better in its checks."
+    return [f"{finding} {RULE}"] if UNDECIDED in kinds else []
 
 
 def _rows(mixture: Mixture) -> list[dict[str, Any]]:

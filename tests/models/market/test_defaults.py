@@ -4,7 +4,7 @@ import pickle
 
 import pytest
 from accord import sweep
-from accord.agents import InputError
+from accord.agents import InputError, SettingWarning
 from accord.analysis.subjects.market import auction_revenue
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
@@ -119,3 +119,12 @@ def test_an_old_pickle_keeps_its_pricing_rule(network, rule):
 def test_the_upgrade_steps_restore_the_runs_of_0_14_0(settings, step, revenue):
     assert Market(**settings, **step, rng=7).run().outcome()["revenue"] == pytest.approx(revenue)
     assert Market(**settings, rng=7).run().outcome()["revenue"] != pytest.approx(revenue)
+
+
+def test_a_sweep_warns_if_only_some_traders_have_one_period():
+    auction = {"valuation": "private-values(buyers=4)", "institution": "second-price"}
+    traders = ["equilibrium", "truthful"]
+    with pytest.warns(SettingWarning, match="totals such as revenue and gains are not comparable"):
+        sweep("market", auction, trader=traders)
+    revenues = sweep("market", auction, trader=traders, periods=1).runs["revenue"]
+    assert revenues[0] == revenues[1]

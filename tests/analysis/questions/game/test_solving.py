@@ -62,6 +62,12 @@ def test_three_bidders_shade_a_first_price_by_a_third():
     assert "No best replies were searched" in str(found)
 
 
+def test_the_checks_overrule_an_unlucky_payoff_table():
+    """With uniform limits, a small bluff is dominant. The table of seed 0 suggests that only one party should bluff."""
+    found = accord.incentives("negotiation", {"domain": "trade"}, menu=["honest", "bluff"], budget=0, seed=0)
+    assert set(found.equilibria["kind"]) == {"undecided"}
+
+
 def test_one_replicate_of_a_random_game_leaves_the_equilibria_undecided():
     found = accord.incentives("market", FIRST_PRICE | {"periods": 3}, menu={"buyer": bluffs(0.3)}, **EXACT)
     assert set(found.equilibria["kind"]) == {"undecided"}
