@@ -50,7 +50,7 @@ from .network_cautions import network_cautions
 from .price_range import Spread, price_ranges, range_cautions, spreads
 from .session import does_conduct_fit_loops
 from .setup import everybody, seat_traders_and_name_nodes
-from .sides import SideAttribute, TraderScenario, declare_roles_field
+from .sides import SideAttribute, ValuationScenario, declare_roles_field
 from .strategies import BY_NAME, BY_SHARE, Mix, OwnStrategies
 from .supply_demand import Schedules
 from .table_values import USE_VALUATION, generate_value_cautions
@@ -71,7 +71,7 @@ _DRAWS = 20
 _MOST_TICKS = 2.0**52  # limit for prices, because larger numbers of ticks would be rounded
 
 
-class MarketScenario(TradingScenario, TraderScenario):
+class MarketScenario(TradingScenario, ValuationScenario):
     """Parameters of `Market`."""
 
     valuation: Annotated[Valuation, *valuations.choice] = valuations.option(

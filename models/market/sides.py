@@ -1,4 +1,4 @@
-"""TraderScenario: which nodes buy and which sell, in the models with a valuation."""
+"""ValuationScenario: which nodes buy and which sell, in the models with a valuation."""
 
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Annotated, Any, Final
@@ -14,7 +14,7 @@ from ..parties.role_column import RoleColumn, RoleScenario, build_users_network,
 from .valuations import Valuation
 from .valuations.smith import Smith
 
-__all__ = ["SideAttribute", "TraderScenario", "declare_roles_field"]
+__all__ = ["SideAttribute", "ValuationScenario", "declare_roles_field"]
 
 _SIDES: Final = ("buyer", "seller")
 
@@ -32,7 +32,7 @@ def declare_roles_field() -> Any:
     )
 
 
-class TraderScenario(RoleScenario, FittedScenario):
+class ValuationScenario(RoleScenario, FittedScenario):
     """Parameters of a model with the fields `valuation`, `roles` and `node_ids`."""
 
     if TYPE_CHECKING:
