@@ -34,6 +34,7 @@ from ..declarations import Theory
 from ..market import batch
 from ..market.acting import ActingSession
 from ..market.assumptions import MarketAssumptions
+from ..market.checks import check_schedules
 from ..market.community import Community
 from ..market.frame import DEAL_OUTCOMES, OFFER_OUTCOMES, build_offer_columns, build_transaction_columns
 from ..market.headlines import choose_headlines, choose_lead
@@ -144,7 +145,7 @@ class Market(DealingModel[MarketScenario]):
         self.schedules = scenario.valuation.add_later_draws_to_schedules(
             build(scenario.valuation, initial), self.seed
         )
-        scenario.check_schedules(self.schedules)
+        check_schedules(scenario, self.schedules)
 
         if scenario.topology is None:
             self.seats = np.arange(self.schedules.n)

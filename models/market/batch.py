@@ -25,6 +25,7 @@ from ..networks.built import build
 from ..records import Detail, RunColumns
 from ..seeds import Purpose, Seed
 from ..verdict import Judgement, judgements_to_columns
+from .checks import check_schedules
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
 from .judge import PROPERTIES, ROUNDING, could_gain, judge_valid
 from .minds import follows_periods
@@ -134,7 +135,7 @@ def run_columns(
     if not has_room(first, len(seeds) * scenario.periods):
         return None
 
-    scenario.check_schedules(first)
+    check_schedules(scenario, first)
     runs = simulate_runs(scenario, first, seeds)
     if runs is None:
         return None

@@ -1,8 +1,7 @@
-"""The parameters of a market, and their checks."""
+"""The parameters of a market. `checks.py` checks that they fit together."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
 from itertools import compress
 from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
@@ -16,15 +15,13 @@ from ...agents.market.traders import Trader
 from ...agents.market.traders import traders as strategies
 from ...agents.market.traders.equilibrium import Equilibrium
 from ...agents.reputation.rules import Reputation, reputations
-from ...agents.reputation.rules.accusers import Accusers
 from ...agents.reputation.rules.none import NoMemory
-from ...agents.trader import Buyer, Seller
 from ...core.by_party import PerParty
 from ...core.cautions import Finding
 from ...core.errors import InputError
 from ...core.fields import Proportion
 from ...core.loop_cache import Loops
-from ...core.parameters import is_of_accord, list_changed_parameters
+from ...core.parameters import is_of_accord
 from ...core.signatures import read_annotations
 from ..deals.trading import TradingScenario
 from ..limits import MARKET_LINKS, PARTIES, UNITS, Sizes
@@ -36,8 +33,7 @@ from ..parties.ids_from_zero import declare_node_ids_field
 from ..parties.joining import Join, WithParties
 from ..parties.tables import Parties, declare_parties_field
 from ..scenario import Grain
-from .acting import wrong_side
-from .default_range import check_default_range
+from .checks import check_scenario
 from .defaults import count_default_shouts, implies_equilibrium_bids, repeats_first_period
 from .idle_conducts import count_listeners, hinders, idle_defences, largest_ring
 from .idle_settings import idle_settings
@@ -47,18 +43,16 @@ from .institutions.continuous_double_auction import ContinuousDoubleAuction
 from .interventions import Interventions
 from .minds import list_needed_loops
 from .network_cautions import network_cautions
-from .price_range import Spread, price_ranges, range_cautions, spreads
+from .price_range import price_ranges, range_cautions
 from .session import does_conduct_fit_loops
 from .setup import everybody, seat_traders_and_name_nodes
 from .sides import SideAttribute, ValuationScenario, declare_roles_field
 from .strategies import BY_NAME, BY_SHARE, Mix, OwnStrategies
 from .supply_demand import Schedules
 from .table_values import USE_VALUATION, generate_value_cautions
-from .ticks import permitted
 from .trader_cautions import generate_trader_cautions
 from .valuations import Valuation, valuations
 from .valuations._table import Tabulated
-from .valuations.shocks import Shocks
 
 __all__ = ["MarketScenario"]
 
@@ -67,8 +61,6 @@ _FEWER_PERIODS = Finding(
     "not comparable; set periods, as in periods=1",
     plain="the settings differ in their number of periods, so totals such as revenue are not comparable",
 )
-_DRAWS = 20
-_MOST_TICKS = 2.0**52  # limit for prices, because larger numbers of ticks would be rounded
 
 
 class MarketScenario(TradingScenario, ValuationScenario):
@@ -261,27 +253,6 @@ class MarketScenario(TradingScenario, ValuationScenario):
     def remembers(self) -> bool:
         """Whether there is a reputation system."""
         return type(self.reputation) is not NoMemory
-
-    def _check_reputation(self) -> None:
-        if not isinstance(self.reputation, Reputation):
-            raise InputError(
-                f"reputation={self.reputation} is not a reputation system; derive it from accord.agents.Reputation"
-            )
-        if isinstance(self.reputation, Accusers) and self.reputation.deposit and not self.reputation.record:
-            raise InputError(f"reputation={self.reputation}: a deposit needs the record; use record=true")
-        choosers = [f"{own.__name__}.deals_with" for own in self.agent_classes if own.defines("deals_with")]
-        refuser = f"reputation={self.reputation}" if self.remembers else next(iter(choosers), "")
-        if refuser and not self.institution.respects_refusals:
-            raise InputError(
-                f"{refuser}: institution={self.institution} does not let traders refuse each other; "
-                "use institution=call-auction, continuous-double-auction or posted-prices"
-            )
-        if refuser and self.network is None:
-            n = self.valuation.build_example().n
-            raise InputError(
-                f"{refuser} needs a network, because traders can refuse each other only if they "
-                f"deal in pairs; add network=complete(n={n})"
-            )
 
     def build_all_to_all_network(self, schedules: Schedules) -> Network:
         """Return the network of a market in which all traders can deal with each other."""
@@ -492,36 +463,6 @@ class MarketScenario(TradingScenario, ValuationScenario):
         """Return the greatest number of units that the traitors on one side can have."""
         return largest_ring(self)
 
-    def check_schedules(self, schedules: Schedules) -> None:
-        """Raise InputError unless the tick, the interventions and the number of periods suit supply and demand."""
-        _check_tick(schedules.stages[-1], self.tick)
-        self.interventions.check(schedules.stages[-1], self.tick)
-        if schedules.shocks and (last := schedules.shocks[-1][0]) > self.periods:
-            raise InputError(
-                f"the valuation changes in period {last}, but periods={self.periods}; use periods >= {last}"
-            )
-
-    def _check_strategies(self) -> None:
-        own = self.trader.by_node if isinstance(self.trader, PerParty) else ()
-        if own and (unused := sorted(list_changed_parameters(self) & {"sellers", "mix"})):
-            raise InputError(f"trader={self.trader} gives all traders their strategies; omit {unused[0]}")
-        if len(self.mix.shares) > 1 and not self.mix.rest:
-            buyers, sellers = self.does_mix_apply_to_each_side(self.valuation.build_example())
-            replaced = {"sellers": sellers, "trader": buyers and (sellers or self.sellers is not None)}
-            idle = [name for name in replaced if replaced[name] and name in list_changed_parameters(self)]
-            if idle:
-                name = idle[0]
-                raise InputError(
-                    f"{name}={getattr(self, name)} has no effect, because the shares of mix={self.mix} sum to 1; "
-                    f"omit {name}, lower the shares, or use mix_side={'buyers' if name == 'sellers' else 'sellers'}"
-                )
-        for strategy, other in zip(self.sides, (Seller, Buyer), strict=True):
-            kind = getattr(type(strategy), "agent_class", object)
-            if issubclass(kind, other) and not (own or self.mix.shares or self.traders.by_name):
-                raise wrong_side(kind)
-        for strategy in self.used_strategies:
-            strategy.check(self.institution, self.valuation, disturbed=self.disturbed)
-
     @classmethod
     def _has_own_default(cls, field: str) -> bool:
         """Return whether a user's subclass declares a parameter again."""
@@ -546,16 +487,7 @@ class MarketScenario(TradingScenario, ValuationScenario):
         """Derive the dependent defaults, and check everything that can be checked before a run."""
         self.institution.check(self.valuation, disturbed=self.disturbed)
         self._derive_defaults()
-        self._check_strategies()
-        self._check_reputation()
-        is_referred_to = self.interventions or self.traders.by_name or isinstance(self.valuation, Shocks)
-        if is_referred_to or not self.valuation.is_random:
-            self._check_draw(np.random.default_rng(0))
-        elif self.traitors or self.topology is not None:
-            self._check_draws()
-        else:  # a draw costs time, and only its price range matters here
-            _check_tick(spreads(self.valuation)[-1], self.tick)
-        check_default_range(self)
+        check_scenario(self)
         return self
 
     def __setstate__(self, state: dict[Any, Any]) -> None:
@@ -566,37 +498,3 @@ class MarketScenario(TradingScenario, ValuationScenario):
             is_in_pairs = self.network is not None and not self._has_implied_network
             rule = "pairs" if is_in_pairs else "competitive"
             self.__dict__["institution"] = auction.model_copy(update={"price_rule": rule})
-
-    def _check_draw(self, rng: np.random.Generator) -> None:
-        schedules = build(self.valuation, rng)
-        self.check_schedules(schedules)
-        if self.topology is None:
-            self.check_parties_fit_network(self.build_all_to_all_network(schedules))
-        elif not self.topology.is_random:
-            network = build_undirected_network(self.topology, rng)
-            network, _ = seat_traders_and_name_nodes(network, schedules, self, rng)
-            self.check_parties_fit_network(network)
-
-    def _check_draws(self) -> None:
-        """Raise InputError if several draws all fail. The draws of a user's valuation can differ in their traders."""
-        rng = np.random.default_rng(0)
-        for _ in range(0 if is_of_accord(type(self.valuation)) else _DRAWS):
-            with suppress(InputError):
-                return self._check_draw(rng)
-        return self._check_draw(rng)
-
-
-def _check_tick(schedules: Schedules | Spread, tick: float) -> None:
-    """Raise InputError unless the tick allows at least two prices, and money can be counted exactly in ticks."""
-    largest = max(abs(schedules.low), abs(schedules.high))
-    if largest / tick > _MOST_TICKS:
-        raise InputError(
-            f"tick={tick:g} is too small for exact sums of prices up to {largest:g}; use tick >= "
-            f"{2 * largest / _MOST_TICKS:.1g}"
-        )
-    lowest, highest = permitted(schedules.low, schedules.high, tick)
-    if highest - lowest < 1:
-        raise InputError(
-            f"tick={tick:g} allows fewer than two prices from {schedules.low:g} to {schedules.high:g}; use tick <= "
-            f"{(schedules.high - schedules.low) / 2:g}"
-        )
