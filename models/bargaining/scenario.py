@@ -1,7 +1,7 @@
 """The parameters of the model `Negotiation`, and its warnings. `checks.py` checks that they fit together."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from math import inf
 from typing import Annotated, Any, ClassVar, Literal, Self
 
@@ -9,18 +9,11 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, PrivateAttr, field_serializer, field_validator, model_validator
 
-from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.tactics import Tactic, tactics
-from ...agents.bargaining.tactics.stubborn import Stubborn as StubbornTactic
 from ...agents.conducts import Conduct
-from ...agents.conducts.crash import Crash
-from ...agents.conducts.drift import Drift
 from ...agents.conducts.inventing import Inventing
-from ...agents.conducts.misreport import Misreport
-from ...agents.conducts.silent import Silent
-from ...agents.conducts.stubborn import Stubborn
 from ...core.by_party import FromAttribute, PerParty, numbers_in, serialised
-from ...core.cautions import Caution, Finding
+from ...core.cautions import Finding
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord, list_changed_parameters
 from ...core.row_labels import USE_DICT
@@ -30,27 +23,28 @@ from ..networks.built import count_nodes_and_edges
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
 from ..parties.gaps import check_answers
-from ..parties.hooks import Calls, list_agent_calls, list_hook_calls
+from ..parties.hooks import Calls, list_agent_calls
 from ..parties.role_column import RoleColumn, RoleScenario
 from ..parties.tables import Parties, declare_parties_field
 from .alternatives import RivalOffers
-from .checks import check_scenario, collect_tactics, list_playing_tactics, suggest_roles
+from .checks import check_scenario, collect_tactics, list_playing_tactics
 from .default_range import check_default_range
 from .default_tactics import USUAL_TACTIC, check_tactic_is_chosen, derive_default_tactics
 from .domains import Domain, GridDomain, domains
-from .domains.random import Random as RandomDomain
 from .domains.trade import Trade
+from .idle_conducts import explain_idle_conduct, find_idle_demands
+from .idle_settings import generate_idle_settings
 from .impatience import derive_deadline, derive_steps, measure_patience
 from .procedures import Procedure, procedures
 from .procedures.alternating_offers import AlternatingOffers
 from .procedures.deferred_acceptance import DeferredAcceptance
 from .procedures.sealed_offers import SealedOffers
-from .procedures.single_text import SingleText
-from .roles import RoleAttribute, Roles, assign_roles, list_assignable_roles, unclear_roles
+from .roles import RoleAttribute, Roles, assign_roles, list_assignable_roles
 from .sealed_bids import sealed_cautions
 from .seating import Seating
 from .session import Discounting
 from .split_cautions import list_split_cautions
+from .tactic_calls import list_tactic_calls
 from .tactics import OwnTactics
 from .tactics import choice as own_tactics
 from .used_limits import ROLE_OF_LIMIT, replace_unused_limits
@@ -366,131 +360,19 @@ class NegotiationScenario(TradingScenario, RoleScenario):
         if isinstance(procedure, DeferredAcceptance):  # it makes all offers itself
             return [(kind, hook) for kind, hook in called if hook != "quote"]
 
-        seated = self._list_seated_tactics()
-        votes = isinstance(procedure, SingleText)
-        can_plan = self._has_plain_rounds() and not any(
-            is_overruled
-            or not tactic.keeps_to_plan
-            or tactic.follows_session
-            or type(tactic).plan is Tactic.plan
-            for tactic, is_overruled in seated
-        )
-
-        for tactic, is_overruled in seated:
-            is_asked = not is_overruled or tactic.speaks or tactic.only_responds
-            hooks = {
-                "approves": votes,
-                "bid": is_overruled or not votes,
-                "respond": is_asked and not votes,
-                "answer": is_asked and not votes,
-                "say": is_asked and not votes and (tactic.speaks or is_overruled),
-                "least": isinstance(procedure, AlternatingOffers),
-                "overruled": is_overruled,
-                "plan": can_plan,
-            }
-            called += list_hook_calls(tactic, "begin_session", "end_session", *filter(hooks.get, hooks))
-        return called
-
-    def _list_seated_tactics(self) -> list[tuple[Tactic, bool]]:
-        """Return the tactics that some run can have, each with whether a conduct changes its bids."""
-        used = collect_tactics(self).values()
-        if not (self.traitors and self.conduct.quotes):
-            return [(tactic, False) for tactic in used]
-        seating = Seating(self)
-        lying = None if self.network.is_random else self.placement.fixed(seating.network, self.traitors)
-        if lying is None:
-            return [(tactic, is_overruled) for tactic in used for is_overruled in (False, True)]
-
-        sessions = zip(seating.seats, seating.tactics(seating.seats), strict=True)
-        return [
-            (tactic, node in lying)
-            for nodes, chosen in sessions
-            for node, tactic in zip(nodes, chosen, strict=True)
-        ]
-
-    def _has_plain_rounds(self) -> bool:
-        """Return whether the settings let the plans of two tactics replace the rounds of a session."""
-        if self.break_off or self.discounting != "all" or self.capacity is not None or self.inventions:
-            return False
-        is_pair = len(Seating(self).meetings[-1]) == 2
-        return isinstance(self.procedure, AlternatingOffers) and bool(self.deadline) and is_pair
+        return called + list_tactic_calls(self)
 
     def idle_settings(self) -> list[str]:
         """Return a sentence for each conduct that cannot act, and for tactics that the procedure does not use."""
-        return [*super().idle_settings(), *self._generate_idle_settings()]
-
-    def _generate_idle_settings(self) -> Iterator[str]:
-        seating = Seating(self)
-        if isinstance(self.procedure, DeferredAcceptance):
-            yield from self.procedure.idle_settings(self, seating)
-        elif self.rival_offers != "hidden" and self.capacity is None and not self.inventions:
-            fix = "capacity=1"
-            if seating.roles is None and self.domain.role_names:
-                fix += f" with roles, such as {suggest_roles(self)}"
-            yield Caution.idle(
-                "rival_offers",
-                f"rival_offers={self.rival_offers} has no effect, "
-                f"because a party that can sign all its deals has no rival offers; use {fix}",
-                plain="a party that can sign all its deals has no rival offers, so disclosing them has no effect",
-            )
-
-        can_be_unclear = self.roles is None and self.domain.role_names and self.has_known_nodes
-        lacks_roles = can_be_unclear and seating.roles is None
-        if lacks_roles and (unclear := unclear_roles(seating.network, self.domain)):
-            yield unclear
-
-        if type(self.procedure) is SealedOffers and len(seating.whole.space.shape) > 1:
-            yield Finding(
-                f"tactics and conducts have no effect, because procedure={self.procedure} ends without a deal if "
-                "there are several issues; use domain=trade with tactic=chatterjee-samuelson and "
-                "rivals=chatterjee-samuelson, or procedure=alternating-offers",
-                plain="sealed offers never lead to a deal on several issues, whatever the tactics and conducts",
-            )
-        if type(self.procedure) is not SingleText:
-            return
-        for name in sorted(list_changed_parameters(self) & {"tactic", "rivals"}):
-            tactic = getattr(self, name)
-            # `stubborn` is the usual name for a party that accepts no loss
-            if not isinstance(tactic, PerParty | StubbornTactic) and type(tactic).approves is Tactic.approves:
-                yield Caution.idle(
-                    name,
-                    f"{name}={tactic} has no effect, because parties only vote with "
-                    f"procedure={self.procedure}; use {name}=annealing, or procedure=alternating-offers",
-                    plain="parties only vote on a single negotiating text, so their tactic for making offers has no "
-                    "effect there",
-                )
+        return [*super().idle_settings(), *generate_idle_settings(self)]
 
     def hinders(self, conduct: Conduct) -> str:
         """Return why a single conduct cannot act, with a fix; empty if it can act."""
-        if isinstance(conduct, Misreport):
-            lying = self._list_traitor_profiles()
-            fix = 'for broken deals, use conduct="breach", and for lies, domain="trade" with conduct="bluff(share=0.6)"'
-            if isinstance(self.domain, Trade):
-                if not any(map(self.domain.limit, lying)):
-                    return f"it multiplies the traitor's value or cost, which is 0; {fix}"
-            elif not any(profile.reservation for profile in lying):
-                return f"it multiplies the traitor's reservation value, which is 0 in this domain; {fix}"
-
-        if type(self.procedure) is SingleText and conduct.quotes and not isinstance(conduct, Silent | Crash):
-            return (
-                f"it changes offers, and parties only vote with procedure={self.procedure}; use conduct=bluff"
-            )
-        if type(self.procedure) is SealedOffers and type(conduct) is Crash and not conduct.is_down(1):
-            return f"procedure={self.procedure} ends after one round, before the crash; use conduct='crash(at=0)'"
-        return super().hinders(conduct)
+        return explain_idle_conduct(self, conduct) or super().hinders(conduct)
 
     def find_idle_parameters(self, conduct: Conduct) -> dict[str, str]:
         """Also return the parameters that only raise a demand beyond the traitor's best outcome."""
-        never_concedes = "the traitor always asks for its best outcome"
-        if isinstance(conduct, Drift) and not conduct.can_fall:
-            return {"swing" if conduct.swing else "rate": f"{never_concedes}; use a negative rate"}
-
-        # a false claim that is joined to the conduct could change the best utility
-        if isinstance(conduct, Stubborn) and conduct is self.conduct:
-            best = self._find_best_utility()
-            if isinstance(conduct.value, float) and conduct.value >= best:
-                return {"value": f"it is a utility, and {never_concedes}; use a value below {best:g}"}
-        return super().find_idle_parameters(conduct)
+        return find_idle_demands(self, conduct) or super().find_idle_parameters(conduct)
 
     def describe_quote_range(self) -> str:
         """Return the range of a false demand. There is none if a party speaks, because it can then offer a loss."""
@@ -511,31 +393,6 @@ class NegotiationScenario(TradingScenario, RoleScenario):
             return inf
         seating = Seating(self)
         return self.most_of_traitors(_count_sessions(seating), seating.network)
-
-    def _find_best_utility(self) -> float:
-        """Return the greatest utility that a traitor can have in any run; infinite if it is unknown."""
-        if type(self.domain) is RandomDomain:
-            return 1.0
-        if self.domain.is_random or self.network.is_random:
-            return inf
-        return max(profile.best for profile in self._list_traitor_profiles())
-
-    def _list_traitor_profiles(self) -> list[Profile]:
-        """Return the profiles that traitors can have in their sessions, or examples if they are random."""
-        seating = Seating(self)
-        profiles = list(seating.whole.profiles)
-        if self.network.is_random:
-            return profiles
-
-        seats, network = seating.seats, seating.network
-        lying = set(self.placement.fixed(network, self.traitors) or range(network.n))
-        bargains = [seating.whole] * len(seats) if seating.roles is None else seating.bargains
-        return [
-            profile
-            for nodes, bargain in zip(seats, bargains, strict=True)
-            for node, profile in zip(nodes, bargain.profiles, strict=True)
-            if node in lying
-        ] or profiles
 
 
 def _count_sessions(seating: Seating) -> NDArray[np.intp]:
