@@ -12,25 +12,26 @@ __all__ = [
     "had_prices_in_pairs",
     "had_random_traitors",
     "has_auction_values",
-    "has_default_grid",
+    "has_long_matching",
+    "has_long_sampling",
     "has_many_commands",
     "has_many_periods",
     "has_own_network",
     "has_own_nodes",
     "has_unfit_tactic",
+    "may_get_finer_grid",
     "may_have_long_protocol",
-    "may_play_rubinstein",
-    "read_number",
+    "may_lose_deadline",
 ]
 
 _Stored = Mapping[str, Any]
 _FORMER_STEP_LIMIT = 1000
 
 
-def read_number(stored: _Stored, name: str, default: float = 0) -> float:
+def _read_number(stored: _Stored, name: str, default: float = 0) -> float:
     """Return a stored number. A dotted name is a factor, or a parameter in the text of its part.
 
-    >>> read_number({"channel": "constant(delay=2.5)"}, "channel.delay"), read_number({"deadline": None}, "deadline")
+    >>> _read_number({"channel": "constant(delay=2.5)"}, "channel.delay"), _read_number({"deadline": None}, "deadline")
     (2.5, 0)
     """
     number = stored.get(name)
@@ -75,7 +76,18 @@ def has_unfit_tactic(stored: _Stored, seat: str) -> bool:
     return has_other_default and stored.get(seat) == "time-dependent"
 
 
-def may_play_rubinstein(stored: _Stored) -> bool:
+def may_lose_deadline(stored: _Stored) -> bool:
+    """Return whether a negotiation had the usual deadline, but may now get none, or a later one."""
+    return stored.get("deadline") == 100 and _may_play_rubinstein(stored)
+
+
+def may_get_finer_grid(stored: _Stored) -> bool:
+    """Return whether the domain's text does not state its `steps`, and it may now get more."""
+    domain = str(stored.get("domain"))
+    return domain.startswith(("pie", "trade")) and "steps=" not in domain and _may_play_rubinstein(stored)
+
+
+def _may_play_rubinstein(stored: _Stored) -> bool:
     """Return whether all parties may play the equilibrium, and waiting may be costly."""
     tactics = [str(stored.get(name)) for name in ("tactic", "rivals")]
     has_own_tactics = tactics[0].startswith("attribute") or "equilibrium" in str(stored.get("tactics"))
@@ -84,37 +96,40 @@ def may_play_rubinstein(stored: _Stored) -> bool:
     domain = str(stored.get("domain"))
     has_discount = "discount=" in domain or "domain.discount" in stored
     may_hide_discount = not domain.startswith(("pie", "trade", "random"))  # a file has its own factors
-    is_waiting_costly = has_discount or may_hide_discount or read_number(stored, "break_off") > 0
+    is_waiting_costly = has_discount or may_hide_discount or _read_number(stored, "break_off") > 0
     return are_rational and stored.get("information") == "complete" and is_waiting_costly
 
 
-def has_default_grid(stored: _Stored) -> bool:
-    """Return whether the domain has `steps`, and its text does not state them."""
-    domain = str(stored.get("domain"))
-    return domain.startswith(("pie", "trade")) and "steps=" not in domain
+def has_long_matching(stored: _Stored) -> bool:
+    """Return whether the former step limit of the model `matching` cut its rounds."""
+    return _read_number(stored, "matching.rounds") > 10_000
+
+
+def has_long_sampling(stored: _Stored) -> bool:
+    """Return whether `beta` and the 100 rounds in which a majority forms exceed the former step limit."""
+    return _read_number(stored, "beta") + 100 > _FORMER_STEP_LIMIT
 
 
 def has_many_periods(stored: _Stored) -> bool:
     """Return whether the former step limit cut the periods or the deadline."""
-    planned = max(read_number(stored, "periods"), read_number(stored, "deadline"))
+    planned = max(_read_number(stored, "periods"), _read_number(stored, "deadline"))
     return stored.get("max_steps") == _FORMER_STEP_LIMIT and planned > _FORMER_STEP_LIMIT
 
 
 def may_have_long_protocol(stored: _Stored) -> bool:
     """Return whether a protocol's rounds may exceed the former step limit. A phase has at most three rounds."""
-    phases = read_number(
-        stored, "protocol.phases", read_number(stored, "f", read_number(stored, "traitors")) + 1
-    )
-    rounds = max(read_number(stored, "protocol.rounds"), 3 * phases)
-    return _lacks_relay(stored) and rounds * read_number(stored, "pace", 1) > _FORMER_STEP_LIMIT
+    faults = _read_number(stored, "f", _read_number(stored, "traitors"))
+    phases = _read_number(stored, "protocol.phases", faults + 1)
+    rounds = max(_read_number(stored, "protocol.rounds"), 3 * phases)
+    return _lacks_relay(stored) and rounds * _read_number(stored, "pace", 1) > _FORMER_STEP_LIMIT
 
 
 def has_many_commands(stored: _Stored) -> bool:
     """Return whether the default step limit of a store now exceeds the former one."""
-    commands, rate = read_number(stored, "commands"), read_number(stored, "rate")
-    service = commands * (12 * read_number(stored, "channel.delay", 1) + read_number(stored, "pause"))
-    arrivals = 2 * read_number(stored, "clients") * commands / rate if rate else 0
-    return _lacks_relay(stored) and read_number(stored, "warmup") + arrivals + service > _FORMER_STEP_LIMIT
+    commands, rate = _read_number(stored, "commands"), _read_number(stored, "rate")
+    service = commands * (12 * _read_number(stored, "channel.delay", 1) + _read_number(stored, "pause"))
+    arrivals = 2 * _read_number(stored, "clients") * commands / rate if rate else 0
+    return _lacks_relay(stored) and _read_number(stored, "warmup") + arrivals + service > _FORMER_STEP_LIMIT
 
 
 def _lacks_relay(stored: _Stored) -> bool:

@@ -38,9 +38,44 @@ class FormerDefault(NamedTuple):
     applies: Callable[[Mapping[str, Any]], bool] = lambda _: True
 
 
+_CALL_AUCTION = "models.market.institutions.call_auction:CallAuction"
 _MARKET = "models.market.scenario:MarketScenario"
 _NEGOTIATION = "models.bargaining.scenario:NegotiationScenario"
+_SETTLEMENT = "models.settlement.scenario:SettlementScenario"
 _TRADING = "models.deals.trading:TradingScenario"
+
+# owner, parameter, value, applies
+_UP_TO_REVISION_1: list[tuple[str, str, Any, Callable[[Mapping[str, Any]], bool]]] = [
+    (_TRADING, "conduct", "misreport", lambda stored: stored.get("conduct") == "misreport"),
+    (_TRADING, "placement", "random", conditions.had_random_traitors),
+    # a market asks for the price range only if a table has neither `low` nor `high`
+    ("models.market.valuations.file:File", "low", 0.0, lambda _: True),
+    ("models.market.valuations.frame:Frame", "low", 0.0, lambda _: True),
+    (_MARKET, "trader", "zero-intelligence", conditions.has_auction_values),
+    (_MARKET, "periods", 5, conditions.has_auction_values),
+    # None is no longer a pricing rule
+    (_CALL_AUCTION, "price_rule", "competitive", lambda stored: stored.get("price_rule", "") is None),
+    (_MARKET, "institution.price_rule", "pairs", conditions.had_prices_in_pairs),
+    (_MARKET, "institution.price_rule", "competitive", lambda stored: "institution.price_rule" in stored),
+    # two procedures have another default tactic, or none
+    (_NEGOTIATION, "tactic", "time-dependent", lambda stored: conditions.has_unfit_tactic(stored, "tactic")),
+    (_NEGOTIATION, "rivals", "time-dependent", lambda stored: conditions.has_unfit_tactic(stored, "rivals")),
+    # impatient parties that play the equilibrium get no deadline, and a fine grid
+    (_NEGOTIATION, "deadline", 100, conditions.may_lose_deadline),
+    (_NEGOTIATION, "domain.steps", 100, conditions.may_get_finer_grid),
+    # the step limit covers the plan
+    ("models.catalogue.matching:MatchingScenario", "max_steps", 10_000, conditions.has_long_matching),
+    ("models.parties.scenario:PartyScenario", "max_steps", 1000, conditions.has_many_periods),
+    ("models.catalogue.sampling:SamplingScenario", "max_steps", 1000, conditions.has_long_sampling),
+    ("models.catalogue.generals:GeneralsScenario", "max_steps", 1000, conditions.may_have_long_protocol),
+    ("models.stores.scenario:StoreScenario", "max_steps", 1000, conditions.has_many_commands),
+    # a column `role` had no effect
+    *((owner, "roles", None, conditions.has_own_nodes) for owner in (_MARKET, _SETTLEMENT, _NEGOTIATION)),
+    # the numbers from 0 were ids only in a file of edges
+    *((owner, "node_ids", False, conditions.has_own_network) for owner in (_MARKET, _SETTLEMENT)),
+    ("models.dispatch.scenario:DispatchScenario", "node_ids", False, conditions.has_own_network),
+    ("models.catalogue.treaty:TreatyScenario", "node_ids", False, conditions.has_own_network),
+]
 
 FORMER_DEFAULTS = [
     # the default of `f` changed when `warmup` was added
@@ -59,123 +94,7 @@ FORMER_DEFAULTS = [
         last_revision=0,
         applies=lambda stored: "connected" in stored and "undirected" not in stored,
     ),
-    FormerDefault(
-        _TRADING,
-        "conduct",
-        "misreport",
-        last_revision=1,
-        applies=lambda stored: stored.get("conduct") == "misreport",
-    ),
-    FormerDefault(_TRADING, "placement", "random", last_revision=1, applies=conditions.had_random_traitors),
-    FormerDefault(
-        "models.market.institutions.call_auction:CallAuction",
-        "price_rule",
-        "competitive",
-        last_revision=1,
-        applies=lambda stored: stored.get("price_rule", "") is None,
-    ),
-    # a market asks for the price range only if a table has neither `low` nor `high`
-    FormerDefault("models.market.valuations.file:File", "low", 0.0, last_revision=1),
-    FormerDefault("models.market.valuations.frame:Frame", "low", 0.0, last_revision=1),
-    FormerDefault(
-        _MARKET, "trader", "zero-intelligence", last_revision=1, applies=conditions.has_auction_values
-    ),
-    FormerDefault(_MARKET, "periods", 5, last_revision=1, applies=conditions.has_auction_values),
-    FormerDefault(
-        _MARKET, "institution.price_rule", "pairs", last_revision=1, applies=conditions.had_prices_in_pairs
-    ),
-    FormerDefault(
-        _MARKET,
-        "institution.price_rule",
-        "competitive",
-        last_revision=1,
-        applies=lambda stored: "institution.price_rule" in stored,  # as None, which is no longer a value
-    ),
-    # two procedures have another default tactic, or none
-    FormerDefault(
-        _NEGOTIATION,
-        "tactic",
-        "time-dependent",
-        last_revision=1,
-        applies=lambda stored: conditions.has_unfit_tactic(stored, "tactic"),
-    ),
-    FormerDefault(
-        _NEGOTIATION,
-        "rivals",
-        "time-dependent",
-        last_revision=1,
-        applies=lambda stored: conditions.has_unfit_tactic(stored, "rivals"),
-    ),
-    # impatient parties that play the equilibrium get no deadline, and a fine grid
-    FormerDefault(
-        _NEGOTIATION,
-        "deadline",
-        100,
-        last_revision=1,
-        applies=lambda stored: stored.get("deadline") == 100 and conditions.may_play_rubinstein(stored),
-    ),
-    FormerDefault(
-        _NEGOTIATION,
-        "domain.steps",
-        100,
-        last_revision=1,
-        applies=lambda stored: conditions.has_default_grid(stored) and conditions.may_play_rubinstein(stored),
-    ),
-    # the step limit covers the plan
-    FormerDefault(
-        "models.catalogue.matching:MatchingScenario",
-        "max_steps",
-        10_000,
-        last_revision=1,
-        applies=lambda stored: conditions.read_number(stored, "matching.rounds") > 10_000,
-    ),
-    FormerDefault(
-        "models.parties.scenario:PartyScenario",
-        "max_steps",
-        1000,
-        last_revision=1,
-        applies=conditions.has_many_periods,
-    ),
-    FormerDefault(
-        "models.catalogue.sampling:SamplingScenario",
-        "max_steps",
-        1000,
-        last_revision=1,
-        applies=lambda stored: conditions.read_number(stored, "beta") > 900,
-    ),
-    FormerDefault(
-        "models.catalogue.generals:GeneralsScenario",
-        "max_steps",
-        1000,
-        last_revision=1,
-        applies=conditions.may_have_long_protocol,
-    ),
-    FormerDefault(
-        "models.stores.scenario:StoreScenario",
-        "max_steps",
-        1000,
-        last_revision=1,
-        applies=conditions.has_many_commands,
-    ),
-    # a column `role` had no effect
-    *(
-        FormerDefault(owner, "roles", None, last_revision=1, applies=conditions.has_own_nodes)
-        for owner in (
-            _MARKET,
-            "models.settlement.scenario:SettlementScenario",
-            _NEGOTIATION,
-        )
-    ),
-    # the numbers from 0 were ids only in a file of edges
-    *(
-        FormerDefault(owner, "node_ids", False, last_revision=1, applies=conditions.has_own_network)
-        for owner in (
-            _MARKET,
-            "models.settlement.scenario:SettlementScenario",
-            "models.dispatch.scenario:DispatchScenario",
-            "models.catalogue.treaty:TreatyScenario",
-        )
-    ),
+    *(FormerDefault(owner, name, value, 1, applies) for owner, name, value, applies in _UP_TO_REVISION_1),
 ]
 """The table of former defaults, with the oldest rows first."""
 

@@ -6,18 +6,18 @@
   factor, it would change the design, and with it the pairs of runs that are compared.
 """
 
+import re
 from itertools import chain
 from typing import Any
 
 from ...models.agreement import AgreementModel
 from ..designs.factors import describe_level
+from ..designs.level_forms import walk_content_parts
 from ..folders.layout import read_design
 from ..folders.manifest_keys import Manifest
 from ..frames.columns import build_factor_column
 from .former_values import FormerValues
-from .grids import forget_typed_grids
 from .part_texts import PartTexts
-from .price_rules import name_price_rules
 
 __all__ = ["migrate_manifest"]
 
@@ -29,6 +29,7 @@ _RENAMED = {
     "threshold": "protocol-threshold",
 }
 """Today's names of the figures and measures in the studies of revision 0."""
+_TYPED_GRID = re.compile(r"(pie|trade)\(.*\bsteps=100[,)]")
 
 
 def migrate_manifest(manifest: Manifest, model: type[AgreementModel] | None) -> None:
@@ -43,12 +44,28 @@ def migrate_manifest(manifest: Manifest, model: type[AgreementModel] | None) -> 
 
     manifest["plan"].pop("former_settings", None)  # a merged folder has those of its day
     if revision <= 1:
-        name_price_rules(manifest["identity"]["factors"].get("institution"))
-        forget_typed_grids(manifest)
+        _name_price_rules(manifest)
+        _forget_typed_grids(manifest)
     for factor in manifest["plan"]["factors"]:
         _rewrite_levels(manifest, model, factor)
     for name, value_by_point in FormerValues(manifest, model).find_all().items():
         _add_setting(manifest, model, name, value_by_point)
+
+
+def _name_price_rules(manifest: Manifest) -> None:
+    """Replace a `price_rule` of None. It meant `competitive`, except on a network, where a row restores `pairs`."""
+    for part in walk_content_parts(manifest["identity"]["factors"].get("institution")):
+        if part.get("price_rule", "") is None:
+            part["price_rule"] = "competitive"
+
+
+def _forget_typed_grids(manifest: Manifest) -> None:
+    """Forget a typed `steps=100` of a `pie` or a `trade`, because a parameter must not be set in two places.
+
+    Its label omits it, so a row of `FORMER_DEFAULTS` gives such a level `domain.steps=100` where this matters.
+    """
+    forms = manifest["plan"].get("typed", {}).get("domain", [])
+    forms[:] = [None if _TYPED_GRID.match(str(form)) else form for form in forms]
 
 
 def _rewrite_levels(manifest: Manifest, model: type[AgreementModel], factor: str) -> None:
