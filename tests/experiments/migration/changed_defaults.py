@@ -1,6 +1,6 @@
 """Describe and replay the folders in the working directory, and print what was found as JSON.
 
-With the argument "changed", three defaults change first, as they could in a later version. They cannot be changed back,
+With the argument "changed", four defaults change first, as they could in a later version. They cannot be changed back,
 because accord caches parts and scenarios, so this is a program of its own.
 """
 
@@ -11,6 +11,7 @@ import warnings
 from pathlib import Path
 
 import accord
+from accord.agents.conducts.bluff import Bluff
 from accord.agents.conducts.misreport import Misreport
 from accord.analysis.browser.reopening import reopened
 from accord.analysis.runs.rebuilding import rebuild_model
@@ -34,6 +35,7 @@ def change_default(owner, parameter, value):
 def change_defaults():
     change_default(models["price-ledger"].Scenario, "pairs", 5)
     change_default(Misreport, "factor", 1.4)
+    change_default(Bluff, "share", 0.6)
     change_default(Bits, "p", 0.9)
     # Only folders without stored settings need this row.
     FORMER_DEFAULTS.append(

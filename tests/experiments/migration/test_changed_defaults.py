@@ -11,6 +11,7 @@ from ..old_folders.archives import unpack_archive
 
 HERE = Path(__file__).parent
 FOLDERS = ("ledger", "market", "typed")
+DEFAULT_CONDUCTS = {"old": "misreport(factor=1.1)", "new": "bluff(share=0.2)"}
 
 
 def run_program(folder, *arguments):
@@ -20,10 +21,15 @@ def run_program(folder, *arguments):
 
 
 @pytest.fixture(scope="module", params=["old", "new"])
-def findings(request, tmp_path_factory):
+def age(request):
+    return request.param
+
+
+@pytest.fixture(scope="module")
+def findings(age, tmp_path_factory):
     """Return what accord finds in the folders before the defaults change, and after."""
-    folder = tmp_path_factory.mktemp(request.param)
-    if request.param == "old":
+    folder = tmp_path_factory.mktemp(age)
+    if age == "old":
         unpack_archive("0140_defaults", folder)
     else:
         run_program(folder, HERE / "sweeps.py")
@@ -44,21 +50,21 @@ def test_each_run_is_repeated_as_stored(findings, name, way):
     assert after[name][way] == before[name]["stored"]
 
 
-def test_the_former_defaults_count_as_typed(findings):
+def test_the_former_defaults_count_as_typed(findings, age):
     before, after = findings
     assert after["ledger"]["factors"] == {**before["ledger"]["factors"], "pairs": [3]}
-    assert after["market"]["factors"] == {**before["market"]["factors"], "conduct": ["misreport(factor=1.1)"]}
+    assert after["market"]["factors"] == {**before["market"]["factors"], "conduct": [DEFAULT_CONDUCTS[age]]}
     conducts = ["misreport(factor=1.1)", "misreport(factor=1.1) + breach", "misreport(factor=1.4)"]
     assert after["typed"]["factors"] == {**before["typed"]["factors"], "conduct": conducts}
 
 
-def test_summaries_and_captions_state_the_former_values(findings):
+def test_summaries_and_captions_state_the_former_values(findings, age):
     before, after = findings
     assert after["ledger"]["summary"] == before["ledger"]["summary"]
     assert "The ledger records 3 negotiations." in after["ledger"]["latex"]
     assert "pairs=5" not in after["ledger"]["latex"]
     for text in (after["market"]["summary"], after["market"]["latex"], after["pickle"]["summary"]):
-        assert "Traitors: misreport(factor=1.1)." in text
+        assert f"Traitors: {DEFAULT_CONDUCTS[age]}." in text
     for name in ("market", "typed"):  # the table has the same numbers, and the user's names
         assert (
             after[name]["summary"].partition("Traitors: ")[0]

@@ -107,8 +107,8 @@ def test_a_manifest_has_all_settings_and_the_defaults_of_their_parts():
     result = accord.sweep("market", traitors=[0, 1], periods=1, mix="{zip: 0.5}")
     settings = json.loads((result.folder / "manifest.json").read_text())["plan"]["settings"]
     assert {*settings["shared"], *result.factors} == {*Market.Scenario.model_fields}
-    assert (settings["shared"]["shouts"], settings["shared"]["conduct"]) == (1100, "misreport")
-    assert settings["parts"]["conduct"] == {"misreport": {"factor": 1.1}}
+    assert (settings["shared"]["shouts"], settings["shared"]["conduct"]) == (1100, "bluff")
+    assert settings["parts"]["conduct"] == {"bluff": {"share": 0.2}}
     assert settings["parts"]["mix"]["zip"]["rate"] == [0.1, 0.5]
 
 
