@@ -276,10 +276,7 @@ class NegotiationScenario(TradingScenario, RoleScenario):
             return
         if isinstance(self.domain, GridDomain):
             self._set_default_steps(derive_steps(self.domain, patience, self.count_different_bargains()))
-        # `_set_default` would replace a typed None, which here means no deadline
-        self._defaults["deadline"] = derive_deadline(self, patience)
-        if "deadline" not in self.model_fields_set:
-            self.__dict__["deadline"] = self._defaults["deadline"]
+        self._set_default("deadline", derive_deadline(self, patience), keeps_none=True)
 
     def _set_default_steps(self, steps: int | None) -> None:
         if isinstance(self.domain, GridDomain):

@@ -63,11 +63,8 @@ class RoleScenario(PartyScenario):
 
     def _set_default_roles(self) -> None:
         column = self._find_usable_column() if self.roles is None else None
-        if column is None:
-            return
-        self._set_default("roles", self._derive_default_roles(column))
-        if "roles" in self.model_fields_set:
-            self.__dict__["roles"] = None
+        if column is not None:
+            self._set_default("roles", self._derive_default_roles(column), keeps_none=True)
 
     def _find_usable_column(self) -> RoleColumn | None:
         """Return the column `role` if it holds only the roles of the model."""
