@@ -1,4 +1,4 @@
-"""The cautions about defaults that prevent possible deals: the deadline, and tactics that do not suit the procedure."""
+"""The cautions about what prevents possible deals: the default deadline, and tactics that haggle in sealed offers."""
 
 from collections.abc import Iterator
 from math import inf
@@ -27,7 +27,7 @@ _CONDUCTS_WITHOUT_OFFERS = {"", "honest", "misreport", "bluff", "ring", "breach"
 
 
 def list_deadlock_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
-    """Return a caution for each default that costs some setting many of its possible deals."""
+    """Return a caution for each cause that costs some setting many of its possible deals."""
     if not _NEEDED_COLUMNS.issubset(runs.columns):
         return []
 
@@ -35,7 +35,7 @@ def list_deadlock_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario])
     chosen = {name.partition(".")[0] for name in factors}
     cautions = []
     if "deadline" not in chosen and "tactic" in chosen:
-        late = _find_deadlocked_settings(runs, factors, Ending.DEADLINE)
+        late = _find_late_settings(runs, factors)
         sizes = [int(setting["outcome_count"].max()) for setting in late if _concede_stepwise(setting)]
         if sizes:
             step_limit = runs["max_steps"].min() if "max_steps" in runs.columns else inf
@@ -47,12 +47,10 @@ def list_deadlock_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario])
     return cautions
 
 
-def _find_deadlocked_settings(
-    runs: "pd.DataFrame", factors: list[str], ending: Ending
-) -> Iterator["pd.DataFrame"]:
-    """Yield the runs of each setting in which many sessions had this ending, although a deal was possible."""
-    has_ending = runs["ended"].astype(str).str.contains(ending.value)
-    missed = (runs["zone"] - runs["deals"] / runs["tables"]).where(has_ending & ~_has_traitors(runs), 0.0)
+def _find_late_settings(runs: "pd.DataFrame", factors: list[str]) -> Iterator["pd.DataFrame"]:
+    """Yield the runs of each setting in which many sessions reached the deadline, although a deal was possible."""
+    is_late = runs["ended"].astype(str).str.contains(Ending.DEADLINE.value)
+    missed = (runs["zone"] - runs["deals"] / runs["tables"]).where(is_late & ~_has_traitors(runs), 0.0)
     if not missed.any():
         return
 

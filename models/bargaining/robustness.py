@@ -46,10 +46,8 @@ def _find_deadline_change(scenario: NegotiationScenario) -> int:
     if "deadline" not in scenario.model_fields_set or not isinstance(scenario.procedure, AlternatingOffers):
         return 0
     deadline, limit = scenario.deadline, _find_step_limit(scenario)
-    if (
-        deadline is None or deadline == 1 or deadline > limit
-    ):  # an ultimatum, or a deadline that no run reaches
-        return 0
+    if deadline is None or deadline == 1 or deadline > limit:
+        return 0  # an ultimatum, or a deadline that no run reaches
     return 1 if deadline < limit else -1  # the step limit would cut a further round
 
 
