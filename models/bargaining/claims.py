@@ -25,7 +25,7 @@ def claim_profiles(
     conduct: Conduct, true: list[Profile], domain: Domain | None, *, bluffs_as_prices: bool
 ) -> list[Profile]:
     """Return the profiles that traitors claim. Each part of a conduct changes the claims of the part before it."""
-    has_unequal_limits = isinstance(domain, Trade) and (domain.is_random or domain.reads_limits)
+    has_unequal_limits = isinstance(domain, Trade) and domain.varies_by_session
     claimed = true
     for single in conduct.singles:
         # A user's subclass of `Bluff` or `Shill` was written for reservation values.

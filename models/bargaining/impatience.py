@@ -61,9 +61,8 @@ def derive_deadline(scenario: "NegotiationScenario", patience: float) -> int | N
 
     Parties that cannot agree would haggle until the step limit, and their run would be inconclusive.
     """
-    domain = scenario.domain
-    do_sessions_differ = domain.is_random or (isinstance(domain, Trade) and domain.reads_limits)
-    if not (scenario.traitors or do_sessions_differ) and all(map(_agree_at_once, Seating(scenario).meetings)):
+    do_sessions_differ = scenario.traitors or scenario.domain.varies_by_session
+    if not do_sessions_differ and all(map(_agree_at_once, Seating(scenario).meetings)):
         return None
     rounds = 1 + 2 * log(_NEGLIGIBLE_GAIN) / log(patience)
     return 100 * ceil(rounds / 100)

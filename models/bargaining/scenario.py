@@ -259,8 +259,8 @@ class NegotiationScenario(TradingScenario, RoleScenario):
     def count_different_bargains(self) -> float:
         """Return the number of sessions if each has its own preferences, and 1 otherwise."""
         nodes, edges = count_nodes_and_edges(self.network)
-        differ = self.domain.is_random or (isinstance(self.domain, Trade) and self.domain.reads_limits)
-        return max(edges, 1) if differ and nodes != getattr(self.domain, "parties", 2) else 1
+        is_one_session = nodes == getattr(self.domain, "parties", 2)
+        return max(edges, 1) if self.domain.varies_by_session and not is_one_session else 1
 
     def _fit_defaults_to_game(self) -> None:
         """Set the tactics that the procedure needs, and the grid and the deadline that impatient parties need."""

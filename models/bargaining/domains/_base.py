@@ -40,6 +40,11 @@ class Domain(Parameters, ABC):
         return False
 
     @property
+    def varies_by_session(self) -> bool:
+        """Whether each session of a run can have its own preferences."""
+        return self.is_random
+
+    @property
     def party_names(self) -> tuple[str, ...]:
         """Names of the parties, as in the user's input; empty if it has none. Roles, such as buyer, are not names."""
         return ()

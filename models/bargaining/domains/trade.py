@@ -195,6 +195,10 @@ class Trade(GridDomain):
         return any(isinstance(limit, AttributeNumbers) for limit in limits)
 
     @property
+    def varies_by_session(self) -> bool:
+        return self.is_random or self.reads_limits
+
+    @property
     def number_of_utilities(self) -> int:
         return 2 * (self.steps + 1)
 
