@@ -154,14 +154,14 @@ def party_name(label: str, role: str = "party") -> str:
     return f"{role} {label}" if label.isdecimal() else label
 
 
-def join_names(names: Sequence[str]) -> str:
+def join_names(names: Sequence[str], conjunction: str = "and") -> str:
     """Return some names as a part of a sentence.
 
     >>> join_names(["price"]), join_names(["price", "round", "share"])
     ('price', 'price, round and share')
     """
     *others, last = names
-    return f"{', '.join(others)} and {last}" if others else last
+    return f"{', '.join(others)} {conjunction} {last}" if others else last
 
 
 def plural(count: int, noun: str) -> str:

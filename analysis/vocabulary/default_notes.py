@@ -47,8 +47,8 @@ def _name_default(runs: pd.DataFrame, default: DependentDefault) -> str:
     phrase = f"the {name_factor(runs, default.name).phrase}"
     if not default.values:
         return phrase
-    *others, last = (_write_default_value(runs, default.name, value) for value in default.values)
-    return f"{phrase} ({', '.join(others)} or {last})"
+    values = [_write_default_value(runs, default.name, value) for value in default.values]
+    return f"{phrase} ({join_names(values, 'or')})"
 
 
 def _write_default_value(runs: pd.DataFrame, name: str, value: object) -> str:
