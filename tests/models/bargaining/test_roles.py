@@ -132,6 +132,7 @@ def test_a_traitor_misreports_its_own_limit() -> None:
 
 def test_misreport_needs_a_reservation_value_of_the_traitors_role(suppliers: str) -> None:
     settings = {"domain": suppliers, "network": [("buyer", "acme"), ("buyer", "zeta")], "traitors": 1}
+    settings["conduct"] = "misreport"
     Negotiation(**settings, placement="given(nodes=[zeta])")
     with pytest.warns(NoEffectWarning, match="reservation value, which is 0"):
         Negotiation(**settings, placement="given(nodes=[acme])")
