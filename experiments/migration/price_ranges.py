@@ -29,16 +29,15 @@ def find_former_price_ranges(manifest: Manifest, model: type[AgreementModel]) ->
     design = read_design(manifest["plan"])
     factors = _keep_parts(restore_factors(manifest), _SOURCES_OF_LIMITS)
 
-    ends_by_places: dict[tuple[int, ...], tuple[float, float] | None] = {}
+    ends_by_places: dict[tuple[int, ...], dict[str, float]] = {}
     former: dict[str, dict[int, Any]] = {}
     for point in range(len(design)):
         places = design.find_level_indices(point)
         key = tuple(int(places[factor]) for factor in factors)
         if key not in ends_by_places:
             ends_by_places[key] = _find_former_ends({name: factors[name][places[name]] for name in factors})
-        if ends := ends_by_places[key]:
-            former.setdefault("domain.low", {})[point] = ends[0]
-            former.setdefault("domain.high", {})[point] = ends[1]
+        for name, end in ends_by_places[key].items():
+            former.setdefault(name, {})[point] = end
     return former
 
 
@@ -46,24 +45,30 @@ def _keep_parts(settings: dict[str, Any], parts: tuple[str, ...]) -> dict[str, A
     return {name: value for name, value in settings.items() if name.partition(".")[0] in parts}
 
 
-def _find_former_ends(levels: dict[str, Any]) -> tuple[float, float] | None:
-    """Return None if a point needs no range, or if its limits cannot be read."""
+def _find_former_ends(levels: dict[str, Any]) -> dict[str, float]:
+    """Return the ends that a point needs and lacks; none if its limits cannot be read."""
     if not str(levels.get("domain")).startswith("trade"):
-        return None
+        return {}
     try:
         trade = _read_trade(levels)
     except InputError:
-        return None
-    return trade.ends if can_default_range_decide(trade) else None
+        return {}
+    return _list_missing_ends(trade) if can_default_range_decide(trade) else {}
+
+
+def _list_missing_ends(trade: Trade) -> dict[str, float]:
+    ends = zip(("domain.low", "domain.high"), trade.ends, trade.given_ends, strict=True)
+    return {name: end for name, end, given in ends if given is None}
 
 
 def _read_trade(levels: dict[str, Any]) -> Trade:
     """Return the trade of a point, with the limits of all parties."""
     merged = NegotiationScenario.merge_dotted_parameters(_keep_parts(levels, ("domain",)))
     trade: Any = domains.choose(merged["domain"])
-    if trade.reads_limits and not trade.has_given_range:
+    if trade.reads_limits and (missing := _list_missing_ends(trade)):
         with warnings.catch_warnings(action="ignore"):  # the sweep has given its advice
-            with_range = NegotiationScenario(**levels, **{"domain.low": 0}).domain
-        trade = with_range.model_copy(update={"low": None})
+            with_range = NegotiationScenario(**levels | missing).domain
+        low, high = trade.given_ends
+        trade = with_range.model_copy(update={"low": low, "high": high})
     assert isinstance(trade, Trade)
     return trade

@@ -23,7 +23,6 @@ from .domains.trade import Trade
 
 __all__ = ["can_default_range_decide", "check_default_range"]
 
-_LOW, _HIGH = Trade().ends
 _GREATEST_SHARE = 0.65  # of the gain
 _USUAL_STEPS = 100
 _USUAL_ROUNDS = 100
@@ -31,8 +30,10 @@ _ROUNDING = 1e-9
 
 
 class _Game(NamedTuple):
-    """A trade with the default price range, in which both parties can gain."""
+    """A trade in which both parties can gain."""
 
+    low: float
+    high: float
     cost: float
     value: float
     tick: float
@@ -51,9 +52,10 @@ def check_default_range(trade: Trade, tactics: Collection[Tactic]) -> None:
     if not (fault := _describe_fault(trade, _choose_forecasts(tactics))):
         return
     cost, value = trade.zone
+    low, high = trade.stated_ends
     margin = min(value - cost, cost) if cost >= 0 else value - cost
     raise InputError(
-        f"domain={trade}: with the default prices from {_LOW:g} to {_HIGH:g}, {fault}; give low and high, such as "
+        f"domain={trade}: with the default prices from {low:g} to {high:g}, {fault}; give low and high, such as "
         f"domain.low={cost - margin:.12g} and domain.high={value + margin:.12g}, which leave equal margins below the "
         "cost and above the value"
     )
@@ -77,15 +79,16 @@ def _choose_forecasts(tactics: Collection[Tactic]) -> tuple[_Forecast, ...]:
 
 
 def _describe_fault(trade: Trade, forecasts: Collection[_Forecast]) -> str:
-    """Return how the default range decides the result; empty if it does not, or if the trade has another range."""
+    """Return how the default range decides the result; empty if it does not, or if the user has chosen the range."""
     cost, value = trade.zone
-    if trade.has_given_range or not cost < value:  # a random limit is NaN
+    if not cost < value or _is_range_chosen(trade):  # a random limit is NaN
         return ""
     if trade.has_derived_range:
         return "no price permits a deal"
 
     # a coarser grid is the user's choice, and has a caution of its own
-    game = _Game(cost, value, tick=(_HIGH - _LOW) / max(trade.steps, _USUAL_STEPS))
+    low, high = trade.ends
+    game = _Game(low, high, cost, value, tick=(high - low) / max(trade.steps, _USUAL_STEPS))
     for forecast in forecasts:
         price = forecast(game)
         if price is None:
@@ -97,37 +100,52 @@ def _describe_fault(trade: Trade, forecasts: Collection[_Forecast]) -> str:
     return ""
 
 
+def _is_range_chosen(trade: Trade) -> bool:
+    """Return whether the user gave both ends, or the one that lies further from the limits and thus favours a side."""
+    has_low, has_high = (end is not None for end in trade.given_ends)
+    if has_low == has_high:
+        return has_low
+    cost, value = trade.zone
+    low, high = trade.ends
+    is_high_further = abs(high - value) >= abs(cost - low)
+    return has_high if is_high_further else has_low
+
+
 def _split_evenly(game: _Game) -> float:
     """Return the price nearest to the middle of the limits, which is all that informed parties need."""
-    middle = min(max((game.cost + game.value) / 2, _LOW), _HIGH)
-    return _LOW + round((middle - _LOW) / game.tick) * game.tick
+    middle = min(max((game.cost + game.value) / 2, game.low), game.high)
+    return game.low + round((middle - game.low) / game.tick) * game.tick
 
 
-def _meet_in_middle(_game: _Game) -> float:
+def _meet_in_middle(game: _Game) -> float:
     """Return the middle of the range, where parties meet if they concede equal amounts."""
-    return (_LOW + _HIGH) / 2
+    return (game.low + game.high) / 2
 
 
 def _bid_sealed(game: _Game) -> float | None:
     """Play the linear equilibrium for limits that are uniform on the range."""
-    width = _HIGH - _LOW
-    bid = _round_down(min(_LOW + 2 / 3 * (game.value - _LOW) + width / 12, game.value, _HIGH), game.tick)
-    ask = _round_up(max(_LOW + 2 / 3 * (game.cost - _LOW) + width / 4, game.cost, _LOW), game.tick)
+    width = game.high - game.low
+    bid = _round_down(
+        min(game.low + 2 / 3 * (game.value - game.low) + width / 12, game.value, game.high), game
+    )
+    ask = _round_up(max(game.low + 2 / 3 * (game.cost - game.low) + width / 4, game.cost, game.low), game)
     return (bid + ask) / 2 if bid >= ask else None
 
 
 def _concede_smoothly(game: _Game) -> float:
     """Let both parties concede the same share of the way from their end of the range to their limit."""
-    buyer_way, seller_way = game.value - _LOW, _HIGH - game.cost
-    return _LOW + (_HIGH - _LOW) * buyer_way / (buyer_way + seller_way)
+    buyer_way, seller_way = game.value - game.low, game.high - game.cost
+    return game.low + (game.high - game.low) * buyer_way / (buyer_way + seller_way)
 
 
 @lru_cache(maxsize=1_000)
 def _concede_in_rounds(game: _Game) -> float | None:
     """Play the default tactic. In a wide range, one of its late concessions can give away most of the gain."""
     conceded = TimeDependent().conceded(np.linspace(0, 1, _USUAL_ROUNDS + 1)).tolist()
-    bids = [_round_down(min(_LOW + share * (game.value - _LOW), _HIGH), game.tick) for share in conceded]
-    asks = [_round_up(max(_HIGH - share * (_HIGH - game.cost), _LOW), game.tick) for share in conceded]
+    bids = [
+        _round_down(min(game.low + share * (game.value - game.low), game.high), game) for share in conceded
+    ]
+    asks = [_round_up(max(game.high - share * (game.high - game.cost), game.low), game) for share in conceded]
     for turn in range(0, _USUAL_ROUNDS, 2):  # a party accepts what it would offer itself in the next round
         if bids[turn] >= asks[turn + 1]:
             return bids[turn]
@@ -136,9 +154,9 @@ def _concede_in_rounds(game: _Game) -> float | None:
     return None
 
 
-def _round_down(price: float, tick: float) -> float:
-    return (price / tick + _ROUNDING) // 1 * tick
+def _round_down(price: float, game: _Game) -> float:
+    return game.low + ((price - game.low) / game.tick + _ROUNDING) // 1 * game.tick
 
 
-def _round_up(price: float, tick: float) -> float:
-    return -_round_down(-price, tick)
+def _round_up(price: float, game: _Game) -> float:
+    return game.low - ((game.low - price) / game.tick + _ROUNDING) // 1 * game.tick

@@ -40,7 +40,7 @@ def _suits_shading(scenario: MarketScenario, _runs: "pd.DataFrame") -> bool:
 
 
 ALTERNATIVES: tuple[Alternative[MarketScenario], ...] = (
-    Alternative("shouts", compute=lambda scenario, runs: 4 * scenario.shout_limit, rule="200*market_units"),
+    Alternative("shouts", compute=lambda scenario, runs: 4 * scenario.shout_limit, rule="4*shouts"),
     Alternative("periods", 20, applies=_has_memory, sums=_SUMS_OVER_PERIODS),
     Alternative("tick", 0.001),
     Alternative("trader", "shaded", applies=_suits_shading),

@@ -22,7 +22,6 @@ from ...core.errors import InputError
 from ...core.fields import Proportion
 from ...core.loop_cache import Loops
 from ...core.parameters import is_of_accord
-from ...core.signatures import read_annotations
 from ..deals.trading import TradingScenario
 from ..limits import MARKET_LINKS, PARTIES, UNITS, Sizes
 from ..networks.built import build, build_undirected_network
@@ -463,18 +462,11 @@ class MarketScenario(TradingScenario, ValuationScenario):
         """Return the greatest number of units that the traitors on one side can have."""
         return largest_ring(self)
 
-    @classmethod
-    def _has_own_default(cls, field: str) -> bool:
-        """Return whether a user's subclass declares a parameter again."""
-        return any(field in read_annotations(base) for base in cls.__mro__ if not is_of_accord(base))
-
     def _derive_defaults(self) -> None:
         """Set the strategy, the periods and the shouts, unless the user has chosen them."""
-        has_own_class = not is_of_accord(type(self))
-        own = {name for name in ("trader", "periods") if has_own_class and self._has_own_default(name)}
-        if "trader" not in own and implies_equilibrium_bids(self):
+        if not self._has_own_default("trader") and implies_equilibrium_bids(self):
             self._set_default("trader", Equilibrium())
-        if "periods" not in own and repeats_first_period(self):
+        if not self._has_own_default("periods") and repeats_first_period(self):
             self._set_default("periods", 1)
 
         if self.shouts is None:  # this asks for the default, which a changed copy derives again

@@ -31,8 +31,14 @@ class FittedScenario(PartyScenario):
     @property
     def _can_fit_default(self) -> bool:
         """Whether neither the user nor a class of the user has chosen the parameter `fitted`."""
-        has_own_default = not is_of_accord(type(self)) and self.fitted in read_annotations(type(self))
-        return not has_own_default and self.fitted not in self.model_fields_set
+        return not self._has_own_default(self.fitted) and self.fitted not in self.model_fields_set
+
+    @classmethod
+    def _has_own_default(cls, field: str) -> bool:
+        """Return whether a user's subclass declares a parameter again."""
+        if is_of_accord(cls):
+            return False
+        return any(field in read_annotations(base) for base in cls.__mro__ if not is_of_accord(base))
 
     def _size_network(self) -> None:
         super()._size_network()

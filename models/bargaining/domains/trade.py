@@ -108,18 +108,26 @@ class Trade(GridDomain):
     @property
     def ends(self) -> tuple[float, float]:
         """The lowest and the highest price, also if `low` or `high` is not given. They must be in order."""
-        if self.has_derived_range:
-            return self.zone
-        low, high = vars(self)["low"], vars(self)["high"]
+        return self.zone if self.has_derived_range else self.stated_ends
+
+    @property
+    def stated_ends(self) -> tuple[float, float]:
+        """The given ends of the range, or else 0 and 100."""
+        low, high = self.given_ends
         low, high = _USUAL[0] if low is None else low, _USUAL[1] if high is None else high
         if low >= high:
             raise InputError(f"low={low:g} must be less than high={high:g}; give both low and high")
         return low, high
 
     @property
+    def given_ends(self) -> tuple[float | None, float | None]:
+        """The ends that the user gave; None for one that has its default."""
+        return vars(self)["low"], vars(self)["high"]
+
+    @property
     def has_given_range(self) -> bool:
         """Whether the user gave `low` or `high`."""
-        return vars(self)["low"] is not None or vars(self)["high"] is not None
+        return self.given_ends != (None, None)
 
     @property
     def zone(self) -> tuple[float, float]:

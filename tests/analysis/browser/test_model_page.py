@@ -80,7 +80,9 @@ def test_an_error_in_one_view_does_not_affect_the_others(
 
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_the_page_says_if_the_traitors_cannot_lie(rendered: Callable[..., Any]) -> None:
-    every = rendered(ModelPage(models["negotiation"], Address("negotiation", {"traitors": "1"})))()
+    every = rendered(
+        ModelPage(models["negotiation"], Address("negotiation", {"traitors": "1", "conduct": "misreport"}))
+    )()
     [alert] = (each for each in every if isinstance(each, vw.Alert))
     assert alert.children[0].startswith("conduct=misreport has no effect")
 

@@ -16,6 +16,9 @@ AUCTION = {"valuation": "private-values(buyers=4)", "institution": "second-price
 STAR = {"network": "star(n=5)", "domain": "trade(value=80, cost=30)", "roles": "{0: seller, '*': buyer}"}
 RATIONAL = {"tactic": "equilibrium", "rivals": "equilibrium", "information": "complete"}
 HAGGLERS = {"tactic": "time-dependent", "rivals": "time-dependent"}
+PEOPLE = pd.DataFrame({"name": ["A", "B", "C"], "side": ["buyer", "buyer", "seller"], "limit": [8, 7, 3]})
+BY_PARTY = "trade(value=attribute(name=limit), cost=attribute(name=limit), low={})"
+ENDS = (0, 1)
 
 # the model, the factors of the old program, and the upgrade step
 STEPS = {
@@ -44,6 +47,16 @@ STEPS = {
         {"institution.price_rule": "pairs"},
     ),
     "range": ("negotiation", {"domain": "trade(value=8, cost=3)"}, {"domain.low": 0, "domain.high": 100}),
+    "one-end": ("negotiation", {"domain": "trade(value=9500, cost=9000, high=10000)"}, {"domain.low": 0}),
+    "limits-by-party": (
+        "negotiation",
+        {
+            "parties": PEOPLE,
+            "roles": "attribute(name=side)",
+            "domain": [BY_PARTY.format(end) for end in ENDS],
+        },
+        {"domain.high": 100},
+    ),
     "procedures": (
         "negotiation",
         {"domain": "trade(value=80, cost=30)", "procedure": ["sealed-offers", "monotonic-concession"]},

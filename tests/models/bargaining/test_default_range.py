@@ -79,3 +79,16 @@ def test_table_is_judged_by_the_lowest_cost_and_the_highest_value():
 def test_sweep_asks_before_any_run():
     with pytest.raises(accord.InputError, match=r"low and high.*domain\.value=20"):
         accord.sweep("negotiation", {"domain": "trade(cost=10)", "domain.value": [80, 20]})
+
+
+@pytest.mark.parametrize(
+    "domain", ["trade(value=8, cost=3, low=0)", "trade(value=9500, cost=9000, high=10000)"]
+)
+def test_one_given_end_leaves_the_other_to_decide(domain):
+    with pytest.raises(accord.InputError, match="give low and high"):
+        Negotiation(domain=domain)
+
+
+@pytest.mark.parametrize("domain", ["trade(value=8, cost=3, high=11)", "trade(value=80, cost=30, high=400)"])
+def test_one_given_end_is_enough_if_it_balances_or_causes_the_split(domain):
+    assert Negotiation(domain=domain, rng=1).run().outcome()["deals"] == 1
