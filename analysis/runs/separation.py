@@ -31,6 +31,8 @@ __all__ = ["UnmixedRuns", "list_setting_columns", "select_unmixed_runs"]
 
 # the settings that define the parties, and thus their number
 _POPULATION_FIELDS = ("network", "parties", "valuation", "domain", "case", "nodes", "voters", "robots")
+# the settings that can follow from the number of parties or of their units
+_SIZE_DEPENDENT_FIELDS = (SHARE, "shouts")
 
 
 class UnmixedRuns(NamedTuple):
@@ -106,13 +108,13 @@ def _list_constraints(
         over_sizes = series.drop(columns="nodes", errors="ignore")
         yield _Constraint("network", read_network_kinds(runs), over_sizes)
 
-    # A combined setting, such as the valuation, can decide the size of the network, and thus the share of traitors.
+    # A combined setting, such as the valuation, can decide the size of a run, and the settings that follow from it.
     combined = runs.filter([name for name in _POPULATION_FIELDS if name in mixed])
     for name in settings:
         if name in _POPULATION_FIELDS:
             yield _Constraint(name, runs[name], series.assign(**combined))
     for name in settings:
-        if name == SHARE:
+        if name in _SIZE_DEPENDENT_FIELDS:
             yield _Constraint(name, runs[name], places.assign(**combined))
         elif name not in _POPULATION_FIELDS:
             yield _Constraint(name, runs[name], places)

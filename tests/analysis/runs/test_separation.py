@@ -1,5 +1,6 @@
 import numpy as np
 import pandas as pd
+import pytest
 from accord import Result, sweep
 from accord.analysis.figures import figures
 from accord.analysis.runs.separation import select_unmixed_runs
@@ -66,3 +67,12 @@ def test_the_page_of_selected_levels_shows_them() -> None:
         figures["disagreement"].page(result).get_suptitle() == "Shown: weights = Metropolis (1 of 2 levels)."
     )
     assert not figures["disagreement"].page(result.select(weights="uniform")).get_suptitle()
+
+
+@pytest.mark.parametrize("shouts", [[3600, 1800], [200, 200, 900, 900]])
+def test_each_combined_market_keeps_its_first_number_of_shouts(
+    shouts: list[int],
+) -> None:
+    valuations = ["gode-sunder", "gode-sunder(market=3)"] * (len(shouts) // 2)
+    runs = pd.DataFrame({"model": "market", "traitors": 1, "valuation": valuations, "shouts": shouts})
+    assert select_unmixed_runs(runs, runs[["traitors"]], mixed=["valuation"]).runs.index.tolist() == [0, 1]
