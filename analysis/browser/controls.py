@@ -209,7 +209,9 @@ def _suggest_fixes(scenario: Scenario, message: str, edits: Mapping[str, str]) -
         is_named = re.search(rf"\b{field}\b", message) or (field == "placement" and "node" in message)
         if is_named and isinstance(getattr(scenario, field), Parameters):
             yield from ((field, word) for word in re.findall(r"^use ([\w-]+),", advice))
-            yield field, str(scenario.default_of(field))
+            default = str(scenario.default_of(field))
+            if default != str(getattr(scenario, field)):  # typing the present value would only hide the error
+                yield field, default
 
 
 def _build_controls(owner: Parameters, prefix: str) -> Iterator[Control]:

@@ -179,6 +179,13 @@ def needed(scene: str, path: str, text: str) -> dict[str, str]:
         ("patience-pays", "capacity", "1", {"rivals": "time-dependent"}),
         ("patience-pays", "tactic.form", "exponential", {"tactic.k": "0.01"}),
         ("two-bluffers", "procedure", "deferred-acceptance", {"roles": "{0: second, '*': first}"}),
+        (
+            "defaulting-hub",
+            "procedure",
+            "monotonic-concession",
+            {"tactic": "zeuthen", "rivals": "zeuthen", "information": "complete"},
+        ),
+        ("defaulting-hub", "procedure", "sealed-offers", {}),
         ("crashed-coordinator", "protocol", "ben-or-byzantine", {}),
         ("one-stubborn-family", "network", "ring", {"placement": "random"}),
     ],
