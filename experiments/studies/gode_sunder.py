@@ -3,8 +3,8 @@
 **Question.** Zero-intelligence traders name random prices. A budget constraint can prevent them from making a loss. How
 much does this constraint matter? How far are profits and prices from the equilibrium? How much better are the results
 of traders that learn (Gjerstad and Dickhaut)?
-**Design.** The institution is a continuous double auction. The shouts (bids and asks) of a period are enough for all
-possible trades.
+**Design.** The institution is a continuous double auction. A period has the default number of shouts (bids and asks),
+50 for each unit, which is enough for almost all possible trades.
 """
 
 from ..study import Answer, Small, Study, cell
@@ -19,7 +19,6 @@ gode_sunder = Study(
         "valuation": [f"gode-sunder(market={number})" for number in range(1, 6)],
         "trader": ["zero-intelligence(constrained=false)", "zero-intelligence", "gjerstad-dickhaut"],
         "periods": 3,
-        "shouts": 2000,
         "tick": 1,
     },
     replicates=20,
@@ -27,8 +26,7 @@ gode_sunder = Study(
     measures=("gode-sunder", "market"),
     figures=("gode-sunder", "supply-demand"),
     answer=Answer(
-        "Given 2,000 quotes per period, they are almost fully efficient as long as they may not trade at a loss, "
-        "and then realise on average at "
+        "They are almost fully efficient as long as they may not trade at a loss, and then realise on average at "
         "least {least:.1f} % of the possible surplus in every market (paper: {paper:.1f} %). Without this budget "
         "constraint, they realise only {worst:.1f} % to {best:.1f} %.",
         least=cell("efficiency", trader="zero-intelligence", of_rows="least"),

@@ -27,7 +27,6 @@ market_liars = Study(
         "conduct": ["misreport(factor=1.2)", "bluff", "ring", "equivocating", "silent", "breach", "shill"],
         "traitors": [1, 3, 6],
         "periods": 3,
-        "shouts": 1000,
         "tick": 1,
     },
     where="(institution == 'continuous-double-auction') == (trader == 'zero-intelligence')",

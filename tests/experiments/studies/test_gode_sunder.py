@@ -21,7 +21,7 @@ def test_its_small_size_is_near_the_papers_numbers(small) -> None:
     free = table[table["trader"].str.contains("constrained")]
     assert free["efficiency"].tolist() == pytest.approx([90.0, 90.0, 76.7, 48.8, 86.7], abs=0.05)
     random = table[table["trader"] == "zero-intelligence"]
-    # with many runs of 2,000 shouts, each mean was within 1.2 points; the small size adds random errors of this order
+    # at full size, each mean is within 1.5 points; the small size adds random errors of this order
     assert random["efficiency"].tolist() == pytest.approx(random["efficiency_paper"].tolist(), abs=3)
 
 
