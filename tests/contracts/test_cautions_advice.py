@@ -35,7 +35,6 @@ MISTAKES = {
         {**LIAR, "conduct": "crash(at=30)"},
         {**LIAR, "conduct": "stale(at=30)"},
         {"conduct": "corrupting"},
-        {"protocol": "flood-set", "pace": 1200},
         {"protocol": "oral-messages", "initial": "bits(p=1)", "network": SLOW_LINKS, "channel": "link-delay"},
     ],
     "servers": [
@@ -91,7 +90,7 @@ def read_fixes(caution):
 
 
 @pytest.mark.heavy_except(
-    "averaging-settings11", "negotiation-settings22", "price-ledger-settings12", "servers-settings8"
+    "averaging-settings10", "negotiation-settings21", "price-ledger-settings11", "servers-settings7"
 )
 @pytest.mark.parametrize(
     ("model", "settings"), [(model, settings) for model in MISTAKES for settings in MISTAKES[model]]

@@ -113,6 +113,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "max_steps": (100, 101),
     },
     "market": {
+        "node_ids": (None, False),
         **TRAITORS,
         "conduct": ("misreport", "breach"),
         "valuation": ("smith", "gode-sunder(market=3)"),
@@ -152,6 +153,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "max_steps": (20, 30),
     },
     "dispatch": {
+        "node_ids": (None, False),
         **TRAITORS,
         "case": ("ieee(case6ww)", "wood-wollenberg"),
         "network": ("ring(n=3)", "path(n=3)"),
@@ -167,6 +169,8 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "max_steps": (20, 30),
     },
     "settlement": {
+        "node_ids": (None, False),
+        "roles": (None, None),  # another level needs a table or a network in a file
         **TRAITORS,
         "conduct": ("misreport(factor=2)", "breach"),
         "valuation": ("smith", "uniform(buyers=11, sellers=11)"),
@@ -223,6 +227,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "max_steps": (20, 30),
     },
     "treaty": {
+        "node_ids": (None, False),
         **MESSAGES,
         "network": ("complete(n=4)", "harary(k=3, n=4)"),
         "f": (1, 0),

@@ -166,31 +166,17 @@ def test_a_resting_agent_is_told_to_settle(traitors):
     assert not advised.cautions
 
 
-@pytest.mark.parametrize(
-    ("name", "settings", "headline", "kind"),
-    [
-        ("market", {"traitors": 16}, "efficiency", "mild-conduct"),
-        ("negotiation", {"network": "ring(n=6)", "traitors": 4}, "realised_efficiency", "idle-setting"),
-        (
-            "negotiation",
-            {"network": "ring(n=6)", "traitors": 4, "domain": "trade"},
-            "realised_efficiency",
-            "mild-conduct",
-        ),
-    ],
-)
 @pytest.mark.filterwarnings("ignore:conduct=misreport has no effect")
-def test_both_advised_conducts_do_harm(name, settings, headline, kind):
-    result = sweep(name, settings)
+def test_both_advised_conducts_do_harm():
+    settings = {"network": "ring(n=6)", "traitors": 4, "conduct": "misreport"}
+    headline = "realised_efficiency"
+    result = sweep("negotiation", settings)
     (caution,) = result.cautions
-    assert caution.kind == kind
+    assert caution.kind == "idle-setting"
     idle = "Caution: the conduct “Misreport” has no effect in these runs."
-    mild = "Caution: the traitors misreport by only 10 %, so stronger attacks could do more harm."
-    assert list_paper_cautions(result, [headline]) == [idle if kind == "idle-setting" else mild]
-    chosen = list_paper_cautions(sweep(name, settings | {"conduct": "misreport"}), [headline])
-    assert chosen == ([idle] if kind == "idle-setting" else [])
+    assert list_paper_cautions(result, [headline]) == [idle]
     for advice in caution.split(", and for"):
-        advised = sweep(name, settings | read_advice(advice))
+        advised = sweep("negotiation", settings | read_advice(advice))
         assert advised.runs[headline].mean() < result.runs[headline].mean() - 0.2
 
 
@@ -235,7 +221,7 @@ def test_the_hub_is_worse_than_the_worst_of_some_draws():
 
 
 @pytest.mark.parametrize(
-    ("name", "factor"), [("market", "traitors"), ("servers", "max_events"), ("generals", "f")]
+    ("name", "factor"), [("market", "max_steps"), ("servers", "max_events"), ("generals", "f")]
 )
 def test_the_browser_has_the_cautions_of_the_sweep(name, factor):
     small = SmallSweep(Playback(models[name], Address(name, {}, seed=1)), {factor: "1,2"}, replicates=3)

@@ -451,11 +451,10 @@ def test_truthful_orders_reach_the_equilibrium_in_any_order(case):
 @law(call_auctions())
 def test_a_complete_network_changes_nothing(case):
     network = f"complete(n={case.run.row['nodes']})"
-    for institution in (*CALLS[1:], "uniform-price"):
+    for institution in (*CALLS, "uniform-price"):
         free = case.but(institution=institution)
         surplus = "" if case.has("ceiling", "floor") else "surplus"  # lots ration the orders at a limit
         assert_same(free.but(network=network).run, free.run, f"{THEORY} {surplus} revenue network_surplus")
-    assert case.but(network=network).warns("price_rule")
 
 
 @law(call_auctions())

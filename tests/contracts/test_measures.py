@@ -194,6 +194,7 @@ _OTHER: dict[str, Any] = {
     "information": "complete",
     "discounting": "deals",
     "draft": "selfish",
+    "node_ids": False,
 }
 """Another level of each setting."""
 
@@ -332,6 +333,7 @@ _OTHER_OF: dict[str, dict[str, Any]] = {
         "server_conduct": "silent",
         "server_placement": "first",
         "ranked": True,
+        "roles": "role",
         "patience": 60,
         "conduct": "breach",
     },

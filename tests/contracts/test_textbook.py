@@ -8,7 +8,7 @@ from typing import NamedTuple
 import accord
 import pandas as pd
 import pytest
-from accord.agents import SettingWarning
+from accord.agents import InputError, SettingWarning
 
 
 class Known(NamedTuple):
@@ -35,10 +35,10 @@ def average_gains_by_party(result):
 
 RESULTS = {
     "equal slopes share a tax (Marshall)": Known(
-        "market", {"tax": [0, 1]}, 20, {"price": pytest.approx([2, 2.5], abs=0.08)}, ("shouts",)
+        "market", {"tax": [0, 1]}, 20, {"price": pytest.approx([2, 2.5], abs=0.08)}
     ),
     "a tax has a deadweight loss (Harberger)": Known(
-        "market", {"tax": 0.75}, 20, {"efficiency": pytest.approx([0.933], abs=0.02)}, ("shouts",)
+        "market", {"tax": 0.75}, 20, {"efficiency": pytest.approx([0.933], abs=0.02)}
     ),
     "a ceiling misallocates (Glaeser and Luttmer)": Known(
         "market", {"ceiling": 1.5}, 20, {"efficiency": pytest.approx([0.8], abs=0.13)}
@@ -48,7 +48,6 @@ RESULTS = {
         {"valuation": "gode-sunder", "trader": ["zero-intelligence", "zero-intelligence(constrained=false)"]},
         20,
         {"efficiency": pytest.approx([0.999, 0.9], abs=0.01)},
-        ("shouts",),
     ),
     "thick markets are efficient (Rustichini et al.)": Known(
         "market",
@@ -58,7 +57,6 @@ RESULTS = {
         },
         10,
         {"efficiency": [pytest.approx(0.96, abs=0.03), pytest.approx(1, abs=0.01)]},
-        ("shouts",),
     ),
     "ZIP finds the equilibrium (Cliff)": Known(
         "market", {"trader": "zip"}, 10, {"price": pytest.approx([2], abs=0.1)}
@@ -67,24 +65,20 @@ RESULTS = {
         "market",
         {"trader": "zip", "valuation": scale_smith(1000)},
         10,
-        {"efficiency": pytest.approx([0.97], abs=0.02)},
+        {"efficiency": pytest.approx([0.99], abs=0.01)},
     ),
     "money is neutral with small amounts": Known(
         "market",
         {"trader": "zip", "valuation": scale_smith(0.01)},
         10,
-        {"efficiency": pytest.approx([0.97], abs=0.02)},
+        {"efficiency": pytest.approx([0.99], abs=0.01)},
         ("tick",),
     ),
     "auctions raise equal revenue (Vickrey)": Known(
         "market",
-        {
-            "valuation": "private-values",
-            "institution": ["first-price", "second-price"],
-            "trader": "equilibrium",
-        },
+        {"valuation": "private-values", "institution": ["first-price", "second-price"]},
         20,
-        {"revenue": pytest.approx([5 * 71.4, 5 * 71.4], rel=0.1)},
+        {"revenue": pytest.approx([71.4, 71.4], rel=0.1)},
     ),
     "the price is the second value (Vickrey)": Known(
         "market",
@@ -97,12 +91,13 @@ RESULTS = {
         50,
         {"price": pytest.approx([33.3, 66.7, 90.5], abs=3)},
     ),
-    # In five periods with six signals within 12 of the value, naive winners lose 60 * 5/7, and others gain 60 * 2/7.
+    # With six signals within 12 of the value, naive winners lose 12 * 5/7, and others gain 12 * 2/7.
     "naive winners are cursed (Kagel and Levin)": Known(
         "market",
         {"valuation": "common-values", "institution": "first-price", "trader": ["truthful", "equilibrium"]},
         20,
-        {"buyer_surplus": pytest.approx([-42.9, 17.1], abs=10)},
+        {"buyer_surplus": pytest.approx([-8.57, 3.43], abs=2)},
+        ("periods",),
     ),
     "the proposer of an ultimatum takes all": Known(
         "negotiation", {"domain": "pie", "deadline": 1}, 1, {"issue_share": [1]}
@@ -121,12 +116,7 @@ RESULTS = {
     ),
     "private values prevent some deals (Chatterjee and Samuelson)": Known(
         "negotiation",
-        {
-            "domain": "trade",
-            "procedure": "sealed-offers",
-            "tactic": "chatterjee-samuelson",
-            "rivals": "chatterjee-samuelson",
-        },
+        {"domain": "trade", "procedure": "sealed-offers"},
         400,
         {"deal_share": pytest.approx([9 / 32], abs=0.05), "total_gain": pytest.approx([900 / 64], abs=2.5)},
     ),
@@ -149,7 +139,7 @@ RESULTS = {
         {"domain": "pie(steps=1100)", "tactic": "micro", "rivals": "micro"},
         1,
         {"issue_share": [0.5]},
-        ("deadline", "max_steps"),
+        ("deadline",),
     ),
     "the proposer has an advantage (Baron and Ferejohn)": Known(
         "legislature",
@@ -182,9 +172,12 @@ def read_advice(cautions):
 )
 @pytest.mark.parametrize("known", RESULTS.values(), ids=RESULTS)
 def test_the_result_is_right_or_becomes_right_by_the_printed_advice(known):
-    with warnings.catch_warnings(action="ignore", category=SettingWarning):
-        result = accord.sweep(known.model, known.design, replicates=known.replicates, seed=1)
-    advice = read_advice(result.cautions)
+    try:
+        with warnings.catch_warnings(action="ignore", category=SettingWarning):
+            result = accord.sweep(known.model, known.design, replicates=known.replicates, seed=1)
+        advice = read_advice(result.cautions)
+    except InputError as question:
+        advice = read_advice([str(question).partition(" (at the point")[0]])
     assert set(advice) == set(known.advised)
     if advice:
         result = accord.sweep(known.model, known.design | advice, replicates=known.replicates, seed=1)

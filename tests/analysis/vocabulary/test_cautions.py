@@ -18,11 +18,6 @@ SWEEPS = [
     ("market", {"conduct": "breach"}, ["no run has traitors, so their conduct has no effect"]),
     (
         "market",
-        {"traitors": 2},
-        ["the traitors misreport by only 10 %, so stronger attacks could do more harm"],
-    ),
-    (
-        "market",
         {"institution": "call-auction", "shouts": [5, 10]},
         ["the limit on bids and asks has no effect outside the continuous double auction"],
     ),
@@ -75,7 +70,11 @@ SWEEPS = [
         {"valuation": "private-values(buyers=5)", "network": "path(n=6)", "trader": "truthful"},
         ["buyers and sellers are placed on the network at random, so chance decides who can trade"],
     ),
-    ("negotiation", {"traitors": 1}, ["the conduct “Misreport” has no effect in these runs"]),
+    (
+        "negotiation",
+        {"traitors": 1, "conduct": "misreport"},
+        ["the conduct “Misreport” has no effect in these runs"],
+    ),
     (
         "negotiation",
         {"domain": "trade(value=500)"},
@@ -321,7 +320,7 @@ def test_the_console_keeps_its_short_names():
         ),
         (
             "negotiation",
-            {"traitors": 1},
+            {"traitors": 1, "conduct": "misreport"},
             "the conduct “Misreport” has no effect in some or all of these runs",
         ),
         (

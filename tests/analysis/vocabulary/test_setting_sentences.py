@@ -29,7 +29,7 @@ def state(model, factors):
         (
             "market",
             {"periods": 1, "traitors": 1, "placement": "seller"},
-            "The traitor is a seller and misreports",
+            "The traitor is a seller and bluffs",
         ),
         (
             "market",
