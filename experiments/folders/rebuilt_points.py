@@ -48,11 +48,14 @@ class RebuiltPoints:
             return []
         return [name for name, label in expected.items() if not _has_level(scenario, name, label)]
 
-    def has_default(self, point: int, settings: Mapping[str, Any], name: str) -> bool:
-        """Return whether one of the further settings of a point is also its default."""
+    def is_needless(self, point: int, settings: Mapping[str, Any], name: str) -> bool:
+        """Return whether one of the further settings of a point is its default, or the conduct of no traitor."""
         others = {other: value for other, value in settings.items() if other != name}
         scenario = self._build_scenario(point, others)
-        return scenario is not None and _has_level(scenario, name, settings[name])
+        if scenario is None:
+            return False
+        is_idle = name == "conduct" and not scenario.traitors_by_kind()
+        return is_idle or _has_level(scenario, name, settings[name])
 
     def _build_scenario(self, point: int, settings: Mapping[str, Any]) -> Scenario | None:
         """Return None if the scenario is refused, or needs code or files that are missing."""

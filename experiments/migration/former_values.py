@@ -91,14 +91,14 @@ class FormerValues:
                     del former[name][point]
 
     def _drop_needless_values(self, former: _ByPoint) -> None:
-        """Drop the values that all points get anyway, as they do if a default has changed only for other settings."""
+        """Drop the values that no point needs, for example because a default has changed only for other settings."""
         points = RebuiltPoints(self._manifest, self._model)
         if len(points.sample) < len(self._design):
             return
         for name, values in [*former.items()]:
             if name not in self._owner.model_fields:  # a parameter of a part
                 continue
-            if all(points.has_default(point, _select_point(former, point), name) for point in values):
+            if all(points.is_needless(point, _select_point(former, point), name) for point in values):
                 del former[name]
 
     def _read_values(self, name: str) -> dict[int, Any]:

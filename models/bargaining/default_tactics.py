@@ -31,8 +31,12 @@ def derive_default_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic 
     fields = [
         name for name in ("tactic", "rivals") if type(scenario).model_fields[name].default == USUAL_TACTIC
     ]
-    bids_price = type(scenario.procedure) is SealedOffers and Seating(scenario).whole.is_about_price
-    return dict.fromkeys(fields, ChatterjeeSamuelson() if bids_price else None)
+    if type(scenario.procedure) is SealedOffers and Seating(scenario).whole.is_about_price:
+        return dict.fromkeys(fields, ChatterjeeSamuelson())
+    defaults: dict[str, Tactic | None] = dict.fromkeys(fields)
+    if "rivals" in defaults and "tactic" in scenario.model_fields_set:
+        defaults["rivals"] = scenario.tactic
+    return defaults
 
 
 def check_tactic_is_chosen(scenario: "NegotiationScenario", seating: Seating) -> None:
@@ -43,9 +47,8 @@ def check_tactic_is_chosen(scenario: "NegotiationScenario", seating: Seating) ->
     procedure, domain = scenario.procedure, scenario.domain
     if isinstance(procedure, MonotonicConcession):
         raise InputError(
-            f"procedure={procedure} needs a tactic for each party, because it ends after a round without a "
-            f"concession, and {USUAL_TACTIC} concedes late; use tactic=zeuthen, rivals=zeuthen and "
-            "information=complete, or, with private information, give micro to both"
+            f"procedure={procedure} needs a tactic, because it ends after a round without a concession, and "
+            f"{USUAL_TACTIC} concedes late; use tactic=micro, or tactic=zeuthen with complete information"
         )
     if len(seating.whole.space.shape) > 1:
         raise InputError(
@@ -53,8 +56,8 @@ def check_tactic_is_chosen(scenario: "NegotiationScenario", seating: Seating) ->
             "domain=trade, which brings the tactic chatterjee-samuelson, or procedure=alternating-offers"
         )
     raise InputError(
-        f"procedure={procedure} needs a tactic, because the issue of domain={domain} is not a price; give tactic and "
-        f"rivals a first offer that concedes, such as '{USUAL_TACTIC}(k=0.5)'"
+        f"procedure={procedure} needs a tactic, because the issue of domain={domain} is not a price; give tactic a "
+        f"first offer that concedes, such as '{USUAL_TACTIC}(k=0.5)'"
     )
 
 

@@ -157,11 +157,11 @@ def test_a_refused_sender_is_a_test_only_if_an_honest_one_would_succeed(network,
     assert verdict["agreement"].vacuous == verdict["termination"].vacuous == (not is_tested)
 
 
-def test_the_warning_of_a_long_run_knows_the_limit_of_a_relay():
-    scenario = models["registers"].Scenario(network="path(n=4)", commands=2, pause=1500)
-    assert scenario.cautions() == []
-    assert "max_steps=1000 allows" in scenario.but(network="complete(n=4)").cautions()[0]
-    assert "max_steps=3000 allows" in scenario.but(pause=4000).cautions()[0]
+@pytest.mark.parametrize("network", ["path(n=4)", "complete(n=4)"])
+def test_the_default_limit_covers_long_pauses_with_and_without_a_relay(network):
+    model = models["registers"](network=network, commands=2, pause=4000, rng=1).run()
+    assert model.scenario.cautions() == []
+    assert model.verdict.termination == "held"
 
 
 LAW_SETTINGS = {
@@ -179,6 +179,8 @@ LAW_SETTINGS = {
 LOWER_IS_BETTER = {"final_error", "distance", "excess_cost", "any_unsafe"}
 # Traitors hardly change the inequality of an exchange, and a disk needs only one honest server.
 UNHARMED_BY_TRAITORS = {"exchange", "disks"}
+# The default bluffs shift gains, but prevent few deals.
+HARMFUL_CONDUCTS = {"market": {"conduct": "breach"}, "negotiation": {"conduct": "breach"}}
 
 
 def sweep_faults(name, **faults):
@@ -199,14 +201,13 @@ def is_worse(faulty, healthy):
 @pytest.mark.parametrize(
     "name", [name for name in models if "traitors" in models[name].Scenario.model_fields]
 )
-@pytest.mark.filterwarnings("ignore:conduct=misreport has no effect")
 def test_heavy_faults_worsen_the_first_headline(name):
     healthy = sweep_faults(name, traitors=0)
     if "channel" in models[name].Scenario.model_fields:
         assert is_worse(sweep_faults(name, channel="loss(p=1)"), healthy)
 
     share = 1 / 2 if name == "treaty" else 2 / 3  # two of its four parties must be honest
-    faulty = sweep_faults(name, traitor_share=share)
+    faulty = sweep_faults(name, traitor_share=share, **HARMFUL_CONDUCTS.get(name, {}))
     if not is_worse(faulty, healthy) and name not in UNHARMED_BY_TRAITORS:
         conduct = re.findall('conduct="(.*?)"', " ".join(faulty.cautions))[0]
         assert is_worse(sweep_faults(name, traitor_share=share, conduct=conduct), healthy)

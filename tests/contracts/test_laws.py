@@ -43,7 +43,6 @@ CONDUCTS += ["equivocating", "random", "stubborn"]
 AUCTIONS = ["first-price", "second-price", "english", "dutch", "all-pay", "uniform-price"]
 CALLS = [
     "call-auction(k=0.2)",
-    "call-auction(k=0.2, price_rule=competitive)",
     "call-auction(k=0.7, price_rule=pairs)",
 ]
 REFUSING = [*CALLS, "continuous-double-auction", "continuous-double-auction(clear=false)", "posted-prices"]

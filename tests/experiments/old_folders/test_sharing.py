@@ -16,6 +16,7 @@ def read_files(folder):
     return {file: file.read_bytes() for file in Path(folder).rglob("*") if file.is_file()}
 
 
+@pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 @pytest.mark.parametrize("commit", COMMITS)
 def test_a_complete_folder_is_resumed_and_compared_but_not_returned_by_a_sweep(commit):
     unpack_archive("commits")
@@ -27,7 +28,8 @@ def test_a_complete_folder_is_resumed_and_compared_but_not_returned_by_a_sweep(c
     assert read_files(folder) == before
 
     is_wrong = commit == "4da5140"  # in its ZIP traders
-    assert compare(folder, sweep("market", ZIP, shouts=200, replicates=2, record=())).empty != is_wrong
+    today = sweep("market", ZIP, shouts=200, conduct="misreport", replicates=2, record=())
+    assert compare(folder, today).empty != is_wrong
 
 
 @pytest.mark.parametrize("commit", COMMITS)
@@ -68,7 +70,7 @@ def test_an_old_attack_is_refused_and_bundled_with_one_caution(caplog):
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_a_level_without_a_later_parameter_equals_only_its_default():
     unpack_archive("714d4108")
-    factors = {"institution": "dutch", "shouts": 5, "periods": 1}
+    factors = {"institution": "dutch", "shouts": 5, "periods": 1, "conduct": "misreport"}
     reserved = {**factors, "institution": "dutch(reserve=2)"}
     assert compare("idle-shouts", sweep("market", factors, replicates=3, record=())).empty
     assert "institution" in set(

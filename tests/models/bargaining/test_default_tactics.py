@@ -33,10 +33,15 @@ def test_other_games_ask_for_a_tactic(procedure, domain, advice):
         Negotiation(domain=domain, procedure=procedure)
 
 
-def test_monotonic_concession_also_asks_for_the_rivals_tactic():
+def test_in_monotonic_concession_the_rivals_follow_the_tactic():
     settings = {"domain": TRADE, "procedure": "monotonic-concession"}
-    with pytest.raises(accord.InputError, match="a tactic for each party"):
-        Negotiation(**settings, tactic="micro")
+    assert Negotiation(**settings, tactic="micro", rng=1).run().gains().sum() == 50
+    assert (
+        str(Negotiation.Scenario(**settings, tactic="micro", rivals="fair", information="complete").rivals)
+        == "fair"
+    )
+    with pytest.raises(accord.InputError, match="needs a tactic"):
+        Negotiation(**settings, rivals="micro")
     Negotiation(**settings, tactic="time-dependent")
     Negotiation(**settings, tactics={0: "micro", 1: "micro"})
 

@@ -261,7 +261,8 @@ def test_an_attribute_gives_the_roles() -> None:
     assert sorted(model.seats[:11]) == list(range(11, 22))  # the buyers come first
     nx.set_node_attributes(graph, {0: "buyer"}, "side")
     with pytest.raises(InputError, match="the market has 11 buyers and 11 sellers"):
-        Market(network=graph, roles="side")
+        Market(network=graph, roles="side", valuation="smith")
+    assert str(Market.Scenario(network=graph, roles="side").valuation) == "smith(buyers=12, sellers=10)"
 
 
 def test_two_prices_are_enough_whatever_rounding_says() -> None:
