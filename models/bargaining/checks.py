@@ -73,7 +73,7 @@ def _check_knowledge(scenario: "NegotiationScenario", seating: Seating, name: st
     """Check that a tactic knows the preferences that it needs, and that the game is the one that it solves."""
     if tactic.needs_rivals and scenario.information != "complete":
         fix = "information='complete'"
-        if name == "tactic" and "rivals" not in scenario.model_fields_set:
+        if name == "tactic" and "rivals" not in scenario.model_fields_set and scenario.rivals != tactic:
             fix += f" (and rivals={tactic} if both parties should play it)"
         raise InputError(
             f"{name}={tactic} needs the other party's preferences; use {fix}, or a tactic that does not need them"

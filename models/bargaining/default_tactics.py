@@ -48,7 +48,7 @@ def check_tactic_is_chosen(scenario: "NegotiationScenario", seating: Seating) ->
     if isinstance(procedure, MonotonicConcession):
         raise InputError(
             f"procedure={procedure} needs a tactic, because it ends after a round without a concession, and "
-            f"{USUAL_TACTIC} concedes late; use tactic=micro, or tactic=zeuthen with complete information"
+            f"{USUAL_TACTIC} concedes late; use tactic=zeuthen and information=complete"
         )
     if len(seating.whole.space.shape) > 1:
         raise InputError(

@@ -7,8 +7,8 @@ calls this an egocentric concession). If a new offer is not a concession, the pa
 that offer is now worth less to the party than no deal. The negotiation fails after a round in which no party concedes.
 **Guarantee.** The negotiation ends after at most as many rounds as there are outcomes. A deal gives each party at least
 the utility of its own last offer.
-**Tactics.** There is no default, because a tactic that concedes late gets stuck. Choose `micro`, or `zeuthen`, which
-needs complete information. Unless you set `rivals`, both parties play your `tactic`.
+**Tactics.** There is no default, because a tactic that concedes late gets stuck. Choose `zeuthen`, which needs complete
+information; `micro` needs none, but can miss deals. Unless you set `rivals`, both parties play your `tactic`.
 **Cost.** Two offers in each round.
 **Names.** Monotonic concession protocol (MCP).
 

@@ -183,7 +183,7 @@ def needed(scene: str, path: str, text: str) -> dict[str, str]:
             "defaulting-hub",
             "procedure",
             "monotonic-concession",
-            {"tactic": "micro"},
+            {"tactic": "zeuthen", "information": "complete"},
         ),
         ("defaulting-hub", "procedure", "sealed-offers", {}),
         ("crashed-coordinator", "protocol", "ben-or-byzantine", {}),
