@@ -66,7 +66,7 @@ class Buyer(Dealer):
     ...         return 0.7 * turn.value
     >>> market = accord.models.Market(trader=Thrifty, sellers="truthful", rng=1).run()
     >>> round(market.outcome()["efficiency"], 2)
-    0.89
+    0.96
     """
 
 
@@ -107,5 +107,5 @@ class Seller(Dealer):
     ...         return 1.5 * turn.value
     >>> market = accord.models.Market(trader="truthful", sellers=Greedy, rng=1).run()
     >>> round(market.outcome()["efficiency"], 2)
-    0.9
+    0.94
     """

@@ -193,7 +193,8 @@ def test_designs_and_nested_factors(study: str, called: Called, tmp_path: Path) 
 def test_a_setting_without_effect_gets_a_line(
     called: Callable[..., int], capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
-    assert called("sweep", "negotiation", "traitors=0,1", "deadline=5", "--out", str(tmp_path)) == 0
+    settings = ("traitors=0,1", "conduct=misreport", "deadline=5")
+    assert called("sweep", "negotiation", *settings, "--out", str(tmp_path)) == 0
     [line] = capsys.readouterr().err.splitlines()
     assert line.startswith("warning  conduct=misreport has no effect")
 

@@ -17,7 +17,7 @@ from accord.experiments.designs.planning import build_plan
 from accord.experiments.folders.stored_cautions import read_plan_cautions
 from accord.models import Negotiation
 
-LIAR = {"traitors": [0, 1], "deadline": 5}
+LIAR = {"traitors": [0, 1], "deadline": 5, "conduct": "misreport"}
 
 
 def warned(model: str, factors: dict[str, Any], **options: Any) -> list[str]:
@@ -44,7 +44,7 @@ def test_more_traitors_are_advised_only_if_a_node_is_marked(mark: int, advice: s
     assert advice in sentence
 
 
-def test_the_default_liar_of_a_negotiation_gets_one_warning() -> None:
+def test_an_idle_liar_of_a_negotiation_gets_one_warning() -> None:
     assert warned("negotiation", LIAR, replicates=3) == [
         "conduct=misreport has no effect, because it multiplies the traitor's reservation value, which is 0 in this "
         'domain; for broken deals, use conduct="breach", and for lies, domain="trade" with conduct="bluff(share=0.6)"'
@@ -140,10 +140,10 @@ def test_a_filter_can_stop_the_sweep_before_it_writes_anything(tmp_path: Path) -
 
 def test_a_model_warns_once_at_the_line_of_its_user() -> None:
     with pytest.warns(NoEffectWarning) as said:
-        Negotiation(traitors=1, deadline=5, placement="worst(draws=3)", rng=1).run()
+        Negotiation(traitors=1, conduct="misreport", deadline=5, placement="worst(draws=3)", rng=1).run()
     assert [each.filename for each in said] == [__file__]
     with pytest.warns(NoEffectWarning):
-        Negotiation(Negotiation.Scenario(traitors=1), rng=1)
+        Negotiation(Negotiation.Scenario(traitors=1, conduct="misreport"), rng=1)
 
 
 @pytest.mark.heavy

@@ -58,7 +58,7 @@ def test_a_party_that_tells_the_truth_gains_nothing_from_it(tmp_path) -> None:
 
 def test_a_control_needs_no_other_level_of_its_factor() -> None:
     runs = sweep("market", {"traitors": 1}, control=CONTROL).runs
-    assert runs[["conduct", "control"]].to_numpy().tolist() == [["misreport", 1], ["honest", 1]]
+    assert runs[["conduct", "control"]].to_numpy().tolist() == [["bluff", 1], ["honest", 1]]
 
 
 def test_missing_control_runs() -> None:

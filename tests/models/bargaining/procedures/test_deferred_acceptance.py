@@ -81,7 +81,7 @@ def test_the_temptation_is_positive_only_for_a_receiver() -> None:
     factors = {"parties": PEOPLE, "roles": {"O": "seller", "*": "buyer"}, "procedure": "deferred-acceptance"}
     limit = "attribute(name=limit)"
     factors |= {"domain": f"trade(low=800, high=1200, steps=40, value={limit}, cost={limit})", "capacity": 1}
-    factors |= {"conduct": "bluff(share=0.9)", "traitors": [*range(6)]}
+    factors |= {"conduct": "bluff(share=0.9)", "traitors": [*range(6)], "placement": "random"}
     table = incentives.of(sweep("negotiation", factors, replicates=5, seed=1, record=["parties"]))
     assert table["others"][:5].tolist() == [*range(5)]
     assert table["temptation_of_buyer"].max() <= 0 < table["temptation_of_seller"].max()
