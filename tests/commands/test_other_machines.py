@@ -18,6 +18,7 @@ import pytest
 from accord import sweep
 from accord.agents.language.scripted import scripted_server
 from accord.analysis.reports.explaining import Text
+from accord.core.own_files import OwnFiles
 from accord.core.user_classes import OWN
 from accord.experiments import Result, bundle, compare, merge, read_run, resume, verify, write_run
 from accord.experiments.folders.manifest import manifest_text
@@ -241,10 +242,9 @@ def test_names_in_a_bundle_are_legal_on_windows(caplog: pytest.LogCaptureFixture
     for name in names:
         Path(name).write_bytes(LINKS)
     sweep("averaging", {**SETTINGS, "network": [{"name": "file", "path": each} for each in names]}, out="a:b")
-    Path("a:b/figures").mkdir()
-    for name in (r"..\..\paper.png", "Gini.png", "gini.png", "aux.png"):
-        Path("a:b/figures", name).write_bytes(b"")
-    Path("a:b/report.md").write_text("![](figures/aux.png)")
+    figures = {f"figures/{name}": b"" for name in (r"..\..\paper.png", "Gini.png", "gini.png", "aux.png")}
+    report = {"report.md": b"![](figures/aux.png)"}
+    OwnFiles(Path("a:b"), Path("a:b").resolve()).write_files(figures | report)
     with ZipFile(bundle("a:b")) as archive:
         archive.extractall("unpacked")
         packed = [name.lower() for name in archive.namelist()]

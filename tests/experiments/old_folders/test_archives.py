@@ -26,7 +26,7 @@ def list_values(column):
 
 
 def drop_former_defaults(cell):
-    """Return a label without the defaults of earlier releases in `trade`, `chatterjee-samuelson` and tables of values."""
+    """Return a label without the former defaults of `trade`, `chatterjee-samuelson` and tables of values."""
     if not isinstance(cell, str):
         return cell
     if cell.startswith(("file(", "frame(")):
