@@ -95,7 +95,8 @@ def test_the_six_compared_models_have_at_most_eight_lines_of_notes(check_outputs
     check_outputs("docs/models-compared.md")
     assert len(summaries) == 6
     for summary in summaries:
-        notes = str(summary).splitlines()[1 + len(summary) :]
+        last_block = str(summary).split("\n\n")[-1]  # a wide table continues in a second block
+        notes = last_block.splitlines()[1 + len(summary) :]
         assert len(notes) <= 8, str(summary)
 
 

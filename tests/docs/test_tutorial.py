@@ -68,7 +68,6 @@ def test_the_notebook_has_the_code_of_the_page_without_its_outputs():
     assert notebook == build_notebook(PAGE), "run make generate"
 
     cells = ["".join(cell["source"]) for cell in json.loads(notebook)["cells"] if cell["cell_type"] == "code"]
-    first, *others = [example["code"].strip() for example in EXAMPLE.finditer(TEXT)]
-    assert cells == [f"{first}\nfigure", *others]
+    assert cells == [example["code"].strip() for example in EXAMPLE.finditer(TEXT)]
     assert "```text" not in notebook
     assert "figures/" not in notebook
