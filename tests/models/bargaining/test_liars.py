@@ -217,7 +217,12 @@ def test_the_gain_of_a_misreport_comes_from_the_true_value() -> None:
 @pytest.mark.parametrize(
     ("domain", "node", "conduct", "limit"),
     [
-        ("trade(value=80, cost=70, low=0, high=100)", 1, "misreport(factor=2)", 100),  # the highest credible cost
+        (
+            "trade(value=80, cost=70, low=0, high=100)",
+            1,
+            "misreport(factor=2)",
+            100,
+        ),  # the highest credible cost
         (
             "trade(value=150, cost=70, low=0, high=100)",
             0,
