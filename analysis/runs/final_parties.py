@@ -29,9 +29,8 @@ def _list_extinct_runs(result: Result, last: pd.DataFrame) -> list[int]:
     no final means of the values that these agents reported.
     """
     runs = result.runs.set_index("run")
-    columns = {
-        name: column for name, column in find_reporters(result).items() if name in runs and column in last
-    }
+    of_runs = {name: column for name, column in find_reporters(result).items() if name in runs}
+    columns = {name: column for name, column in of_runs.items() if column in last}
     if not columns or not has_means(result.manifest):
         return []
 

@@ -38,7 +38,8 @@ def list_factors_that_move_traitors(runs: pd.DataFrame) -> list[str]:
 def _do_traitors_differ_between(runs: pd.DataFrame, factors: list[str]) -> bool:
     """Return whether two runs that differ only in these factors have different traitors."""
     settings = list_settings(find_model_class(runs), runs.columns) or _list_leading_columns(runs)
-    shared = [name for name in (*settings, *_REPLICATE) if name in runs.columns and name not in factors]
+    present = [name for name in (*settings, *_REPLICATE) if name in runs.columns]
+    shared = [name for name in present if name not in factors]
     return bool(runs["traitor_nodes"].groupby(number_groups(runs, shared)).nunique().max() > 1)
 
 

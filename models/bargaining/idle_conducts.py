@@ -77,9 +77,9 @@ def _list_traitor_profiles(scenario: NegotiationScenario) -> list[Profile]:
     seats, network = seating.seats, seating.network
     lying = set(scenario.placement.fixed(network, scenario.traitors) or range(network.n))
     bargains = [seating.whole] * len(seats) if seating.roles is None else seating.bargains
-    return [
-        profile
-        for nodes, bargain in zip(seats, bargains, strict=True)
-        for node, profile in zip(nodes, bargain.profiles, strict=True)
-        if node in lying
-    ] or profiles
+    of_traitors: list[Profile] = []
+    for nodes, bargain in zip(seats, bargains, strict=True):
+        of_traitors += [
+            profile for node, profile in zip(nodes, bargain.profiles, strict=True) if node in lying
+        ]
+    return of_traitors or profiles

@@ -21,26 +21,32 @@ def list_tactic_calls(scenario: NegotiationScenario) -> Calls:
     """Return the methods that one of accord's procedures can call, if it uses tactics."""
     seated = _list_seated_tactics(scenario)
     votes = isinstance(scenario.procedure, SingleText)
-    can_plan = _has_plain_rounds(scenario) and not any(
-        is_overruled or not tactic.keeps_to_plan or tactic.follows_session or type(tactic).plan is Tactic.plan
-        for tactic, is_overruled in seated
-    )
+    are_plannable = (not is_overruled and _has_plan(tactic) for tactic, is_overruled in seated)
+    can_plan = _has_plain_rounds(scenario) and all(are_plannable)
 
     called: Calls = []
     for tactic, is_overruled in seated:
         is_asked = not is_overruled or tactic.speaks or tactic.only_responds
+        answers = is_asked and not votes
+        has_words = tactic.speaks or is_overruled
+        bids = is_overruled or not votes
         hooks = {
             "approves": votes,
-            "bid": is_overruled or not votes,
-            "respond": is_asked and not votes,
-            "answer": is_asked and not votes,
-            "say": is_asked and not votes and (tactic.speaks or is_overruled),
+            "bid": bids,
+            "respond": answers,
+            "answer": answers,
+            "say": answers and has_words,
             "least": isinstance(scenario.procedure, AlternatingOffers),
             "overruled": is_overruled,
             "plan": can_plan,
         }
         called += list_hook_calls(tactic, "begin_session", "end_session", *filter(hooks.get, hooks))
     return called
+
+
+def _has_plan(tactic: Tactic) -> bool:
+    """Return whether a tactic fixes all its bids before a session."""
+    return tactic.keeps_to_plan and not tactic.follows_session and type(tactic).plan is not Tactic.plan
 
 
 def _list_seated_tactics(scenario: NegotiationScenario) -> list[tuple[Tactic, bool]]:

@@ -64,7 +64,8 @@ def _check_strategies(scenario: MarketScenario) -> None:
     if len(scenario.mix.shares) > 1 and not scenario.mix.rest:
         buyers, sellers = scenario.does_mix_apply_to_each_side(scenario.valuation.build_example())
         replaced = {"sellers": sellers, "trader": buyers and (sellers or scenario.sellers is not None)}
-        idle = [name for name in replaced if replaced[name] and name in list_changed_parameters(scenario)]
+        changed = [name for name in replaced if name in list_changed_parameters(scenario)]
+        idle = [name for name in changed if replaced[name]]
         if idle:
             name = idle[0]
             raise InputError(

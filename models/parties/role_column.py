@@ -36,11 +36,11 @@ class RoleColumn(NamedTuple):
         ['broker', None]
         """
         known = set(map(normalise_role, roles))
-        return [
-            entry
-            for entry in self.entries
-            if not isinstance(entry, str) or normalise_role(entry) not in known
-        ]
+
+        def is_role(entry: object) -> bool:
+            return isinstance(entry, str) and normalise_role(entry) in known
+
+        return [entry for entry in self.entries if not is_role(entry)]
 
 
 class RoleScenario(PartyScenario):
