@@ -2,7 +2,6 @@
 
 import os
 from collections.abc import Callable, Iterable, Mapping, Sized
-from dataclasses import replace
 from functools import wraps
 from numbers import Integral
 from pathlib import Path
@@ -15,10 +14,7 @@ from ..core.notebook_errors import shorten_tracebacks
 from ..models.mesa_model import MesaModel
 from ..models.records import Detail
 from .designs.design import Design
-from .designs.plan import Plan
-from .designs.plan_context import Origin
 from .designs.planning import build_plan
-from .designs.precision import Precision
 from .executors.dry import end_if_dry_run
 from .executors.packet import RunStatus
 from .executors.running import check_options, run_plan
@@ -27,13 +23,11 @@ from .folders.manifest import read_manifest_and_layout, recover_folder
 from .folders.manifest_keys import Manifest
 from .folders.revisions import OtherRevisionError, has_other_revision, refuse_other_revision
 from .folders.shards import read_run_numbers_and_statuses
-from .folders.stored_cautions import read_plan_cautions
 from .maintenance.answers import find_lost_answers
 from .maintenance.verifying import faults
 from .result import Result
-from .sharing.stored_design import restore_model_and_design
+from .sharing.stored_design import restore_plan
 from .user_code.class_loading import CodeFiles, register_code
-from .user_code.given_classes import describe_unlisted_code
 from .user_code.loading import load_model
 
 if TYPE_CHECKING:
@@ -287,25 +281,9 @@ def resume(
         end_if_dry_run(lambda: "Missing runs: 0.")
         return Result.open(folder, cast("type | str | None", model), code=code)
 
-    recorded = manifest["plan"]
     register_code(Path(folder), code)
-    model_class, design = restore_model_and_design(Path(folder), manifest, layout, model)
-    try:
-        plan = Plan.of(model_class, design, layout.replicates, layout.seed, recorded["record"])
-    except InputError as error:
-        if advice := describe_unlisted_code(manifest):
-            raise InputError(f"{error}; {advice}") from None
-        raise
-    # A stored level omits a typed size that equals the default. Sweeps with a wording were checked when they began.
-    if "wording" in manifest:
-        plan.points.cautions.accept_default_sizes()
-    if "cautions" in manifest:
-        plan.points.cautions.accept_defaults_of_parts(read_plan_cautions(manifest))
-
-    until = Precision(**manifest["until"]) if "until" in manifest else None
-    origin = Origin(is_restored=True)
     return run_plan(
-        replace(plan, part=layout.part, until=until, listed_seeds=layout.listed_seeds, origin=origin),
+        restore_plan(Path(folder), manifest, layout, model),
         workers=workers,
         cluster=cluster,
         out=folder,

@@ -121,6 +121,8 @@ class Scenario(Parameters):
     """The conducts for which ``conduct="byzantine"`` stands in a sweep; empty if the model refuses this word."""
     standard_placements: ClassVar[tuple[str, ...]] = ("random", "cut", "around")
     """The placements for which ``placement="weak-spots"`` stands in a sweep."""
+    standard_inputs: ClassVar[tuple[str, ...]] = ()
+    """The levels of `initial` that `Result.tolerance` can try; empty if the inputs are no choice of an adversary."""
     tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion()
     """How `Result.tolerance` judges a run, if the model has standard attacks."""
     of_traitors: ClassVar[tuple[str, ...]] = (
@@ -153,13 +155,19 @@ class Scenario(Parameters):
 
     @classmethod
     def _get_standard_levels(cls, factor: str) -> tuple[str, ...]:
-        """Return the levels for which the shorthand of a factor stands; none if the model lacks this shorthand."""
+        """Return the standard attacks, placements or inputs; none if the model lacks them."""
         if factor == "conduct":
             return cls.standard_attacks
+        if factor == "initial":
+            return cls.standard_inputs
         # a user's Mesa model can have a parameter `placement` with another meaning
         field = cls.model_fields.get(factor)
         is_placement = factor == "placement" and field is not None and list_entry_names(field)
         return cls.standard_placements if is_placement else ()
+
+    def _list_levels_to_try(self, factor: str) -> tuple[str, ...]:
+        """Return those standard levels of a factor that can give different runs with the other settings."""
+        return self._get_standard_levels(factor)
 
     if not TYPE_CHECKING:
 

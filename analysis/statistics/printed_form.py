@@ -18,13 +18,15 @@ class PrintedForm(NamedTuple):
     notes: list[str]
     assumptions: str = ""
     cautions: Sequence[str] = ()
+    heading: str = ""
 
     def format_rows(self) -> list[str]:
-        """Return the heading and the rows."""
+        """Return the names of the columns, and the rows."""
         return align_columns((str(name), texts.tolist()) for name, texts in self.cells.items())
 
     def format_html(self) -> str:
         """Return the table and its paragraphs for a notebook."""
         notes = [f"<p>{escape(text)}</p>" for text in (*self.notes, self.assumptions) if text]
         cautions = [f"<p><b>{escape(text)}</b></p>" for text in self.cautions]
-        return "".join([self.cells.to_html(index=False, border=0), *notes, *cautions])
+        heading = f"<p><b>{escape(self.heading)}</b></p>" if self.heading else ""
+        return "".join([heading, self.cells.to_html(index=False, border=0), *notes, *cautions])

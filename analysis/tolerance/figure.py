@@ -35,6 +35,7 @@ _EXPLANATIONS = {
 def draw_tolerance(
     numbers: pd.DataFrame,
     words: Words,
+    heading: str,
     method: str,
     cautions: Sequence[str],
     *,
@@ -64,12 +65,14 @@ def draw_tolerance(
             drawn: Any = _build_grid(numbers, panels, 1 if bars is None else len(bars.levels), width)
             for panel, rows in drawn.parts(numbers):
                 key |= _draw_bars(panel, numbers[rows], bars, most)
-            drawn.finish(_TITLE, y_label, "", key, "")
+            drawn.finish(_TITLE, y_label, heading, key, "")
             add_cautions(drawn.figure, cautions)
         else:
             drawn, formulas = ax, formulas_in(ax)
             key = _draw_bars(ax, numbers, bars, most)
             ax.set(xlabel=_TITLE, ylabel=y_label)
+            if heading:
+                ax.set_title(heading, fontsize=font_size(SMALL))
             if key:
                 ax.legend(key.values(), key.keys())
             keep_as_text(ax, but=formulas)

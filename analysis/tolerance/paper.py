@@ -25,7 +25,7 @@ from ..vocabulary.settings import describe_fixed_settings, describe_named_levels
 from .criteria import list_criterion_cautions
 from .failures import LIMIT
 from .glossary import define_attacks_and_placements
-from .notes import Trials, compare_with_proofs, list_warnings, remove_fix, summarise_trials
+from .notes import Trials, compare_with_proofs, list_warnings, remove_fix, summarise_trials, write_heading
 from .words import Words, name_factors_and_levels
 
 __all__ = ["FACTOR_OF_COLUMN", "PaperNote", "write_paper_note"]
@@ -49,6 +49,7 @@ class PaperNote(NamedTuple):
     ranked: Sequence[tuple[Rank, str]] = ()  # for the note
     warnings: Sequence[str] = ()  # on why the numbers can be too high
     identity: str = ""  # tells the labels of different tables apart
+    heading: str = ""  # names the attacks if a search could have found worse ones
 
 
 def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str | None) -> PaperNote:
@@ -101,6 +102,7 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
         ],
         warnings=[format_caution(warning[0].lower() + warning[1:]) for warning in warnings],
         identity=repr((result.model, result.factors, criterion)),
+        heading=write_heading(trials, words),
     )
 
 

@@ -73,6 +73,8 @@ def typeset_tolerance(
         if phrases
         else "Number of tolerated traitors."
     )
+    if note.heading:
+        subject += f" {note.heading}."
     cautions = [*note.warnings, *note.cautions]
     table = Table(keys, values, caption or subject, notes, cautions, comments=[*note.sentences, *surplus])
     table = _drop_surplus_columns(table, columns, factors, wide)

@@ -2,14 +2,23 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypedDict
 
 from .reach import Reach
 
 if TYPE_CHECKING:
     from ..user_code.read_values import ReadValues
 
-__all__ = ["FolderHistory", "Origin"]
+__all__ = ["FolderHistory", "Origin", "Variants"]
+
+
+class Variants(TypedDict):
+    """How the points of a sweep that `Result.tolerance` has planned belong to those of the user's sweep."""
+
+    of: list[int]
+    """The original point of each variant. The variants are the last points."""
+    unchanged: list[int]
+    """The points whose runs the user's sweep already has."""
 
 
 @dataclass(frozen=True)
@@ -26,6 +35,8 @@ class Origin:
     """Those of `LATER_ATTACKS` that this word has added, and that the user has not listed."""
     is_restored: bool = False
     """Whether the levels come from a folder, and not from the user's call."""
+    variants: Variants | None = None
+    """Set if `Result.tolerance` has built the plan."""
 
 
 @dataclass(frozen=True)

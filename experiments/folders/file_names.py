@@ -15,6 +15,7 @@ from ...models.records import Detail
 from .other_programs import is_left_over
 
 __all__ = [
+    "ADDED_RUNS",
     "CHECKSUMS",
     "FRAMES",
     "MANIFEST",
@@ -38,6 +39,9 @@ MANIFEST_COPY: Final = ".manifest.json"
 
 OPENED_FILES: Final = "opened-files.jsonl"
 """The record of the files that the user's code has read in the runs."""
+
+ADDED_RUNS: Final = "added-runs"
+"""The results folder, inside that of a sweep, with the runs that `Result.tolerance` has added."""
 
 FRAMES: Final = (*(str(detail) for detail in Detail if detail is not Detail.TRAJECTORIES), "runs")
 """The frames, in the order in which their files are written. A shard is valid as soon as its file of runs exists."""

@@ -3,15 +3,41 @@
 from dataclasses import replace
 from pathlib import Path
 
+from ...core.errors import InputError
 from ...models.agreement import AgreementModel
 from ..designs.design import Design
+from ..designs.plan import Plan
+from ..designs.plan_context import Origin
+from ..designs.precision import Precision
 from ..folders.layout import Layout
 from ..folders.manifest import get_stored_files
 from ..folders.manifest_keys import Manifest
+from ..folders.stored_cautions import read_plan_cautions
 from ..user_code.class_loading import ClassLoader
+from ..user_code.given_classes import describe_unlisted_code
 from ..user_code.own_parts import import_trusted_parts
 
-__all__ = ["restore_model_and_design"]
+__all__ = ["restore_model_and_design", "restore_plan"]
+
+
+def restore_plan(folder: Path, manifest: Manifest, layout: Layout, model: object = None) -> Plan:
+    """Return the plan of the sweep in a folder. Raises InputError if it needs code that the user has not trusted."""
+    model_class, design = restore_model_and_design(folder, manifest, layout, model)
+    try:
+        plan = Plan.of(model_class, design, layout.replicates, layout.seed, manifest["plan"]["record"])
+    except InputError as error:
+        if advice := describe_unlisted_code(manifest):
+            raise InputError(f"{error}; {advice}") from None
+        raise
+    # A stored level omits a typed size that equals the default. Sweeps with a wording were checked when they began.
+    if "wording" in manifest:
+        plan.points.cautions.accept_default_sizes()
+    if "cautions" in manifest:
+        plan.points.cautions.accept_defaults_of_parts(read_plan_cautions(manifest))
+
+    until = Precision(**manifest["until"]) if "until" in manifest else None
+    origin = Origin(is_restored=True)
+    return replace(plan, part=layout.part, until=until, listed_seeds=layout.listed_seeds, origin=origin)
 
 
 def restore_model_and_design(

@@ -24,6 +24,7 @@ from ...models.agreement import AgreementModel
 from ...models.networks.topologies._function import FromFunction
 from ..designs.factors import build_part
 from ..designs.level_forms import level_to_label
+from ..folders.file_names import ADDED_RUNS
 from ..folders.restored_levels import find_imported_class, restore_typed_level
 from .class_labels import insert_classes, keep_recorded_members, remove_checksum
 from .given_classes import (
@@ -57,7 +58,8 @@ def register_code(folder: Path, code: CodeFiles) -> None:
             raise InputError(
                 f"there is no Python file {file}; name the file with your classes, such as mine.py"
             )
-    _named_files[folder.resolve()] = [file.resolve() for file in files]
+    for place in (folder, folder / ADDED_RUNS):
+        _named_files[place.resolve()] = [file.resolve() for file in files]
 
 
 class ClassLoader:

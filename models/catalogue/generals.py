@@ -60,6 +60,7 @@ class GeneralsScenario(MessageScenario):
         {Problem.BROADCAST, Problem.CONSENSUS, Problem.APPROXIMATE, Problem.COMMIT}
     )
     has_sender: ClassVar[bool] = True
+    standard_inputs: ClassVar[tuple[str, ...]] = ("bits", "bits(p=0)", "bits(p=1)")
     tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion(
         success="succeeded",
         pooled=("placement", "initial"),
@@ -71,6 +72,12 @@ class GeneralsScenario(MessageScenario):
 
     initial: Annotated[Opening, *openings.choice] = openings.option("bits", "inputs of the parties", "Inputs")
     relay: bool | None = declare_relay_field()
+
+    def _list_levels_to_try(self, factor: str) -> tuple[str, ...]:
+        """Leave out mixed inputs in a broadcast, in which only the sender has one."""
+        levels = super()._list_levels_to_try(factor)
+        is_broadcast = self.protocol.problem is Problem.BROADCAST
+        return tuple(level for level in levels if not (is_broadcast and level == "bits"))
 
     def list_notes_on_inputs(self, others: Sequence[AnyScenario] = ()) -> list[str]:
         """Add a note for a protocol of agents that does not say whether it has a deadline."""

@@ -1,0 +1,64 @@
+"""The results of the larger sweep, in which the runs of the original sweep stand for the unchanged variants."""
+
+from collections.abc import Collection
+from functools import cached_property
+
+import numpy as np
+import pandas as pd
+import pyarrow as pa
+from numpy.typing import NDArray
+
+from ...core.cautions import Caution
+from ..executors.packet import is_hidden_column
+from ..folders.file_names import ADDED_RUNS
+from ..folders.stored_cautions import read_run_cautions
+from ..result import Result
+
+__all__ = ["JoinedResult"]
+
+
+class JoinedResult(Result):
+    """The added runs of a sweep, and those of its own runs that equal a variant, under the numbers of the variants."""
+
+    def __init__(self, original: Result) -> None:
+        super().__init__(original.folder / ADDED_RUNS)
+        self._original = original
+        self._issued_cautions = original._issued_cautions
+
+        variants = self.manifest["variants"]
+        unchanged = np.array(variants["unchanged"], dtype=np.int64)
+        points = np.array(variants["of"])[unchanged - len(original._layout.design)]
+        self._numbers = pd.Series(self._list_runs(unchanged), index=self._list_runs(points))
+        """The number of each unchanged run in the larger sweep, by its original number."""
+
+    def _list_runs(self, points: NDArray[np.int64]) -> NDArray[np.int64]:
+        return (points[:, np.newaxis] * self.replicates + np.arange(self.replicates)).ravel()
+
+    def _read_stored_frame(
+        self, frame: str, kept: NDArray[np.int64] | None = None, columns: Collection[str] | None = None
+    ) -> tuple[pd.DataFrame, pd.DataFrame]:
+        added = pd.concat(super()._read_stored_frame(frame, kept, columns), axis=1)
+        numbers = self._numbers if kept is None else self._numbers[self._numbers.isin(kept)]
+        own, own_hidden = self._original._read_stored_frame(frame, numbers.index.to_numpy(), columns)
+        own["run"] = own["run"].map(numbers)
+        if frame == "runs":
+            own = self._replace_settings(own.drop(columns="control", errors="ignore"), added)
+
+        parts = [part for part in (added, pd.concat([own, own_hidden], axis=1)) if len(part)] or [added]
+        joined = pd.concat(parts).sort_values("run", kind="stable", ignore_index=True)
+        is_hidden = joined.columns.map(is_hidden_column).to_numpy(dtype=bool)
+        return joined.loc[:, ~is_hidden].copy(), joined.loc[:, is_hidden]
+
+    def _replace_settings(self, own: pd.DataFrame, added: pd.DataFrame) -> pd.DataFrame:
+        """Return runs of the original sweep with the levels of their variants."""
+        settings = pa.table(self._layout.settings_of(own["run"].to_numpy(dtype=np.int64))).to_pandas()
+        return own.assign(**settings.astype(added.dtypes[settings.columns].to_dict()))
+
+    @cached_property
+    def _run_cautions(self) -> dict[Caution, set[int]]:
+        if self._whole is not None:
+            return self._whole._run_cautions
+        cautions = read_run_cautions(self.folder, self._layout)
+        for caution, runs in self._original._run_cautions.items():
+            cautions.setdefault(caution, set()).update(self._numbers[self._numbers.index.isin(runs)])
+        return cautions

@@ -1,0 +1,66 @@
+"""Open factors: the choices of an adversary that the user has not made in a sweep."""
+
+from collections.abc import Collection
+
+from ...core.parameters import is_of_accord
+from ...models.agreement import AgreementModel
+from ...models.scenario import Scenario
+from ..designs.factors import build_part
+from ..folders.manifest_keys import Manifest
+from ..folders.revisions import has_other_revision
+
+__all__ = ["list_open_factors"]
+
+_FACTORS = ("conduct", "placement", "initial")
+
+
+def list_open_factors(model: type[AgreementModel], manifest: Manifest) -> list[str]:
+    """Return the factors that have standard levels, and for which neither the call nor the user's data chose any."""
+    factors = [factor for factor in _FACTORS if model.Scenario._get_standard_levels(factor)]
+    if has_other_revision(manifest):  # former defaults look like factors, but have no wording
+        return [factor for factor in factors if factor not in manifest.get("wording", {})]
+    return [factor for factor in factors if _has_default_of_accord(model.Scenario, manifest, factor)]
+
+
+def _has_default_of_accord(scenario_class: type[Scenario], manifest: Manifest, factor: str) -> bool:
+    """Return whether a factor has a default that comes neither from the user's class nor from a table of parties."""
+    built_in = next(base for base in scenario_class.__mro__ if is_of_accord(base) and _declares(base, factor))
+    default = _read_default(built_in, factor)
+    if _read_default(scenario_class, factor) != default:
+        return False
+
+    field = scenario_class.model_fields[factor]
+    standard = {str(build_part(field, level)) for level in scenario_class._get_standard_levels(factor)}
+    labels = _read_untyped_labels(manifest, factor)
+    return bool(labels) and {*labels} <= {default, *standard}
+
+
+def _declares(kind: type, factor: str) -> bool:
+    return factor in getattr(kind, "model_fields", ())
+
+
+def _read_default(scenario_class: type[Scenario], factor: str) -> str:
+    field = scenario_class.model_fields[factor]
+    return str(build_part(field, field.get_default(call_default_factory=True)))
+
+
+def _read_untyped_labels(manifest: Manifest, factor: str) -> Collection[str]:
+    """Return the values that the runs got for a parameter; none if the user typed it, or one of its own parameters."""
+    plan = manifest["plan"]
+    if any(name.startswith(f"{factor}.") for name in plan["factors"]):
+        return []
+    if factor in plan["factors"]:
+        return _read_default_beside_control(manifest, factor)
+
+    settings = plan["settings"]
+    if factor in settings["by_point"]:
+        return [str(value) for value in settings["by_point"][factor]["values"]]
+    return [str(settings["shared"].get(factor))]
+
+
+def _read_default_beside_control(manifest: Manifest, factor: str) -> list[str]:
+    """Return the default that a sweep has added as the treatment, if the user typed only the control "honest"."""
+    labels = list(dict.fromkeys(map(str, manifest["plan"]["factors"][factor])))
+    typed = dict(manifest.get("wording", {}).get(factor, {}).get("typed", ()))
+    is_control = factor in manifest["plan"].get("control", ())
+    return labels[:1] if is_control and labels[1:] == ["honest"] and labels[0] not in typed else []
