@@ -7,6 +7,7 @@ import pandas as pd
 from ...experiments.added_runs.extension import Extension
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
+from ..labels import plural
 from .rows import Bracket, Row, build_rows
 
 __all__ = ["search_for_failures"]
@@ -29,7 +30,8 @@ def search_for_failures(
         if not is_next.any():
             continue
         is_chosen |= is_next
-        tried = extension.complete_runs(planned["run"][is_chosen].to_numpy())
+        title = f"up to {plural(int(number), 'traitor')}"
+        tried = extension.complete_runs(planned["run"][is_chosen].to_numpy(), title)
         rows = build_rows(model, tried, criterion)
 
         is_undecided = planned["run"].isin(_list_undecided_runs(tried, rows))

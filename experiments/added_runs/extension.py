@@ -18,9 +18,10 @@ from ..executors.running import add_runs_quietly
 from ..folders.file_names import ADDED_RUNS
 from ..folders.layout import Layout
 from ..folders.manifest import read_manifest_and_layout
+from ..folders.refusal import CannotContinueError
 from ..result import Result
 from .joined_result import JoinedResult
-from .obstacles import require_unchanged_plan
+from .obstacles import ObstacleError, require_unchanged_plan
 from .variants import plan_variants
 
 __all__ = ["Extension"]
@@ -57,10 +58,16 @@ class Extension:
     def _plan(self) -> Plan:
         return plan_variants(require_unchanged_plan(self._original), self._original.manifest, self._factors)
 
-    def complete_runs(self, numbers: NDArray[np.int64]) -> Result:
-        """Return a result with these runs of the variants, after computing those that are not stored."""
+    def complete_runs(self, numbers: NDArray[np.int64], title: str) -> Result:
+        """Return a result with these runs of the variants. The missing ones are computed under a progress bar."""
         if self._joined is None or not np.isin(numbers, self._joined.runs["run"]).all():
-            add_runs_quietly(self._folder, self._plan_runs(numbers), self._original, self._clock)
+            try:
+                add_runs_quietly(self._folder, self._plan_runs(numbers), self._original, title, self._clock)
+            except CannotContinueError:
+                raise ObstacleError(
+                    f"the subfolder {ADDED_RUNS} no longer fits the sweep; delete it"
+                ) from None
+            self._original._plan_of_added_runs = self._plan
             self._joined = JoinedResult(self._original)
         return self._joined.only(numbers)
 
@@ -79,7 +86,6 @@ class Extension:
         needed = np.zeros(len(self._plan.design), dtype=np.int64)
         np.maximum.at(needed, points, replicates + 1)
         needed[self._unchanged] = 0
-        self._original._plan_of_added_runs = self._plan
         return replace(self._plan, part=Needed(tuple(needed.tolist())))
 
     def _open_stored_runs(self) -> JoinedResult | None:
@@ -95,7 +101,9 @@ class Extension:
 
         joined = JoinedResult(self._original)
         placeholders = np.arange(point_count) * layout.replicates
-        own, theirs = original.settings_of(placeholders), layout.settings_of(placeholders)
+        # in an archive, each folder has its own copies of the user's files
+        own = self._original.without_absolute_paths()._layout.settings_of(placeholders)
+        theirs = joined.without_absolute_paths()._layout.settings_of(placeholders)
         shared = [factor for factor in original.design.levels if factor not in self._factors]
         return joined if all(own[factor] == theirs.get(factor) for factor in shared) else None
 

@@ -20,6 +20,8 @@ __all__ = ["JoinedResult"]
 class JoinedResult(Result):
     """The added runs of a sweep, and those of its own runs that equal a variant, under the numbers of the variants."""
 
+    _where_to_see_failures = "result.replay(run)"
+
     def __init__(self, original: Result) -> None:
         super().__init__(original.folder / ADDED_RUNS)
         self._original = original

@@ -6,11 +6,13 @@ with one placeholder for each original point, which is never run, so that no run
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from functools import lru_cache
 from itertools import product
 from typing import Any
 
 from ...core.errors import InputError
 from ...core.standard_attacks import LATER_ATTACKS
+from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from ..designs.design import Design
 from ..designs.factors import build_part
@@ -72,10 +74,15 @@ def _list_valid_variants(plan: Plan, point: int, factors: Sequence[str]) -> list
         names = scenario._list_levels_to_try(factor)
         if factor != "initial" and not _has_traitors(levels):
             names = names[:1]
-        choices.append([build_part(plan.model.Scenario.model_fields[factor], name) for name in names])
+        choices.append([_build_level(plan.model.Scenario, factor, name) for name in names])
 
     variants = [dict(zip(factors, parts, strict=True)) for parts in product(*choices)]
     return [variant for variant in variants if _is_valid(plan, levels | variant)]
+
+
+@lru_cache(maxsize=256)  # a plan describes each object only once
+def _build_level(scenario_class: type[Scenario], factor: str, name: str) -> Any:
+    return build_part(scenario_class.model_fields[factor], name)
 
 
 def _is_valid(plan: Plan, levels: Mapping[str, Any]) -> bool:

@@ -27,6 +27,7 @@ __all__ = [
     "PLAIN",
     "RECORDED_LEVEL",
     "are_equivalent_levels",
+    "convert_levels",
     "group_indices_of_same_label",
     "has_doubtful_texts",
     "level_to_json",
@@ -189,6 +190,13 @@ def _format_setting(key: Any, value: Any) -> str:
     return f"{key}={value!r}"
 
 
+def convert_levels(convert: Callable[[Any], Any], levels: Sequence[Any]) -> list[Any]:
+    """Return a function's value for each level. It runs once for each object, which paired levels can repeat often."""
+    objects = {id(level): level for level in levels}
+    converted = {key: convert(level) for key, level in objects.items()}
+    return [converted[id(level)] for level in levels]
+
+
 def levels_to_labels(read: Sequence[Any], written: Callable[[Any], Any] = level_to_label) -> list[Any]:
     """Return the labels of a factor's levels. If different levels print alike, a checksum follows their labels.
 
@@ -197,10 +205,10 @@ def levels_to_labels(read: Sequence[Any], written: Callable[[Any], Any] = level_
     >>> levels_to_labels([1, "ring", lambda x: x + 1, lambda x: x + 2])
     [1, 'ring', '<function <lambda>> (#...)', '<function <lambda>> (#...)']
     """
-    found = [written(level) for level in read]
     if set(map(type, read)) <= {*PLAIN, str}:
-        return found
+        return [written(level) for level in read]
 
+    found = convert_levels(written, read)
     for places in group_indices_of_same_label(read, found):
         # paired levels can repeat an object often
         objects = {id(read[place]): read[place] for place in places}

@@ -32,7 +32,14 @@ from ..user_code.read_values import ReadValues
 from .checked_points import CheckedPoints, check_points
 from .design import Design, grid
 from .factors import add_control_defaults, add_suffixes_to_design, build_levels
-from .level_forms import PLAIN, level_to_json, level_to_label, level_to_manifest, levels_to_labels
+from .level_forms import (
+    PLAIN,
+    convert_levels,
+    level_to_json,
+    level_to_label,
+    level_to_manifest,
+    levels_to_labels,
+)
 from .parts import Needed, Part
 from .plan_context import FolderHistory, Origin
 from .plan_inputs import PlanInputs
@@ -224,7 +231,9 @@ class Plan:
         Two sweeps with equal identities have equal results. The manifest of a folder stores the identity of its sweep,
         so that no other sweep can write to the folder.
         """
-        factors = {factor: list(map(level_to_json, levels)) for factor, levels in self.design.levels.items()}
+        factors = {
+            factor: convert_levels(level_to_json, levels) for factor, levels in self.design.levels.items()
+        }
         return {
             "model": get_public_name(self.model),
             "factors": factors,

@@ -23,6 +23,7 @@ __all__ = [
     "OPENED_FILES",
     "foreign_files",
     "journal_file",
+    "list_added_sweeps",
     "list_renamed_folders",
     "recorded_checksums",
     "shard_file",
@@ -62,6 +63,11 @@ def shard_file(frame: str, number: int) -> str:
     'steps-00012.parquet'
     """
     return f"{frame}-{number:05}.parquet"
+
+
+def list_added_sweeps(folder: Path) -> list[str]:
+    """Return the name of the subfolder with the runs that `Result.tolerance` has added, if a folder has one."""
+    return [ADDED_RUNS] if (folder / ADDED_RUNS / MANIFEST).exists() else []
 
 
 def list_renamed_folders(folder: Path) -> list[Path]:

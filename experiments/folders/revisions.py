@@ -11,6 +11,7 @@ from typing import Any
 from ...core.cautions import Caution, CautionKind
 from ...core.former_defaults import REVISION
 from ...core.shell import format_shell_command
+from .file_names import ADDED_RUNS
 from .manifest import peek_at_manifest
 from .questions import QUESTION
 from .refusal import CannotContinueError
@@ -83,6 +84,8 @@ def warn_of_other_revision(folder: Path, manifest: Mapping[str, Any]) -> None:
         return
     # the sweeps of a question lie one or two levels below it
     owner = next((parent for parent in folder.parents[:2] if (parent / QUESTION).is_file()), folder)
+    if folder.name == ADDED_RUNS:
+        owner = folder.parent
     key = owner.resolve(), build_revision_caution(manifest)
     if key not in _warned:
         _warned.add(key)

@@ -14,7 +14,7 @@ from ...models.deals.base import DealingModel
 from ...models.deals.party_gains import CHANGES, GROUP_CHANGES
 from ...models.records import Column, choose_unused_column_names
 from ...models.shares import SHARE, has_traitor_share
-from ..designs.level_forms import level_to_label
+from ..designs.level_forms import convert_levels, level_to_label
 
 __all__ = [
     "MODEL",
@@ -165,7 +165,7 @@ def factor_dtype(levels: Iterable[Any]) -> str:
     >>> factor_dtype([1, 2]), factor_dtype([1, 0.5]), factor_dtype(["ring", 1]), factor_dtype([1, None])
     ('int64', 'float64', 'str', 'str')
     """
-    types = {type(level_to_label(level)) for level in levels}
+    types = {type(label) for label in convert_levels(level_to_label, [*levels])}
     if types == {bool}:
         return "bool"
     if types == {int}:

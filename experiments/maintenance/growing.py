@@ -22,6 +22,7 @@ from numpy.typing import NDArray
 
 from ...core.former_defaults import REVISION
 from ..designs.design import Design
+from ..designs.parts import Needed
 from ..designs.plan import Plan
 from ..expected_cautions import EXPECTED_CAUTIONS_KEY
 from ..folders.claiming import check_files
@@ -74,7 +75,7 @@ def grow(folder: Path, plan: Plan) -> bool:
     new_numbers = new_points[old_points] * plan.replicates + replicates
     mend(folder, manifest, layout)  # removes faulty shards
     finished, _ = read_run_numbers_and_statuses(folder, layout)
-    if plan.until is None and plan.layout.total > layout.total:
+    if not isinstance(plan.part, Needed) and plan.layout.total > layout.total:
         _LOG.warning(
             "%s already contains %d of the %d runs of this larger sweep",
             folder,

@@ -31,6 +31,7 @@ from ..folders.file_names import (
     MANIFEST_COPY,
     foreign_files,
     journal_file,
+    list_added_sweeps,
     recorded_checksums,
     shard_file,
     shard_files,
@@ -91,7 +92,7 @@ class Fault:
     lost
         The runs that must be repeated, if only a part of the file is lost.
     sweep
-        In the folder of a question: the subfolder whose sweep `accord.experiments.resume` can repair, if there is one.
+        The subfolder whose sweep `accord.experiments.resume` can repair, if there is one.
     """
 
     number: int
@@ -121,6 +122,8 @@ def verify(folder: Path | str) -> list[Fault]:
     folder = Path(folder)
     has_question = is_question(folder)
     problems, has_runs = _verify_question(folder) if has_question else _verify_sweep(folder)
+    for name in list_added_sweeps(folder):
+        problems += _move_faults(faults(folder / name, *read_manifest_and_layout(folder / name)), name)
     if not problems and not has_runs:
         remedy = "the call that made this folder" if has_question else format_resume_advice(folder)
         raise InputError(
@@ -136,6 +139,11 @@ def verify(folder: Path | str) -> list[Fault]:
             more,
         )
     return problems
+
+
+def _move_faults(problems: Iterable[Fault], sweep: str) -> list[Fault]:
+    """Return the faults of the sweep in a subfolder as those of the folder."""
+    return [replace(fault, file=f"{sweep}/{fault.file}", sweep=sweep) for fault in problems]
 
 
 def _verify_sweep(folder: Path) -> tuple[list[Fault], bool]:
@@ -172,7 +180,7 @@ def _verify_question(folder: Path) -> tuple[list[Fault], bool]:
                 sweep_faults = [Fault(_NO_SHARD, "", "damaged")]
             else:
                 sweep_faults = [Fault(_NO_SHARD, MANIFEST, "missing")]
-        problems += [replace(fault, file=f"{name}/{fault.file}", sweep=name) for fault in sweep_faults]
+        problems += _move_faults(sweep_faults, name)
         has_runs |= sweep_has_runs
     return problems, has_runs
 

@@ -21,6 +21,7 @@ from ...core.errors import InputError
 from ...core.shell import format_shell_command
 from ...core.whole_files import replace_file
 from ...models.files.safe_names import file_name, with_same_suffix
+from ..folders.file_names import ADDED_RUNS, list_added_sweeps
 from ..folders.links import refuse_symbolic_links
 from ..folders.manifest import read_manifest_and_layout
 from ..folders.old_report import old_report
@@ -77,7 +78,7 @@ def bundle(folder: Path | str, out: Path | str | None = None, *, all_columns: bo
         check_question(folder)
         results = [Result.open(folder / sweep) for sweep in sweeps_in(folder)]
     else:
-        results = [Result.open(folder)]
+        results = [Result.open(folder / sweep) for sweep in (".", *list_added_sweeps(folder))]
     if out.suffix != ".zip":
         raise InputError(f"{out}: an archive must end in .zip; use {out.with_suffix('.zip')}")
     if out.exists():
@@ -89,7 +90,7 @@ def bundle(folder: Path | str, out: Path | str | None = None, *, all_columns: bo
     columns = UnreadColumns.find_in(result.folder for result in results)
     if not all_columns:
         columns.refuse()
-    files = _generate_question_files(folder, contents) if has_question else _generate_sweep_files(contents[0])
+    files = _generate_question_files(folder, contents) if has_question else _generate_sweep_files(*contents)
     out.parent.mkdir(parents=True, exist_ok=True)
     replace_file(out, lambda file: _write_zip(file, file_name(name), files))
 
@@ -100,7 +101,7 @@ def bundle(folder: Path | str, out: Path | str | None = None, *, all_columns: bo
         _LOG.warning(
             "the archive lacks these data files of your code: %s; send them separately", ", ".join(omitted)
         )
-    for result in results:
+    for result in results if has_question else results[:1]:
         warn_of_changed_files(result.folder)
     if not has_question:
         _warn_of_old_report(results[0])
@@ -141,8 +142,8 @@ def _warn_of_old_report(result: Result) -> None:
         _LOG.warning("%s; update it with %s, and make the archive again", warning, plot)
 
 
-def _generate_sweep_files(content: BundleContent) -> Files:
-    """Yield the files of the archive of a sweep."""
+def _generate_sweep_files(content: BundleContent, added: BundleContent | None = None) -> Files:
+    """Yield the files of the archive of a sweep, with those of the runs that `tolerance` has added."""
     manifest = content.new_manifest()
     packages = list_imported_packages(content.code)
     yield "README.md", readme(content.result, manifest, packages).encode()
@@ -151,6 +152,8 @@ def _generate_sweep_files(content: BundleContent) -> Files:
         yield "study.toml", text.encode()
     yield ATTRIBUTES, UNCONVERTED  # a .gitattributes file that keeps git from converting line ends
     yield from content.files()
+    if added is not None:
+        yield from ((f"{ADDED_RUNS}/{name}", file) for name, file in added.files())
 
 
 def _generate_question_files(folder: Path, contents: list[BundleContent]) -> Files:

@@ -81,16 +81,19 @@ def with_relative_paths(content: Mapping[str, Any], folder: Path, copied: Collec
 
 def with_absolute_paths(content: Mapping[str, Any], folder: Path) -> Any:
     """Return the content of a manifest or run file with absolute paths. This reverses `with_relative_paths`."""
+    paths = _collect_paths(content)
+    if not paths:
+        return content
     new_paths = {
         path: os.path.normpath(folder.resolve() / path.removeprefix(HERE))
-        for path in _collect_paths(content)
+        for path in paths
         if path.startswith(HERE)
     }
 
     # The files of accord's studies are taken from this installation. Earlier versions recorded them like the user's
     # files, with a relative path into their own installation.
     checksums = collect_file_checksums(content)
-    for path in _collect_paths(content):
+    for path in paths:
         packaged = str(_STUDIES / Path(path).name)
         is_in_old_installation = path in new_paths and Path(path).parent.match("experiments/studies")
         is_same_file = is_in_old_installation and has_checksum(packaged, checksums.get(path, ""))
