@@ -35,7 +35,15 @@ def read_text(table):
 @pytest.fixture(scope="module")
 def quorums():
     protocols = [f"ratification(quorum={quorum})" for quorum in (6, 7, 9)]
-    return sweep(protocol=protocols, network="complete(n=9)", f=2, traitors=range(6), replicates=4)
+    return sweep(
+        protocol=protocols,
+        network="complete(n=9)",
+        f=2,
+        traitors=range(6),
+        replicates=4,
+        placement="random",
+        initial="bits",
+    )
 
 
 @pytest.fixture(scope="module")
@@ -164,7 +172,8 @@ def test_the_note_says_if_the_sender_was_always_a_traitor(model, protocol):
         ),
         (
             "price-ledger",
-            {"mechanism": "merkle", "network": "complete(n=13)", "witnesses": 4, "traitors": 4, "pairs": 1},
+            {"mechanism": "merkle", "network": "complete(n=13)", "witnesses": 4, "traitors": 4, "pairs": 1}
+            | {"placement": "random"},
             "weak-spots",
         ),
     ],
@@ -225,6 +234,7 @@ def test_other_conducts_have_their_own_rows_and_an_error_is_not_safe():
             traitors=range(3),
             conduct=conducts,
             placement=["first", "last"],
+            initial="bits",
             control={"conduct": "honest"},
         )
     table = result.tolerance()
@@ -311,7 +321,8 @@ def test_the_shell_and_the_summary_lead_to_the_table(command, has_table, tmp_pat
 
 def test_a_setting_without_traitors_keeps_its_row():
     settings = {"network": "complete(n=4)", "f": [0, 1], "traitors": [0, 1]}
-    table = accord.sweep("generals", settings, where="traitors <= f", placement="last").tolerance()
+    typed = {"conduct": "silent", "placement": "last", "initial": "bits"}
+    table = accord.sweep("generals", settings | typed, where="traitors <= f").tolerance()
     assert read_columns(table, "f", "tolerated") == [[0, 1], [0, 1]]
     assert "Tried 0 to 1 traitors (silent) with 1 replicate, but not in all combinations;" in read_text(table)
 
@@ -395,7 +406,7 @@ def test_notes_on_a_failure_within_the_proven_bounds(quorums, quorum_row, failur
 def test_each_row_must_have_tried_each_number(tried, missing, expected):
     result = SimpleNamespace(counts={"missing": missing}, runs=pd.DataFrame({"traitors": [0, 1, 2]}))
     row = SimpleNamespace(attacks=pd.Series("silent", index=tried))
-    assert notes._lacks_combinations(result, [row], []) == expected
+    assert notes._lacks_combinations(notes.Trials(models["generals"], result, [row]), []) == expected
 
 
 def test_the_notes_are_wrapped_and_belong_only_to_the_original_numbers(quorums):

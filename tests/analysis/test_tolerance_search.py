@@ -1,0 +1,344 @@
+"""`Result.tolerance` tries what the user has left open, and gives the table of the full sweep."""
+
+import pickle
+from pathlib import Path
+from zipfile import ZipFile
+
+import accord
+import networkx as nx
+import pandas as pd
+import pytest
+from accord import Result, sweep
+from accord.__main__ import main
+from accord.agents.language.scripted import scripted_server
+from accord.experiments import bundle, verify
+from accord.models.catalogue import models
+from mesa import DataCollector
+
+from tests.experiments.old_folders.archives import unpack_archive
+
+SHORTHANDS = {"conduct": "byzantine", "placement": "weak-spots"}
+INPUTS = {"initial": ["bits", "bits(p=0)", "bits(p=1)"]}
+LEDGER = {"network": "petersen", "pairs": 1, "traitors": range(5)}
+QUESTIONS = {
+    "price-ledger": {**LEDGER, "mechanism": ["averaging", "quorum", "merkle"]},
+    "averaging": {"network": "complete(n=5)", "rule": ["linear", "w-msr(f=1)"], "traitors": range(3)},
+    "generals": {"network": "complete(n=5)", "protocol": ["bracha", "phase-king"], "traitors": range(4)},
+    "servers": {
+        "network": "complete(n=4)",
+        "protocol": ["raft", "pbft"],
+        "commands": 2,
+        "traitors": range(3),
+    },
+    "registers": {"commands": 2, "traitors": range(3)},
+    "disks": {"commands": 2, "traitors": range(3)},
+    "treaty": {"traitors": range(3)},
+    "vectors": {"network": "complete(n=6)", "traitors": range(3), "max_steps": 50},
+}
+
+pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
+
+
+@pytest.fixture(autouse=True)
+def _work_in_empty_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def sweep_ledger(**settings):
+    return sweep("price-ledger", **{**LEDGER, "mechanism": "quorum", "replicates": 2, "seed": 3, **settings})
+
+
+def read_findings(table):
+    return table.to_pandas().drop(columns="run")
+
+
+def read_text(table):
+    return " ".join(repr(table).split())
+
+
+def read_added_runs(result):
+    return Result.open(result.folder / "added-runs").runs
+
+
+def count_sessions(result):
+    return len(Result.open(result.folder / "added-runs").sessions)
+
+
+def test_every_model_with_standard_attacks_has_a_question():
+    assert set(QUESTIONS) == {name for name, model in models.items() if model.Scenario.standard_attacks}
+
+
+@pytest.mark.heavy_except("price-ledger", "averaging", "generals", "servers")
+@pytest.mark.parametrize("model", QUESTIONS)
+def test_the_short_call_equals_the_full_sweep(model):
+    short = sweep(model, QUESTIONS[model], replicates=2, seed=5)
+    typed = SHORTHANDS | INPUTS if model == "generals" else SHORTHANDS
+    full = sweep(model, QUESTIONS[model] | typed, replicates=2, seed=5)
+    pd.testing.assert_frame_equal(read_findings(short.tolerance()), read_findings(full.tolerance()))
+    assert len(short.runs) + len(read_added_runs(short)) < len(full.runs)
+    assert not (full.folder / "added-runs").exists()
+
+
+def test_merkle_proofs_on_the_torus_withstand_one_traitor_less_than_its_degree():
+    result = sweep("price-ledger", mechanism="merkle", traitors=range(6))
+    table = result.tolerance()
+    assert table.loc[0, ["tolerated", "fails_at", "attack", "placement"]].tolist() == [3, 4, "silent", "cut"]
+    assert "(silent, forging, equivocating) and each level of placement (random, cut," in read_text(table)
+    assert "too high" not in read_text(table)
+    assert "byzantine" not in read_text(table)
+
+
+def test_a_setting_is_left_after_the_first_number_that_violates_safety():
+    result = sweep_ledger(mechanism=["averaging", "quorum", "merkle"])
+    table = result.tolerance()
+    assert table["safe"].tolist() == [0, 1, 4]
+    sizes = read_added_runs(result).groupby(["mechanism", "traitors"]).size()
+    assert sizes.groupby("mechanism").size().to_dict() == {"averaging": 1, "quorum": 2, "merkle": 4}
+    assert set(sizes) == {3 * 4 * 2}  # attacks, placements and replicates
+    assert "not in all combinations" not in read_text(table)
+
+
+def test_no_run_of_the_sweep_is_computed_again():
+    result = sweep("generals", protocol="bracha", traitors=[0, 1])
+    result.tolerance()
+    added = read_added_runs(result)
+    assert added.query("traitors == 0")["initial"].tolist() == ["bits(p=0.0)"]
+    assert len(added.query("traitors == 1")) == 4 * 4 * 2 - 1  # attacks, placements and inputs
+    assert added.query("traitors == 1 and conduct == 'forging' and placement == 'random'")[
+        "initial"
+    ].tolist() == ["bits(p=0.0)"]
+
+
+def test_consensus_gets_mixed_and_unanimous_inputs():
+    result = sweep("generals", protocol="phase-king", network="complete(n=5)", traitors=1, placement="last")
+    result.tolerance()
+    assert set(read_added_runs(result)["initial"]) == {"bits", "bits(p=0.0)", "bits(p=1.0)"}
+
+
+@pytest.mark.parametrize(
+    ("typed", "factor", "levels"),
+    [
+        ({"conduct": "misreport"}, "conduct", {"misreport"}),
+        ({"conduct": accord.agents.conducts.choose("forging")}, "conduct", {"forging"}),
+        ({"conduct.factor": 3}, "conduct.factor", {3}),
+        ({"placement": "random"}, "placement", {"random"}),
+    ],
+)
+def test_what_the_user_typed_stays_fixed(typed, factor, levels):
+    result = sweep("price-ledger", LEDGER | typed, mechanism="quorum")
+    result.tolerance()
+    added = read_added_runs(result)
+    assert set(added[factor]) == levels
+    assert ("conduct" in added) == (factor != "conduct.factor")
+
+
+@pytest.mark.parametrize(
+    "design",
+    [
+        {"control": {"conduct": "honest"}},
+        {"control": {"traitors": 0}},
+        {"mechanism": ["quorum", "merkle"], "mechanism.size": [1, 3]},
+        {"mechanism": accord.named({"Votes": "quorum", "Proofs": "merkle"}), "where": "traitors != 1"},
+        {"workers": 2},
+    ],
+)
+def test_other_designs_equal_their_full_sweeps(design):
+    short, full = sweep_ledger(**design), sweep_ledger(**design, **SHORTHANDS)
+    pd.testing.assert_frame_equal(read_findings(short.tolerance()), read_findings(full.tolerance()))
+    assert {session["workers"] for session in Result.open(short.folder / "added-runs").sessions} == {
+        design.get("workers", 1)
+    }
+
+
+def test_shares_selections_and_criteria_equal_their_full_sweeps():
+    shares = {"traitor_share": [0, 0.1, 0.3], "mechanism": ["quorum", "merkle"], "network": "petersen"}
+    short, full = (sweep("price-ledger", shares | typed, replicates=2) for typed in ({}, SHORTHANDS))
+    selected = [result.select(mechanism="merkle").tolerance("true_share > 0.7") for result in (short, full)]
+    pd.testing.assert_frame_equal(*map(read_findings, selected))
+    assert set(read_added_runs(short)["mechanism"]) == {"merkle"}
+    pd.testing.assert_frame_equal(read_findings(short.tolerance()), read_findings(full.tolerance()))
+
+
+def test_a_second_call_computes_nothing_and_the_frames_do_not_change():
+    result = sweep_ledger(network=nx.petersen_graph())
+    runs, steps = result.runs, result.steps
+    table = result.tolerance()
+    sessions = count_sessions(result)
+    for again in (result, Result.open(result.folder), pickle.loads(pickle.dumps(result))):
+        assert repr(again.tolerance()).splitlines()[:4] == repr(table).splitlines()[:4]
+        assert count_sessions(again) == sessions
+    for same in (result, Result.open(result.folder)):
+        pd.testing.assert_frame_equal(same.runs, runs)
+        pd.testing.assert_frame_equal(same.steps, steps)
+
+
+def test_each_failure_can_be_replayed(capsys):
+    result = sweep_ledger(mechanism=["averaging", "quorum", "merkle"], out="runs")
+    for row in result.tolerance().itertuples():
+        model = Result.open("runs").replay(row.run)
+        settings = model.scenario
+        assert (settings.traitors, str(settings.conduct)) == (row.fails_at, row.attack)
+        assert str(settings.placement) == row.placement
+        assert model.outcome()["true_share"] < 1
+    with pytest.raises(SystemExit) as ending:
+        main(["replay", "runs", str(row.run)])
+    assert not ending.value.code
+    assert "termination" in capsys.readouterr().out
+
+
+def test_a_grown_sweep_keeps_its_added_runs():
+    smaller = sweep_ledger(mechanism="merkle", traitors=[0, 2], replicates=1, out="runs")
+    smaller.tolerance()
+    larger = sweep_ledger(mechanism="merkle", out="runs")
+    full = sweep_ledger(mechanism="merkle", **SHORTHANDS)
+    pd.testing.assert_frame_equal(read_findings(larger.tolerance()), read_findings(full.tolerance()))
+    assert Result.open("runs/added-runs").sessions[1]["found"] == 3 * 4
+
+
+def test_an_archive_has_the_added_runs_and_verify_checks_them():
+    nx.write_edgelist(nx.petersen_graph(), "net.csv", delimiter=",", data=False)
+    result = sweep_ledger(network=str(Path("net.csv").absolute()), out="runs")
+    table = result.tolerance()
+    with ZipFile(bundle("runs")) as archive:
+        archive.extractall("unpacked")
+    Path("net.csv").unlink()
+    unpacked = Result.open("unpacked/runs")
+    pd.testing.assert_frame_equal(unpacked.tolerance().to_pandas(), table.to_pandas())
+    assert count_sessions(unpacked) == count_sessions(result)
+
+    assert verify("runs") == []
+    shard = next(Path("runs/added-runs").glob("runs-*.parquet"))
+    shard.write_bytes(shard.read_bytes()[:-9])
+    assert [fault.file for fault in verify("runs")] == [f"added-runs/{shard.name}"]
+
+
+@pytest.mark.parametrize("progress", [True, False])
+def test_the_search_shows_progress_like_its_sweep(progress, capsys):
+    result = sweep_ledger(progress=progress)
+    capsys.readouterr()
+    result.tolerance()
+    assert ("up to 2 traitors" in capsys.readouterr().err) == progress
+
+
+NEEDED_VOTES = 2
+
+
+class Sceptic(accord.Server):
+    def __init__(self, model):
+        super().__init__(model)
+        self.votes = accord.Votes()
+
+    def step(self):
+        self.votes.count(self.inbox)
+        price = self.opinion if self.is_witness else self.votes.plurality(NEEDED_VOTES)
+        if self.decision is None and price is not None:
+            self.decide(price)
+            self.say(price)
+
+
+def test_a_local_class_is_attacked_and_replayed():
+    class Local(Sceptic):
+        pass
+
+    result = sweep_ledger(mechanism=Local, network="complete(n=8)")
+    table = result.tolerance()
+    assert table.loc[0, ["tolerated", "fails_at"]].tolist() == [1, 2]
+    assert result.replay(table["run"][0]).outcome()["true_share"] < 1
+    assert Result.open(result.folder).tolerance().equals(table)  # this needs no code
+
+
+def require_stored_runs_only(result, attack, reason):
+    table = result.tolerance()
+    assert not (result.folder / "added-runs").exists()
+    assert repr(table).startswith(f"Only against {attack}")
+    assert reason in read_text(table)
+    assert f"Only against {attack}" in table._repr_html_()
+    name = attack.partition("(")[0]
+    assert name in accord.plot(table).figure.get_suptitle().lower()
+    assert name in table.latex().partition(r"\caption")[2].partition(r"\label")[0].lower()
+
+
+def test_changed_code_gets_no_runs(monkeypatch):
+    result = sweep_ledger(mechanism=Sceptic)
+    monkeypatch.setitem(globals(), "NEEDED_VOTES", 3)
+    require_stored_runs_only(
+        result, "misreport(factor=1.5), at random nodes", "code or its data have changed"
+    )
+
+
+def test_a_changed_file_gets_no_runs():
+    Path("net.csv").write_text("0,1\n1,2\n2,3\n3,0\n0,2\n")
+    result = sweep_ledger(network="net.csv", traitors=[0, 1])
+    Path("net.csv").write_text("0,1\n1,2\n2,3\n3,0\n")
+    require_stored_runs_only(result, "misreport", "net.csv has changed")
+
+
+def test_code_that_the_user_has_not_named_gets_no_runs():
+    class Local(Sceptic):
+        pass
+
+    result = sweep_ledger(mechanism=Local)
+    require_stored_runs_only(Result.open(result.folder), "misreport", "needs the code of")
+
+
+def test_a_language_model_gets_no_further_requests():
+    with scripted_server() as server:
+        settings = {"network": "complete(n=3)", "traitors": [0, 1], "max_steps": 2}
+        result = sweep("averaging", settings, conduct="language-model(model=scripted)")
+        requests = server.requests
+        require_stored_runs_only(result, "language-model", "a language model or a person")
+        assert server.requests == requests
+
+
+def test_an_older_revision_gets_no_runs():
+    unpack_archive("090_attacks")
+    old = Result.open("grid")
+    table = old.tolerance()
+    assert not (old.folder / "added-runs").exists()
+    assert repr(table).startswith("Only against silent, extreme")
+    assert "another revision" in read_text(table)
+
+
+def test_reports_add_no_runs(capsys):
+    with pytest.raises(SystemExit):
+        main(["sweep", "price-ledger", "traitors=0..1", "conduct=byzantine", "--out", "runs"])
+    assert "Only against silent, forging, equivocating, at random nodes" in capsys.readouterr().out
+    with pytest.raises(SystemExit):
+        main(["plot", "runs"])
+    assert not Path("runs/added-runs").exists()
+
+
+def test_a_society_is_attacked_at_its_weak_spots():
+    class Star(accord.Society):
+        def __init__(self, **settings):
+            super().__init__(**settings)
+            self.datacollector = DataCollector(
+                {"hub_is_honest": lambda town: town.at[0] not in town.traitors}
+            )
+
+        def step(self):
+            self.datacollector.collect(self)
+
+    table = sweep(Star, network="star(n=40)", traitors=[0, 1], max_steps=1).tolerance("hub_is_honest")
+    assert table.loc[0, ["tolerated", "placement"]].tolist() == [0, "cut"]
+
+
+class Suspicious(Sceptic):
+    """Falls only for the lies of the default conduct."""
+
+    def step(self):
+        lies = [mail.value for mail in self.inbox if mail.value == pytest.approx(1.5 * self.opinion)]
+        if self.decision is None and self.inbox:
+            self.decide(lies[0] if lies else self.opinion)
+        self.say(self.opinion)
+
+
+def test_a_failure_in_the_runs_of_the_sweep_is_not_hidden():
+    result = sweep_ledger(
+        mechanism=Suspicious, network="complete(n=4)", witnesses=4, traitors=[0, 1], max_steps=5
+    )
+    table = result.tolerance("false_share == 0")
+    assert table["tolerated"].tolist() == [1]
+    assert "too high, because misreport(factor=1.5) caused a failure with 1 traitor; see run 2" in read_text(
+        table
+    )
