@@ -25,7 +25,8 @@ from ..vocabulary.settings import describe_fixed_settings, describe_named_levels
 from .criteria import list_criterion_cautions
 from .failures import LIMIT
 from .glossary import define_attacks_and_placements
-from .notes import Trials, compare_with_proofs, list_warnings, remove_fix, summarise_trials, write_heading
+from .heading import write_heading
+from .notes import Trials, compare_with_proofs, list_warnings, remove_fix, summarise_trials
 from .words import Words, name_factors_and_levels
 
 __all__ = ["FACTOR_OF_COLUMN", "PaperNote", "write_paper_note"]

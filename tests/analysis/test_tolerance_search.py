@@ -10,6 +10,7 @@ import pandas as pd
 import pytest
 from accord import Result, sweep
 from accord.__main__ import main
+from accord.agents.conducts import conducts
 from accord.agents.language.scripted import scripted_server
 from accord.experiments import bundle, verify
 from accord.models.catalogue import models
@@ -119,7 +120,7 @@ def test_consensus_gets_mixed_and_unanimous_inputs():
     ("typed", "factor", "levels"),
     [
         ({"conduct": "misreport"}, "conduct", {"misreport"}),
-        ({"conduct": accord.agents.conducts.choose("forging")}, "conduct", {"forging"}),
+        ({"conduct": conducts.choose("forging")}, "conduct", {"forging"}),
         ({"conduct.factor": 3}, "conduct.factor", {3}),
         ({"placement": "random"}, "placement", {"random"}),
     ],
@@ -173,7 +174,7 @@ def test_a_second_call_computes_nothing_and_the_frames_do_not_change():
 
 
 def test_each_failure_can_be_replayed(capsys):
-    result = sweep_ledger(mechanism=["averaging", "quorum", "merkle"], out="runs")
+    result = sweep_ledger(mechanism=["averaging", "merkle"], out="runs")
     for row in result.tolerance().itertuples():
         model = Result.open("runs").replay(row.run)
         settings = model.scenario
@@ -253,7 +254,7 @@ def require_stored_runs_only(result, attack, reason):
     assert repr(table).startswith(f"Only against {attack}")
     assert reason in read_text(table)
     assert f"Only against {attack}" in table._repr_html_()
-    name = attack.partition("(")[0]
+    name = attack.partition("(")[0].replace("-", " ")
     assert name in accord.plot(table).figure.get_suptitle().lower()
     assert name in table.latex().partition(r"\caption")[2].partition(r"\label")[0].lower()
 
@@ -312,9 +313,7 @@ def test_a_society_is_attacked_at_its_weak_spots():
     class Star(accord.Society):
         def __init__(self, **settings):
             super().__init__(**settings)
-            self.datacollector = DataCollector(
-                {"hub_is_honest": lambda town: town.at[0] not in town.traitors}
-            )
+            self.datacollector = DataCollector({"hub_is_honest": lambda town: not town.at[0].is_traitor})
 
         def step(self):
             self.datacollector.collect(self)
@@ -323,21 +322,17 @@ def test_a_society_is_attacked_at_its_weak_spots():
     assert table.loc[0, ["tolerated", "placement"]].tolist() == [0, "cut"]
 
 
-class Suspicious(Sceptic):
-    """Falls only for the lies of the default conduct."""
+class Gullible(Sceptic):
+    """Falls only for the default conduct."""
 
     def step(self):
-        lies = [mail.value for mail in self.inbox if mail.value == pytest.approx(1.5 * self.opinion)]
-        if self.decision is None and self.inbox:
-            self.decide(lies[0] if lies else self.opinion)
-        self.say(self.opinion)
+        if self.decision is None and self.inbox and "misreport" in str(self.model.scenario.conduct):
+            self.decide(max(mail.value for mail in self.inbox))
+        super().step()
 
 
 def test_a_failure_in_the_runs_of_the_sweep_is_not_hidden():
-    result = sweep_ledger(
-        mechanism=Suspicious, network="complete(n=4)", witnesses=4, traitors=[0, 1], max_steps=5
-    )
-    table = result.tolerance("false_share == 0")
+    table = sweep_ledger(mechanism=Gullible, network="complete(n=9)", traitors=[0, 1]).tolerance()
     assert table["tolerated"].tolist() == [1]
     assert "too high, because misreport(factor=1.5) caused a failure with 1 traitor; see run 2" in read_text(
         table

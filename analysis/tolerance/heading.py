@@ -1,0 +1,28 @@
+"""The heading of a table or figure whose numbers hold only for the stored runs, because no search was made."""
+
+from ...agents.conducts import conducts
+from ..runs.stored_fields import read_field_values
+from ..vocabulary.text_forms import write_text_form
+from ..vocabulary.title import lower_first_word
+from .notes import Trials, join_levels
+from .words import Words
+
+__all__ = ["write_heading"]
+
+
+def write_heading(trials: Trials, words: Words | None = None) -> str:
+    """Return a line that names the attacks, as typed or in `words`; empty unless a search could find worse ones."""
+    attacks = list(trials.attacks.unique())
+    if not trials.open_factors or not attacks:
+        return ""
+    if words is not None:
+        attacks = [_name_attack(attack, words) for attack in attacks]
+
+    heading = f"Only against {join_levels(attacks)}"
+    placements = set(map(str, read_field_values(trials.runs, "placement")))
+    return f"{heading}, at random nodes" if placements == {"random"} else heading
+
+
+def _name_attack(attack: str, words: Words) -> str:
+    labels = words["conduct"][1] if "conduct" in words else {}
+    return lower_first_word(labels.get(attack) or write_text_form(attack, list(conducts)))
