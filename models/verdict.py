@@ -61,6 +61,8 @@ class Property:
         as "one general attacked alone". Pages add the step. They can be empty.
     title
         The name in figures and tables, if `name` would not be clear, such as "Budget balance".
+    dates_violation
+        Whether the column with the property's step, such as `agreement_step`, also has the step of a violation.
     """
 
     name: str
@@ -71,6 +73,11 @@ class Property:
     violation: str = field(default="", kw_only=True)
     success: str = field(default="", kw_only=True)
     title: str = field(default="", kw_only=True)
+    dates_violation: bool = field(default=True, kw_only=True, repr=False)
+
+    def read_step(self, judgement: "Judgement") -> int | None:
+        """Return the value for the column with the property's step."""
+        return judgement.step if self.dates_violation or judgement.status is Status.HELD else None
 
     def in_words(self, status: "Status", *, vacuous: bool = False) -> str:
         """Return a status in the words of this property. A property that was not tested is not shown as held.
@@ -364,8 +371,8 @@ def judgements_to_columns(
     columns: dict[str, list[Any]] = {}
     for name, judgements in by_property.items():
         columns[name] = [str(judgement.status) for judgement in judgements]
-    for name, judgements in by_property.items():
-        columns[f"{name}_step"] = [judgement.step for judgement in judgements]
+    for prop in properties:
+        columns[f"{prop.name}_step"] = [prop.read_step(judgement) for judgement in by_property[prop.name]]
 
     witness_column = []
     vacuous_column = []

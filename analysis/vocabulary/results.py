@@ -160,10 +160,13 @@ def _name_verdict(runs: pd.DataFrame, name: str) -> Title | None:
     if not is_property(runs, judged):
         return None
     model = find_declaring_model(runs)
-    declared = {} if model is None else {known.name: known.title for known in model.properties}
+    properties = () if model is None else model.properties
+    declared = {known.name: known.title for known in properties}
+    undated = {known.name for known in properties if not known.dates_violation}
     title = Title(declared.get(judged) or heading(judged))
     if name == f"{judged}_step":
-        if judged == "termination" and not runs[judged].isin(["violated"]).any():
+        is_time_to_success = judged == "termination" or judged in undated
+        if is_time_to_success and not runs.loc[runs[name].notna(), judged].isin(["violated"]).any():
             return Title(f"Time to {title.phrase}", _name_time_unit(runs))
         return Title(f"Time to the verdict on {title.phrase}", _name_time_unit(runs))
     return Title(f"{title.words} held", SHARE_OF_RUNS)

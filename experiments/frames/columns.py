@@ -14,6 +14,7 @@ from ...models.deals.base import DealingModel
 from ...models.deals.party_gains import CHANGES, GROUP_CHANGES
 from ...models.records import Column, choose_unused_column_names
 from ...models.shares import SHARE, has_traitor_share
+from ...models.verdict import Property
 from ..designs.level_forms import convert_levels, level_to_label
 
 __all__ = [
@@ -148,7 +149,7 @@ def listed(model: type[AgreementModel]) -> dict[str, dict[str, Column]]:
     """Return the columns of each frame for a list. One entry describes the steps of all properties."""
     frames = schema(model)
     # a printed list of the columns has one entry "<property>_step" in place of all these
-    step_columns = {f"{model_property.name}_step" for model_property in model.properties}
+    step_columns = {f"{judged.name}_step" for judged in model.properties if judged.dates_violation}
     runs = {name: column for name, column in frames["runs"].items() if name not in step_columns}
     runs["<property>_step"] = _PROPERTY_STEP
     # the columns with changes of the parties' gains are not stored, but derived when the runs are read
@@ -202,14 +203,16 @@ def _build_property_columns(model: type[AgreementModel]) -> dict[str, Column]:
         for model_property in model.properties
     }
     steps = {
-        f"{model_property.name}_step": Column(
-            "Int64",
-            "steps",
-            f"step at which {model_property.name} began to hold or was violated; missing if neither happened",
-        )
+        f"{model_property.name}_step": Column("Int64", "steps", _describe_step(model_property))
         for model_property in model.properties
     }
     return verdicts | steps
+
+
+def _describe_step(judged: Property) -> str:
+    if judged.dates_violation:
+        return f"step at which {judged.name} began to hold or was violated; missing if neither happened"
+    return f"step at which the run ended with {judged.name}; missing unless {judged.name} held"
 
 
 def _make_nullable(column: Column) -> Column:

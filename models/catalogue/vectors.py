@@ -27,6 +27,7 @@ from ..networks.network import Network
 from ..openings.attribute import Attribute
 from ..opinions.assumptions import OpinionAssumptions
 from ..opinions.batch import Batch
+from ..opinions.columns import measure_message_size
 from ..opinions.finality import has_own_steps
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
@@ -115,7 +116,11 @@ class Vectors(AgreementModel[VectorsScenario]):
         "nodes": Column.of_parties("parties in the network"),
         "edges": Column("int64", "edges", "links in the network"),
         "messages": Column.of_messages("opinions that honest parties sent or received"),
-        "bytes": Column("int64", "bytes", "size of all messages, with 8 bytes for each coordinate"),
+        "bytes": Column(
+            "int64",
+            "bytes",
+            "size of all messages, with 8 bytes for each coordinate, and for the mass in push-sum",
+        ),
         "initial_disagreement": Column.of_opinion(
             "root of the summed squared distances of the initial honest opinions to their mean"
         ),
@@ -274,7 +279,7 @@ class Vectors(AgreementModel[VectorsScenario]):
         shifts = [outcome["final_mean"] - outcome["initial_mean"] for outcome in outcomes]
         return {
             **shared,
-            "bytes": 8 * shared["messages"] * len(outcomes),
+            "bytes": measure_message_size(self.scenario.rule, len(outcomes)) * shared["messages"],
             "initial_disagreement": float(np.linalg.norm(initial)),
             "final_disagreement": float(np.linalg.norm(final)),
             "final_range": max(outcome["final_high"] - outcome["final_low"] for outcome in outcomes),

@@ -37,6 +37,7 @@ from .equal_weights import EqualWeights
 from .judge import Account
 from .monitor import CONSERVED, Monitor
 from .setup import Setting
+from .step_limits import USUAL_LIMIT, goes_on_with_traitors, goes_on_without_traitors
 from .stretch import Stretch
 
 __all__ = ["Batch"]
@@ -44,12 +45,6 @@ __all__ = ["Batch"]
 
 # Opinions on a grid can differ by exactly the tolerance. Rounding must not decide whether they agree.
 _TOLERANCE_SLACK = 1e-9
-# By default, a run ends after this number of steps if it is not expected to agree soon.
-_USUAL_LIMIT = 1_000
-# A run is expected to agree soon if it needs at most this number of steps, and if its trajectories have at most this
-# number of opinions. Otherwise it could take too much time or memory.
-_EXTENDED_LIMIT = 50_000
-_MAX_TRAJECTORY_SIZE = 10_000_000
 # Largest network for which the spectral rate is computed in about a second, with symmetric and with other weights
 _MAX_SYMMETRIC_NODES = 10_000
 _MAX_ASYMMETRIC_NODES = 300
@@ -72,7 +67,7 @@ class Batch:
     tolerance
         Largest range of honest opinions that counts as agreement.
     max_steps
-        Maximal number of steps in each run. With None, it is 1,000, or up to 50,000 if theory expects agreement.
+        Maximal number of steps in each run. With None, the module `step_limits` decides.
     conserves
         Whether the rule and the weights conserve the mean opinion in a run without traitors or delays. With None, the
         weight matrix of each run decides.
@@ -168,7 +163,7 @@ class Batch:
     @property
     def limit(self) -> int:
         """The next step at which runs can be cut off."""
-        return self._max_steps or (_USUAL_LIMIT if self.clock < _USUAL_LIMIT else _EXTENDED_LIMIT)
+        return self._max_steps or (self.clock // USUAL_LIMIT + 1) * USUAL_LIMIT
 
     def compute_thresholds(self, run: int) -> Thresholds:
         """Return the thresholds for rest and for divergence in a run."""
@@ -204,7 +199,7 @@ class Batch:
         self._update_totals(stretch, lies, last_steps, is_counted)
         self._record_details(stretch, last_steps)
 
-        for place in self._find_places_at_limit():
+        for place in self._find_places_at_limit(steps - 1):
             reasons.setdefault(place, "limit")
         if reasons and self._joined:
             reasons = self._end_coordinates_together(reasons)
@@ -281,20 +276,48 @@ class Batch:
         reason = min(failures, default="settled")  # "diverged" comes before "limit"
         return dict.fromkeys(range(len(self._unfinished)), reason)
 
-    def _find_places_at_limit(self) -> Collection[int]:
-        """Return the places of the runs that have reached their step limit."""
-        if self.clock >= (self._max_steps or _EXTENDED_LIMIT):
-            return range(len(self._unfinished))
-        if self._max_steps is not None or self.clock != _USUAL_LIMIT:
+    def _find_places_at_limit(self, last_step: int) -> Collection[int]:
+        """Return the places of the runs that have reached their step limit. `last_step` is an index in the stretch."""
+        places = range(len(self._unfinished))
+        if self._max_steps is not None:
+            return places if self.clock >= self._max_steps else ()
+        if self.clock % USUAL_LIMIT:
             return ()
+        if not self._can_extend_runs:
+            return places
 
-        # at the usual limit, a run goes on only if theory expects it to agree soon
-        most = min(_EXTENDED_LIMIT, _MAX_TRAJECTORY_SIZE // self._settings[0].network.n)
-        return [
-            place
-            for place, run in enumerate(self._unfinished.tolist())
-            if self.estimate_steps_to_agreement(run) > most
-        ]
+        moves = self.opinions.measure_moves(np.full_like(self._columns, last_step), self._columns)
+        return [place for place in places if not self._goes_on(place, moves[place])]
+
+    @property
+    def _can_extend_runs(self) -> bool:
+        """Whether runs may go on after the usual limit."""
+        return self._is_matrix_product
+
+    @property
+    def _is_matrix_product(self) -> bool:
+        """Whether each step multiplies the present opinions and quotes by the same matrix."""
+        is_linear = self._rule.is_linear and self._rule.contact is Contact.ALL
+        return is_linear and not (self.opinions.is_changing or self.opinions.longest_delay)
+
+    def _goes_on(self, place: int, last_move: float) -> bool:
+        """Return whether a linear run goes on at a multiple of the usual limit."""
+        run = self._unfinished[place]
+        setting = self._settings[run]
+        if not len(setting.traitors):
+            return goes_on_without_traitors(
+                self.clock, setting.network.n, self.estimate_steps_to_agreement(run)
+            )
+
+        new_lies = self.opinions.last_steps_with_new_lie
+        # a run at rest can be unfinished, because agents need not promise that they settle
+        is_still = last_move <= self.compute_thresholds(run).move_without_agreement
+        if new_lies is None or is_still:
+            return False
+        coordinates = len(self._settings) if self._joined else 1
+        return goes_on_with_traitors(
+            self.clock, coordinates * setting.network.n, new_lies[self._columns[place]]
+        )
 
     def estimate_steps_to_agreement(self, run: int) -> float:
         """Return the number of steps after which theory expects agreement in a run, including the steps so far.
@@ -303,9 +326,7 @@ class Batch:
         its computation would take too long.
         """
         setting = self._settings[run]
-        is_product = self._rule.is_linear and self._rule.contact is Contact.ALL
-        is_product &= not (self.opinions.is_changing or self.opinions.longest_delay)
-        if not is_product or len(setting.traitors) or setting.network.n > _MAX_SYMMETRIC_NODES:
+        if not self._is_matrix_product or len(setting.traitors) or setting.network.n > _MAX_SYMMETRIC_NODES:
             return inf
 
         present_range = max(self.measure_honest_opinion_range(run), self._tolerance)
@@ -401,6 +422,7 @@ class Batch:
 
         return outcome(
             setting,
+            self._rule,
             self._initial[:, run],
             self._latest[:, run],
             messages=messages,

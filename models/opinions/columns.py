@@ -6,6 +6,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from ...agents.opinions.rules import Contact, Rule
 from ...core.array_types import Indices, Values
 from ..records import PARTY_POSITION, TRAITOR_NODES, Column, format_party_names
 from .setup import Setting
@@ -14,6 +15,7 @@ __all__ = [
     "OUTCOMES",
     "PARTY_OUTCOMES",
     "STEP_OUTCOMES",
+    "measure_message_size",
     "outcome",
     "party_columns",
     "sd",
@@ -63,7 +65,7 @@ OUTCOMES: dict[str, Column] = {
     "bytes": Column(
         "int64",
         "bytes",
-        "size of all messages, with 8 bytes for each",
+        "size of all messages, with 8 bytes for each opinion, and for the mass that push-sum sends with it",
         title="Total size of messages (bytes)",
     ),
     "value": Column(
@@ -87,8 +89,21 @@ OUTCOMES: dict[str, Column] = {
 }
 
 
+def measure_message_size(rule: Rule, coordinates: int = 1) -> int:
+    """Return the bytes of one message. It has an opinion and, in push-sum, also a mass."""
+    masses = 1 if rule.contact is Contact.PUSH else 0
+    return 8 * (coordinates + masses)
+
+
 def outcome(
-    setting: Setting, first: Values, last: Values, *, messages: int, mean_error: float, agreed: bool
+    setting: Setting,
+    rule: Rule,
+    first: Values,
+    last: Values,
+    *,
+    messages: int,
+    mean_error: float,
+    agreed: bool,
 ) -> dict[str, Any]:
     """Return the values of `OUTCOMES` for a run.
 
@@ -99,7 +114,7 @@ def outcome(
         "nodes": setting.network.n,
         "edges": setting.network.m,
         "messages": messages,
-        "bytes": 8 * messages,
+        "bytes": measure_message_size(rule) * messages,
         "value": float(last[MEAN]) if agreed else np.nan,
         "initial_mean": float(first[MEAN]),
         "initial_low": float(first[LOW]),

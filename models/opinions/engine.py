@@ -71,6 +71,9 @@ class Opinions:
         These four statistics after each of the last s steps, which is 1 unless `leap` made several steps.
     restless : (s, R) of bool
         Whether the traitors' quotes changed before each of these steps.
+    last_steps_with_new_lie : (R,) or None
+        The latest step in which a lie began or changed; 0 if there was none. The quotes of a truthful traitor are not
+        lies. None for a language model, because each further step of its run would need more calls.
     quotes : (k,)
         The opinions that traitors quoted in the last step, with one entry for each pair of a traitor and an honest
         neighbour. The arrays `speakers`, `listeners` and `runs` describe the pairs. `honest_quotes` contains the
@@ -80,6 +83,7 @@ class Opinions:
     """
 
     measures: Values
+    last_steps_with_new_lie: Indices | None = None
     _initial_replaced: Replacements | None = None  # on the initial links, if these change
 
     def __init__(
@@ -119,6 +123,8 @@ class Opinions:
 
         self.quotes = self.honest_quotes = np.full(len(self.runs), np.nan)
         self.restless = np.zeros((1, len(settings)), dtype=bool)
+        if not conduct.needs_briefing:
+            self.last_steps_with_new_lie = np.zeros(len(settings), dtype=np.intp)
         self._update_statistics()
         self._hull_low, self._hull_high = self.low, self.high  # the range of the initial honest opinions
 
@@ -361,6 +367,9 @@ class Opinions:
         stays_silent = np.isnan(previous) & np.isnan(self.quotes)  # NaN differs from itself
         has_changed = (self.quotes != previous) & ~stays_silent
         self.restless[0] = np.bincount(self.runs, weights=has_changed, minlength=self._layout.runs) > 0
+        if self.last_steps_with_new_lie is not None:
+            is_new_lie = has_changed & ~self.faults.mark_true_quotes(self._replaced)
+            self.last_steps_with_new_lie[self.runs[is_new_lie]] = clock
 
     def _ask_for_quotes(self, view: View) -> tuple[Values, Flags]:
         return ask_for_quotes(self._conduct, self.speakers, view)
@@ -538,6 +547,8 @@ class Opinions:
         self.quotes = self.quotes[is_kept]
         self.honest_quotes = self.honest_quotes[is_kept]
         self.restless = self.restless[-1:, runs]
+        if self.last_steps_with_new_lie is not None:
+            self.last_steps_with_new_lie = self.last_steps_with_new_lie[runs]
 
         self._settings = [self._settings[run] for run in runs]
         self._past = [opinions[:, runs] for opinions in self._past]

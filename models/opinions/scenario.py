@@ -82,7 +82,8 @@ class AveragingScenario(PartyScenario):
         ge=1,
         le=10_000_000,
         title="Fixed step limit",
-        description="maximal number of steps in a run; none: 1,000, or up to 50,000 if theory expects agreement",
+        description="maximal number of steps in a run; none: 1,000, but slow linear runs go on until they rest, "
+        "for up to 50,000 steps without traitors and 100,000 with constant lies",
     )
     parties: Parties = declare_parties_field()
 

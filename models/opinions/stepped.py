@@ -256,6 +256,10 @@ class SteppedRun(Batch):
         if not self.running:
             self._check_agents_after_run()
 
+    @property
+    def _can_extend_runs(self) -> bool:
+        return super()._can_extend_runs and not self._stage.has_fixed_steps
+
     def _retire_runs(self, reasons: dict[int, str], last_steps: Indices) -> None:
         engine = self.opinions
         if reasons[0] == "limit" and not (engine.is_changing or engine.has_new_quotes):

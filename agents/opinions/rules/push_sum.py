@@ -8,8 +8,9 @@ opinions, also if links have directions or delays. The sum of mass times opinion
 are included, but the mean of the opinions is not constant during the run. On complete networks without delays, each
 step multiplies the expected potential by 1/2 - 1 / (4n).
 Nothing is guaranteed with traitors. In the simulation, they send false opinions, but always half of their true mass.
-**Cost.** One message with two numbers from each party in each step. No party needs to know who hears it, except the one
-it has chosen.
+**Cost.** In each step, a party sends one message with two numbers (16 bytes), unless it chooses itself. A party with d
+listeners therefore sends d / (d + 1) messages on average. No party needs to know who hears it, except the one it has
+chosen.
 **Names.** Push-sum, ratio consensus, weighted gossip.
 
 References
