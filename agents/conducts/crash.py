@@ -29,7 +29,7 @@ References
 """
 
 from math import ceil, inf
-from typing import Any
+from typing import Any, ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -41,7 +41,7 @@ from ...core.parameters import list_changed_parameters
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.machine import Step
 from ..messages.outage import Falling, Life, Outage
-from . import Conduct, View
+from . import Conduct, QuotePattern, View
 
 __all__ = ["Crash"]
 
@@ -50,6 +50,8 @@ _DIGITS = 9  # times are rounded to this number of decimals, so that 0.1 + 0.2 e
 
 class Crash(Outage, Conduct):
     """Crash at a given time."""
+
+    quote_pattern: ClassVar[QuotePattern] = QuotePattern.MEMORYLESS
 
     at: NonNegativeFloat = Field(
         1.0,

@@ -24,6 +24,7 @@ from numpy.typing import NDArray
 from scipy.sparse import csr_array
 
 from ...agents.negotiator import Negotiator
+from ...agents.opinions.rules import Rule
 from ...agents.party.reserved_names import ReservedNames
 from ...agents.party.stage import Stage, find_parts_with_agents
 from ...agents.traitor import Traitor
@@ -38,6 +39,7 @@ from ..opinions.batch import Batch
 from ..opinions.columns import OUTCOMES, PARTY_OUTCOMES, STEP_OUTCOMES
 from ..opinions.equal_weights import EqualWeights
 from ..opinions.finality import has_own_steps
+from ..opinions.harm import Harm, measure_harm
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
 from ..opinions.robustness import ALTERNATIVES
@@ -121,7 +123,10 @@ class Averaging(AgreementModel[AveragingScenario]):
         if has_acting_agents:  # agents cannot share a batch
             places = [candidate.traitors for candidate in candidates]
             worst = find_worst_placement(
-                self, candidates[0].network, places, lambda run: _measure_harm(run._batch, 0)
+                self,
+                candidates[0].network,
+                places,
+                lambda run: _measure_harm(self.scenario.rule, run._batch, 0),
             )
             return candidates[worst]
 
@@ -129,7 +134,7 @@ class Averaging(AgreementModel[AveragingScenario]):
             self.scenario, candidates, frozenset(), may_be_disturbed=has_own_steps(type(self))
         )
         trial.run()
-        worst = _find_worst_run(trial, range(len(candidates)))
+        worst = _find_worst_run(self.scenario.rule, trial, range(len(candidates)))
         # the trial has used the candidates' generators, so the run needs new ones
         return draw_initial_settings(self.scenario, self.seed)[worst]
 
@@ -343,7 +348,7 @@ class Averaging(AgreementModel[AveragingScenario]):
         records = {}
         start = 0
         for place, candidates in group:
-            run = _find_worst_run(batch, range(start, start + len(candidates)))
+            run = _find_worst_run(scenario.rule, batch, range(start, start + len(candidates)))
             records[place] = cls.compose_record(
                 Verdict(cls.properties, tuple(judge(batch.build_account_for_judge(run)))),
                 batch.steps(run),
@@ -383,14 +388,16 @@ def _build_batch(
     )
 
 
-def _find_worst_run(batch: Batch, runs: Sequence[int]) -> int:
-    """Return the run with the most violated properties.
-
-    If there are several such runs, return the one with the widest range of final honest opinions.
-    """
-    return runs[0] if len(runs) == 1 else max(runs, key=partial(_measure_harm, batch))
+def _find_worst_run(rule: Rule, batch: Batch, runs: Sequence[int]) -> int:
+    """Return the most harmful run."""
+    return runs[0] if len(runs) == 1 else max(runs, key=partial(_measure_harm, rule, batch))
 
 
-def _measure_harm(batch: Batch, run: int) -> tuple[int, float]:
-    statuses = [judgement.status for judgement in judge(batch.build_account_for_judge(run))]
-    return statuses.count(Status.VIOLATED), batch.measure_honest_opinion_range(run)
+def _measure_harm(rule: Rule, batch: Batch, run: int) -> Harm:
+    outcome = batch.outcome(run)
+    return measure_harm(
+        rule,
+        judge(batch.build_account_for_judge(run)),
+        final_range=outcome["final_high"] - outcome["final_low"],
+        shift=outcome["final_mean"] - outcome["initial_mean"],
+    )

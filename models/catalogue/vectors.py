@@ -29,6 +29,7 @@ from ..opinions.assumptions import OpinionAssumptions
 from ..opinions.batch import Batch
 from ..opinions.columns import measure_message_size
 from ..opinions.finality import has_own_steps
+from ..opinions.harm import Harm, measure_harm
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
 from ..opinions.scenario import AveragingScenario
@@ -210,9 +211,11 @@ class Vectors(AgreementModel[VectorsScenario]):
             for axis, traitor_rng in enumerate(conduct_rng.spawn(scenario.dimensions))
         ]
 
-    def _measure_harm(self) -> tuple[int, float]:
-        """Return the number of violated properties and the final range."""
-        return len(self.verdict.violated), self.outcome()["final_range"]
+    def _measure_harm(self) -> Harm:
+        outcome = self.outcome()
+        return measure_harm(
+            self.scenario.rule, self.verdict.judgements, outcome["final_range"], outcome["shift"]
+        )
 
     def advance(self) -> None:
         """Make one synchronous step."""
