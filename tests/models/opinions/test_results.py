@@ -4,7 +4,6 @@ import accord
 import pytest
 from accord.analysis.vocabulary.results import name_result
 from accord.models import Averaging, Vectors
-from accord.models.catalogue.averaging import _measure_harm
 
 COMMON = {"replicates": 2, "seed": 1, "workers": 1, "progress": False}
 BOUNDS = {
@@ -51,16 +50,17 @@ def test_push_sum_sends_no_message_when_a_party_chooses_itself():
     assert model.outcome()["messages"] / 30_000 == pytest.approx(2 / 3, abs=0.015)
 
 
-@pytest.mark.parametrize("values", [[0.5, 0.4, 1, 0, 0.9], [0.9, 1, 0.4, 0, 0.5]])
-def test_the_worst_stubborn_traitor_shifts_a_consensus_most(values):
-    # with 0 or 1, the traitor would violate validity; the candidates are the three others
-    nodes = [node for node, value in enumerate(values) if 0 < value < 1]
-    settings = {"network": "star(n=5)", "initial": values, "traitors": 1, "conduct": "stubborn"}
-    ranks = {}
-    for node in nodes:
-        model = Averaging(**settings, placement=f"given(nodes=[{node}])", rng=1).run()
-        ranks[values[node]] = _measure_harm(model.scenario.rule, model._batch, 0)
-    assert sorted(ranks, key=ranks.get) == [0.5, 0.4, 0.9]
+@pytest.mark.parametrize("kind", [Averaging, Vectors])
+def test_the_worst_stubborn_traitor_shifts_a_consensus_most(kind):
+    # both extremes occur twice, so no traitor violates validity
+    settings = {
+        "network": "path(n=6)",
+        "initial": [0.2, 0.2, 1, 1, 0.3, 0.2],
+        "rule": "linear",
+        "tolerance": 0.01,
+    }
+    model = kind(**settings, traitors=1, placement="worst(draws=15)", rng=1)
+    assert model.traitors.tolist() in ([2], [3])
 
 
 def test_a_summary_says_that_tolerated_traitors_can_shift_the_consensus():

@@ -27,7 +27,7 @@ class Switching(Conduct):
 
 
 class Preacher(Traitor):
-    def quote(self, to, truth):
+    def quote(self, to):
         return 0.9
 
 
@@ -36,7 +36,7 @@ class Punctual(Preacher):
 
 
 class Partisan(Traitor):
-    def quote(self, to, truth):
+    def quote(self, to):
         return float(self.node)
 
 
@@ -83,6 +83,7 @@ def test_own_constant_lies_last_as_long_as_the_built_in_one(conduct):
     ],
     ids=["typed", "drift", "late-change", "fixed-steps", "other-rule", "delays", "large"],
 )
+@pytest.mark.slow
 def test_other_runs_are_cut(settings, steps):
     model = Averaging(**SLOW | {"network": "ring(n=30)"} | settings, record=()).run()
     assert (model.clock, model.verdict.termination) == (steps, "inconclusive")
@@ -98,9 +99,10 @@ def test_the_limits_of_a_run_with_traitors():
     assert [goes_on_with_traitors(1000, 10, changed) for changed in (500, 501)] == [True, False]
 
 
+@pytest.mark.heavy
 @pytest.mark.parametrize("conduct", ["stubborn", "crash(at=7)"])
 def test_batches_and_single_steps_agree(conduct):
-    scenario = Averaging.Scenario(network="watts-strogatz(n=20, k=2, p=0.2)", traitors=1, conduct=conduct)
+    scenario = Averaging.Scenario(network="watts-strogatz(n=26, k=2, p=0.2)", traitors=1, conduct=conduct)
     seeds = [Seed(1, replicate) for replicate in range(2)]
     models = [Averaging(scenario, rng=seed) for seed in seeds]
     for model in models:
@@ -110,6 +112,7 @@ def test_batches_and_single_steps_agree(conduct):
     assert max(model.clock for model in models) > 1000
 
 
+@pytest.mark.slow
 def test_vectors_rest_too():
     model = Vectors(**SLOW, rule="linear", conduct="stubborn(value=0.9)").run()
     assert model.clock > 1000
