@@ -3,7 +3,8 @@
 **Search.** An optimiser proposes strategies: a conduct, its parameters, and the nodes of the traitors. Each strategy is
 simulated a few times, with the same random numbers for all.
 **Selection.** The best strategy of a search was often only lucky. The best strategies therefore compete again with new
-random numbers. So do the most harmful conducts of the catalogue with their default parameters.
+random numbers. So do the most harmful conducts of the catalogue with their default parameters, which are
+tried at random nodes and at the weak spots.
 **Check.** The two winners and honest traitors are simulated again, once more with new random numbers. Only these runs
 determine the reported damage. The two winners are compared in pairs of runs with equal random numbers.
 
@@ -26,7 +27,6 @@ from ...agents.conducts.honest import Honest
 from ...core.calls import count_as_one_call
 from ...core.errors import InputError
 from ...core.notebook_errors import shorten_tracebacks
-from ...core.standard_attacks import WEAK_SPOTS
 from ...experiments.designs.given_factors import list_given_names, prepare_search
 from ...experiments.designs.level_forms import level_to_label
 from ...experiments.frames.gain_changes import list_changes
@@ -35,7 +35,6 @@ from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
 from ...models.catalogue.market import Market
 from ...models.deals.party_gains import CHANGES
-from ...models.scenario import Scenario
 from ..runs.level_names import name_levels_in_table
 from ..subjects.guarantees import guaranteed
 from .attack_answer import Attack
@@ -46,6 +45,7 @@ from .society_lies import drop_idle_conducts
 from .stages import FINALISTS, Stages, check_sizes, warn_of_settings
 from .strategies import Strategies, Strategy
 from .tally import count_undecided, marks_of, tally_of
+from .weak_spots import add_weak_spots
 
 __all__ = ["Attack", "attack"]
 
@@ -90,6 +90,7 @@ def attack(
         Whether the traitors minimise the response. By default, they maximise it.
     budget
         Number of strategies that the search tries, in addition to the conducts with their default parameters.
+        Unless you set the placement, these are also tried at each weak spot, as by the placement `worst`.
         In a `Society`, a few trial runs first show which conducts cannot act, and the search leaves these out.
     replicates
         Number of runs with each of these strategies.
@@ -123,6 +124,9 @@ def attack(
     sign = -1.0 if smallest else 1.0  # a value times this sign is the harm, which the traitors maximise
     factors = prepare_search(model_class, factors)
     space = Strategies.of(model_class, factors)
+    is_placement_given = any(factor.partition(".")[0] == "placement" for factor in factors)
+    if not is_placement_given:
+        space = add_weak_spots(space)
     folder = None if out is None else Path(out)
 
     @cache
@@ -153,7 +157,8 @@ def attack(
     from_search: list[_Attempt] = []
     try:
         with notes_once():
-            from_catalogue = simulator.simulate(space.defaults, "catalogue", replicates)
+            standard = [*space.defaults, *space.defaults_at_weak_spots]
+            from_catalogue = simulator.simulate(standard, "catalogue", replicates)
             for sweep_name, strategies in stages.batches(budget, "attack", progress):
                 batch = simulator.simulate(strategies, sweep_name, replicates)
                 stages.optimiser.learn(sign * attempt.mean for attempt in batch)
@@ -161,7 +166,7 @@ def attack(
                 if is_first_batch:
                     _check_question(ranking, [*from_catalogue, *batch])
                 from_search += batch
-            _check_influence(ranking, [*from_catalogue, *from_search], model_class.Scenario)
+            _check_influence(ranking, [*from_catalogue, *from_search], is_placement_given)
             # The names of the last sweeps contain the budget, because a larger budget can have other winners.
             label = f"{budget}-{checks}"
             checked = _select_and_check(
@@ -341,7 +346,7 @@ def _check_question(response: Response, attempts: Sequence[_Attempt]) -> None:
 
 
 def _check_influence(
-    response: Response, attempts: Sequence[_Attempt], scenario_class: type[Scenario]
+    response: Response, attempts: Sequence[_Attempt], is_placement_given: bool
 ) -> None:
     """Raise InputError if no strategy has changed the response.
 
@@ -358,8 +363,8 @@ def _check_influence(
     outcome = f"{response.name}={known_values[0]:g}" if len(known_values) == 1 else "the same values"
     if any(attempt.tally["unfinished"] and attempt.tally["too_short"] for attempt in attempts):
         advice = "these runs hit the step limit, so use a greater max_steps"
-    elif scenario_class._get_standard_levels("placement"):
-        advice = f'a search can miss the few nodes that matter, so try a sweep with placement="{WEAK_SPOTS}"'
+    elif is_placement_given:
+        advice = "your placement can miss the few nodes that matter, so remove this setting"
     else:
         advice = "use a greater budget, another response or other settings"
     raise InputError(

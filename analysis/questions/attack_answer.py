@@ -34,7 +34,8 @@ class Attack(ReturnsFrameCopies):
         Whether the traitors want the smallest value of the response, and not the greatest.
     strategies : DataFrame
         One row for each strategy that was tried: its number `strategy`; `origin`, which is "catalogue" for a conduct
-        with its default parameters, and otherwise "search"; one column for each factor that the traitors choose;
+        with its default parameters, at random nodes or a weak spot, and otherwise "search"; one column for each factor
+        that the traitors choose;
         `runs`, the number of runs that have a value; and `value`, the mean of these values. The columns
         `value_untested`, `value_inconclusive` and `value_unfinished` count such runs, unless they are all 0.
     check : Result

@@ -47,7 +47,6 @@ Strategy = dict[str, Any]
 # Another entry or another order would change the searches in existing folders. Four of these fit every network, whereas
 # `attribute` needs one that marks its traitors.
 _PLACEMENTS = ("random", "attribute", "first", "highest-degree", "last")
-_WITNESSES = "witnesses"  # the placement in which the traitors are the model's witnesses
 # The name of the candidate "slander + breach". With default parameters, it repeats "breach + slander".
 _SLANDERERS_FIRST = "slanderers first"
 # Each example changes parameters that a model without a message protocol can refuse.
@@ -79,6 +78,8 @@ class Strategies:
         The network of these nodes.
     cautions
         The cautions about ranges of which only the ends are tried.
+    weak_spots
+        The placements at which each conduct is also tried.
     """
 
     model: type[AgreementModel]
@@ -88,6 +89,7 @@ class Strategies:
     nodes: NDArray[np.intp] = field(default_factory=lambda: np.empty(0, dtype=np.intp))
     network: Network | None = None
     cautions: Sequence[Caution] = ()
+    weak_spots: Sequence[str] = ()
 
     @classmethod
     def of(cls, model: type[AgreementModel], factors: Mapping[str, Any]) -> Self:
@@ -95,8 +97,7 @@ class Strategies:
 
         A factor with one level is a setting. If it has several levels, the traitors choose one of them. The traitors
         also choose their conduct and their placement, unless these have one level. If the network is the same in all
-        runs, they choose nodes, and otherwise one of the placements in the catalogue. In both cases, they can
-        take the witnesses instead, if the model has any.
+        runs, they choose nodes, and otherwise one of the placements in the catalogue.
 
         Raises
         ------
@@ -168,8 +169,6 @@ class Strategies:
             return cls(model, settings, candidates, choices, nodes, network, cautions)
 
         choices["placement"] = {name: name for name in _list_placements(topology, scenario.traitors)}
-        if scenario.has_witnesses:
-            choices["placement"][_WITNESSES] = _WITNESSES
         return cls(model, settings, candidates, choices, cautions=cautions)
 
     @property
@@ -187,6 +186,12 @@ class Strategies:
         return [{"conduct": space.default, **other_levels} for space in spaces]
 
     @property
+    def defaults_at_weak_spots(self) -> list[Strategy]:
+        """Each of the `defaults` at each weak spot, unless the model refuses it."""
+        moved = [{**strategy, "placement": name} for name in self.weak_spots for strategy in self.defaults]
+        return [strategy for strategy in moved if self._is_accepted(strategy)]
+
+    @property
     def starts(self) -> list[dict[str, Any]]:
         """The parameters of the first Optuna trials: known attacks, if there are any, and then each conduct once."""
         known_attacks = [
@@ -194,14 +199,7 @@ class Strategies:
             for name, space in self.candidates.items()
             for start in space.starts(name)
         ]
-        # The strategies in `defaults` have tried each conduct at random nodes, so these trials use the witnesses.
-        placement = {"placement": _WITNESSES} if self._can_take_witnesses else {}
-        return known_attacks + [{"conduct": name, **placement} for name in self.candidates]
-
-    @property
-    def _can_take_witnesses(self) -> bool:
-        chooses_placement = self.network is not None or _WITNESSES in self.levels.get("placement", ())
-        return chooses_placement and self.model.Scenario.has_witnesses
+        return known_attacks + [{"conduct": name} for name in self.candidates]
 
     def suggest(self, trial: Any) -> Strategy:
         """Return the strategy that an Optuna trial suggests. It can be invalid; see `check`."""
@@ -212,11 +210,10 @@ class Strategies:
         if self.network is None:
             return strategy
 
-        placement = "given"
-        if self._can_take_witnesses:
-            placement = trial.suggest_categorical("placement", [_WITNESSES, "given"])
-        if placement == _WITNESSES:
-            strategy["placement"] = _WITNESSES
+        # The nodes of these weak spots can differ between runs, so no choice of nodes replaces them.
+        moving = [name for name in self.weak_spots if not placements[name]().is_fixed]
+        if moving and trial.suggest_categorical("place", ["weak spot", "nodes"]) == "weak spot":
+            strategy["placement"] = trial.suggest_categorical("placement", moving)
             return strategy
 
         # The nodes are sorted by degree, so the optimiser finds similar nodes at similar indices.
@@ -236,6 +233,13 @@ class Strategies:
     def check(self, strategy: Strategy) -> Scenario:
         """Return the scenario of a strategy. Raise InputError if the model refuses it."""
         return self.model.Scenario(**self.settings, **strategy)
+
+    def _is_accepted(self, strategy: Strategy) -> bool:
+        try:
+            self.check(strategy)
+        except InputError:
+            return False
+        return True
 
 
 def _select_first_levels(choices: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:

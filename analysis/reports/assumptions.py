@@ -17,7 +17,6 @@ from ...models.agreement import AgreementModel
 from ...models.declarations import Assumptions
 from ...models.networks.topologies.given import Given
 from ...models.parties.numbering import has_numbered_hubs
-from ...models.placements.highest_degree import HighestDegree
 from ...models.placements.local import Local
 from ...models.placements.random import Random
 from ...models.placements.worst import Worst
@@ -174,8 +173,6 @@ def _format_setting(name: str, value: object) -> str:
     if isinstance(value, Given):  # a graph that the user passed as an object
         nodes, links = plural(value.linked.n, "node"), plural(value.linked.m, "link")
         return f"a given `{name}` with {nodes} and {links}"
-    if isinstance(value, HighestDegree):
-        value = f"highest-degree(ties={value.ties})"
 
     text = without_folders(str(list(value) if isinstance(value, tuple) else value))
     if len(text) > _MAX_VALUE_LENGTH:
@@ -185,5 +182,5 @@ def _format_setting(name: str, value: object) -> str:
     setting = format_code(f"{name}={text}")
     if isinstance(value, Worst) and type(value.of) is Random:  # `of` draws the candidate placements
         draws = plural(value.draws, "random draw")
-        return f"{setting} (the worst of {draws}, which can miss the hubs; also try `highest-degree`)"
+        return f"{setting} (the worst that a search with {draws} found)"
     return setting

@@ -78,7 +78,7 @@ _TEMPLATES_OF_PARTS = {
         "seller": "are sellers",
         "spare-witnesses": "are never witnesses or the sender",
         "witnesses": "take the places of witnesses first",
-        "worst": "have the worst of[ {draws}] random placements, which can miss the hubs",
+        "worst": "have the worst placement that a search[ with {draws} random draws] found",
     },
     "channel": {
         "constant": "messages have a constant delay[ of {delay} {step}s]",

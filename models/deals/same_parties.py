@@ -49,7 +49,7 @@ def choose_nodes_by_loss(model: "DealingModel[Any]", placement: Placement) -> Ch
     If the trial without traitors fails or has other parties, the model's `_measure_harm` decides, with a caution.
     """
     candidates = draw_candidates(model, model.network, placement, model.scenario.traitors)
-    if len(candidates) == 1:
+    if len(candidates) == 1 and not placement.tries_weak_spots:
         return Choice(np.sort(candidates[0]))
 
     baseline = _run_without_traitors(model)

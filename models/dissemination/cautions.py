@@ -4,18 +4,12 @@ from collections.abc import Iterable
 
 from ...agents.conducts import Conduct
 from ...agents.conducts.silent import Silent
-from ...core.cautions import Finding
 from ...core.parameters import has_own_code
 from ..messages.channels import Channel, Row
 from .task import tells_lies
 
-__all__ = ["DROPPED_LIES", "SKIPPED_CHANNEL", "can_delay_or_lose", "can_send_lies"]
+__all__ = ["DROPPED_LIES", "can_delay_or_lose", "can_send_lies"]
 
-SKIPPED_CHANNEL = Finding(
-    "lies skip the channel and always arrive in the next round, while honest messages are delayed or lost; set "
-    "lies_use_channel=True to send them through the channel, or False to keep this advantage of the liars",
-    plain="lies always arrive in the next round, while honest messages can be delayed or lost",
-)
 DROPPED_LIES = (
     "no lie was sent, because {}.announce says the same for a traitor's false price as for the true one; build its "
     "messages from the argument price"

@@ -92,7 +92,7 @@ class Task:
     conduct_rng: np.random.Generator
     channel_rng: np.random.Generator
     observations: Mapping[int, tuple[float, ...]] = field(default_factory=dict)
-    lies_use_channel: bool = False
+    lies_use_channel: bool = True
     audits_followers: bool = False
     statements: Mapping[int, Values] | None = None
     classes: Sequence[str] = ()

@@ -13,6 +13,8 @@ from ..networks.network import Network
 from ..networks.routes import is_complete
 from ..networks.schemes import Scheme
 from ..networks.topologies import Topology
+from ..placements import Placement
+from ..placements._weak_spots import draw_with_weak_spots
 from ..seeds import UNUSED, Purpose, Seed, seed_global_numbers
 from .equal_weights import Weights, weights_of
 
@@ -85,9 +87,12 @@ def draw_initial_settings(scenario: "AveragingScenario", seed: Seed) -> list[Set
     scenario.rule.check(network.n)
 
     opinions = scenario.initial.opinions(network, seed.stream(Purpose.INITIAL))
-    candidates = scenario.placement.candidates(
-        network, scenario.traitors, open_stream(Purpose.PLACEMENT, scenario.traitors)
-    )
+
+    def draw_nodes(placement: Placement) -> Indices:
+        rng = open_stream(Purpose.PLACEMENT, scenario.traitors)
+        return placement.candidates(network, scenario.traitors, rng)
+
+    candidates = draw_with_weak_spots(scenario, scenario.placement, draw_nodes)
 
     return [
         Setting(

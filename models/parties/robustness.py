@@ -54,5 +54,5 @@ def has_unequal_degrees(scenario: Scenario) -> bool:
 
 
 TRAITORS_AT_HUBS: Alternative[Any] = Alternative(
-    "placement", "highest-degree(ties=random)", applies=lambda scenario, _: has_unequal_degrees(scenario)
+    "placement", "highest-degree", applies=lambda scenario, _: has_unequal_degrees(scenario)
 )

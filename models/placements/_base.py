@@ -32,7 +32,7 @@ class Placement(Parameters, ABC):
 
     @property
     def tried(self) -> int:
-        """The number of candidates that a run tries."""
+        """The greatest number of candidates that a run tries."""
         return 1
 
     @abstractmethod
@@ -61,6 +61,20 @@ class Placement(Parameters, ABC):
     def with_roles(self, roles: Sequence[str]) -> "Placement":
         """Return this placement for a run whose nodes have these roles, such as buyer. Most placements ignore them."""
         return self
+
+    def with_aim(self, aim: "Placement") -> "Placement":
+        """Return a placement that chooses like `aim`, but keeps the restrictions of this one."""
+        return aim
+
+    @property
+    def draws_freely(self) -> bool:
+        """Whether the nodes are drawn at random, and `with_aim` can keep all restrictions."""
+        return False
+
+    @property
+    def tries_weak_spots(self) -> bool:
+        """Whether a run also tries the model's weak spots, after the `candidates`."""
+        return False
 
     @property
     def needs_roles(self) -> bool:

@@ -10,6 +10,7 @@ from ..networks.network import Network
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ._base import Placement
+from ._weak_spots import draw_with_weak_spots
 from .given import Given
 
 if TYPE_CHECKING:
@@ -35,7 +36,11 @@ def choose_traitor_nodes(
 
 def draw_candidates(model: _Model, network: Network, placement: Placement, count: int) -> list[Indices]:
     """Return the sets of `count` nodes among which a placement chooses."""
-    return list(placement.candidates(network, count, model.seed.stream(Purpose.PLACEMENT)))
+
+    def draw_nodes(source: Placement) -> Indices:
+        return source.candidates(network, count, model.seed.stream(Purpose.PLACEMENT))
+
+    return draw_with_weak_spots(model.scenario, placement, draw_nodes)
 
 
 def find_worst_placement(

@@ -17,6 +17,10 @@ __all__ = ["Random"]
 class Random(Placement):
     """Random nodes."""
 
+    @property
+    def draws_freely(self) -> bool:
+        return type(self) is Random  # a subclass may restrict the nodes
+
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Return one random placement."""
         if not traitors:  # avoids a slow permutation of large networks

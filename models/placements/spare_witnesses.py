@@ -49,6 +49,17 @@ class SpareWitnesses(Placement):
     def with_sender(self, node: int) -> Placement:
         return self.with_witnesses([node])
 
+    def with_aim(self, aim: Placement) -> Placement:
+        return self.but(of=self.of.with_aim(aim))
+
+    @property
+    def draws_freely(self) -> bool:
+        return self.of.draws_freely
+
+    @property
+    def tries_weak_spots(self) -> bool:
+        return self.of.tries_weak_spots
+
     @property
     def spares_sender(self) -> bool:
         return True

@@ -1,12 +1,15 @@
-"""Try several random placements and use the most harmful one; to aim at cuts, sweep with `weak-spots` instead.
+"""Try random placements and the weak spots, and use the most harmful one.
 
-**Rule.** The placement `of` chooses the candidates, and `draws` is their number. The model makes a complete run with
+**Candidates.** The placement `of` chooses `draws` candidates. If it is `random`, the weak spots follow, with the nodes
+that they would have by themselves: `cut`, `around` and `highest-degree`, in models with messages also `first`, and in
+`price-ledger` also `witnesses`. With ``of=spare-witnesses``, they follow as well, and the witnesses stay honest in all
+candidates. Any other `of` is the only source of candidates.
+**Rule.** The model makes a complete run with
 each candidate, always with the same random numbers, and uses the most harmful candidate. In averaging and in models
 with messages, the most harmful run violates the most properties. If several runs violate equally many properties, the
 widest final range of the honest opinions decides in averaging, and the greatest number of missing decisions or answers
 in models with messages. There, a stall counts for more than a faulty sender whom nobody follows.
-In `price-ledger`, it leaves the fewest true entries, and random candidates are followed by
-one more, the placement `witnesses`. With ``of=spare-witnesses``, the witnesses stay honest in all candidates.
+In `price-ledger`, it leaves the fewest true entries.
 In `biased-averaging`, harm is measured as in averaging, and in `optimisation` by the final `distance`.
 In `negotiation`, `market` and a `Society`, the most harmful run has the lowest `honest_change`: the honest parties lose
 most against their own gains in a run without traitors. In all other models, it is the run in which the honest parties
@@ -17,7 +20,6 @@ gain least. This measure also decides, with a warning, if the run without traito
 """
 
 from collections.abc import Collection, Sequence
-from copy import deepcopy
 from typing import Annotated, Self
 
 import numpy as np
@@ -26,10 +28,10 @@ from pydantic import Field
 
 from ..networks.network import Network
 from . import Placement, placements
-from .random import Random
-from .witnesses import Witnesses
 
 __all__ = ["Worst"]
+
+_MAX_WEAK_SPOTS = 4  # of a built-in model
 
 
 class Worst(Placement):
@@ -39,20 +41,15 @@ class Worst(Placement):
         10,
         ge=1,
         le=10_000,
-        title="Number of placements tried",
-        description="number of candidate placements that are tried",
+        title="Number of placements drawn",
+        description="number of candidate placements that are drawn, in addition to the weak spots",
     )
     of: Annotated[Placement, *placements.choice] = placements.option(
         "random", "placement that draws the candidates", title="Underlying placement"
     )
 
-    _last_candidate: Placement | None = None
-
     def with_witnesses(self, nodes: Collection[int]) -> Self:
-        placement = self.model_copy(update={"of": self.of.with_witnesses(nodes)})
-        if type(self.of) is Random:  # random draws hardly ever contain most of the witnesses
-            placement._last_candidate = Witnesses().with_witnesses(nodes)
-        return placement
+        return self.model_copy(update={"of": self.of.with_witnesses(nodes)})
 
     def with_sender(self, node: int) -> Self:
         return self.model_copy(update={"of": self.of.with_sender(node)})
@@ -62,6 +59,17 @@ class Worst(Placement):
 
     def with_roles(self, roles: Sequence[str]) -> Self:
         return self.model_copy(update={"of": self.of.with_roles(roles)}) if self.needs_roles else self
+
+    def with_aim(self, aim: Placement) -> Placement:
+        return self.of.with_aim(aim)
+
+    @property
+    def draws_freely(self) -> bool:
+        return self.of.draws_freely
+
+    @property
+    def tries_weak_spots(self) -> bool:
+        return self.draws_freely
 
     @property
     def needs_roles(self) -> bool:
@@ -73,14 +81,11 @@ class Worst(Placement):
 
     @property
     def tried(self) -> int:
-        return self.draws * self.of.tried
+        drawn = self.draws * self.of.tried
+        return drawn + _MAX_WEAK_SPOTS if self.tries_weak_spots else drawn
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
-        """Return all candidates, one in each row."""
+        """Return the drawn candidates, one in each row. The model adds its weak spots."""
         if not traitors:
             return self.of.candidates(network, traitors, rng)
-        unused = deepcopy(rng) if self._last_candidate else rng  # it then draws the same nodes as by itself
-        candidates = [self.of.candidates(network, traitors, rng) for _ in range(self.draws)]
-        if self._last_candidate is not None:
-            candidates.append(self._last_candidate.candidates(network, traitors, unused))
-        return np.concatenate(candidates)
+        return np.concatenate([self.of.candidates(network, traitors, rng) for _ in range(self.draws)])

@@ -29,21 +29,15 @@ def generate_scenario_notes(
     """Yield the notes on unfair comparisons, slow runs and the end of a run."""
     is_comparison = len({type(mechanism) for mechanism in mechanisms_of_sweep}) > 1
     is_lossy = not Row.of(scenario.channel).reliable()
-    if is_comparison and is_lossy and "resends" not in scenario.model_fields_set:
-        sentence = (
+    may_repeat = any(mechanism.converges or has_own_code(mechanism) for mechanism in mechanisms_of_sweep)
+    if is_comparison and is_lossy and may_repeat and "resends" not in scenario.model_fields_set:
+        yield Caution(
             "resends: the built-in mechanisms send votes, proofs and announcements only once, so lost messages "
-            "favour any mechanism that repeats itself; for a fair comparison, also try resends=10"
+            "favour any mechanism that repeats itself; for a fair comparison, also try resends=10",
+            CautionKind.UNFAIR_COMPARISON,
+            subject="resends",
+            plain="some mechanisms send each message only once, so lost messages favour those that repeat theirs",
         )
-        may_repeat = any(mechanism.converges or has_own_code(mechanism) for mechanism in mechanisms_of_sweep)
-        if may_repeat:
-            yield Caution(
-                sentence,
-                CautionKind.UNFAIR_COMPARISON,
-                subject="resends",
-                plain="some mechanisms send each message only once, so lost messages favour those that repeat theirs",
-            )
-        else:
-            yield Note(sentence, is_general=True)
 
     nodes, _ = count_nodes_and_edges(scenario.network)
     is_waiting_slow = nodes * min(scenario.patience, scenario.max_steps) > _MAX_IDLE_STEPS_WITHOUT_NOTE

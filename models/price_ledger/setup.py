@@ -1,6 +1,7 @@
 """The set-up of a run of `price-ledger`: the traitors' nodes and conducts, and the task of the servers."""
 
 from collections.abc import Sequence
+from functools import partial
 from math import inf, isnan
 
 import numpy as np
@@ -9,7 +10,9 @@ from numpy.typing import NDArray
 from ...agents.conducts import Conduct
 from ...agents.conducts._several import Several, map_nodes_to_conducts
 from ..dissemination.task import Task
+from ..placements import Placement
 from ..placements._search import find_worst_placement
+from ..placements._weak_spots import draw_with_weak_spots
 from ..seeds import Purpose
 from .base import LedgerModel
 from .stalls import aim_at_stall
@@ -23,11 +26,17 @@ def place_traitors(model: LedgerModel) -> NDArray[np.intp]:
     if not scenario.traitors:
         return np.empty(0, dtype=np.intp)
 
+    candidates = draw_with_weak_spots(scenario, scenario.placement, partial(_draw_candidates, model))
+    return np.sort(candidates[find_worst_placement(model, model.network, candidates, _measure_harm)])
+
+
+def _draw_candidates(model: LedgerModel, placement: Placement) -> list[NDArray[np.intp]]:
+    scenario = model.scenario
     network = model.network
     rng = model.seed.stream(Purpose.PLACEMENT)
-    drawn = scenario.placement.with_witnesses(model.witness_nodes).candidates(network, scenario.traitors, rng)
-    candidates = [aim_at_stall(scenario, network, sorted(model.witness_nodes), nodes, rng) for nodes in drawn]
-    return np.sort(candidates[find_worst_placement(model, network, candidates, _measure_harm)])
+    drawn = placement.with_witnesses(model.witness_nodes).candidates(network, scenario.traitors, rng)
+    witnesses = sorted(model.witness_nodes)
+    return [aim_at_stall(scenario, placement, network, witnesses, nodes, rng) for nodes in drawn]
 
 
 def _measure_harm(model: LedgerModel) -> tuple[float, float]:

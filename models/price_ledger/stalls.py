@@ -21,13 +21,14 @@ from ...agents.mechanisms.signed_quorum import SignedQuorum
 from ..networks.network import Network
 from ..networks.routes import is_complete
 from ..networks.vertex_cuts import find_cuts_from_node, find_smallest_cuts
+from ..placements import Placement
 from ..placements._aimed import WeakSpot
 from ..placements.cut import Cut
 from ..placements.spare_witnesses import SpareWitnesses
 from ..placements.worst import Worst
 from .scenario import PriceLedgerScenario
 
-__all__ = ["aim_at_stall", "can_try_all_sets", "looks_for_stalls"]
+__all__ = ["aim_at_stall", "can_try_all_sets"]
 
 _MAX_TRIED_NODES = 300
 # This allows two traitors among 126 nodes, three among 50, and four among 31.
@@ -35,9 +36,8 @@ _MAX_NODES_TIMES_SETS = 1_000_000
 _MAX_ORIGINS = 12  # a cut that hides half of the witnesses escapes so many random ones once in 4,096 searches
 
 
-def looks_for_stalls(scenario: PriceLedgerScenario) -> bool:
-    """Return whether a scenario has the placement `cut`, and a mechanism whose stalls the network reveals."""
-    placement = scenario.placement
+def _looks_for_stalls(scenario: PriceLedgerScenario, placement: Placement) -> bool:
+    """Return whether a placement is `cut`, and the scenario has a mechanism whose stalls the network reveals."""
     while isinstance(placement, Worst | SpareWitnesses):
         placement = placement.of
     if type(placement) is not Cut:
@@ -53,16 +53,17 @@ def can_try_all_sets(nodes: int, traitors: int) -> bool:
 
 def aim_at_stall(
     scenario: PriceLedgerScenario,
+    placement: Placement,
     network: Network,
     witnesses: Sequence[int],
     traitors: NDArray[np.intp],
     rng: np.random.Generator,
 ) -> NDArray[np.intp]:
     """Return the nodes of the traitors that a placement has drawn, or as many others whose silence stalls the run."""
-    if not looks_for_stalls(scenario) or is_complete(network):
+    if not _looks_for_stalls(scenario, placement) or is_complete(network):
         return traitors
 
-    spared = list(witnesses) if scenario.placement.spares_sender else []
+    spared = list(witnesses) if placement.spares_sender else []
     search = _Search(network, witnesses, spared, traitors.tolist(), rng)
     if isinstance(scenario.mechanism, Quorum):
         spot = search.find_blocking_nodes(scenario.mechanism.size)

@@ -17,7 +17,7 @@ from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
 from ...core.errors import InputError, quote_value
 from ...core.notebook_errors import shorten_tracebacks
-from ..dissemination.cautions import DROPPED_LIES, SKIPPED_CHANNEL, can_delay_or_lose, can_send_lies
+from ..dissemination.cautions import DROPPED_LIES
 from ..dissemination.history import History
 from ..dissemination.lies import Question, check_lie_parameters, freeze_first_round_lies
 from ..dissemination.playing import simulate_dissemination
@@ -59,7 +59,7 @@ def spread_price(
     *,
     observations: Mapping[_Member, float] | None,
     head_start: bool,
-    lies_use_channel: bool | None,
+    lies_use_channel: bool,
 ) -> dict[_Member, float | None]:
     """Let witnesses announce a price, and return the entry of each agent with a node; None if it records nothing.
 
@@ -86,8 +86,7 @@ def spread_price(
         tolerance=_TOLERANCE,
         scales=np.array([high - low]),
         head_start=validate_switch("head_start", head_start),
-        lies_use_channel=lies_use_channel is not None
-        and validate_switch("lies_use_channel", lies_use_channel),
+        lies_use_channel=validate_switch("lies_use_channel", lies_use_channel),
         channel=society._channel_of_accord.with_network(society.given_network),
         resends=0,
         patience=_PATIENCE,
@@ -104,10 +103,6 @@ def spread_price(
     task = freeze_first_round_lies(task, partial(_ask_traitors, society.at))
     _record_use_of_conducts(society, task)
     society._acts_of_accord.note_talk(society)
-    if lies_use_channel is None and can_delay_or_lose(task.channel) and can_send_lies(task.conducts.values()):
-        get_caution_counts(society).tell(
-            "lies_use_channel", f"in spread, {SKIPPED_CHANNEL}", plain=SKIPPED_CHANNEL.plain
-        )
 
     history = _play_task(society, task)
     if history.are_lies_dropped:
