@@ -345,9 +345,7 @@ def _check_question(response: Response, attempts: Sequence[_Attempt]) -> None:
         )
 
 
-def _check_influence(
-    response: Response, attempts: Sequence[_Attempt], is_placement_given: bool
-) -> None:
+def _check_influence(response: Response, attempts: Sequence[_Attempt], is_placement_given: bool) -> None:
     """Raise InputError if no strategy has changed the response.
 
     Zeros are accepted, because the damage may be rare or impossible.

@@ -17,7 +17,7 @@ TOPOLOGIES = {
     "Barabási-Albert": {"network": "barabasi-albert(n=36, m=2)"},
     "Barabási-Albert, hubs lie": {
         "network": "barabasi-albert(n=36, m=2)",
-        "placement": "highest-degree(ties=random)",
+        "placement": "highest-degree",
     },
 }
 CHANGES: dict[str, dict[str, Any]] = {

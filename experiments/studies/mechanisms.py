@@ -17,7 +17,7 @@ __all__ = ["mechanisms"]
 
 _TORUS = "torus(rows=6, columns=6)"
 _SCALE_FREE = "barabasi-albert(n=36, m=2)"
-_HUBS = "highest-degree(ties=random)"
+_HUBS = "highest-degree"
 _EXAMPLE = {"network": _TORUS, "placement": "random", "traitors": 6}
 _LYING_HUBS = {**_EXAMPLE, "network": _SCALE_FREE, "placement": _HUBS}
 

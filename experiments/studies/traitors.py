@@ -26,7 +26,7 @@ traitors = Study(
         "network": [*_REAL, *_RANDOM],
         "rule": ["linear", "w-msr", "median"],
         "traitors": range(7),
-        "placement": ["random", "highest-degree(ties=random)"],
+        "placement": ["random", "highest-degree"],
         "conduct": "stubborn(value=2)",
         "max_steps": 10_000,
     },

@@ -16,7 +16,8 @@ most against their own gains in a run without traitors. In all other models, it 
 gain least. This measure also decides, with a warning, if the run without traitors fails or has other parties. A
 `Society` then weights each class's honest mean by its full size, and a class of only traitors counts with their gains.
 **Names.** Adversarial placement by random search; a lower bound on the worst case.
-**Cost.** One further run for each candidate, and in those three models one without traitors.
+**Cost.** One further run for each candidate, and in those three models one without traitors. The search
+of `cut` can take longer than these runs if the network has more than some thousand nodes.
 """
 
 from collections.abc import Collection, Sequence
@@ -81,11 +82,15 @@ class Worst(Placement):
 
     @property
     def tried(self) -> int:
-        drawn = self.draws * self.of.tried
-        return drawn + _MAX_WEAK_SPOTS if self.tries_weak_spots else drawn
+        per_draw = self.of.tried - _count_weak_spots(self.of)  # nested searches share their weak spots
+        return self.draws * per_draw + _count_weak_spots(self)
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Return the drawn candidates, one in each row. The model adds its weak spots."""
         if not traitors:
             return self.of.candidates(network, traitors, rng)
         return np.concatenate([self.of.candidates(network, traitors, rng) for _ in range(self.draws)])
+
+
+def _count_weak_spots(placement: Placement) -> int:
+    return _MAX_WEAK_SPOTS if placement.tries_weak_spots else 0

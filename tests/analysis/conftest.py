@@ -86,7 +86,7 @@ def result(tmp_path_factory: pytest.TempPathFactory) -> Result:
             "network": ["complete(n=6)", "petersen"],
             "rule": ["linear", "w-msr", "median"],
             "traitors": [0, 1],
-            "placement": ["random", "highest-degree(ties=random)"],
+            "placement": ["random", "highest-degree"],
             "conduct": "stubborn(value=3)",
             "tolerance": 1e-9,
         },

@@ -106,7 +106,11 @@ def test_each_named_fix_ends_the_cautions(model, settings):
 @pytest.mark.parametrize(
     ("model", "parameter", "settings"),
     [
-        ("generals", "placement", {**LIAR, "network": "ring(n=5)", "placement": "highest-degree"}),
+        (
+            "generals",
+            "placement",
+            {**LIAR, "network": "ring(n=5)", "placement": "highest-degree(ties=first)"},
+        ),
         (
             "market",
             "reputation",

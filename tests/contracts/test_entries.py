@@ -73,8 +73,6 @@ def advice(name: str, message: str) -> Iterator[dict[str, Any]]:
 
 
 def with_entry(name: str, field: str, entry: str) -> dict[str, Any]:
-    if entry == "highest-degree":  # most default networks have equal degrees
-        entry += "(ties=random)"
     count = COUNTS.get(field)
     if count not in models[name].Scenario.model_fields:
         return {field: entry}

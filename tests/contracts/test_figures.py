@@ -297,7 +297,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "head_start": (True, False),
         "pairs": (1, 2),
         "channel": ("constant", "loss"),
-        "lies_use_channel": (False, True),
+        "lies_use_channel": (True, False),
         "resends": (0, 1),
         "patience": (100, 5),
         "tactic": ("time-dependent", "time-dependent(beta=2)"),

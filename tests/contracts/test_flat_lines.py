@@ -210,14 +210,14 @@ def test_the_advised_response_finds_where_a_cluster_dies(conduct):
     assert found.table["threshold"].tolist() == [3]
 
 
-def test_the_hub_is_worse_than_the_worst_of_some_draws():
+def test_the_worst_placement_finds_the_hub_and_names_its_draws():
     settings = {"network": "star(n=30)", "traitors": 1}
     worst = sweep("price-ledger", settings | {"placement": "worst(draws=2)"})
-    assert re.search("worst of 2 random draws.*highest-degree", worst.summary().attrs["circumstances"][-1])
+    assert "search with 2 random draws" in worst.summary().attrs["circumstances"][-1]
     both = sweep("price-ledger", settings | {"placement": ["worst(draws=2)", "random"]})
-    assert "worst of 2 random draws" in both.summary().attrs["circumstances"][-1]
+    assert "search with 2 random draws" in both.summary().attrs["circumstances"][-1]
     hub = sweep("price-ledger", settings | {"placement": "highest-degree"})
-    assert hub.runs["true_share"].mean() < worst.runs["true_share"].mean()
+    assert hub.runs["true_share"].mean() == worst.runs["true_share"].mean()
 
 
 @pytest.mark.parametrize(

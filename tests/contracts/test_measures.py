@@ -300,7 +300,7 @@ _OTHER_OF: dict[str, dict[str, Any]] = {
         "conduct": "silent",
         "head_start": False,
         "tactic": "time-dependent(beta=2)",
-        "lies_use_channel": True,
+        "lies_use_channel": False,
         "resends": 1,
         "patience": 5,
         "pairs": 2,

@@ -43,7 +43,7 @@ def test_the_lesson_of_the_bluffers_holds_with_shuffled_nodes_and_an_early_deadl
         "tactic": "time-dependent(beta=1)",
         "rivals": "time-dependent(beta=1)",
         "conduct": "bluff(share=0.4)",
-        "placement": "highest-degree(ties=random)",
+        "placement": "highest-degree",
     }
     assert all(value in README for value in (HUBS, *settings.values()))
     factors = {"network": network, "deadline": deadline, "traitors": [0, 3, 18]}

@@ -11,7 +11,7 @@ def test_one_stubborn_traitor_captures_every_run(result: Result) -> None:
     assert table[["network", "placement"]].to_numpy().tolist() == [
         [network, placement]
         for network in ("complete(n=6)", "petersen")
-        for placement in ("random", "highest-degree(ties=random)")
+        for placement in ("random", "highest-degree")
     ]
     assert (table["captured"] == 1).all()
     assert (table["to_traitor"] < 1e-5).all()

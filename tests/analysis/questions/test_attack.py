@@ -101,7 +101,11 @@ def test_small_values_can_be_the_aim_and_violated_guarantees_are_reported(
     [
         ("final_mean", {"budget": 0}, "budget=0 must be an integer of at least 1"),
         ("final_mean", {"checks": 1}, "checks=1 must be an integer of at least 2"),
-        ("nodes", {"budget": 12}, "nodes did not change: all 20 strategies led to nodes=4; .*weak-spots"),
+        (
+            "nodes",
+            {"budget": 12},
+            "nodes did not change: all 20 strategies led to nodes=4; use a greater budget",
+        ),
     ],
 )
 def test_invalid_questions(response: str, options: dict[str, int], message: str) -> None:

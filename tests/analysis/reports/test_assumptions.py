@@ -45,12 +45,13 @@ def test_a_negotiation_says_that_either_party_may_be_the_traitor():
 
 def test_only_unvaried_choices_that_matter_are_named():
     plain = describe_sweep("price-ledger", {"traitors": 2, "placement": "highest-degree"})
-    assert "placement=highest-degree(ties=first), liars speak first (head_start=True)." in plain
+    assert "placement=highest-degree, liars speak first (head_start=True)." in plain
     assert "mechanism=quorum(size=2)" in plain
-    held = describe_sweep("price-ledger", {"traitors": 2, "channel": "partition(holds=true)"})
+    skipping = {"traitors": 2, "channel": "partition(holds=true)", "lies_use_channel": False}
+    held = describe_sweep("price-ledger", skipping)
     assert "lies_use_channel=False" in held
     lossy = describe_sweep("price-ledger", {"traitors": 2, "head_start": [True, False], "channel": "loss"})
-    assert "placement=random, lies_use_channel=False." in lossy
+    assert "placement=random, lies_use_channel=True." in lossy
     assert "head_start" not in describe_sweep("price-ledger", {})
 
 

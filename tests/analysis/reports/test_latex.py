@@ -137,7 +137,7 @@ def test_a_note_explains_only_what_the_table_shows():
 
 def test_a_note_keeps_the_limits_of_a_placement_without_the_advice():
     latex = accord.sweep("averaging", traitors=1, placement="worst(draws=2)", max_steps=2).latex()
-    assert "can miss the hubs" in read_note(latex)
+    assert "a search with 2 random draws" in read_note(latex)
     assert not ADVICE.search(latex)
 
 

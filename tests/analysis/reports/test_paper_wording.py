@@ -44,7 +44,7 @@ def test_the_tolerance_table_says_when_a_run_succeeds(ledger):
 
 def test_a_note_gives_no_advice():
     sentences = list_exact_settings(sweep("averaging", traitors=1, placement="worst(draws=2)", max_steps=1))
-    assert sentences[-1].endswith("(the worst of 2 random draws, which can miss the hubs).")
+    assert sentences[-1].endswith("(the worst that a search with 2 random draws found).")
 
 
 class Plain(accord.models.Averaging):

@@ -12,7 +12,7 @@ from accord.analysis.robustness.variants import build_variants, can_test_assumpt
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.core.cautions.SettingWarning")
 
-BLUFFING_HUB = {"traitors": 1, "conduct": "bluff(share=0.6)", "placement": "highest-degree(ties=random)"}
+BLUFFING_HUB = {"traitors": 1, "conduct": "bluff(share=0.6)", "placement": "highest-degree"}
 TRADE = {**BLUFFING_HUB, "domain": "trade(value=80, cost=30, high=100, steps=100)", "deadline": 20}
 ONE_FRIEND_EACH = nx.DiGraph([(0, 1), (1, 0), (2, 0), (3, 0)])
 

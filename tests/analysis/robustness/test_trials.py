@@ -186,7 +186,7 @@ def test_theorems_hold() -> None:
         (
             "averaging",
             {"traitors": 1, "conduct": "extreme", "max_steps": 5},
-            "weights=uniform conduct=equivocating conduct=drift placement=highest-degree(ties=random)",
+            "weights=uniform conduct=equivocating conduct=drift placement=highest-degree",
         ),
         pytest.param(
             "averaging",

@@ -140,7 +140,7 @@ SWEEPS = [
     ),
     (
         "price-ledger",
-        {"network": "ring(n=8)", "traitors": 2, "placement": "highest-degree"},
+        {"network": "ring(n=8)", "traitors": 2, "placement": "highest-degree(ties=first)"},
         ["many nodes have equal degrees, so their numbering decides most of the placement"],
     ),
     (

@@ -31,7 +31,7 @@ def test_it_has_five_panels_with_about_four_links_per_server():
 
 def test_signatures_and_proofs_keep_their_guarantees(small):
     runs = small("mechanisms").runs
-    assert set(runs["placement"]) == {"random", "highest-degree(ties=random)"}
+    assert set(runs["placement"]) == {"random", "highest-degree"}
     assert (runs["traitor_witnesses"] <= 6).all()
     false = runs.groupby("mechanism")["false_share"].max()
     assert set(false.index[false == 0]) == {"signed-quorum", "merkle"}

@@ -8,7 +8,7 @@ def test_its_design_is_complete() -> None:
     assert study.replicates >= 20
     assert len(study.factors["network"]) == 6
     assert {"linear", "w-msr", "median"} <= set(study.factors["rule"])
-    assert {"random", "highest-degree(ties=random)"} <= set(study.factors["placement"])
+    assert {"random", "highest-degree"} <= set(study.factors["placement"])
     assert 0 in study.factors["traitors"]
 
 

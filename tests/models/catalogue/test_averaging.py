@@ -98,7 +98,7 @@ def test_w_msr_agrees_inside_the_hull_on_robust_networks(network: str, seed: int
         rule="w-msr(f=1)",
         weights="uniform",
         traitors=1,
-        placement="highest-degree(ties=random)",
+        placement="highest-degree",
         conduct="drift(rate=1, swing=100)",
         tolerance=4e-15,
         max_steps=2000,

@@ -12,7 +12,9 @@ from accord.models.placements.highest_degree import HighestDegree
 
 def test_hubs_first_equals_by_id() -> None:
     tail = Network.from_edges(5, [2, 2, 2, 3], [0, 1, 3, 4])  # degrees 1, 1, 3, 2, 1
-    assert HighestDegree().candidates(tail, 4, np.random.default_rng(1)).tolist() == [[2, 3, 0, 1]]
+    assert HighestDegree(ties="first").candidates(tail, 4, np.random.default_rng(1)).tolist() == [
+        [2, 3, 0, 1]
+    ]
 
 
 @pytest.mark.parametrize("ties", ["first", "random"])
@@ -26,7 +28,7 @@ def test_on_arcs_the_hubs_are_the_nodes_that_most_others_hear(ties) -> None:
 
 def test_random_ties_are_uniform_and_a_further_traitor_moves_no_other() -> None:
     tail = Network.from_edges(5, [2, 2, 2, 3], [0, 1, 3, 4])
-    placement = HighestDegree(ties="random")
+    placement = HighestDegree()
     three, four = (
         np.concatenate(
             [placement.candidates(tail, count, np.random.default_rng(seed)) for seed in range(300)]
@@ -38,27 +40,28 @@ def test_random_ties_are_uniform_and_a_further_traitor_moves_no_other() -> None:
     # correct code fails with a probability below 0.001
     assert np.bincount(three[:, 2], minlength=5)[[0, 1, 4]] == pytest.approx([100] * 3, abs=30)
     assert placement.fixed(tail, 3) is None
-    assert HighestDegree().fixed(tail, 3) == [2, 3, 0]
+    assert [placement.fixed(tail, count) for count in (0, 2, 5)] == [[], [2, 3], [2, 3, 0, 1, 4]]
+    assert HighestDegree(ties="first").fixed(tail, 3) == [2, 3, 0]
 
 
 @pytest.mark.parametrize(
     ("network", "traitors", "placement", "warns"),
     [
-        ("ring(n=9)", 2, "highest-degree", True),
-        ("ring(n=9)", 2, "worst(of=highest-degree)", True),
-        ("ring(n=9)", 2, "highest-degree(ties=random)", False),
-        ("ring(n=9)", 0, "highest-degree", False),
-        ("complete(n=9)", 2, "highest-degree", False),
-        ("ring(n=4)", 1, "highest-degree", True),
-        ("star(n=9)", 2, "highest-degree", False),
-        ("star(n=9)", 3, "highest-degree", True),
-        ("watts-strogatz(n=36, k=4, p=0.01)", 6, "highest-degree", True),
-        ("barabasi-albert(n=36, m=2)", 6, "highest-degree", False),
+        ("ring(n=9)", 2, "highest-degree(ties=first)", True),
+        ("ring(n=9)", 2, "worst(of=highest-degree(ties=first))", True),
+        ("ring(n=9)", 2, "highest-degree", False),
+        ("ring(n=9)", 0, "highest-degree(ties=first)", False),
+        ("complete(n=9)", 2, "highest-degree(ties=first)", False),
+        ("ring(n=4)", 1, "highest-degree(ties=first)", True),
+        ("star(n=9)", 2, "highest-degree(ties=first)", False),
+        ("star(n=9)", 3, "highest-degree(ties=first)", True),
+        ("watts-strogatz(n=36, k=4, p=0.01)", 6, "highest-degree(ties=first)", True),
+        ("barabasi-albert(n=36, m=2)", 6, "highest-degree(ties=first)", False),
     ],
 )
 def test_it_warns_if_the_numbering_decides_most_places(network, traitors, placement, warns) -> None:
     scenario = PriceLedger.Scenario(network=network, traitors=traitors, placement=placement)
-    assert ("ties=random" in " ".join(scenario.cautions())) == warns
+    assert ("ties=first" in " ".join(scenario.cautions())) == warns
 
 
 @pytest.mark.parametrize(("size", "draws"), [(20, 9), (5000, 1)])
@@ -67,4 +70,4 @@ def test_ties_are_judged_by_several_draws_unless_the_network_is_large(size, draw
 
 
 def test_the_complete_network_of_a_settlements_servers_gets_no_warning() -> None:
-    assert not Settlement.Scenario(faulty_servers=1, server_placement="highest-degree").cautions()
+    assert not Settlement.Scenario(faulty_servers=1, server_placement="highest-degree(ties=first)").cautions()

@@ -47,19 +47,15 @@ def test_a_number_out_of_range_is_refused(name):
     ("name", "tried", "spares"),
     [
         ("random", 1, False),
-        ("worst", 10, False),
-        ("worst(draws=10000)", 10_000, False),
-        ("worst(draws=3, of=spare-witnesses(of=worst(draws=5)))", 15, True),
+        ("worst", 14, False),
+        ("worst(draws=10000)", 10_004, False),
+        ("worst(of=local)", 10, False),
+        ("worst(draws=3, of=spare-witnesses(of=worst(draws=5)))", 19, True),
     ],
 )
 def test_nested_searches_multiply_their_trials(name, tried, spares):
     placement = placements.choose(name)
     assert (placement.tried, placement.spares_sender) == (tried, spares)
-
-
-def test_only_a_random_search_also_tries_the_witnesses():
-    assert list_candidates("worst(draws=3)", 5)[3:] == list_candidates("witnesses", 5)
-    assert list_candidates("worst(draws=3, of=last)", 1) == [[6]] * 3
 
 
 @pytest.mark.parametrize(("role", "nodes"), [("buyer", [1, 4]), ("seller", [0, 3, 5])])

@@ -5,6 +5,7 @@ import numpy as np
 import pytest
 from accord import InputError, attack, sweep
 from accord.agents.mechanisms import mechanisms
+from accord.core.errors import SettingWarning
 from accord.models import Averaging, PriceLedger
 
 PATH = {"network": "path(n=5)", "witnesses": [0], "pairs": 1, "mechanism": "merkle"}
@@ -118,12 +119,11 @@ def test_a_traitor_does_not_change_the_losses_of_other_servers():
         assert (silent.is_true <= honest.is_true).all()
 
 
-def test_a_comparison_under_loss_mentions_resends(caplog):
-    factors = {"mechanism": ["quorum", "merkle"], "channel": "loss"}
-    sweep("price-ledger", factors, resends=0)
-    assert "only once" not in caplog.text
-    sweep("price-ledger", factors)
-    assert "only once" in caplog.text
+def test_resends_are_mentioned_only_if_a_compared_mechanism_repeats_itself(caplog):
+    result = sweep("price-ledger", mechanism=["quorum", "merkle"], channel="loss")
+    assert "resends" not in caplog.text + str(result.summary())
+    with pytest.warns(SettingWarning, match="only once"):
+        sweep("price-ledger", mechanism=["quorum", "averaging"], channel="loss")
 
 
 COMMITTEE = {"mechanism": "signed-quorum", "witnesses": 5, "traitors": 3, "pairs": 1}
