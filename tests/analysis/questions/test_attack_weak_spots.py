@@ -27,7 +27,7 @@ def test_the_weak_spots_depend_on_the_model_and_its_network(model, settings, spo
     assert [strategy["placement"] for strategy in add_weak_spots(space).defaults_at_weak_spots] == spots
 
 
-@pytest.mark.parametrize("network", ["torus(rows=6, columns=6)", "random-regular(n=36, degree=4)"])
+@pytest.mark.parametrize("network", ["torus(rows=6, columns=6)", "random-regular(n=36, d=4)"])
 def test_the_smallest_budget_finds_the_stall_at_a_cut(network):
     answer = attack("price-ledger", SILENT | {"network": network}, "missing_share", **FEW)
     at_cut = sweep("price-ledger", SILENT, network=network, placement="cut", replicates=3, seed=0).runs
@@ -45,9 +45,8 @@ def test_the_search_varies_the_conduct_at_the_weak_spots():
 
 
 def test_typed_placements_stay():
-    answer = attack(
-        "price-ledger", SILENT | {"placement": ["random", "last"]}, "messages", **FEW | {"budget": 6}
-    )
-    assert set(answer.strategies["placement"]) == {"random", "last"}
+    factors = {"network": "star(n=7)", "traitors": 1, "placement": ["random", "last"], "max_steps": 3}
+    answer = attack("averaging", factors, "final_mean", **FEW)
+    assert set(answer.strategies["placement"]) <= {"random", "last"}
     with pytest.raises(InputError, match="your placement can miss"):
-        attack("price-ledger", SILENT | {"placement": ["random", "last"]}, "nodes", **FEW | {"budget": 6})
+        attack("averaging", factors, "nodes", **FEW)

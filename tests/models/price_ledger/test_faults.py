@@ -5,7 +5,6 @@ import numpy as np
 import pytest
 from accord import InputError, attack, sweep
 from accord.agents.mechanisms import mechanisms
-from accord.core.errors import SettingWarning
 from accord.models import Averaging, PriceLedger
 
 PATH = {"network": "path(n=5)", "witnesses": [0], "pairs": 1, "mechanism": "merkle"}
@@ -122,8 +121,8 @@ def test_a_traitor_does_not_change_the_losses_of_other_servers():
 def test_resends_are_mentioned_only_if_a_compared_mechanism_repeats_itself(caplog):
     result = sweep("price-ledger", mechanism=["quorum", "merkle"], channel="loss")
     assert "resends" not in caplog.text + str(result.summary())
-    with pytest.warns(SettingWarning, match="only once"):
-        sweep("price-ledger", mechanism=["quorum", "averaging"], channel="loss")
+    unfair = sweep("price-ledger", mechanism=["quorum", "averaging"], channel="loss")
+    assert any("only once" in caution for caution in unfair.cautions)
 
 
 COMMITTEE = {"mechanism": "signed-quorum", "witnesses": 5, "traitors": 3, "pairs": 1}
