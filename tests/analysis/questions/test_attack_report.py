@@ -67,9 +67,9 @@ SMALL = {"budget": 3, "replicates": 1, "checks": 2}
 @pytest.mark.usefixtures("blank_figures")
 def test_cut_runs_do_not_show_that_agreement_is_safe(tmp_path: Path) -> None:
     found = attack("averaging", SHORT, "agreement", **SMALL, out=tmp_path)
-    assert found.strategies["value_inconclusive"].tolist() == [1] * 4
+    assert found.strategies["value_inconclusive"].tolist() == [1] * 7  # also at three weak spots
     first, _, checked, *_, last = answer(found)
-    assert first == "The worst of 4 strategies is unknown, because no run decided `agreement`."
+    assert first == "The worst of 7 strategies is unknown, because no run decided `agreement`."
     assert "Of 6 runs" in checked
     assert last.startswith("Use a greater max_steps")
     text = write_attack(found, tmp_path)[0].read_text()

@@ -118,10 +118,7 @@ SWEEPS = [
     (
         "price-ledger",
         {"traitors": 1, "channel": "loss(p=0.2)", "mechanism": ["quorum", "averaging"]},
-        [
-            "lies always arrive in the next round, while honest messages can be delayed or lost",
-            "some mechanisms send each message only once, so lost messages favour those that repeat theirs",
-        ],
+        ["some mechanisms send each message only once, so lost messages favour those that repeat theirs"],
     ),
     (
         "price-ledger",

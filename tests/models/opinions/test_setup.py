@@ -9,7 +9,7 @@ from accord.models.seeds import Seed
 def test_candidates_differ_only_in_the_traitors() -> None:
     scenario = Averaging.Scenario(rule="pairwise-gossip", traitors=2, placement="worst(draws=4)")
     settings = draw_initial_settings(scenario, Seed(1))
-    assert len(settings) == 4
+    assert len(settings) == 4 + 3  # the draws and the weak spots
     assert len({tuple(sorted(each.traitors.tolist())) for each in settings}) > 1
     assert len({each.opinions.tobytes() for each in settings}) == 1
     drawn = {each.chance.random() for each in settings if each.chance is not None}

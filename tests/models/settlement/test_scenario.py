@@ -76,7 +76,8 @@ def test_the_sizes_of_a_run(network: str | None, pairs: int) -> None:
     placements = {"placement": "worst(draws=4)", "server_placement": "worst(draws=3)"}
     market = "uniform(buyers=2, sellers=3, units=3)"
     scenario = SettlementScenario(valuation=market, network=network, traitors=2, servers=9, **placements)
-    assert scenario.limited_sizes() == {PARTIES: 5, SETTLED: 15, TRADER_PAIRS: pairs, PLACED: 4 * 2 + 3 * 9}
+    placed = (4 + 4) * 2 + (3 + 4) * 9  # each search also has up to four weak spots
+    assert scenario.limited_sizes() == {PARTIES: 5, SETTLED: 15, TRADER_PAIRS: pairs, PLACED: placed}
     assert scenario.count_traitors_by_parameter() == {"traitors": 2, "faulty_servers": 3}  # 2 * 9 // 5
     assert scenario.largest_ring() == 2 * 3
     assert scenario.voting.max_events >= 1000 * 9**2 * 5
