@@ -39,6 +39,13 @@ def test_two_traitors_hide_half_of_the_witnesses(placement, traitors):
     assert all(stalls("signed-quorum", traitors=traitors, rng=seed, **settings) for seed in range(3))
 
 
+@pytest.mark.parametrize("placement", ["worst(draws=1)", "spare-witnesses(of=worst(draws=1))"])
+def test_the_worst_placement_finds_a_stall_that_is_no_smallest_cut(placement):
+    graph = join_cliques(7, 7, 1, links=[(0, 7), (1, 8), (6, 14)])
+    settings = {"network": graph, "witnesses": [2, 3, 4, 9, 10, 11, 14], "placement": placement}
+    assert all(stalls("signed-quorum", traitors=2, rng=seed, **settings) for seed in range(3))
+
+
 @pytest.mark.parametrize(("size", "can_stall"), [("", True), ("(size=5)", True), ("(size=2)", False)])
 def test_two_traitors_hide_the_votes_that_a_median_needs(size, can_stall):
     settings = {"network": SITES, "witnesses": [2, 3, 4, 5, 9, 10, 11, 12], "traitors": 2}
