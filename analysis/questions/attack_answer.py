@@ -36,7 +36,8 @@ class Attack(ReturnsFrameCopies):
         One row for each strategy that was tried: its number `strategy`; `origin`, which is "catalogue" for a conduct
         with its default parameters, at random nodes or a weak spot, and otherwise "search"; one column for each factor
         that the traitors choose; `runs`, the number of runs that have a value; and `value`, the mean of these values.
-        The columns `value_untested`, `value_inconclusive` and `value_unfinished` count such runs, unless they are all 0.
+        The columns `value_untested`, `value_inconclusive` and `value_unfinished` count such runs, unless they are all
+        0.
     check : Result
         The runs with new random numbers. The first third has the most harmful strategy, the second third the most
         harmful conduct of the catalogue with its default parameters, and the last third has honest traitors.

@@ -5,10 +5,10 @@ that they would have by themselves: `cut`, `around` and `highest-degree`, in mod
 `price-ledger` also `witnesses`. With ``of=spare-witnesses``, they follow as well, and the witnesses stay honest in all
 candidates. Any other `of` is the only source of candidates.
 **Rule.** The model makes a complete run with each candidate, always with the same random numbers, and uses the most
-harmful candidate. In averaging and in models
-with messages, the most harmful run violates the most properties. If several runs violate equally many properties, the
-widest final range of the honest opinions decides in averaging, and the greatest number of missing decisions or answers
-in models with messages. There, a stall counts for more than a faulty sender whom nobody follows.
+harmful candidate. In averaging and in models with messages, the most harmful run violates the most properties. If
+several runs violate equally many properties, the widest final range of the honest opinions decides in averaging, and
+the greatest number of missing decisions or answers in models with messages. There, a stall counts for more than a
+faulty sender whom nobody follows.
 In `price-ledger`, it leaves the fewest true entries.
 In `biased-averaging`, harm is measured as in averaging, and in `optimisation` by the final `distance`.
 In `negotiation`, `market` and a `Society`, the most harmful run has the lowest `honest_change`: the honest parties lose
