@@ -1,4 +1,4 @@
-"""A caution about latencies that include Raft's first election, for which the first commands of a run have to wait."""
+"""A caution about latencies under ``raft(initial_election=true)``, where the first commands wait for a leader."""
 
 from collections.abc import Collection, Iterable, Sequence
 from math import inf
@@ -71,7 +71,8 @@ def _suggest_warmup(stores: Sequence[StoreScenario]) -> str:
 
 def _read_patience(scenario: StoreScenario) -> int:
     """Return the least number of rounds before the first election; 0 if the protocol begins without one."""
-    return scenario.protocol.patience if isinstance(scenario.protocol, Raft) else 0
+    protocol = scenario.protocol
+    return protocol.patience if isinstance(protocol, Raft) and protocol.initial_election else 0
 
 
 def _estimate_waiting_share(scenario: StoreScenario) -> float:

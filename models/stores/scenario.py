@@ -44,7 +44,7 @@ class StoreScenario(MessageScenario):
         0, ge=0, title="Number of faulty servers", description="number of faulty servers, which lie or fail"
     )
     conduct: Annotated[Conduct, *conducts.choice] = conducts.option(
-        "silent", "behaviour of the faulty servers", "Conduct of faulty servers"
+        "forging", "behaviour of the faulty servers", "Conduct of faulty servers"
     )
     f: Annotated[int, Field(ge=0)] | Literal["traitors"] | None = Field(  # type: ignore[assignment]
         None,
@@ -83,7 +83,7 @@ class StoreScenario(MessageScenario):
     warmup: NonNegativeFloat = Field(
         0.0,
         title="Warm-up time (rounds)",
-        description="time before the clients' first commands, in rounds, for example for the first election; latency "
+        description="time before the clients' first commands, in rounds, for example for an election; latency "
         "and throughput do not include it",
         json_schema_extra={"unit": "rounds"},
     )

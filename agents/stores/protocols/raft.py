@@ -11,6 +11,9 @@ sends earlier entries too. If the two logs differ, the follower replaces its ent
 difference on. An entry from the leader's current term is committed when a majority of servers has it. All entries
 before it are then committed too. Servers persist their term, vote and log before they send a message about them.
 
+Server 0 leads the first term, as if all servers had already voted for it. With `initial_election`, the servers instead
+start without a leader, as in the paper [1]_, and the first commands wait for at least `patience` rounds.
+
 The leader ignores a refusal of entries that the follower has already confirmed, because such a message is old. A server
 that has lost its disk therefore says so in its refusals, and the leader sends it the log again.
 
@@ -203,6 +206,12 @@ class Raft(Protocol):
         title="Pre-vote phase",
         description="whether a server asks the others if they would vote for it before it begins a new term",
     )
+    initial_election: bool = Field(
+        False,
+        title="Initial election",
+        description="whether the servers start without a leader, and must first elect one; otherwise server 0 leads "
+        "the first term",
+    )
 
     @model_validator(mode="after")
     def _heard_in_time(self) -> "Raft":
@@ -212,6 +221,11 @@ class Raft(Protocol):
                 "election between two heartbeats; use a smaller heartbeat"
             )
         return self
+
+    @property
+    def first_node_leads(self) -> bool:  # type: ignore[override]  # other protocols have a constant
+        """Whether server 0 leads the first term."""
+        return not self.initial_election
 
     def reign(self, state: "_State") -> int:
         """Return the server's term."""
@@ -238,7 +252,8 @@ class Raft(Protocol):
         if seat.node >= servers:
             return Client(seat, patience=2.0 * self.patience)
         quorum = self.count_quorum(servers, seat.f)
-        return _Server(seat, servers, quorum, self.patience, self.heartbeat, self.pre_vote)
+        first_leader = 0 if self.first_node_leads else None
+        return _Server(seat, servers, quorum, self.patience, self.heartbeat, self.pre_vote, first_leader)
 
     def alphabet(self, seat: Seat, values: tuple[Value, ...]) -> tuple[Message, ...]:
         """Return messages of every kind except `Elsewhere`, for the first terms."""
@@ -294,13 +309,20 @@ class _Server(Machine):
     quorum: int
     patience: int
     heartbeat: int
-    pre_vote: bool = False
+    pre_vote: bool
+    first_leader: int | None  # None if the servers start with an election
 
     def start(self) -> Step:
-        return self.recover(None)
+        state, effects = self.recover(None)
+        if self.seat.node != self.first_leader:
+            return state._replace(leader=self.first_leader), effects
+        state, more = self._become_leader(state)
+        return state, (*effects, *more)
 
     def recover(self, kept: _Kept | None) -> Step:
-        kept = kept or _Kept(0, None, Log())
+        # the vote for the first leader is on each disk from the start, so that a restart cannot lead to a second vote
+        first_term = 0 if self.first_leader is None else 1
+        kept = kept or _Kept(first_term, self.first_leader, Log())
         state = _State(kept, _Role.FOLLOWER, None, 0, None, 0, empty_store(self.seat))
         return state, (self._draw_timeout(kept.term), _TICK)
 
