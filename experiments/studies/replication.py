@@ -5,8 +5,8 @@ tolerates crashes, and what does it cost if the protocol tolerates lies?
 **Design.** Raft tolerates crashes of less than half of the servers. PBFT and HotStuff tolerate lies of less than a
 third. Each protocol is configured for the largest number of faults that it tolerates. The client writes its commands
 one after another, and every message takes one round. The difference between a run with 15 commands and a run with 5
-commands is the cost of ten commands. It does not include Raft's election, which takes place in both runs. Raft's
-heartbeats are so rare that none is sent between two commands.
+commands is the cost of ten commands. It does not include the empty entry with which Raft's leader begins its term.
+Raft's heartbeats are so rare that none is sent between two commands.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -20,7 +20,8 @@ a quorum. If a server receives a message about a block that it lacks, it asks th
 there are no new requests, leaders propose empty blocks, because only later blocks can commit it.
 **Guarantee.** The protocol needs n >= 3f + 1 servers, of which up to f may be Byzantine. Clients may be Byzantine too.
 Messages may be lost, late or duplicated. For any two honest servers, the ledger of one is a prefix of the ledger of the
-other. Once messages arrive within a bound, all requests of honest clients are answered.
+other. Once messages arrive within a bound, all requests of honest clients are answered. For this progress, HotStuff
+assumes reliable links: proposals and votes are never sent again, so lasting message loss can stall it.
 **Cost.** Messages of a server to itself are not counted. While new requests arrive, each block takes 2(n - 1) messages.
 A single request takes four blocks. From its arrival at the leader until all servers have committed it, there are
 7(n - 1) messages and 7 message delays. Then n - 1 more votes for the fourth block arrive at the next leader. The

@@ -22,10 +22,6 @@ USUAL_RESULTS = {
         Usual(47_500, lambda run: run.filter(like="salary").item()),
         Usual(48_500, lambda run: run.filter(like="salary").item(), "counterpart"),
     ],
-    "hunted-leader": [
-        Usual(150, lambda run: run["steps"]),
-        Usual(4, lambda run: run["answered"], "counterpart"),
-    ],
     "lost-disk": [Usual(0.25, lambda run: run["linearizability"] == "violated")],
     "silent-generals": [
         Usual(0.75, lambda run: run["decided"] == 0),

@@ -8,10 +8,11 @@ from accord.analysis.statistics.result_cautions import list_result_cautions
 
 NAMES = ["latency", "latency_median", "latency_p95", "latency_p99", "latency_max", "messages"]
 TAILS = ("latency_p95", "latency_p99", "latency_max")
+ELECTING = "raft(initial_election=true)"
 
 
 def sweep_servers(factors):
-    settings = {"network": "complete(n=4)", "clients": 1, "commands": 4, **factors}
+    settings = {"protocol": ELECTING, "network": "complete(n=4)", "clients": 1, "commands": 4, **factors}
     return accord.sweep("servers", settings, seed=1, workers=1)
 
 
@@ -23,7 +24,8 @@ def sweep_servers(factors):
         ({"commands": 1}, ("latency_median", *TAILS)),
         ({"commands": 30}, TAILS[1:]),
         ({"commands": 30, "rate": 2}, ("latency_median", *TAILS)),  # 20 commands are sent before the election
-        ({"protocol": ["raft", "pbft"]}, (*TAILS, "latency")),
+        ({"protocol": [ELECTING, "pbft"]}, (*TAILS, "latency")),
+        ({"protocol.initial_election": [False, True], "protocol": "raft"}, (*TAILS, "latency")),
         ({"protocol.patience": [10, 20]}, (*TAILS, "latency")),
         ({"reads": [0.2, 0.9]}, TAILS),  # the election shifts both means alike
         ({"warmup": 3}, TAILS),
@@ -31,7 +33,7 @@ def sweep_servers(factors):
         ({"clients": [1, 8], "rate": 1}, ("latency_median", *TAILS, "latency")),
         ({"warmup": 40}, None),
         ({"warmup": [0, 40]}, None),
-        ({"protocol": "pbft"}, None),
+        ({"protocol": ["raft", "pbft"]}, None),
     ],
 )
 def test_the_caution_names_the_results_that_include_the_election(factors, affected):
@@ -78,3 +80,18 @@ def test_a_client_that_never_had_a_quorum_causes_no_caution():
     result = accord.sweep("registers", factors, replicates=10, seed=1, workers=1)
     assert len(result.runs.query("quorum_lost and served_share > 0")) > 0
     assert list_quorum_cautions(result) == []
+
+
+@pytest.mark.parametrize("model", ["servers", "registers"])
+def test_a_dead_cluster_counts_as_not_having_answered_all_commands(model):
+    factors = {"network": "complete(n=3)", "traitors": [1, 2], "conduct": "crash(at=9)", "max_steps": 200}
+    result = accord.sweep(model, factors, replicates=2, seed=1, workers=1)
+    assert result.runs["ended"].tolist() == ["answered"] * 2 + ["step-limit"] * 2
+    assert result.runs["all_answered"].tolist() == [1, 1, 0, 0]
+    assert result.summary("all_answered")["all_answered"].tolist() == [1, 0]
+    assert "inconclusive" not in repr(result.summary("all_answered"))
+
+
+def test_a_slow_cluster_may_still_answer_all_commands():
+    result = accord.sweep("servers", traitors=2, conduct="crash(at=9)", placement="last", max_steps=20, seed=1)
+    assert result.runs["all_answered"].isna().all()

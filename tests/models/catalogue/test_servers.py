@@ -31,7 +31,7 @@ def run(**settings: Any) -> Servers:
 
 
 def test_a_run_in_all_its_columns() -> None:
-    model = run(clients=1, commands=4, protocol=Raft(heartbeat=5))
+    model = run(clients=1, commands=4, protocol=Raft(heartbeat=5, initial_election=True))
     outcome = model.outcome()
     assert (outcome["nodes"], outcome["covered"], outcome["uncovered"]) == (3, True, "")
     assert (outcome["ended"], outcome["asked"], outcome["answered"]) == ("answered", 4, 4)
@@ -55,7 +55,7 @@ def test_a_run_in_all_its_columns() -> None:
 )
 def test_servers_are_configured_for_as_many_faults_as_they_tolerate(protocol: str, f: int) -> None:
     for traitors in (0, 1):
-        model = run(network="complete(n=13)", protocol=protocol, traitors=traitors, commands=1)
+        model = run(network="complete(n=13)", protocol=protocol, traitors=traitors, conduct="silent", commands=1)
         assert {machine.seat.f for machine in model.simulation.machines} == {f}
         assert model.outcome()["f"] == f
         assert model.uncovered == ""
@@ -141,7 +141,7 @@ def test_operations_have_a_row_for_each_command() -> None:
         assert (row.requested, row.answered) == (begin[0], end[0])
         assert (row.request_event, row.answer_event) == (begin[1], end[1])
         assert row.value == command.value if row.access == "write" else row.result == end[2]
-    early = run(max_steps=5).operations
+    early = run(max_steps=2).operations
     assert early[["answered", "place"]].isna().all(axis=None)
     assert early["place"].dtype == "Int64"
 
@@ -156,7 +156,8 @@ def test_the_history_of_leaders() -> None:
 
 
 def test_a_warm_up_excludes_the_first_election() -> None:
-    (cold, warm) = (run(clients=1, commands=1, warmup=warmup).outcome() for warmup in (0, 50))
+    electing = Raft(initial_election=True)
+    (cold, warm) = (run(protocol=electing, clients=1, commands=1, warmup=warmup).outcome() for warmup in (0, 50))
     assert cold["latency"] > 20  # the client waits for the first leader
     # to the leader, to the others, back, and back
     assert (warm["latency"], warm["throughput"]) == (4.0, 0.25)
@@ -252,7 +253,7 @@ def test_clients_can_be_cut_off_too() -> None:
 
 
 def test_limits_are_told() -> None:
-    for settings, ended in (({"max_events": 30}, "event-limit"), ({"max_steps": 5}, "step-limit")):
+    for settings, ended in (({"max_events": 10}, "event-limit"), ({"max_steps": 2}, "step-limit")):
         model = run(**settings)
         assert model.outcome()["ended"] == ended
         judgement = model.verdict["termination"]
@@ -486,6 +487,7 @@ def restarted(protocol: str, kind: type[Planted] = Planted, n: int = 4) -> Serve
         channel=f"partition(groups=[[{n - 1}]], at=0, until=40) + partition(groups=[[0]], at=40, until=300)",
         allow_below_bound=True,
         reads=0.0,
+        commands=15,  # some of them come after the restart
     )
 
 

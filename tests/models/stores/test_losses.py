@@ -6,8 +6,10 @@ from accord.models import Servers
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
 
+ELECTING = "raft(initial_election=true)"  # the seed then decides who leads, and when
 LOST_DISKS = {"network": "complete(n=3)", "traitors": 2, "placement": "first", "max_steps": 300}
 LOST_DISKS |= {
+    "protocol": ELECTING,
     "conduct": "crash(at=50, recover=1, loses=disk)",
     "channel": "partition(groups=[[2]], until=51)",
 }
@@ -36,7 +38,7 @@ def test_a_disk_is_lost_in_the_crash_and_not_in_the_restart(loses, durability, j
 
 @pytest.mark.parametrize("seed", [5, 9, 11])
 def test_the_last_answers_of_a_lying_leader_are_durable_if_its_followers_have_logged_them(seed):
-    model = Servers(traitors=2, conduct="replaying", rng=seed).run()
+    model = Servers(protocol=ELECTING, traitors=2, conduct="replaying", rng=seed).run()
     committed = {command for node in model.honest_servers for command in model.ledger(node)}
     assert set(model.returned) - committed
     assert model.verdict.violated == ()
@@ -44,7 +46,7 @@ def test_the_last_answers_of_a_lying_leader_are_durable_if_its_followers_have_lo
 
 def test_the_log_of_a_deposed_leader_does_not_dispute_the_later_answers_of_a_liar():
     settings = {"channel": "leader-partition(at=25, until=500)", "commands": 3, "max_steps": 250, "rng": 9}
-    model = Servers(traitors=1, conduct="replaying", **settings).run()
+    model = Servers(protocol=ELECTING, traitors=1, conduct="replaying", **settings).run()
     committed = {command for node in model.honest_servers for command in model.ledger(node)}
     assert set(model.returned) - committed
     assert model.verdict.violated == ()
@@ -53,12 +55,13 @@ def test_the_log_of_a_deposed_leader_does_not_dispute_the_later_answers_of_a_lia
 @pytest.mark.parametrize("seed", [3, 6, 18])
 def test_a_logged_command_is_lost_if_another_honest_server_has_another_one_in_its_place(seed):
     settings = {"network": "complete(n=3)", "channel": "exponential(mean=1)", "commands": 1}
-    model = Servers(traitors=1, conduct="colluding", rng=seed, **settings).run()
+    model = Servers(protocol=ELECTING, traitors=1, conduct="colluding", rng=seed, **settings).run()
     assert model.verdict.durability == "violated"
 
 
 def test_an_invented_answer_to_a_command_in_no_honest_log_violates_durability():
-    assert Servers(traitors=2, conduct="random", rng=8).run().verdict.durability == "violated"
+    model = Servers(protocol=ELECTING, traitors=2, conduct="random", rng=8).run()
+    assert model.verdict.durability == "violated"
 
 
 @pytest.mark.parametrize("protocol", ["pbft", "hotstuff"])

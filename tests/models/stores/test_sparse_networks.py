@@ -63,6 +63,7 @@ def test_times_of_clients_stay_in_rounds_of_the_network():
 @pytest.mark.parametrize("protocol", ["raft", "pbft"])
 def test_traitors_that_cut_a_ring_block_the_servers_but_leave_them_safe(protocol):
     given = {"network": "ring(n=7)", "protocol": protocol, "relay": True, "traitors": 2, "max_steps": 300}
+    given["conduct"] = "silent"
     with pytest.raises(InputError, match="needs 3 disjoint routes to tolerate 2 traitors"):
         Servers(**given, allow_below_bound=False)
     run = Servers(**given, placement="given(nodes=[2, 5])", allow_below_bound=True, rng=1).run()

@@ -1,7 +1,7 @@
 """Raft: its rules one by one, as figure 2 of the paper has them, whole stories by hand, and mutants that are caught."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
+from dataclasses import fields, replace
 from typing import Any
 
 import pytest
@@ -299,10 +299,9 @@ def test_clients_are_sent_to_the_leader() -> None:
 class Play:
     """Servers, what is under way between them, and what they committed."""
 
-    def __init__(self, n: int, kind: type[_Server] = _Server) -> None:
-        honest = [
-            Raft(patience=PATIENCE).machine(Seat(node, 10, (n - 1) // 2, servers=n)) for node in range(n)
-        ]
+    def __init__(self, n: int, kind: type[_Server] = _Server, *, initial_election: bool = True) -> None:
+        protocol = Raft(patience=PATIENCE, initial_election=initial_election)
+        honest = [protocol.machine(Seat(node, 10, (n - 1) // 2, servers=n)) for node in range(n)]
         self.machines: list[Machine] = [_as(kind, each) for each in honest]
         self.n, self.sent = n, 0
         self.states: list[Any] = [None] * n
@@ -353,7 +352,7 @@ class Play:
 
 
 def _as(kind: type[_Server], machine: Any) -> _Server:
-    return kind(machine.seat, machine.servers, machine.quorum, machine.patience, machine.heartbeat)
+    return kind(**{field.name: getattr(machine, field.name) for field in fields(machine)})
 
 
 X, Y, Z = (Command(client, 0, 0, client) for client in (7, 8, 9))
@@ -492,6 +491,51 @@ def test_persisted_state_survives_a_crash() -> None:
     assert play.ledgers[1].count(X) == 1
 
 
+# The first term ---------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("n", [1, 2, 5])
+def test_server_0_leads_the_first_term_without_an_election(n: int) -> None:
+    play = Play(n, initial_election=False)
+    assert play.leaders() == [(0, 1)]
+    assert {state.leader for state in play.states} == {0}
+    play.ask(0, X)
+    play.deliver(range(n))
+    assert play.ledgers[0] == [None, X]
+    assert play.sent == 2 * 2 * (n - 1) + 1  # two entries, and the reply
+
+
+@pytest.mark.parametrize("node", [0, 1])
+def test_a_restart_before_any_message_keeps_the_vote_of_the_first_term(node: int) -> None:
+    machine = Raft().machine(Seat(node, 10, 1, servers=3))
+    state, effects = machine.recover(None)
+    assert state.role is _Role.FOLLOWER
+    assert not spoken(effects)
+    assert spoken(machine.receive(state, 2, _RequestVote(1, 0, 0))[1]) == [((2,), _Vote(1, False))]
+    assert spoken(machine.receive(state, 2, _RequestVote(2, 0, 0))[1]) == [((2,), _Vote(2, True))]
+
+
+@pytest.mark.parametrize("conduct", ["silent", "crash(at=0)", "hunting(recover=1, loses=memory)"])
+@pytest.mark.parametrize("protocol", ["raft", "raft(pre_vote=true)"])
+def test_a_first_leader_that_fails_at_once_is_replaced(protocol: str, conduct: str) -> None:
+    placement = "random" if conduct.startswith("hunting") else "first"
+    model = Servers(protocol=protocol, traitors=1, conduct=conduct, placement=placement, rng=1).run()
+    assert model.traitors.tolist() == [0]
+    assert (model.outcome()["ended"], model.verdict.violated) == ("answered", ())
+    assert model.leaders["reign"].is_unique
+    assert model.outcome()["reigns"] > 1
+
+
+def test_only_an_initial_election_delays_the_first_command() -> None:
+    steady = Servers(rng=1).run()
+    assert steady.simulation.led == [(0, 0, 1)]
+    assert steady.outcome()["latency_max"] == 4
+
+    electing = Servers(protocol="raft(initial_election=true)", rng=1).run()
+    assert electing.leaders["time"].min() >= PATIENCE + 2  # a request for votes, and the answers
+    assert electing.outcome()["latency_max"] > PATIENCE + 2
+
+
 # Mutants ----------------------------------------------------------------------------------------
 
 
@@ -556,7 +600,7 @@ def mutant(kind: type[_Server]) -> Raft:
             machine = super().machine(seat)
             return _as(kind, machine) if isinstance(machine, _Server) else machine
 
-    return Mutant()
+    return Mutant(initial_election=True)
 
 
 def forgotten_vote(kind: type[_Server]) -> Play:
