@@ -25,6 +25,7 @@ THIEVES = {
 }
 LOST_DISKS = {"network": "complete(n=3)", "traitors": 2, "placement": "first", "max_steps": 300}
 LOST_DISKS |= {
+    "protocol": "raft(initial_election=true)",
     "conduct": "crash(at=50, recover=1, loses=disk)",
     "channel": "partition(groups=[[2]], until=51)",
 }

@@ -120,7 +120,9 @@ def test_a_note_says_what_accord_chose(name, choice):
 @pytest.mark.parametrize(("nodes", "is_blocked"), [([2, 6], True), ([4, 5], False)])
 def test_a_verdict_says_if_no_quorum_is_connected(conduct, nodes, is_blocked):
     settings = {"network": "ring(n=8)", "traitors": 2, "placement": f"given(nodes={nodes})"}
-    reason = build_model("servers", conduct=conduct, **settings).run().verdict["termination"].reason
+    reason = (
+        build_model("servers", conduct=conduct, max_steps=5, **settings).run().verdict["termination"].reason
+    )
     assert ("no connected quorum" in reason) == is_blocked
     assert ("max_steps" in reason) != is_blocked
 

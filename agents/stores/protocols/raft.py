@@ -309,8 +309,8 @@ class _Server(Machine):
     quorum: int
     patience: int
     heartbeat: int
-    pre_vote: bool
-    first_leader: int | None  # None if the servers start with an election
+    pre_vote: bool = False
+    first_leader: int | None = None  # None if the servers start with an election
 
     def start(self) -> Step:
         state, effects = self.recover(None)

@@ -45,7 +45,7 @@ def test_leaders_fall_and_others_go_on(protocol: str, n: int, loses: str) -> Non
 
 def test_it_falls_after_so_many_rounds_of_its_reign() -> None:
     def ledgers(conduct: str, traitors: int) -> Any:
-        return Servers(traitors=traitors, conduct=conduct, **BUSY)
+        return Servers(protocol="raft(initial_election=true)", traitors=traitors, conduct=conduct, **BUSY)
 
     calm = ledgers("silent", 0).run()
     ((time, leader, _),) = calm.simulation.led
@@ -83,6 +83,7 @@ def test_a_party_that_forgets_the_end_of_its_reign_does_not_crash_again(protocol
 
 def test_a_party_that_wins_the_same_term_again_crashes_again() -> None:
     settings: dict[str, Any] = {"channel": "uniform(low=0.5, high=1.5)", "commands": 3, "rng": 11}
+    settings["protocol"] = "raft(initial_election=true)"
     model = Servers(traitors=1, conduct="hunting(recover=1, loses=disk)", **settings).run()
     assert [(node, term) for _, node, term in model.simulation.led] == [(1, 1), (4, 2)]
     assert model.simulation.states[1].memory.number == 2

@@ -63,7 +63,7 @@ def test_its_clock_stands_still_and_its_friends_are_not_answered(transcript: Cal
 
 def test_a_stale_server_votes_for_every_candidate() -> None:
     # a voter of Raft that never gets beyond its first state has not voted yet
-    model = Servers(network="complete(n=5)", traitors=1, conduct="stale(at=0)", allow_below_bound=True, rng=1)
+    model = Servers(protocol="raft(initial_election=true)", traitors=1, conduct="stale(at=0)", rng=1)
     model.run()
     (stale,) = model.traitors
     assert model.simulation.states[stale].memory.state.kept.term == 0

@@ -304,7 +304,8 @@ def test_a_result_has_the_cautions_of_a_stored_sweep() -> None:
 
 
 def test_a_latency_has_the_caution_about_the_first_election() -> None:
-    playback = Playback(models["servers"], Address("servers", {"commands": "4"}, seed=1))
+    settings = {"protocol": "raft(initial_election=true)", "commands": "4"}
+    playback = Playback(models["servers"], Address("servers", settings, seed=1))
     sweep = SmallSweep(playback, {"protocol.patience": "10,20"}, 1)
     list(sweep.compute())
     assert "first election" in sweep.list_result_cautions("latency")[0]

@@ -32,7 +32,9 @@ def test_the_sentence_fits_the_conduct_and_the_model(name: str, conduct: str, ac
 
 
 def test_a_faulty_client_does_not_get_the_conduct_of_the_servers() -> None:
-    model = models["servers"](protocol="pbft", traitors=1, placement="first", liars=1, rng=1)
+    model = models["servers"](
+        protocol="pbft", traitors=1, conduct="silent", placement="first", liars=1, rng=1
+    )
     assert describe_traitors(model) == "Traitor 0 stays silent."
 
 

@@ -23,7 +23,7 @@ def swept(model: str, factors: dict, **options) -> accord.Result:
 @pytest.mark.parametrize(
     ("model", "factors", "words"),
     [
-        ("disks", {"traitors": [0, 1]}, "Traitors: `silent` (default)"),
+        ("disks", {"traitors": [0, 1]}, "Traitors: `forging` (default)"),
         ("registers", {"liars": 1, "client_conduct": "forging"}, "Faulty clients: `forging`"),
         ("settlement", {"traitors": [0, 1, 11]}, f"Traitors: `misreport` (default); {SERVERS}"),
         ("settlement", {"faulty_servers": 1, "server_conduct": "silent"}, "Faulty servers: `silent`"),

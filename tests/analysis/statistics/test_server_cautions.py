@@ -93,5 +93,7 @@ def test_a_dead_cluster_counts_as_not_having_answered_all_commands(model):
 
 
 def test_a_slow_cluster_may_still_answer_all_commands():
-    result = accord.sweep("servers", traitors=2, conduct="crash(at=9)", placement="last", max_steps=20, seed=1)
+    result = accord.sweep(
+        "servers", traitors=2, conduct="crash(at=9)", placement="last", max_steps=20, seed=1
+    )
     assert result.runs["all_answered"].isna().all()

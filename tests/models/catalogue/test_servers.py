@@ -55,7 +55,9 @@ def test_a_run_in_all_its_columns() -> None:
 )
 def test_servers_are_configured_for_as_many_faults_as_they_tolerate(protocol: str, f: int) -> None:
     for traitors in (0, 1):
-        model = run(network="complete(n=13)", protocol=protocol, traitors=traitors, conduct="silent", commands=1)
+        model = run(
+            network="complete(n=13)", protocol=protocol, traitors=traitors, conduct="silent", commands=1
+        )
         assert {machine.seat.f for machine in model.simulation.machines} == {f}
         assert model.outcome()["f"] == f
         assert model.uncovered == ""
@@ -157,7 +159,9 @@ def test_the_history_of_leaders() -> None:
 
 def test_a_warm_up_excludes_the_first_election() -> None:
     electing = Raft(initial_election=True)
-    (cold, warm) = (run(protocol=electing, clients=1, commands=1, warmup=warmup).outcome() for warmup in (0, 50))
+    (cold, warm) = (
+        run(protocol=electing, clients=1, commands=1, warmup=warmup).outcome() for warmup in (0, 50)
+    )
     assert cold["latency"] > 20  # the client waits for the first leader
     # to the leader, to the others, back, and back
     assert (warm["latency"], warm["throughput"]) == (4.0, 0.25)

@@ -67,7 +67,7 @@ def test_byzantine_protocols_are_safe_with_fewer_than_a_third_of_the_servers_lyi
 
 
 def test_raft_does_not_tolerate_lying_servers_and_the_verdict_says_so() -> None:
-    model = run(protocol="raft", faulty_servers=1, traitors=6, conduct=GREEDY)
+    model = run(protocol="raft", faulty_servers=1, server_placement="first", traitors=6, conduct=GREEDY)
     assert "raft tolerates only recovery faults" in str(model.verdict)
     assert model.verdict.soundness == "violated"
     assert model.verdict.conservation == "held"

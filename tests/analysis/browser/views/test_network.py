@@ -210,7 +210,7 @@ def test_parties_outside_the_initial_range_have_a_colour_and_a_legend() -> None:
 
 
 def test_the_scale_for_entries_of_servers_grows_in_jumps() -> None:
-    chart = _chart("servers", 40)
+    chart = _chart("servers", 15)
     assert chart["visualMap"]["text"] == ["10", "0"]
     told = _told(chart, "0")
     assert told["held"] == float(told["entries"]) > 0

@@ -82,7 +82,8 @@ def test_only_models_with_messages_have_this_chart() -> None:
 
 def test_crashes_restarts_and_partitions_are_marked() -> None:
     faults = {"conduct": "crash(at=5, recover=1)", "channel": "partition(groups=[[0]], at=7, until=8)"}
-    playback = at(9, Servers, network="complete(n=3)", traitors="1", placement="first", **faults)
+    quiet = {"network": "complete(n=3)", "protocol": "raft(initial_election=true)"}  # nobody leads yet
+    playback = at(9, Servers, traitors="1", placement="first", **quiet, **faults)
     _, marks = drawn(playback)
     texts = [(each["name"].partition("\n")[2], each["label"]["formatter"]) for each in marks]
     assert texts[-4:] == [

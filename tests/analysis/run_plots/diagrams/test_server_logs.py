@@ -19,7 +19,7 @@ def row(sketch: Any, name: str) -> list[str]:
 def test_a_lost_disk_gives_two_entries_for_one_place() -> None:
     model = models["servers"](
         network="complete(n=3)",
-        protocol="raft(heartbeat=9)",
+        protocol="raft(heartbeat=9, initial_election=true)",
         **{"clients": 1, "commands": 2, "pause": 5, "traitors": 1, "placement": "first"},
         conduct="crash(at=30, recover=1, loses=disk)",
         channel="partition(groups=[[2]], until=30) + partition(groups=[[1]], at=30, until=80)",

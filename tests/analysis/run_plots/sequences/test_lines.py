@@ -15,6 +15,7 @@ def lines_of(**settings: Any) -> tuple[Line, ...]:
 
 def test_a_chart_shows_incidents_at_their_times() -> None:
     lines = lines_of(
+        protocol="raft(initial_election=true)",
         traitors=1,
         placement="first",
         conduct="crash(at=5, recover=20, loses=disk)",

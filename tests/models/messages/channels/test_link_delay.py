@@ -20,7 +20,8 @@ PATH = Network.from_edges(3, [0, 1], [1, 2], [2, 4.5])
 
 def test_a_client_of_raft_waits_for_the_leader_and_its_nearest_majority():
     trips = (DELAYS + DELAYS.T) / 20
-    settings = {"network": SITES, "channel": "link-delay(per_round=20)", "protocol": "raft(patience=20)"}
+    settings = {"network": SITES, "channel": "link-delay(per_round=20)"}
+    settings["protocol"] = "raft(patience=20, initial_election=true)"
     leaders = set()
     for seed in range(8):
         model = Servers(**settings, clients=1, commands=4, warmup=150, rng=seed).run()
