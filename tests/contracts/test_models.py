@@ -151,9 +151,14 @@ def test_parties_with_names_are_listed_by_their_names(model: type[AgreementModel
     named = nx.relabel_nodes(nx.complete_graph(n), {node: f"Ann {node}" for node in range(n)})
     scenarios = [model.Scenario(network=each, **settings) for each in (f"complete(n={n})", named)]
     seeds = [Seed(3, replicate) for replicate in range(3)]
+
+    def name_party(match: re.Match[str]) -> str:
+        node = int(match[0])
+        return f"'Ann {node}'" if node < n else f"'client {node - n}'"
+
     for plain, found in zip(*(model.run_many(each, seeds) for each in scenarios), strict=True):
         for name in lists:
-            assert found.run[name] == re.sub(r"\b(\d+)\b", r"'Ann \1'", str(plain.run[name]))
+            assert found.run[name] == re.sub(r"\b\d+\b", name_party, str(plain.run[name]))
 
 
 def test_a_replay_ends_as_recorded(model: type[AgreementModel], caplog: pytest.LogCaptureFixture) -> None:
