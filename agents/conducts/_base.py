@@ -342,8 +342,6 @@ class Joined(Conduct):
 
     parts: tuple[Conduct, ...] = Field(description="joined conducts, in the order in which they are applied")
 
-    silence_wins: ClassVar[bool] = True
-
     @property
     def faults(self) -> Faults:
         """The worst kind of fault among the joined conducts."""
@@ -396,7 +394,7 @@ class Joined(Conduct):
                 quotes = part.quote(view)
                 if is_silent.any():
                     quotes = np.where(is_silent, np.nan, quotes)
-                if self.silence_wins and quotes is not view.own:
+                if quotes is not view.own:
                     is_silent = np.isnan(quotes)
                 view = copy(view)  # `replace` would compute all arrays of a lazy view
                 vars(view)["own"] = quotes

@@ -9,8 +9,8 @@ no lie, and 0 is the default reservation value. The conduct `bluff` also lies th
 gains.
 **In price-ledger.** This is the default conduct of `price-ledger`, with a `factor` of 1.5. A lying server tells all its
 neighbours `factor` times the true price, without an upper limit, and forwards nothing. The deal itself is honest.
-**In a society.** In `spread`, the traitor multiplies a positive number by `factor`, and divides a negative one. It does
-the same in `hear` if the society sets ``lies_in_talk = True``. It cannot lie about words or truth values.
+**In a society.** In `hear` and `spread`, the traitor multiplies a positive number by `factor`, and divides a negative
+one. It cannot lie about words or truth values.
 **Effect.** If the price depends on the claims, a small lie is profitable as long as the traitor still trades. The price
 changes in its favour, but it loses some deals that would have been profitable. No party can distinguish the lie from
 the truth. With the payments of Vickrey, Clarke and Groves, the truth is the best claim, and the traitor cannot gain

@@ -173,7 +173,7 @@ def choose_prices_to_tell(
         else:
             lie = distortion.quote(insight.build_view(speakers, listeners, told))
         told = np.full(told.size, np.asarray(lie, dtype=float)).reshape(told.shape)
-        if isinstance(conduct, Joined) and conduct.silence_wins:
+        if isinstance(conduct, Joined):
             told[is_silent] = np.nan
     return told
 

@@ -47,15 +47,6 @@ class Acts:
             self._has_talked = True
             self._warn_of_quoted_offers(society)
 
-    def note_heard_conduct(self, society: object, conduct: Conduct) -> None:
-        """Warn if a speaker's conduct needs `lies_in_talk` to lie in `hear`, and the society has not set it."""
-        if read_lies_in_talk(society) is None and any(map(is_misreport, conduct.singles)):
-            _advise_switch(
-                society,
-                "conduct=misreport tells the truth in hear; to let it lie there",
-                "misreporting traitors lie only in deals, and tell their neighbours the truth",
-            )
-
     def note_offers(self, society: object, conduct: Conduct) -> None:
         """Take note of a conduct in `bargain`."""
         if self._offering is None:
@@ -65,10 +56,11 @@ class Acts:
     def _warn_of_quoted_offers(self, society: object) -> None:
         if self._has_talked and self._offering is not None and read_lies_in_talk(society) is None:
             name = get_public_name(type(self._offering))
-            _advise_switch(
-                society,
-                f"conduct={name} also changes a traitor's offers in bargain; to let it lie only in talk",
-                "the traitors lie in their offers as well as in what they tell their neighbours",
+            get_caution_counts(society).tell(
+                "lies_in_talk",
+                f"conduct={name} also changes a traitor's offers in bargain; to let it lie only in talk, set "
+                "lies_in_talk = True in your Society, or False to keep these results",
+                plain="the traitors lie in their offers as well as in what they tell their neighbours",
             )
 
     def count(self, agent: mesa.Agent, method: str) -> None:
@@ -125,14 +117,9 @@ class Acts:
         )
 
 
-def _advise_switch(society: object, start: str, plain: str) -> None:
-    sentence = f"{start}, set lies_in_talk = True in your Society, or False to keep these results"
-    get_caution_counts(society).tell("lies_in_talk", sentence, plain=plain)
-
-
 def _name_needed_calls(part: Conduct, lies_in_talk: bool) -> str:
     """Return the calls in which a single conduct can act."""
-    if lies_in_talk and is_misreport(part):
+    if is_misreport(part):
         return "bargain, clear, spread, or hear for a number that allows lies"
     if lies_in_talk and quotes_lies(part):
         return "spread, or of hear for an attribute that allows lies (with lies_in_talk, it trades honestly)"

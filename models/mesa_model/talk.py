@@ -1,11 +1,10 @@
-"""The switch `lies_in_talk`, which gives a `Society` one rule for talk and trade.
+"""The conducts of a `Society` in talk and in trade.
 
-With the switch, quotes are lies in `hear` and `spread`, and never become offers. `misreport` lies in both talk and
-trade. A silent or crashed agent neither speaks nor trades, whatever the other parts of its conduct are.
+`misreport` lies in both. A silent or crashed agent neither speaks nor trades, whatever the other parts of its conduct
+are. Quotes are lies in `hear` and `spread`. They also become offers, unless the switch `lies_in_talk` is on.
 """
 
 from numbers import Real
-from typing import ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -23,7 +22,6 @@ __all__ = [
     "drop_quotes",
     "is_misreport",
     "is_silent_in_step",
-    "let_last_quote_count",
     "quotes_lies",
     "read_lies_in_talk",
     "validate_switch",
@@ -75,20 +73,6 @@ class Overstating(Conduct):
     def quote(self, view: View) -> NDArray[np.float64]:
         unlimited = np.full_like(view.own, np.inf)
         return self.misreport.claim(Claims(truth=view.own, buys=view.own < 0, low=-unlimited, high=unlimited))
-
-
-class _LastQuoteCounts(Joined):
-    """Conducts in which a later quote also replaces silence."""
-
-    silence_wins: ClassVar[bool] = False
-
-
-def let_last_quote_count(conduct: Conduct, model: object) -> Conduct:
-    """Return the conduct that quotes in a model. Only in a `Society` without the switch can a quote break silence."""
-    is_society = hasattr(model, "_acts_of_accord")
-    if type(conduct) is Joined and is_society and not read_lies_in_talk(model):
-        return _LastQuoteCounts(parts=conduct.parts)
-    return conduct
 
 
 class _WithoutQuotes(Joined):

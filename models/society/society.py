@@ -25,7 +25,6 @@ from ...core.signatures import read_signature
 from ..mesa_bridge.default_grid import DefaultGrid
 from ..mesa_bridge.versions import count_steps_begun
 from ..mesa_model.acts import Acts
-from ..mesa_model.talk import read_lies_in_talk
 from ..messages.channels import Channel, channels
 from ..networks.network import Network
 from ..seeds import Purpose
@@ -91,7 +90,7 @@ class Society(Displayed, SocietyState[_Member]):
     traitors
         Number of traitors; by default 0.
     conduct
-        Behaviour of the traitors; by default `misreport`, which lies in `hear` only with `lies_in_talk`. If you give a
+        Behaviour of the traitors; by default `misreport`, which lies in both talk and trade. If you give a
         subclass of `Traitor`, each traitor has both its methods and those of its node's class.
     placement
         Choice of the traitors' nodes; by default `random`. ``among(Notary)`` draws them from one class, and `worst`
@@ -124,10 +123,9 @@ class Society(Displayed, SocietyState[_Member]):
     says : Says
         Set this attribute to declare what traitors can say in `hear`.
     lies_in_talk : bool
-        Set this attribute to True if your agents talk. Conducts that quote opinions, such as `stubborn`, then lie in
-        `hear` and `spread`, and trade honestly. `misreport` lies in both talk and trade, and silent or crashed agents
-        do neither. Otherwise, `misreport` tells the truth in `hear`, and quotes change the offers in `accord.bargain`.
-        accord warns of both, unless you set the attribute to False.
+        Set this attribute to True to let conducts that quote opinions, such as `stubborn`, trade honestly. Otherwise,
+        their quotes also set their demands in `accord.bargain`, and `accord.clear` refuses them. accord warns of these
+        demands if your agents also talk, unless you set the attribute to False.
 
     Raises
     ------
@@ -402,8 +400,8 @@ class Society(Displayed, SocietyState[_Member]):
     def hear(self, listener: _Member, speaker: _Member, name: str) -> Any:
         """Return the attribute `name` of the speaker, as its conduct states it to the listener; None for silence.
 
-        The two agents need no link. Conducts that quote opinions lie here, such as `stubborn` and `extreme`, and with
-        `lies_in_talk` so does `misreport`. `bluff` acts only in deals. A speaker without a node tells the truth.
+        The two agents need no link. Conducts that quote opinions lie here, such as `stubborn` and `extreme`, and so
+        does `misreport`. `bluff` acts only in deals. A speaker without a node tells the truth.
 
         The first call for an attribute fixes the initial values. With `accord.Says`, you declare what can be said.
         Without it, traitors lie about all numbers, and measure their lies by the range of the initial honest values. If
@@ -487,7 +485,7 @@ class Society(Displayed, SocietyState[_Member]):
         topic = GuessedTopic(name, self) if says is None else DeclaredTopic(name, self, says)
         self._topics[name] = topic
         self._acts_of_accord.occasions.add("quote")
-        if read_lies_in_talk(self) and topic.has_multiples(getattr(speaker, name)):
+        if topic.has_multiples(getattr(speaker, name)):
             self._acts_of_accord.occasions.add("misreport")
         return topic
 

@@ -18,15 +18,15 @@ from ..dissemination.lies import list_price_changing_conducts
 from ..mesa_bridge.versions import count_steps_begun
 from ..mesa_model.acts import keeps_silent
 from ..mesa_model.cautions import get_caution_counts
-from ..mesa_model.talk import Overstating, is_misreport, let_last_quote_count, quotes_lies, read_lies_in_talk
+from ..mesa_model.talk import Overstating, is_misreport, quotes_lies
 from .honest_values import HonestValues
 from .state import Member, SocietyState
 
 __all__ = ["Topic"]
 
 _NO_MULTIPLES = (
-    "conduct=misreport tells the truth in hear about {0}, even with lies_in_talk, because it can only multiply "
-    "amounts; use stubborn(value=...) with a choice from says = accord.Says({0}=[...])"
+    "conduct=misreport tells the truth in hear about {0}, because it can only multiply amounts; "
+    "use stubborn(value=...) with a choice from says = accord.Says({0}=[...])"
 )
 
 
@@ -60,17 +60,16 @@ class Topic(ABC):
         if known is not None and known[0] is speaker.conduct:
             return known[1]
 
-        society = self._society
-        lies_in_talk = read_lies_in_talk(society)
-        if lies_in_talk and keeps_silent(speaker):
+        if keeps_silent(speaker):
             return None
 
+        society = self._society
         conduct = conducts.choose(speaker.conduct)
         if society._classes:
             if society._has_own_quote(speaker):
                 return self._ask_traitor(listener, speaker, truth)
             conduct = exclude_conduct_played_by_agent(conduct, speaker)
-        if lies_in_talk is not False and conduct is not self._latest_without_misreport:
+        if conduct is not self._latest_without_misreport:
             conduct = self._resolve_misreport(conduct, speaker, truth)
         if not (conduct.lies and conduct.quotes):
             return truth
@@ -87,9 +86,6 @@ class Topic(ABC):
             if not any(map(quotes_lies, parts)):
                 cautions = get_caution_counts(self._society)
                 cautions.tell(f"misreport of {self._name}", _NO_MULTIPLES.format(self._name))
-            return conduct
-        if not read_lies_in_talk(self._society):
-            self._society._acts_of_accord.note_heard_conduct(self._society, conduct)
             return conduct
 
         self._society._acts_of_accord.count(speaker, "misreport")
@@ -131,7 +127,7 @@ class Topic(ABC):
         turn = 0.0 if needs_only_range else self._find_turn(listener, speaker)
         numbers = np.array(known, dtype=float)
         lies = quotes.quoted(
-            let_last_quote_count(conduct, self._society),
+            conduct,
             self._society._luck,
             count_steps_begun(self._society),
             speakers=np.array([speaker.node]),

@@ -7,7 +7,7 @@ from ...agents.merkle.ledger import Ledger
 from ...agents.party.own_traitors import ask_traitor_for_quote, takes_about
 from ...core.errors import InputError, quote_value
 from ..mesa_model.acts import keeps_silent
-from ..mesa_model.talk import quotes_lies, read_lies_in_talk
+from ..mesa_model.talk import quotes_lies
 from .state import Member, SocietyState
 from .topic import Topic
 
@@ -17,10 +17,10 @@ __all__ = ["OpaqueTopic", "has_opaque_values", "state_omitted_attribute"]
 def state_omitted_attribute(society: SocietyState, listener: Member, speaker: Member, name: str) -> Any:
     """Return what a speaker tells a listener about an attribute that `says` omits; None for silence."""
     truth = getattr(speaker, name)
-    if read_lies_in_talk(society) and keeps_silent(speaker):
+    if keeps_silent(speaker):
         return None
     if speaker.conduct and society._has_own_quote(speaker) and takes_about(speaker):
-        return None if keeps_silent(speaker) else ask_traitor_for_quote(speaker, listener, truth, name)
+        return ask_traitor_for_quote(speaker, listener, truth, name)
     return truth
 
 
