@@ -12,6 +12,7 @@ from enum import IntEnum, StrEnum
 from typing import Any, ClassVar
 
 from ...core.parameters import Parameters
+from ...core.protocol_bounds import PROTOCOL_WITHOUT_PROOF
 from .machine import Machine, Message, Seat, State, Value
 
 __all__ = ["Faults", "Problem", "Protocol", "Timing", "at_least", "exactly"]
@@ -145,7 +146,7 @@ class Protocol(Parameters, ABC):
     def unproven(self, n: int, f: int) -> str:
         """Return a text that names an unproven threshold; empty if all thresholds are proven."""
         if type(self).proven is Protocol.proven:
-            return "not proven, because it does not define the method `proven`"
+            return PROTOCOL_WITHOUT_PROOF
         for name, bounds in self.proven(n, f).items():
             given = getattr(self, name)
             if given is not None and given not in bounds:

@@ -6,6 +6,7 @@ from math import isfinite, isnan
 from typing import Any, NamedTuple
 
 from ...agents.messages.protocols import Problem
+from ...core.protocol_bounds import is_within_bounds
 from ...models.agreement import AgreementModel
 from ...models.catalogue.averaging import Averaging
 from ...models.catalogue.exchange import Exchange
@@ -177,7 +178,7 @@ def _explain_decisions(model: Generals, account: Account) -> str:
         is_by_traitor = not witnesses.issubset(account.honest)
         aside = "; here, the decisions of generals that fail also count" if is_by_traitor else ""
         return f"The run violates {join_names([_VIOLATIONS[name] for name in violated])}{aside}."
-    if account.is_abandoned and model.uncovered:
+    if account.is_abandoned and not is_within_bounds(model.uncovered):
         return "A broadcast allows this if the sender is a traitor, but outside the proven bounds it is not a success."
     if account.is_abandoned:
         return "This is allowed, because the sender is a traitor: then either all honest generals must decide, or none."

@@ -24,7 +24,7 @@ _LEARNERS = "the honest servers that are not witnesses"
 _FILLERS = "a alpha all from have in its number of period that the this to with"
 # this description relies on another column, which the table need not show
 _SUCCEEDED = (
-    "whether agreement, validity, integrity and termination held, and, outside the proven bounds, at least one "
+    "whether agreement, validity, integrity and termination held, and, beyond the protocol's bounds, at least one "
     "party decided"
 )
 

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Collection
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from ...core.protocol_bounds import mark_runs_within_bounds
 from .final_error import compute_final_error
 
 if TYPE_CHECKING:
@@ -115,8 +116,8 @@ def combine_properties(title: str, *properties: str) -> Quantity:
 
 
 def _has_succeeded(runs: "DataFrame") -> "Series[bool]":
-    """Mark the solved runs. A broadcast that no party delivers counts only within the proven bounds."""
-    return is_solved(runs) & ((runs["decided"] > 0) | runs["covered"])
+    """Mark the solved runs. A broadcast that no party delivers counts only within the protocol's bounds."""
+    return is_solved(runs) & ((runs["decided"] > 0) | mark_runs_within_bounds(runs))
 
 
 def _compute_served_share(runs: "DataFrame") -> "Series[float]":
@@ -142,7 +143,7 @@ COMBINED: dict[str, Quantity] = {
         "Succeeded within the limit",
         (*JUDGED, "decided", "covered"),
         _has_succeeded,
-        meaning="whether the run was `solved` before it ended; outside the proven bounds, some party must also "
+        meaning="whether the run was `solved` before it ended; beyond the protocol's bounds, some party must also "
         "have decided",
         mean_title="Share of successful runs",
     ),
