@@ -29,13 +29,13 @@ def test_a_trader_trades_only_until_its_crash():
     assert has_traded == [True, True, False]
 
 
-def test_only_a_society_without_lies_in_talk_lets_the_last_quote_make_a_deal():
+def test_a_later_quote_lets_no_silent_agent_make_a_deal():
     model, society = mesa.Model(), accord.Society(network="path(n=2)", rng=1)
     endings = []
     for buyer, seller in [(mesa.Agent(model), mesa.Agent(model)), society.at]:
         seller.conduct = "silent + stubborn(value=8)"
         endings.append(accord.bargain(buyer, seller, value=100, cost=20).ending)
-    assert endings == ["left", "agreed"]
+    assert endings == ["left", "left"]
 
 
 def test_a_silent_server_moves_no_average():

@@ -1,4 +1,4 @@
-"""The rule of `lies_in_talk`, and the warnings in a society that has not chosen."""
+"""Conducts in talk and in trade, the switch `lies_in_talk`, and the warning in a society that has not chosen."""
 
 from enum import IntEnum
 
@@ -81,8 +81,31 @@ def test_each_part_of_a_conduct_follows_its_row(conduct, said, cleared, trades_l
     assert bargain(town) == bargain(build_town(trades_like, lies_in_talk=False))
 
 
-def test_a_crash_counts_the_steps_of_the_model_in_all_calls():
-    town = build_town("crash(at=1)")
+@pytest.mark.parametrize("switch", [True, False, None])
+@pytest.mark.parametrize(
+    ("conduct", "said", "bargained", "cleared"),
+    [
+        ("misreport(factor=2)", 6, 67.2, [9]),
+        ("bluff(share=0.25)", 3, 67.2, [7.75]),
+        ("silent", None, "left", []),
+        ("silent + stubborn(value=8)", None, "left", []),
+        ("misreport(factor=2) + crash(at=1)", 6, 67.2, [9]),
+    ],
+)
+def test_misreport_and_silence_do_not_depend_on_the_switch(conduct, said, bargained, cleared, switch):
+    town = build_town(conduct, switch)
+    assert [hear(town), spread(town), bargain(town), clear(town)] == [said, said, bargained, cleared]
+
+
+def test_the_default_traitor_lies_in_hear():
+    town = accord.Society(network="path(n=3)", traitors=1, placement="given([1])", rng=1)
+    town.agents.set("news", 3.0)
+    assert hear(town) == pytest.approx(3.3)
+
+
+@pytest.mark.parametrize("switch", [True, False, None])
+def test_a_crash_counts_the_steps_of_the_model_in_all_calls(switch):
+    town = build_town("crash(at=1)", switch)
     town.step()
     assert [hear(town), spread(town), bargain(town), clear(town)] == [3, 3, FAIR_PRICE, [7]]
     town.step()
@@ -122,7 +145,7 @@ def test_misreport_overstates_within_what_can_be_said(space, truth, lie):
     assert hear(build_town("misreport(factor=2)", says=space and Says(news=space), news=truth)) == lie
 
 
-@pytest.mark.parametrize("switch", [True, None])
+@pytest.mark.parametrize("switch", [True, False, None])
 @pytest.mark.parametrize(
     ("space", "truth"),
     [
@@ -138,10 +161,9 @@ def test_misreport_overstates_within_what_can_be_said(space, truth, lie):
 def test_misreport_cannot_lie_about_words_or_truth_values(space, truth, switch):
     says = space and Says(news=space)
     town = build_town("misreport(factor=0.1)", switch, says, truth)
-    with pytest.warns(SettingWarning, match=r"about news, even with lies_in_talk.*stubborn") as warned:
+    with pytest.warns(SettingWarning, match=r"about news, because.*stubborn") as warned:
         assert [hear(town), hear(town)] == [truth, truth]
     assert len(warned) == 1
-    assert hear(build_town("misreport(factor=0.1)", False, says, truth)) == truth
 
 
 def test_a_liar_about_words_can_also_trade():
@@ -149,21 +171,11 @@ def test_a_liar_about_words_can_also_trade():
     assert (hear(town), clear(town)) == ("no", [9])
 
 
-@pytest.mark.parametrize(("switch", "said"), [(True, None), (False, 3), (None, 3)])
-def test_silence_covers_omitted_attributes_only_with_the_switch(switch, said):
+@pytest.mark.parametrize("switch", [True, False, None])
+def test_only_silence_covers_omitted_attributes(switch):
     says = Says(other=(0, 1))
-    assert hear(build_town("silent", switch, says)) == said
+    assert hear(build_town("silent", switch, says)) is None
     assert hear(build_town("misreport + stubborn(value=1)", switch, says)) == 3
-
-
-def test_without_the_switch_misreport_is_heard_with_one_warning():
-    town = build_town("misreport(factor=2)", None)
-    with pytest.warns(
-        SettingWarning, match=r"misreport tells the truth in hear.*lies_in_talk = True"
-    ) as warned:
-        assert [hear(town), hear(town)] == [3, 3]
-    assert len(warned) == 1
-    assert hear(build_town("misreport(factor=2)", False)) == 3
 
 
 @pytest.mark.parametrize(
@@ -199,21 +211,16 @@ def test_other_societies_get_no_warning(conduct, switch, result):
     assert bargain(town) == result
 
 
-@pytest.mark.parametrize("conduct", ["stubborn", "silent"])
+@pytest.mark.parametrize("conduct", ["stubborn", "stubborn + crash(at=5)"])
 def test_without_the_switch_clear_names_it(conduct):
     with pytest.raises(InputError, match=r"clear has none.*lies_in_talk = True"):
         clear(build_town(conduct, None))
 
 
-def test_without_the_switch_the_last_quote_counts():
-    town = build_town("silent + stubborn(value=8)", None)
-    assert (hear(town), spread(town)) == (8, 8)
-
-
 @pytest.mark.parametrize("switch", ["no", 2])
 def test_the_switch_is_a_truth_value(switch):
     with pytest.raises(InputError, match="is not a truth value"):
-        hear(build_town("misreport", switch))
+        bargain(build_town("misreport", switch))
 
 
 @pytest.mark.parametrize(
@@ -227,7 +234,8 @@ def test_the_switch_is_a_truth_value(switch):
         ("stubborn", True, bargain, "spread, or of hear"),
         ("stubborn", False, repr, "spread, bargain, or hear"),
         ("misreport", True, repr, "bargain, clear, spread, or hear"),
-        ("misreport", False, hear, "bargain or clear"),
+        ("misreport", False, hear, None),
+        ("silent", False, clear, None),
         ("bluff", True, hear, "bargain or clear"),
     ],
 )
@@ -252,13 +260,14 @@ class Gossip(accord.Society):
         self.agents.set("news", 3)
 
     def step(self):
-        self.at[1].gain = hear(self) + sum(clear(self))
+        hear(self)
+        self.at[1].gain = bargain(self)
 
 
 def test_a_sweep_can_vary_the_switch():
-    factors = {"lies_in_talk": [False, True], "traitors": 1, "placement": "given([1])", "conduct.factor": 2}
-    runs = accord.sweep(Gossip, factors, max_steps=1, seed=1, workers=1).runs
-    assert runs["traitor_gain"].tolist() == [3 + 9, 6 + 9]
+    liar = {"traitors": 1, "placement": "given([1])", "conduct": "equivocating"}
+    runs = accord.sweep(Gossip, {"lies_in_talk": [False, True], **liar}, max_steps=1, seed=1, workers=1).runs
+    assert runs["traitor_gain"].tolist() == pytest.approx([20, FAIR_PRICE])
 
 
 @pytest.mark.parametrize(("size", "lies"), [(2, [10, 50]), (5, [10, 20, 30, 40, 50])])

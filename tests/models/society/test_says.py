@@ -99,7 +99,8 @@ def test_random_choices_are_equally_likely(space, choices):
 
 
 def test_other_attributes_are_told_truthfully():
-    assert hear_traitor(build_society(VOTES, VOTES, "silent"), "label") == "2"
+    assert hear_traitor(build_society(VOTES, VOTES, "random"), "label") == "2"
+    assert hear_traitor(build_society(VOTES, VOTES, "silent"), "label") is None
 
 
 @pytest.mark.parametrize(

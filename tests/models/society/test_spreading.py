@@ -111,7 +111,7 @@ def test_worth_of_a_ledger(both_paths, mechanism, conduct, cap, blank, worth, we
 
 @pytest.mark.parametrize("mechanism", [name for name in mechanisms if name != "signed-median"])
 @pytest.mark.parametrize(
-    "conduct", ["random", "equivocating + forging", "silent", "crash(stagger=2)", Rising()], ids=str
+    "conduct", ["random", "equivocating + forging", "silent", "crash(at=0)", Rising()], ids=str
 )
 @pytest.mark.slow
 def test_both_paths_give_the_same_entries(monkeypatch, mechanism, conduct):
@@ -242,10 +242,9 @@ def test_quote_must_be_a_number():
         list_entries(build_society("path(n=3)", traitors=1, conduct=Babbler), "merkle")
 
 
-@pytest.mark.parametrize(("conduct", "entry"), [("crash(at=2)", None), ("crash(at=3)", 30)])
-def test_crashes_count_rounds_within_each_call(both_paths, conduct, entry):
-    society = build_society("path(n=4)", {2: conduct})
-    for _ in range(4):
+def test_crashes_count_the_steps_of_the_model(both_paths):
+    society = build_society("path(n=4)", {2: "crash(at=2)"})
+    for entry in (30, 30, 30, None):
         assert list_entries(society, "merkle") == [30, 30, entry, entry]
         society.step()
 
@@ -300,7 +299,7 @@ def test_foreign_witnesses_are_refused():
 
 
 @pytest.mark.parametrize(
-    ("conduct", "message"), [("crash(recover=2)", "never restart"), (Babbler, "not its class")]
+    ("conduct", "message"), [("crash(recover=2)", "recover needs"), (Babbler, "not its class")]
 )
 def test_conducts_that_would_be_ignored_are_refused(conduct, message):
     with pytest.raises(InputError, match=message):
