@@ -245,7 +245,7 @@ def test_quote_must_be_a_number():
 def test_crashes_count_the_steps_of_the_model(both_paths):
     society = build_society("path(n=4)", {2: "crash(at=2)"})
     for entry in (30, 30, 30, None):
-        assert list_entries(society, "merkle") == [30, 30, entry, entry]
+        assert list_entries(society, "merkle") == [30, 30, 30, entry]
         society.step()
 
 
