@@ -15,7 +15,7 @@ SILENT_SENDER = {**SETTING, "traitors": 1, "placement": "first", "conduct": "sil
 class Echoing(accord.General):
     """Bracha's broadcast among four parties, of which one can be a traitor."""
 
-    topics = ["initial", "echo", "ready"]
+    topics = ("initial", "echo", "ready")
     problem = "broadcast"
     fixed_steps = False
     quorum = 3
