@@ -26,7 +26,7 @@ def find_choices(result: Result, *, brief: bool = False) -> list[str]:
 
 def describe_choices(runs: pd.DataFrame, *, brief: bool = False) -> list[str]:
     """Return the line with the conduct of any traitors and the assumptions; empty if there is nothing to state."""
-    sentences = [*describe_conducts(runs, offers_attacks=brief), *describe_assumptions(runs, brief=brief)]
+    sentences = [*describe_conducts(runs), *describe_assumptions(runs, brief=brief)]
     return [" ".join(sentences)] if sentences else []
 
 

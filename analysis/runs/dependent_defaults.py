@@ -76,7 +76,9 @@ def find_dependent_defaults(declared: Assumptions[Any], points: Points) -> list[
         if len(set(fingerprints.values())) > 1:
             factors_by_parameter[parameter] = _find_deciding_factors(pd.Series(fingerprints), points.levels)
     followers = _drop_obvious_parameters(factors_by_parameter, computed_from_f)
-    followers = _restrict_thresholds_to_traitors(followers, points.levels)
+    # a model that states `f` among its choices must also say if other factors change it
+    thresholds = [name for name in FAULT_THRESHOLDS if name not in declared.choices]
+    followers = _restrict_thresholds_to_traitors(followers, thresholds, points.levels)
 
     # two classes, such as two rules, can have a parameter of the same name
     merged: dict[tuple[str, tuple[str, ...]], list[_Default]] = {}
@@ -195,14 +197,14 @@ def _drop_obvious_parameters(
 
 
 def _restrict_thresholds_to_traitors(
-    factors_by_parameter: Mapping[_Parameter, list[str]], levels: pd.DataFrame
+    factors_by_parameter: Mapping[_Parameter, list[str]], thresholds: Collection[str], levels: pd.DataFrame
 ) -> dict[_Parameter, list[str]]:
-    """Keep `f` only as a follower of the traitors, because its effects could then be mistaken for theirs."""
+    """Keep `thresholds` only as followers of the traitors, who could then be blamed for their effects."""
     kept = {}
     for parameter, factors in factors_by_parameter.items():
         candidates = factors or levels.columns  # in a sample, the deciding factors can be unknown
         traitor_factors = [factor for factor in candidates if factor in ("traitors", SHARE)]
-        if parameter.name not in FAULT_THRESHOLDS:
+        if parameter.name not in thresholds:
             kept[parameter] = factors
         elif traitor_factors:
             kept[parameter] = traitor_factors if factors else []

@@ -13,12 +13,15 @@ too. It also ends when no events are left, or when it reaches the limit of steps
 """
 
 from collections.abc import Collection, Sequence
+from contextlib import suppress
 from dataclasses import replace
-from typing import Annotated, Any, ClassVar
+from typing import Annotated, Any, ClassVar, Literal
 
 import numpy as np
 from numpy.typing import NDArray
+from pydantic import Field
 
+from ...agents.conducts import Conduct, conducts
 from ...agents.messages.keys import Keys
 from ...agents.messages.machine import Message, Seat, Value
 from ...agents.messages.protocols import Problem
@@ -31,21 +34,30 @@ from ...agents.server import General
 from ...agents.traitor import Traitor
 from ...core.cautions import Caution, Finding
 from ...core.errors import InputError, shorten_text
-from ...core.parameters import is_of_accord
+from ...core.parameters import has_own_code, is_of_accord
 from ..agreement import AnyScenario
 from ..declarations import ToleranceCriterion
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..messages.assumptions import MessageAssumptions, describe_first_node
 from ..messages.base import ACCUSATIONS, CONNECTIVITY, COVERED, EVENTS, UNCOVERED, MessageModel
 from ..messages.batch import BatchResult, simulate_batches
-from ..messages.guarantees import is_safety_required_of_traitors
+from ..messages.costly_defaults import check_cost_of_default_f
+from ..messages.guarantees import (
+    count_traitors_for_routes,
+    effective_traitors,
+    is_safety_required_of_traitors,
+    most_tolerated,
+)
 from ..messages.judge import PROPERTIES, judge
 from ..messages.outcome_cautions import list_sender_cautions
 from ..messages.robustness import ALTERNATIVES
 from ..messages.scenario import MessageScenario, declare_relay_field
 from ..messages.validity_cautions import list_validity_cautions
 from ..networks.built import count_nodes_and_edges
+from ..networks.network import Network
+from ..networks.routes import connectivity
 from ..openings import Opening, openings
+from ..openings.bits import Bits
 from ..records import PARTY_POSITION, Column, Detail, Record, rows_to_step_columns
 from ..seeds import Seed, seed_global_numbers
 from ..verdict import Judgement, Property, Status
@@ -60,7 +72,6 @@ class GeneralsScenario(MessageScenario):
         {Problem.BROADCAST, Problem.CONSENSUS, Problem.APPROXIMATE, Problem.COMMIT}
     )
     has_sender: ClassVar[bool] = True
-    standard_inputs: ClassVar[tuple[str, ...]] = ("bits", "bits(p=0)", "bits(p=1)")
     tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion(
         success="succeeded",
         pooled=("placement", "initial"),
@@ -70,14 +81,73 @@ class GeneralsScenario(MessageScenario):
     liars: ClassVar[int] = 0
     acting: ClassVar[tuple[str, ...]] = ("protocol", "conduct")
 
-    initial: Annotated[Opening, *openings.choice] = openings.option("bits", "inputs of the parties", "Inputs")
+    conduct: Annotated[Conduct, *conducts.choice] = conducts.option(
+        "forging", "behaviour of the traitors", "Conduct of traitors"
+    )
+    f: Annotated[int, Field(ge=0)] | Literal["traitors"] | None = Field(  # type: ignore[assignment]
+        None,
+        title="Configured fault threshold f",
+        description="number of traitors that the protocol is configured to tolerate; None: the greatest number that "
+        "the protocol and the network allow, but the network never lowers it below 1; traitors (the default for a "
+        "class of agents): the number of traitors, or, if they recover completely, the largest number that is faulty "
+        "at the same time",
+    )
+    initial: Annotated[Opening, *openings.choice] = openings.option(
+        "bits",
+        "inputs of the parties; in a broadcast, the default is bits(p=1), or bits(p=0) if the fallback is 1",
+        "Inputs",
+    )
     relay: bool | None = declare_relay_field()
 
-    def _list_levels_to_try(self, factor: str) -> tuple[str, ...]:
-        """Leave out mixed inputs in a broadcast, in which only the sender has one."""
-        levels = super()._list_levels_to_try(factor)
-        is_broadcast = self.protocol.problem is Problem.BROADCAST
-        return tuple(level for level in levels if not (is_broadcast and level == "bits"))
+    def _assign_party_values(self) -> None:
+        """Also give the sender of a broadcast an input that the others cannot decide without a message."""
+        super()._assign_party_values()
+        if self.protocol.problem is Problem.BROADCAST:
+            self._set_default("initial", Bits(p=0 if self.protocol.fallback == 1 else 1))
+
+    def check_setup(self) -> None:
+        """Also ask for `f` if its default is too costly."""
+        if self.has_greatest_f and (network := self._draw_typical_network()) is not None:
+            check_cost_of_default_f(self, network)
+        super().check_setup()
+
+    @property
+    def does_f_follow_traitors(self) -> bool:
+        """Whether the protocol is configured for the traitors of the run. A class of agents declares no bound."""
+        return self.f == "traitors" or (self.f is None and isinstance(self.protocol, Agents))
+
+    @property
+    def has_greatest_f(self) -> bool:
+        """Whether the protocol is configured for as many traitors as it and the network allow."""
+        return self.f is None and not self.does_f_follow_traitors
+
+    def choose_f(self, nodes: int, routes: int | None) -> int:
+        """Return `f` for a network with `nodes` parties and the connectivity `routes`. None means a complete one."""
+        if isinstance(self.f, int):
+            return self.f
+        if self.does_f_follow_traitors:
+            return effective_traitors(self)
+
+        most = most_tolerated(self, nodes)
+        if routes is None or routes >= nodes - 1:
+            return most
+        return min(most, max(count_traitors_for_routes(self, routes), 1))
+
+    def tolerated_on(self, network: Network) -> int:
+        is_bounded_by_routes = self.has_greatest_f and self.relay
+        return self.choose_f(network.n, connectivity(network) if is_bounded_by_routes else None)
+
+    def tolerated(self, nodes: int) -> int:
+        """Return `f` among `nodes` parties. If it depends on a random network, one draw stands for all."""
+        network = self._draw_typical_network() if self.has_greatest_f and self.relay else None
+        return self.choose_f(nodes, None) if network is None else self.tolerated_on(network)
+
+    def _draw_typical_network(self) -> Network | None:
+        """Return the network of one run; None if this draw fails, or if it needs the user's random code."""
+        if not (self.network.is_random and has_own_code(self.network)):
+            with suppress(InputError):  # the setup or the runs report it
+                return self.setup_class.draw_network(self, Seed(0))
+        return None
 
     def list_notes_on_inputs(self, others: Sequence[AnyScenario] = ()) -> list[str]:
         """Add a note for a protocol of agents that does not say whether it has a deadline."""

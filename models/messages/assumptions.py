@@ -25,13 +25,15 @@ class MessageAssumptions(Assumptions[MessageScenario]):
         """
         if name == "relay":
             return _uses_relay(scenario, unknown)
+        if name in ("f", "initial") and "protocol" in unknown and _has_default(scenario, name):
+            return False  # the default depends on the protocol
         if name == "placement" and scenario.conduct.adaptive:
             return scenario.placement.spares_sender
         return super().can_affect_runs(name, scenario, unknown)
 
     def read_value(self, name: str, scenario: MessageScenario) -> object:
         """Return the value of a choice, with a number for the default of `f`."""
-        if name == "f" and scenario.f is None:
+        if name == "f" and not isinstance(scenario.f, int):
             return self.count_tolerated_faults(scenario)
         return super().read_value(name, scenario)
 
@@ -39,19 +41,14 @@ class MessageAssumptions(Assumptions[MessageScenario]):
         """Return a setting, and say where a relay is used and who is spared."""
         if name == "placement" and isinstance(scenarios[0].placement, SpareWitnesses):
             return f"{setting} (the first node stays honest, even if it is a hub)"
+        if name == "f" and any(map(_has_drawn_f, scenarios)):
+            return "the greatest `f` that the protocol and each random network allow"
         return "a `relay` where links are missing" if name == "relay" else setting
 
     def explain_background(self, name: str, scenarios: Sequence[MessageScenario]) -> str:
         """Name the routes that a relay needs if traitors could change messages unnoticed."""
         if name == "relay" and any(may_lie(scenario) for scenario in scenarios):
             return "Byzantine protocols without signatures need 2f + 1 disjoint routes, even against crashes"
-        return ""
-
-    def explain_conduct(self, conduct: str) -> str:
-        """Say that a crash is milder than in the textbooks, unless it has a `reach`."""
-        name, _, parameters = conduct.partition("(")
-        if name == "crash" and "reach=" not in parameters:
-            return "A plain `crash` never interrupts a broadcast, unlike `crash(reach=0.5)`."
         return ""
 
     def count_tolerated_faults(self, scenario: MessageScenario) -> int:
@@ -64,6 +61,15 @@ def describe_first_node(scenario: MessageScenario) -> str:
     if scenario.protocol.problem is Problem.BROADCAST:
         return "the first node sends"
     return "the first node leads" if scenario.protocol.first_node_leads else ""
+
+
+def _has_default(scenario: MessageScenario, name: str) -> bool:
+    return name not in scenario.model_fields_set or getattr(scenario, name) is None
+
+
+def _has_drawn_f(scenario: MessageScenario) -> bool:
+    """Return whether `f` can differ between the runs of a scenario, because it follows a random network."""
+    return scenario.f is None and not scenario.does_f_follow_traitors and scenario.network.is_random
 
 
 def _uses_relay(scenario: MessageScenario, unknown: Collection[str]) -> bool:

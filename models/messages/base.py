@@ -46,7 +46,7 @@ from .channels.constant import Constant
 from .guarantees import is_safety_required_of_traitors, uncovered, unguaranteed, untimely
 from .judge import Account
 from .outcome_cautions import list_attack_cautions, list_quorum_cautions, list_tolerance_cautions
-from .scenario import USUAL_EVENTS, MessageScenario, find_limit_factor
+from .scenario import USUAL_EVENTS, USUAL_STEPS, MessageScenario, find_limit_factor
 from .schedulers.earliest import Earliest
 from .setup import MessageSetup
 from .simulation import Luck, Simulation
@@ -58,13 +58,11 @@ __all__ = [
     "COVERED",
     "EVENTS",
     "UNCOVERED",
-    "USUAL_STEPS",
     "MessageModel",
     "MessageScenario",
 ]
 
 _NOT_RANDOM = Constant, Earliest  # a class derived from them can be random
-USUAL_STEPS = 1000
 
 
 CONNECTIVITY = Column(

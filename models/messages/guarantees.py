@@ -32,12 +32,13 @@ if TYPE_CHECKING:
 
 __all__ = [
     "check",
+    "count_routes_against",
+    "count_traitors_for_routes",
     "effective_traitors",
     "is_safety_required_of_traitors",
     "may_lie",
     "most_tolerated",
     "recovers_fully",
-    "routes_needed",
     "uncovered",
     "unguaranteed",
     "untimely",
@@ -103,13 +104,14 @@ def most_tolerated(scenario: MessageScenario, n: int) -> int:
     return most if most >= effective_traitors(scenario) else max(possible, default=0)
 
 
-def routes_needed(scenario: MessageScenario, n: int) -> int:
+def count_routes_against(scenario: MessageScenario, traitors: int) -> int:
     """Return the number of disjoint routes that messages need, so that traitors can neither forge nor stop them."""
-    return _count_routes_against(scenario, int(scenario.tolerated(n)))
-
-
-def _count_routes_against(scenario: MessageScenario, traitors: int) -> int:
     return (2 if may_lie(scenario) else 1) * traitors + 1
+
+
+def count_traitors_for_routes(scenario: MessageScenario, routes: int) -> int:
+    """Return the greatest number of traitors that this many disjoint routes tolerate; -1 without a route."""
+    return (routes - 1) // (2 if may_lie(scenario) else 1)
 
 
 def _count_traitors_on_routes(scenario: MessageScenario) -> int:
@@ -120,7 +122,7 @@ def _count_traitors_on_routes(scenario: MessageScenario) -> int:
 def _describe_cut(scenario: MessageScenario, network: Network) -> str:
     """Return why traitors can stop or forge the messages between some honest parties; empty if they cannot."""
     traitors = _count_traitors_on_routes(scenario)
-    needed = _count_routes_against(scenario, traitors)
+    needed = count_routes_against(scenario, traitors)
     if not scenario.relay or is_complete(network) or (least := connectivity(network)) >= needed:
         return ""
     return (
@@ -128,12 +130,12 @@ def _describe_cut(scenario: MessageScenario, network: Network) -> str:
     )
 
 
-def _count_assumed_traitors(scenario: MessageScenario, n: int) -> int:
+def _count_assumed_traitors(scenario: MessageScenario, network: Network) -> int:
     """Return the number of traitors for which the conditions of a protocol are checked.
 
     If the user did not choose `f`, the protocol must tolerate all traitors of the scenario.
     """
-    f = int(scenario.tolerated(n))
+    f = int(scenario.tolerated_on(network))
     return f if isinstance(scenario.f, int) else max(f, effective_traitors(scenario))
 
 
@@ -150,7 +152,7 @@ def _refer_to_models_with(protocol: str) -> str:
 def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> None:
     """Raise InputError if a scenario does not fit the network, or breaks a bound without `allow_below_bound`."""
     n, traitors, protocol = network.n, scenario.traitors, scenario.protocol
-    f = _count_assumed_traitors(scenario, n)
+    f = _count_assumed_traitors(scenario, network)
     if protocol.problem not in scenario.problems:
         fitting = ", ".join(type(scenario).choices("protocol"))
         raise InputError(
@@ -189,7 +191,7 @@ def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) 
             f"initial={scenario.initial}: {_name(scenario)}: {unsuited}; use bits, or given(values=[0, 1, ...])"
         )
     if protocol not in acting:  # this raises an error if the protocol needs too much memory
-        protocol.machine(Seat(0, parties, f, inputs[0], servers=n))
+        protocol.machine(Seat(0, parties, scenario.tolerated_on(network), inputs[0], servers=n))
 
     # a quorum of more than all parties is a mistake, unless the user insists on it
     is_mistake = (protocol.needed(n, 0) or 0) > n
@@ -230,8 +232,8 @@ def _check_bounds(scenario: MessageScenario, network: Network, f: int, unsuited:
 
     if _describe_cut(scenario, network):
         f, least = _count_traitors_on_routes(scenario), connectivity(network)
-        needed = _count_routes_against(scenario, f)
-        most = (least - 1) // (2 if may_lie(scenario) else 1)
+        needed = count_routes_against(scenario, f)
+        most = count_traitors_for_routes(scenario, least)
         fewer = f", or {named} <= {most}" if most >= 0 else ""
         raise InputError(
             f"{named}={f}, relay=True: {_name(scenario)} needs {needed} disjoint routes to tolerate {_traitors(f)}, "
@@ -259,7 +261,7 @@ def uncovered(scenario: MessageScenario, network: Network, inputs: Sequence[Valu
         return f"{scenario.protocol} is a class of agents, for which accord knows no proof"
     if reason := _find_broken_condition(scenario, network, inputs):
         return reason
-    unproven = scenario.protocol.unproven(network.n, _count_assumed_traitors(scenario, network.n))
+    unproven = scenario.protocol.unproven(network.n, _count_assumed_traitors(scenario, network))
     return f"{_name(scenario)} is {unproven}" if unproven else ""
 
 
@@ -269,7 +271,7 @@ def _find_broken_condition(scenario: MessageScenario, network: Network, inputs: 
     Thresholds that the user can weaken, such as the size of a quorum, are not checked here.
     """
     protocol = scenario.protocol
-    f = _count_assumed_traitors(scenario, network.n)
+    f = _count_assumed_traitors(scenario, network)
     traitors = effective_traitors(scenario)
     if network.n < protocol.least(f):
         return (
@@ -281,9 +283,12 @@ def _find_broken_condition(scenario: MessageScenario, network: Network, inputs: 
     if not is_safe_when_cut and (reason := _describe_cut(scenario, network)):
         return reason
 
-    if traitors > f:
+    configured = scenario.tolerated_on(network)
+    if traitors > configured:
         are = "is" if traitors == 1 else "are"
-        return f"{_name(scenario)} is configured to tolerate {_traitors(f)}, and there {are} {traitors}"
+        return (
+            f"{_name(scenario)} is configured to tolerate {_traitors(configured)}, and there {are} {traitors}"
+        )
     if traitors and scenario.conduct.faults > protocol.faults:
         return f"{_name(scenario)} tolerates only {protocol.faults.name.lower()} faults"
     if scenario.liars and scenario.client_conduct.faults > protocol.client_faults:
@@ -329,7 +334,7 @@ def unguaranteed(scenario: MessageScenario, network: Network, inputs: Sequence[V
         return f"{_name(scenario)} may block if a party fails"
 
     # allowed, because they do not all fail at the same time
-    if scenario.traitors > scenario.tolerated(network.n):
+    if scenario.traitors > scenario.tolerated_on(network):
         if not scenario.conduct.passes:
             return "more parties fail repeatedly than the protocol tolerates"
         if protocol.timing is Timing.ASYNCHRONOUS:

@@ -3,11 +3,12 @@
 from typing import TYPE_CHECKING
 
 from ...agents.conducts.crash import Crash
+from ...agents.messages.protocols import Problem
 from ..declarations import Alternative
 from ..parties.numbering import declare_shuffling
 from ..parties.robustness import declare_lies
 from .assumptions import describe_first_node
-from .guarantees import may_lie, most_tolerated
+from .guarantees import count_traitors_for_routes, most_tolerated
 from .scenario import MessageScenario
 
 if TYPE_CHECKING:
@@ -27,8 +28,7 @@ def _find_bound(scenario: MessageScenario, runs: "pd.DataFrame") -> int:
     if "connectivity" not in runs.columns or not (runs["connectivity"] < nodes - 1).any():
         return bound  # no message is relayed
     routes = int(runs["connectivity"].min())
-    routes_per_traitor = 2 if may_lie(scenario) else 1
-    return min(bound, (routes - 1) // routes_per_traitor)
+    return min(bound, count_traitors_for_routes(scenario, routes))
 
 
 def _has_plain_crash(scenario: MessageScenario, _runs: "pd.DataFrame") -> bool:
@@ -37,8 +37,15 @@ def _has_plain_crash(scenario: MessageScenario, _runs: "pd.DataFrame") -> bool:
 
 
 ALTERNATIVES: tuple[Alternative[MessageScenario], ...] = (
-    Alternative("initial", "bits(p=1)"),
-    Alternative("f", raise_within=_find_bound, rule="min(most traitors, bound)"),
+    Alternative(
+        "initial", "bits(p=1)", applies=lambda scenario, _: scenario.protocol.problem is not Problem.BROADCAST
+    ),
+    Alternative(
+        "f",
+        applies=lambda scenario, _: scenario.does_f_follow_traitors,
+        raise_within=_find_bound,
+        rule="min(most traitors, bound)",
+    ),
     *declare_lies("colluding", "corrupting"),
     Alternative("conduct", "crash(at=0, reach=0.5)", applies=_has_plain_crash, replaces_typed=True),
     declare_shuffling(describe_first_node),

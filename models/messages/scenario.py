@@ -1,6 +1,5 @@
 """MessageScenario: the parameters that all models with messages share, and their checks."""
 
-from collections.abc import Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar
 
@@ -11,10 +10,9 @@ from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.party.parts import Agents
 from ...core.errors import InputError
 from ...core.fields import declare_optional_count
-from ...core.notes import Note
-from ..agreement import AnyScenario
 from ..limits import CONNECTIONS, MESSAGES, RELAYED, Sizes
 from ..networks.built import build, count_nodes_and_edges
+from ..networks.network import Network
 from ..networks.routes import is_complete
 from ..networks.topologies import Topology, topologies
 from ..parties.hooks import Calls, conduct_calls
@@ -30,7 +28,7 @@ from .delay_cautions import (
     has_link_delays,
     warn_of_timeouts,
 )
-from .guarantees import effective_traitors, may_lie, recovers_fully, unguaranteed
+from .guarantees import effective_traitors, recovers_fully, unguaranteed
 from .idle_conducts import describe_broken_collusion, describe_crash_order, idle_traitors
 from .schedulers import Scheduler, schedulers
 from .setup import MessageSetup
@@ -38,10 +36,11 @@ from .setup import MessageSetup
 if TYPE_CHECKING:
     from ..openings import Opening
 
-__all__ = ["USUAL_EVENTS", "MessageScenario", "declare_relay_field", "find_limit_factor"]
+__all__ = ["USUAL_EVENTS", "USUAL_STEPS", "MessageScenario", "declare_relay_field", "find_limit_factor"]
 
 USUAL_EVENTS = 1_000_000
 """The default limit of events in a run without a relay."""
+USUAL_STEPS = 1000
 
 
 def declare_relay_field() -> Any:
@@ -186,22 +185,6 @@ class MessageScenario(PartyScenario):
         """Whether accord, and not the user, chose to relay messages."""
         return bool(self.__dict__.get("relay")) and "relay" not in self.model_fields_set
 
-    def list_notes_on_inputs(self, others: Sequence[AnyScenario] = ()) -> list[str]:
-        """Return the notes on the parameters, including a relay that accord chose."""
-        notes = super().list_notes_on_inputs(others)
-        if not self.has_implied_relay:
-            return notes
-        texts = [
-            "the protocol assumes a complete network, so parties relay messages where links are missing "
-            "(relay=True); each hop is a message, which can make a run ten times as long"
-        ]
-        if may_lie(self):
-            texts.append(
-                "this protocol has no signatures, so its relay needs 2f + 1 disjoint routes to tolerate "
-                "f traitors, even if they only crash"
-            )
-        return [*notes, *(Note(text, is_general=True) for text in texts)]
-
     @model_validator(mode="after")
     def _fits(self) -> "MessageScenario":
         self.check_setup()
@@ -249,3 +232,7 @@ class MessageScenario(PartyScenario):
     def tolerated(self, nodes: int) -> int:
         """Return the number of traitors that the protocol is configured to tolerate among `nodes` parties."""
         return effective_traitors(self) if self.f is None else self.f
+
+    def tolerated_on(self, network: Network) -> int:
+        """Return the number of traitors that the protocol is configured to tolerate on the network of a run."""
+        return self.tolerated(network.n)

@@ -22,7 +22,7 @@ from ..networks.built import build
 from ..networks.network import Network
 from ..networks.routes import disjoint_routes, is_complete
 from ..seeds import UNUSED, Purpose, Seed
-from .guarantees import check, may_lie, routes_needed
+from .guarantees import check, count_routes_against, may_lie
 
 if TYPE_CHECKING:
     from .scenario import MessageScenario
@@ -83,7 +83,7 @@ class MessageSetup:
     @cached_property
     def f(self) -> int:
         """Number of traitors that the protocol is configured to tolerate."""
-        return int(self.scenario.tolerated(self.network.n))
+        return int(self.scenario.tolerated_on(self.network))
 
     @property
     def parties(self) -> int:
@@ -105,7 +105,7 @@ class MessageSetup:
         """The routes over which messages are relayed; None if messages are not relayed."""
         if not self.scenario.relay or is_complete(self.network):
             return None
-        return disjoint_routes(self.network, routes_needed(self.scenario, self.network.n))
+        return disjoint_routes(self.network, count_routes_against(self.scenario, self.f))
 
     @property
     def links(self) -> Sequence[frozenset[int]] | None:

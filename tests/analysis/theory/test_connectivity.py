@@ -3,14 +3,14 @@
 import pytest
 from accord.analysis.theory.connectivity import least_connectivity
 from accord.models import Generals
-from accord.models.messages.guarantees import routes_needed
+from accord.models.messages.guarantees import count_routes_against
 
 
 @pytest.mark.parametrize("f", range(4))
 @pytest.mark.parametrize(("protocol", "liars"), [("bracha", True), ("ben-or", False)])
 def test_scenarios_ask_for_as_many_routes(protocol: str, liars: bool, f: int) -> None:
     scenario = Generals.Scenario(network="complete(n=16)", protocol=protocol, f=f)
-    assert routes_needed(scenario, 16) == least_connectivity(f, liars=liars)
+    assert count_routes_against(scenario, scenario.tolerated(16)) == least_connectivity(f, liars=liars)
 
 
 def test_one_traitor_needs_more_than_a_ring() -> None:

@@ -6,9 +6,9 @@ import pytest
 from accord.core.errors import InputError
 from accord.models import Generals, Registers, Servers
 from accord.models.messages.guarantees import (
+    count_routes_against,
     effective_traitors,
     is_safety_required_of_traitors,
-    routes_needed,
     uncovered,
     unguaranteed,
 )
@@ -135,9 +135,7 @@ def test_why_not(settings: dict[str, Any], safety: str, liveness: str) -> None:
 
 @pytest.mark.parametrize(("protocol", "needed"), [("bracha", 5), ("paxos", 3)])
 def test_routes_needed_are_2f_plus_1_where_relays_lie(protocol: str, needed: int) -> None:
-    assert (
-        routes_needed(Generals.Scenario(network="complete(n=7)", protocol=protocol, traitors=2), 7) == needed
-    )
+    assert count_routes_against(Generals.Scenario(network="complete(n=7)", protocol=protocol), 2) == needed
 
 
 # Those that fail in turn --------------------------------------------------------------------------
