@@ -4,9 +4,10 @@ from typing import Any
 
 from matplotlib.axes import Axes
 from matplotlib.ticker import FixedLocator, NullFormatter
-from pandas import DataFrame, to_numeric
+from pandas import DataFrame
 
 from ...experiments.result import Result
+from ..runs.configured_thresholds import read_configured_thresholds
 from ..runs.scenarios import require_finished_runs
 from ..statistics.ending_notes import describe_gaps
 from ..statistics.summary import summarise
@@ -34,7 +35,12 @@ def _cases(result: Result) -> DataFrame:
     runs = require_finished_runs(result, ("undecided", "f", "nodes"), "figure consensus-rounds")
     runs = runs[(runs["traitors"] == 0) & (runs["rounds"].notna() | (runs["undecided"] > 0))]
     runs = runs if runs["rounds"].notna().any() else runs[:0]  # the protocol has no rounds
-    return runs.assign(nodes=runs["nodes"].astype(int))
+    return _select_runs_with_f(runs).assign(nodes=lambda known: known["nodes"].astype(int))
+
+
+def _select_runs_with_f(runs: DataFrame) -> DataFrame:
+    """Return the runs whose `f` is known, with this number."""
+    return runs.assign(f=read_configured_thresholds(runs)).dropna(subset="f").astype({"f": int})
 
 
 @figure(
@@ -63,7 +69,7 @@ def consensus_rounds(runs: DataFrame, *, ax: Axes) -> None:
     waits = runs["rounds"].isna() | (runs.get("undecided", 0) > 0)
     rounds = {"rounds": build_duration(runs["rounds"].mask(waits), waits)}
     note(ax, describe_gaps(summarise(runs, ["scheduler"], means=rounds), "rounds"))
-    runs = runs.assign(f=to_numeric(runs["f"], errors="coerce").fillna(runs.get("traitors", 0)).astype(int))
+    runs = _select_runs_with_f(runs)
     levels = level_labels(runs["scheduler"])
     for place, (scheduler, label) in enumerate(levels.items()):
         means = summarise(runs[runs["scheduler"] == scheduler], ["f"], means=rounds)

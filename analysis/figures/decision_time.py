@@ -2,11 +2,12 @@
 
 import numpy as np
 from matplotlib.axes import Axes
-from pandas import DataFrame, isna
+from pandas import DataFrame
 
 from ...core.errors import InputError
 from ...experiments.result import Result
 from ..labels import plural
+from ..runs.configured_thresholds import read_configured_thresholds
 from ..runs.delay_bounds import find_stability
 from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
@@ -134,14 +135,13 @@ def _predict_faultless_time(runs: DataFrame) -> float | None:
     """Return the time that a run without faults takes if each message is as late as possible; None if unknown."""
     if not {"nodes", "f"} <= set(runs.columns):
         return None
-    settings = runs.drop_duplicates(["protocol", "nodes", "f", "traitors", "channel"])
-    points = settings[["protocol", "nodes", "f", "traitors"]].itertuples(index=False)
+    runs = runs.assign(f=read_configured_thresholds(runs)).dropna(subset="f")
+    settings = runs.drop_duplicates(["protocol", "nodes", "f", "channel"])
+    points = settings[["protocol", "nodes", "f"]].itertuples(index=False)
     durations = []
-    for (protocol, n, f, traitors), stability in zip(points, find_stability.of(settings), strict=True):
-        # `f` is the number of traitors that the protocol is set up for
-        tolerated = traitors if isna(f) else f
+    for (protocol, n, f), stability in zip(points, find_stability.of(settings), strict=True):
         # the number of message delays until all parties have decided; None if no formula is known
-        delay_count = delays(protocol, int(n), int(tolerated))
+        delay_count = delays(protocol, int(n), int(f))
         if delay_count is not None:
             durations.append(delay_count * stability.bound)
     longest = max(durations, default=None)

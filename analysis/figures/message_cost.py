@@ -9,9 +9,10 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
 from matplotlib.lines import Line2D
 from matplotlib.ticker import FixedLocator, NullFormatter
-from pandas import DataFrame
+from pandas import DataFrame, isna
 
 from ...experiments.result import Result
+from ..runs.configured_thresholds import read_configured_thresholds
 from ..runs.scenarios import require_finished_runs
 from ..styles.fitting import spread_apart
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, SMALL, VERMILION, font_size
@@ -84,14 +85,15 @@ def message_cost(runs: DataFrame, *, ax: Axes) -> None:
     line_ends = []
     for index, protocol in enumerate(costs.index):
         of_protocol = runs[runs["protocol"] == protocol]
-        tolerated = of_protocol["f"].fillna(0) if "f" in of_protocol.columns else 0
-        means = of_protocol.assign(f=tolerated).groupby(["nodes", "f"], as_index=False)["messages"].mean()
+        of_protocol = of_protocol.assign(f=read_configured_thresholds(of_protocol))
+        means = of_protocol.groupby(["nodes", "f"], as_index=False, dropna=False)["messages"].mean()
         colour = _COLOURS[index % len(_COLOURS)]
         marker = _MARKERS[index % len(_MARKERS)]
         ax.plot(means["nodes"], means["messages"], marker, color=colour, markersize=3.2, alpha=0.9)
 
         formula: Any = [
-            messages(protocol, int(n), int(f)) for n, f in zip(means["nodes"], means["f"], strict=True)
+            None if isna(f) else messages(protocol, int(n), int(f))
+            for n, f in zip(means["nodes"], means["f"], strict=True)
         ]
         if None not in formula:  # None means that no formula is known
             ax.plot(means["nodes"], formula, "--", color=colour, linewidth=0.9, zorder=1, label=formula_label)

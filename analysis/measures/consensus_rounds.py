@@ -2,6 +2,7 @@
 
 from pandas import DataFrame
 
+from ..runs.configured_thresholds import read_configured_thresholds
 from ..runs.frames import require_rows_and_columns
 from ..runs.scenarios import described
 from ..runs.selections import select_honest_runs
@@ -59,7 +60,7 @@ def consensus_rounds(runs: DataFrame) -> DataFrame:
     """
     runs = select_honest_runs(described(runs))
     require_rows_and_columns(runs, ("f", "scheduler"), "measure consensus-rounds (runs without traitors)")
-    runs = separate_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
+    runs = separate_sizes(runs.assign(f=read_configured_thresholds(runs)))
     by = factors(runs, "protocol", "nodes", "f", "scheduler", pooled=ATTACK_FACTORS)
     undecided = runs["undecided"].gt(0).fillna(False).astype(bool)
     means = {"rounds": build_duration(runs["rounds"].mask(undecided), undecided)}

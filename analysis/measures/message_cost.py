@@ -1,8 +1,9 @@
 """Number of messages for a decision, compared with the formulas."""
 
 import numpy as np
-from pandas import DataFrame, Series
+from pandas import DataFrame, Series, isna
 
+from ..runs.configured_thresholds import read_configured_thresholds
 from ..runs.frames import require_rows_and_columns
 from ..runs.scenarios import described
 from ..runs.selections import select_honest_runs
@@ -86,7 +87,7 @@ def message_cost(runs: DataFrame) -> DataFrame:
         ("f",),
         "measure message-cost (runs without traitors in which all parties decided)",
     )
-    runs = separate_sizes(runs).assign(f=runs["f"].astype("Int64").fillna(0).astype(int))
+    runs = separate_sizes(runs.assign(f=read_configured_thresholds(runs)))
     formula_arguments = runs[["protocol", "nodes", "f"]]
     formula = formula_arguments.apply(lambda row: _predict_messages(*row), axis=1).astype(float)
     # the formulas assume that each message takes one round, and that all inputs are 1
@@ -112,5 +113,5 @@ def message_cost(runs: DataFrame) -> DataFrame:
 
 def _predict_messages(protocol: str, n: int, f: int) -> float:
     """Return the number of messages by the formula of a protocol; NaN if it has none, or if n is 0."""
-    count = messages(protocol, n, f) if n else None
+    count = messages(protocol, n, f) if n and not isna(f) else None
     return np.nan if count is None else count

@@ -9,10 +9,10 @@ from ...models.agreement import AgreementModel
 from ...models.declarations import Assumptions
 from ...models.scenario import Scenario
 from .frames import number_groups
-from .setting_columns import list_settings
+from .setting_columns import Row, list_settings
 from .stored_scenarios import read_partial_scenario
 
-__all__ = ["Points", "rebuild_points"]
+__all__ = ["Points", "rebuild_points", "rebuild_run_scenario"]
 
 _MAX_POINTS = 1_000
 
@@ -53,10 +53,18 @@ def rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> Points:
         first_runs = first_runs.sample(_MAX_POINTS, random_state=0)
     scenarios = {}
     unknown: dict[Hashable, list[str]] = {}
-    # the results folder has copies of the files that a scenario reads
-    row_of_point = first_runs.filter([*factors, "results_folder"]).to_dict("index")
-    for point, row in row_of_point.items():
-        scenario, unknown[point] = read_partial_scenario(model, row)
+    for point, run in first_runs.to_dict("index").items():
+        scenario, unknown[point] = rebuild_run_scenario(model, run)
         if scenario is not None:
             scenarios[point] = scenario
     return Points(varied_levels, scenarios, unknown)
+
+
+def rebuild_run_scenario(model: type[AgreementModel], run: Row) -> tuple[Scenario | None, list[str]]:
+    """Return the scenario of a run, and the parameters that are unknown without a user's class."""
+    # the results folder has copies of the files that a scenario reads
+    names = [*list_settings(model, run), "results_folder"]
+    scenario, unknown = read_partial_scenario(model, {name: run[name] for name in names if name in run})
+    if scenario is None:
+        return None, unknown
+    return model.reported_assumptions.correct_stand_in(scenario, unknown, run)

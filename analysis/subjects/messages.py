@@ -35,7 +35,7 @@ _MANY_PARTIES = 10**6
 
 @prediction(Theory.PROTOCOLS, otherwise=nan)
 def proven_bound(
-    protocol: Protocol, faulty: int, f: int | None = None, conduct: Conduct | None = None
+    protocol: Protocol, faulty: int, f: int | str | None = None, conduct: Conduct | None = None
 ) -> float:
     """Return the smallest number of parties with which a protocol provably tolerates `faulty` faulty parties.
 
@@ -56,7 +56,7 @@ def proven_bound(
     """
     if faulty and isinstance(conduct, Conduct) and conduct.faults > protocol.faults:
         return nan
-    if f is not None:
+    if not isinstance(f, str | None):
         return nan if faulty > f else proven_bound(protocol, f)
     least = least_parties(str(protocol), faulty)
     if least is None:
@@ -66,7 +66,7 @@ def proven_bound(
 
 
 @prediction(Theory.PROTOCOLS, otherwise=nan)
-def needed_connectivity(protocol: Protocol, faulty: int, f: int | None = None) -> float:
+def needed_connectivity(protocol: Protocol, faulty: int, f: int | str | None = None) -> float:
     """Return the vertex connectivity that is sufficient if `faulty` of the parties that relay messages are faulty.
 
     With a fixed `f`, it is the connectivity for `f`. It is NaN if there are more faulty parties than that.
@@ -75,7 +75,7 @@ def needed_connectivity(protocol: Protocol, faulty: int, f: int | None = None) -
     >>> needed_connectivity(Bracha(), 2)
     5.0
     """
-    if f is not None:
+    if not isinstance(f, str | None):
         return nan if faulty > f else needed_connectivity(protocol, f)
     return float(least_connectivity(faulty, liars=protocol.relays_can_lie))
 
@@ -140,11 +140,11 @@ class Rounds(NamedTuple):
 
 
 @prediction(Theory.PROTOCOLS, otherwise=Rounds())
-def rounds(protocol: Protocol, nodes: int, f: int | None, initial: Opening, traitors: int = 0) -> Rounds:
+def rounds(protocol: Protocol, nodes: int, f: int | None, initial: Opening) -> Rounds:
     """Return the mean numbers of rounds of Ben-Or's consensus with random bits as inputs; NaN in other cases.
 
-    With more than 50 parties, the worst cases are NaN, because they cannot be computed precisely. If `f` is None, the
-    protocol is configured to tolerate as many crashes as there are traitors.
+    With more than 50 parties, the worst cases are NaN, because they cannot be computed precisely. `f` is the number
+    of crashes that the protocol is configured to tolerate, or None if it is unknown.
 
     Examples
     --------
@@ -157,8 +157,7 @@ def rounds(protocol: Protocol, nodes: int, f: int | None, initial: Opening, trai
 
     from ..theory.ben_or import LARGEST, best_rounds, random_rounds, worst_rounds
 
-    f = traitors if f is None else f
-    if str(protocol) != "ben-or" or not isinstance(initial, Bits) or not nodes > 2 * f:
+    if str(protocol) != "ben-or" or not isinstance(initial, Bits) or f is None or not nodes > 2 * f:
         return Rounds()
 
     n, f = int(nodes), int(f)

@@ -52,6 +52,8 @@ byzantine_threshold = Study(
         "network": "complete",
         "network.n": range(3, 14),
         "traitors": range(6),
+        "f": "traitors",
+        "initial": "bits",
         "conduct": ["silent", "corrupting", "equivocating", "colluding", "forging", "random"],
         "placement": ["random", "first", "last", "first(after=1)"],
         "allow_below_bound": True,

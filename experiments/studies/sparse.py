@@ -38,6 +38,7 @@ sparse = Study(
         ],
         "protocol": ["bracha", "ben-or-byzantine", "phase-king", "oral-messages", "dolev-strong"],
         "traitors": [1, 2],
+        "f": "traitors",
         "conduct": ["silent", "corrupting", "equivocating", "random"],
         "initial": ["bits", "bits(p=1)"],
         "relay": True,

@@ -38,7 +38,7 @@ from ...core.parameters import has_own_code, is_of_accord
 from ..agreement import AnyScenario
 from ..declarations import ToleranceCriterion
 from ..mesa_bridge.batches import guard_batch_simulation
-from ..messages.assumptions import MessageAssumptions, describe_first_node
+from ..messages.assumptions import GeneralsAssumptions, describe_first_node
 from ..messages.base import ACCUSATIONS, CONNECTIVITY, COVERED, EVENTS, UNCOVERED, MessageModel
 from ..messages.batch import BatchResult, simulate_batches
 from ..messages.costly_defaults import check_cost_of_default_f
@@ -122,7 +122,6 @@ class GeneralsScenario(MessageScenario):
         return self.f is None and not self.does_f_follow_traitors
 
     def choose_f(self, nodes: int, routes: int | None) -> int:
-        """Return `f` for a network with `nodes` parties and the connectivity `routes`. None means a complete one."""
         if isinstance(self.f, int):
             return self.f
         if self.does_f_follow_traitors:
@@ -243,7 +242,7 @@ class Generals(MessageModel[GeneralsScenario]):
 
     Scenario = GeneralsScenario
     headlines = ("succeeded", "solved", "last_decision", "messages")
-    reported_assumptions = MessageAssumptions(
+    reported_assumptions = GeneralsAssumptions(
         choices=("protocol", "network", "initial", "f", "channel"),
         alternatives=ALTERNATIVES,
         numbered_role=describe_first_node,

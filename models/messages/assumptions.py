@@ -1,14 +1,15 @@
 """The assumptions that reports state for models with a message protocol."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any
 
 from ...agents.messages.base import Problem
 from ..declarations import Assumptions
 from ..placements.spare_witnesses import SpareWitnesses
-from .guarantees import may_lie
+from .guarantees import NO_PROOF_FOR_AGENTS, may_lie
 from .scenario import MessageScenario
 
-__all__ = ["MessageAssumptions", "describe_first_node"]
+__all__ = ["GeneralsAssumptions", "MessageAssumptions", "describe_first_node"]
 
 
 class MessageAssumptions(Assumptions[MessageScenario]):
@@ -25,8 +26,6 @@ class MessageAssumptions(Assumptions[MessageScenario]):
         """
         if name == "relay":
             return _uses_relay(scenario, unknown)
-        if name in ("f", "initial") and "protocol" in unknown and _has_default(scenario, name):
-            return False  # the default depends on the protocol
         if name == "placement" and scenario.conduct.adaptive:
             return scenario.placement.spares_sender
         return super().can_affect_runs(name, scenario, unknown)
@@ -41,8 +40,6 @@ class MessageAssumptions(Assumptions[MessageScenario]):
         """Return a setting, and say where a relay is used and who is spared."""
         if name == "placement" and isinstance(scenarios[0].placement, SpareWitnesses):
             return f"{setting} (the first node stays honest, even if it is a hub)"
-        if name == "f" and any(map(_has_drawn_f, scenarios)):
-            return "the greatest `f` that the protocol and each random network allow"
         return "a `relay` where links are missing" if name == "relay" else setting
 
     def explain_background(self, name: str, scenarios: Sequence[MessageScenario]) -> str:
@@ -56,20 +53,39 @@ class MessageAssumptions(Assumptions[MessageScenario]):
         return scenario.tolerated(scenario.count_parties())
 
 
+class GeneralsAssumptions(MessageAssumptions):
+    """Allows for the defaults of `f` and `initial` in `generals`, which depend on the protocol and the network."""
+
+    def correct_stand_in(
+        self, scenario: MessageScenario, unknown: list[str], run: Mapping[str, Any]
+    ) -> tuple[MessageScenario, list[str]]:
+        """Count these defaults as unknown if the protocol is, except for the `f` of a class of agents."""
+        if "protocol" not in unknown:
+            return scenario, unknown
+        if scenario.f is None and str(run.get("uncovered")).endswith(NO_PROOF_FOR_AGENTS):
+            scenario = scenario.but(f="traitors")
+        if scenario.f is None:
+            unknown = [*unknown, "f"]
+        if "initial" not in scenario.model_fields_set:
+            unknown = [*unknown, "initial"]
+        return scenario, unknown
+
+    def explain_choice(self, name: str, setting: str, scenarios: Sequence[MessageScenario]) -> str:
+        """Give no number for an `f` that follows a random network."""
+        if name == "f" and any(map(_has_drawn_f, scenarios)):
+            return "the greatest `f` that the protocol and each random network allow"
+        return super().explain_choice(name, setting, scenarios)
+
+
+def _has_drawn_f(scenario: MessageScenario) -> bool:
+    return scenario.f is None and not scenario.does_f_follow_traitors and scenario.network.is_random
+
+
 def describe_first_node(scenario: MessageScenario) -> str:
     """Return the role that the protocol gives to node 0; empty if it has none."""
     if scenario.protocol.problem is Problem.BROADCAST:
         return "the first node sends"
     return "the first node leads" if scenario.protocol.first_node_leads else ""
-
-
-def _has_default(scenario: MessageScenario, name: str) -> bool:
-    return name not in scenario.model_fields_set or getattr(scenario, name) is None
-
-
-def _has_drawn_f(scenario: MessageScenario) -> bool:
-    """Return whether `f` can differ between the runs of a scenario, because it follows a random network."""
-    return scenario.f is None and not scenario.does_f_follow_traitors and scenario.network.is_random
 
 
 def _uses_relay(scenario: MessageScenario, unknown: Collection[str]) -> bool:

@@ -56,8 +56,9 @@ def _count_unshaken_settings(runs: "pd.DataFrame", scenario_class: type[Scenario
 
     is_examined = attack_counts < len(attacks)
     is_chosen = any(name.partition(".")[0] == "conduct" for name in runs.columns)
-    if is_chosen:  # a user who chooses crashes wants no lies
-        is_examined &= _mark_liars(runs, scenario_class)
+    are_liars = _mark_liars(runs, scenario_class)
+    # a user who chooses crashes wants no lies, and a default that lies is a strong attack
+    is_examined &= are_liars if is_chosen else ~are_liars
 
     is_unproven = ~runs["covered"].astype(bool)
     marks = runs[[]].assign(

@@ -233,6 +233,10 @@ class MessageScenario(PartyScenario):
         """Return the number of traitors that the protocol is configured to tolerate among `nodes` parties."""
         return effective_traitors(self) if self.f is None else self.f
 
+    def choose_f(self, nodes: int, routes: int | None) -> int:
+        """Return `f` for a network with `nodes` parties and the connectivity `routes`. None means a complete one."""
+        return self.tolerated(nodes)
+
     def tolerated_on(self, network: Network) -> int:
         """Return the number of traitors that the protocol is configured to tolerate on the network of a run."""
         return self.tolerated(network.n)

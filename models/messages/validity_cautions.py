@@ -56,6 +56,7 @@ def _tabulate_cases(
     cases = runs.filter(["initial.p"]).copy()
     for name in ("protocol", "initial", "placement", "conduct"):
         cases[name] = read_parameter(runs, scenario_class, name)
+    cases["has_typed_inputs"] = not runs.filter(["initial", "initial.p"]).columns.empty
     cases["setting"] = number_settings(runs, scenario_class, pooled=("initial", "placement"))
 
     # a user's class is not imported for this, so its problem and its fallback are missing
@@ -147,9 +148,10 @@ def _list_broadcast_cautions(cases: "pd.DataFrame") -> list[Caution]:
         reasons.append("the sender was a traitor")
     if cases["fallback"].any():
         reasons.append("the sender's input was the fallback, which parties decide even if nothing arrives")
-    fix = _ALL_ONES
-    if placement := _advise_honest_sender(cases):
-        fix += f" and {placement}"
+    fixes = [_advise_honest_sender(cases)]
+    if cases["has_typed_inputs"].any() or not any(fixes):  # the default input is never the fallback
+        fixes.insert(0, _ALL_ONES)
+    fix = " and ".join(filter(None, fixes))
     return _describe_untested_successes(
         "of a broadcast", has_faulty_sender | cases["fallback"], " or ".join(reasons), fix, "broadcast"
     )
