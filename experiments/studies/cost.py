@@ -2,9 +2,10 @@
 
 **Question.** How many messages does agreement take without faults, if the protocol is configured for the largest number
 f of traitors that it tolerates?
-**Design.** The study runs all protocols of the model `generals`. Oral-messages and flood-set run only with few parties, because they need too many
-messages. In the runs themselves, no party is a traitor, all inputs are 1, and each message takes one round. All runs
-with the same settings then send the same number of messages, so one replicate is enough.
+**Design.** The study runs all protocols of the model `generals`, with the default of f. Oral-messages and flood-set run
+only with few parties, because they need too many messages. In the runs themselves, no party is a traitor, all inputs
+are 1, and each message takes one round. All runs with the same settings then send the same number of messages, so one
+replicate is enough.
 """
 
 from ..study import Answer, Small, Study, cell

@@ -6,7 +6,7 @@ from typing import Any
 from ...agents.messages.base import Problem
 from ..declarations import Assumptions
 from ..placements.spare_witnesses import SpareWitnesses
-from .guarantees import NO_PROOF_FOR_AGENTS, may_lie
+from .guarantees import may_lie
 from .scenario import MessageScenario
 
 __all__ = ["GeneralsAssumptions", "MessageAssumptions", "describe_first_node"]
@@ -62,7 +62,7 @@ class GeneralsAssumptions(MessageAssumptions):
         """Count these defaults as unknown if the protocol is, except for the `f` of a class of agents."""
         if "protocol" not in unknown:
             return scenario, unknown
-        if scenario.f is None and str(run.get("uncovered")).endswith(NO_PROOF_FOR_AGENTS):
+        if scenario.f is None and "a class of agents" in str(run.get("uncovered")):
             scenario = scenario.but(f="traitors")
         if scenario.f is None:
             unknown = [*unknown, "f"]

@@ -31,7 +31,6 @@ if TYPE_CHECKING:
     from .scenario import MessageScenario
 
 __all__ = [
-    "NO_PROOF_FOR_AGENTS",
     "check",
     "count_routes_against",
     "count_traitors_for_routes",
@@ -44,8 +43,6 @@ __all__ = [
     "unguaranteed",
     "untimely",
 ]
-
-NO_PROOF_FOR_AGENTS = "is a class of agents, for which accord knows no proof"
 
 
 def recovers_fully(scenario: MessageScenario) -> bool:
@@ -261,7 +258,7 @@ def _check_agents(scenario: MessageScenario) -> None:
 def uncovered(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> str:
     """Return the reason why the protocol does not guarantee safety in a run; empty if safety is guaranteed."""
     if isinstance(scenario.protocol, Agents):
-        return f"{scenario.protocol} {NO_PROOF_FOR_AGENTS}"
+        return f"{scenario.protocol} is a class of agents, for which accord knows no proof"
     if reason := _find_broken_condition(scenario, network, inputs):
         return reason
     unproven = scenario.protocol.unproven(network.n, _count_assumed_traitors(scenario, network))
