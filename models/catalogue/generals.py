@@ -102,8 +102,16 @@ class GeneralsScenario(MessageScenario):
     def _assign_party_values(self) -> None:
         """Also give the sender of a broadcast an input that the others cannot decide without a message."""
         super()._assign_party_values()
+        self._set_default("f", None)  # the run computes it; only old pickles lack this record
         if self.protocol.problem is Problem.BROADCAST:
             self._set_default("initial", Bits(p=0 if self.protocol.fallback == 1 else 1))
+
+    def __setstate__(self, state: dict[Any, Any]) -> None:
+        """Restore a pickled scenario. One from before revision 3 keeps its defaults, as if the user had given them."""
+        super().__setstate__(state)
+        if "f" not in (self.__pydantic_private__ or {}).get("_defaults", ()):
+            self.__dict__["f"] = "traitors" if self.f is None else self.f
+            self.model_fields_set.update(("f", "conduct", "initial"))
 
     def check_setup(self) -> None:
         """Also ask for `f` if its default is too costly."""
