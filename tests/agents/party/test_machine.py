@@ -130,6 +130,7 @@ def test_a_traitor_of_the_user_attacks_a_built_in_protocol(conduct, n, is_safe):
     factors = {
         "network": f"complete(n={n})",
         "traitors": 1,
+        "f": 1,
         "protocol": "oral-messages",
         "allow_below_bound": True,
     }

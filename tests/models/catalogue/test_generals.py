@@ -152,7 +152,7 @@ def test_blocked_without_a_promise_is_inconclusive() -> None:
 
 
 def test_a_silent_sender_owes_nothing() -> None:
-    model = run(traitors=1, placement="first")
+    model = run(traitors=1, conduct="silent", placement="first")
     assert model.verdict.termination == "held"
     assert model.verdict["termination"].vacuous
     assert model.outcome()["ended"] == "blocked"
@@ -210,7 +210,9 @@ def test_common_random_numbers() -> None:
 
 
 def test_parties_frame() -> None:
-    model = Generals(network="complete(n=4)", traitors=1, placement="last", rng=1, record=["parties"]).run()
+    model = Generals(
+        network="complete(n=4)", traitors=1, conduct="silent", placement="last", rng=1, record=["parties"]
+    ).run()
     frame = model.recorded().parties
     assert frame["role"].tolist() == ["general"] * 3 + ["traitor"]
     assert np.isnan(frame["time"][3])
@@ -228,7 +230,9 @@ def test_parties_frame() -> None:
 def test_runs_that_are_bound_to_be_the_same_are_made_once(
     settings: dict[str, Any], distinct: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    scenario = Generals.Scenario(network="complete(n=4)", traitors=1, conduct="equivocating", **settings)
+    scenario = Generals.Scenario(
+        network="complete(n=4)", traitors=1, initial="bits", conduct="equivocating", **settings
+    )
     seeds = [Seed(1, replicate) for replicate in range(40)]
     alone = [Generals(scenario, rng=seed).run().recorded() for seed in seeds]
     made = []

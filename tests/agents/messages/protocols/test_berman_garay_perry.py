@@ -74,6 +74,7 @@ def runs(n: int, f: int, traitors: list[int], conduct: Conduct) -> list[tuple[st
             network=f"complete(n={n})",
             protocol="berman-garay-perry",
             traitors=f,
+            f=f,
             conduct=conduct,
             placement=f"given(nodes={traitors})",
             allow_below_bound=True,

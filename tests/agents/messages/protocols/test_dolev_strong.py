@@ -65,6 +65,7 @@ def test_traitors_at_most_double_the_cost(n: int) -> None:
             network=f"complete(n={n})",
             protocol="dolev-strong",
             traitors=1,
+            f=1,
             conduct="equivocating",
             placement="first",
             rng=1,

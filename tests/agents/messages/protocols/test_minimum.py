@@ -16,7 +16,7 @@ def test_all_decide_the_smallest_input_after_one_delay() -> None:
 
 
 def test_parties_that_wait_for_all_are_blocked_by_a_crash() -> None:
-    model = run("minimum", traitors=1)
+    model = run("minimum", traitors=1, conduct="silent")
     assert model.outcome()["ended"] == "blocked"
     assert model.verdict["termination"].reason == "minimum may block if a party fails"
 
