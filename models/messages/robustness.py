@@ -8,7 +8,7 @@ from ..declarations import Alternative
 from ..parties.numbering import declare_shuffling
 from ..parties.robustness import declare_lies
 from .assumptions import describe_first_node
-from .guarantees import count_traitors_for_routes, most_tolerated
+from .guarantees import count_traitors_for_routes
 from .scenario import MessageScenario
 
 if TYPE_CHECKING:
@@ -18,17 +18,16 @@ __all__ = ["ALTERNATIVES"]
 
 
 def _find_bound(scenario: MessageScenario, runs: "pd.DataFrame") -> int:
-    """Return the number of traitors that the protocol and its relay tolerate on the networks of all runs."""
+    """Return the number of traitors that a class of agents and its relay can tolerate on the networks of all runs."""
     sizes = runs["nodes"].dropna()
     if sizes.empty:  # all runs failed
         return 0
 
     nodes = int(sizes.min())
-    bound = most_tolerated(scenario, nodes)
     if "connectivity" not in runs.columns or not (runs["connectivity"] < nodes - 1).any():
-        return bound  # no message is relayed
+        return nodes - 1  # no message is relayed
     routes = int(runs["connectivity"].min())
-    return min(bound, count_traitors_for_routes(scenario, routes))
+    return count_traitors_for_routes(scenario, routes)
 
 
 def _has_plain_crash(scenario: MessageScenario, _runs: "pd.DataFrame") -> bool:
@@ -46,6 +45,7 @@ ALTERNATIVES: tuple[Alternative[MessageScenario], ...] = (
         raise_within=_find_bound,
         rule="min(most traitors, bound)",
     ),
+    Alternative("f", "traitors", applies=lambda scenario, _: not scenario.does_f_follow_traitors),
     *declare_lies("colluding", "corrupting"),
     Alternative("conduct", "crash(at=0, reach=0.5)", applies=_has_plain_crash, replaces_typed=True),
     declare_shuffling(describe_first_node),

@@ -3,14 +3,14 @@
 import pytest
 from accord import sweep
 from accord.core.cautions import Caution
-from accord.models import Generals, PriceLedger
+from accord.models import PriceLedger
 
 
 def test_sweeps_and_models_share_a_general_note(caplog: pytest.LogCaptureFixture) -> None:
     for _ in range(2):
-        sweep("generals", {"network": "ring(n=5)"}, replicates=1, workers=1)
-        Generals(network="ring(n=5)", rng=1)
-    assert caplog.text.count("parties relay messages") == 1
+        sweep("price-ledger", {"conduct": "misreport", "traitors": 1}, replicates=1, workers=1)
+        PriceLedger(conduct="misreport", traitors=1, rng=1)
+    assert caplog.text.count("without a factor") == 1
 
 
 @pytest.mark.parametrize(("rival", "kinds"), [("averaging", ["unfair-comparison"]), ("signed-median", [])])

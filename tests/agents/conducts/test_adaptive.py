@@ -84,7 +84,7 @@ def test_bad_input() -> None:
 
 
 def test_colluders_that_are_corrupted_in_turn_get_a_caution_whose_advice_splits_the_parties():
-    settings = {"network": "complete(n=6)", "protocol": "berman-garay-perry", "traitors": 2}
+    settings = {"network": "complete(n=6)", "protocol": "berman-garay-perry", "traitors": 2, "f": 2}
     with pytest.warns(SettingWarning, match="try conduct=colluding with placement=first"):
         Generals(conduct="adaptive(conduct=colluding)", rng=1, **settings).run()
     advised = (Generals(conduct="colluding", placement="first", rng=seed, **settings) for seed in range(20))

@@ -64,7 +64,7 @@ def test_it_parts_the_camps_below_the_bound_of_phase_king_whenever_the_last_king
             "allow_below_bound": True,
         }
         return sum(
-            Generals(protocol="phase-king", traitors=f, conduct="forging", rng=seed, **given)
+            Generals(protocol="phase-king", traitors=f, f=f, conduct="forging", rng=seed, **given)
             .run()
             .verdict.agreement
             == "violated"
@@ -94,7 +94,12 @@ def test_it_breaks_weakened_thresholds(weakened: str, broken: set[str]) -> None:
     for placement in ("first", "last"):
         for seed in range(20):
             model = Generals(
-                protocol=f"bracha({weakened})", traitors=1, conduct="forging", placement=placement, rng=seed
+                protocol=f"bracha({weakened})",
+                traitors=1,
+                conduct="forging",
+                initial="bits",
+                placement=placement,
+                rng=seed,
             )
             violated |= set(model.run().verdict.violated)
     assert violated == broken

@@ -59,9 +59,10 @@ def test_more_parties_than_the_worst_case_is_known_for_have_the_other_lines() ->
     }
 
 
-def test_runs_without_f_are_drawn_at_their_number_of_traitors() -> None:
-    ax = consensus_rounds(RUNS.assign(f=None, traitors=1), ax=Figure(layout="constrained").add_subplot())
-    assert ax.get_xlim() == (0.6, 1.4)
+@pytest.mark.parametrize(("f", "limits"), [("traitors", (0.6, 1.4)), (None, (1.6, 2.4))])
+def test_runs_without_a_number_are_drawn_at_their_f(f: str | None, limits: tuple[float, float]) -> None:
+    ax = consensus_rounds(RUNS.assign(f=f, traitors=1), ax=Figure(layout="constrained").add_subplot())
+    assert ax.get_xlim() == limits
 
 
 def test_a_single_f_has_lines() -> None:

@@ -74,7 +74,7 @@ def test_an_alternative_that_asks_for_no_other_entry_runs(rates: Any, entry: dic
         (
             "generals",
             {"traitors": [0, 1], "network.n": 4},
-            "protocol=bracha initial=bits channel=constant placement=random conduct=silent",
+            "protocol=bracha initial=bits(p=1.0) f=1 channel=constant placement=random conduct=forging",
         ),
     ],
 )

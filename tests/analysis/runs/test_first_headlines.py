@@ -32,7 +32,7 @@ def test_raft_serves_the_clients_that_reach_four_connected_servers(shape: str, s
 def test_a_silent_sender_is_a_success_only_within_the_bounds(
     shape: str, traitors: int, successes: int
 ) -> None:
-    runs = sweep_all_placements("generals", shape, 7, traitors)
+    runs = sweep_all_placements("generals", shape, 7, traitors, conduct="silent", f="traitors")
     assert runs["succeeded"].sum(skipna=False) == successes
 
 

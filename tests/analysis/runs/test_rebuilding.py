@@ -42,11 +42,11 @@ def test_a_run_of_an_unknown_model_is_not_made_again() -> None:
 
 def test_a_missing_number_that_became_text_is_missing_again() -> None:
     runs = sweep(
-        "generals", {"protocol": "bracha", "f": [None, 1], "network.n": 4, "network": "complete"}, record=()
+        "generals", {"protocol": "bracha", "f": [None, 1], "network.n": 7, "network": "complete"}, record=()
     ).runs
     assert runs["f"].tolist() == ["None", "1"]
     assert described(runs)["f"].isna().tolist() == [True, False]
-    assert [rebuild_model(row).party_setup.f for row in runs.to_dict("records")] == [0, 1]
+    assert [rebuild_model(row).party_setup.f for row in runs.to_dict("records")] == [2, 1]
 
 
 def test_rebuilt_generals_are_those_of_the_runs(agreements: Result) -> None:

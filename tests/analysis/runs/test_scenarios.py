@@ -110,7 +110,7 @@ def test_described_runs_of_messages(agreements: Result) -> None:
     told = described(agreements.runs)
     assert told["scheduler"].tolist() == ["earliest"] * len(told)
     assert "rule" not in told.columns
-    assert set(told["conduct"]) == {"silent"}
+    assert set(told["conduct"]) == {"forging"}
 
 
 def test_an_outcome_with_the_name_of_a_setting_is_no_setting() -> None:

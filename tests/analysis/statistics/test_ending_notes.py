@@ -99,7 +99,9 @@ def test_a_stalled_quorum_is_not_a_fast_agreement():
 
 
 def test_a_blocked_protocol_is_counted_once():
-    result = accord.sweep("generals", network="ring(n=7)", traitors=[0, 1], replicates=3, seed=1, workers=1)
+    result = accord.sweep(
+        "generals", network="ring(n=7)", traitors=[0, 1], conduct="silent", replicates=3, seed=1, workers=1
+    )
     assert result.summary("steps")["no_agreement"].tolist() == [0, 3]
     decisions = result.summary("last_decision")
     assert decisions["last_decision_unfinished"].tolist() == [0, 3]

@@ -61,7 +61,13 @@ def test_a_model_without_a_verdict_is_cut_only_if_it_can_end() -> None:
     ("model", "factors", "name", "value", "gap"),
     [
         ("generals", {}, "solved", 1, None),
-        ("generals", {"traitors": 1, "placement": "first"}, "solved", np.nan, "untested"),
+        (
+            "generals",
+            {"traitors": 1, "placement": "first", "conduct": "silent"},
+            "solved",
+            np.nan,
+            "untested",
+        ),
         ("generals", {"max_steps": 1}, "solved", np.nan, "inconclusive"),
         ("generals", {"traitors": 2, "placement": "last", "allow_below_bound": True}, "solved", 0, None),
         ("generals", {"max_steps": 1}, "last_decision", np.nan, "unfinished"),

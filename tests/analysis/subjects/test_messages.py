@@ -31,9 +31,10 @@ def test_the_worst_case_of_many_parties_is_unknown() -> None:
     assert np.isnan(of("ben-or", 51, 1, "bits")).tolist() == [False, False, True, True]
 
 
-def test_without_f_a_protocol_tolerates_the_traitors() -> None:
+def test_the_rounds_need_a_number_for_f() -> None:
     run = {"model": "generals", "protocol": "ben-or", "nodes": 5, "initial": "bits"}
-    assert predicted(rounds, **run, f=None, traitors=2) == of("ben-or", 5, 2, "bits")
+    assert predicted(rounds, **run, f=2) == of("ben-or", 5, 2, "bits")
+    assert predicted(rounds, **run, f=None) == Rounds()
 
 
 @pytest.mark.parametrize(

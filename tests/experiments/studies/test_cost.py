@@ -17,9 +17,9 @@ def test_its_design_is_complete() -> None:
     points = [design.point(number) for number in range(len(design))]
     for point in points:
         # f is the largest number of faulty parties that the protocol tolerates
-        f, least = point["f"], protocols[point["protocol"]]().least
-        assert least(f) <= point["network.n"]
-        assert point["protocol"] == "two-phase-commit" or least(f + 1) > point["network.n"]
+        n, least = point["network.n"], protocols[point["protocol"]]().least
+        f = Generals.Scenario(**point).tolerated(n)
+        assert least(f) <= n < least(f + 1)
     assert len(points) == 12 * len(STUDY.factors["network.n"]) + 8 + 4
 
 

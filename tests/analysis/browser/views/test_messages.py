@@ -99,7 +99,7 @@ def test_messages_of_clients_and_views_are_labelled() -> None:
 
 
 def test_only_some_of_many_messages_are_drawn() -> None:
-    chart = messages(_playback("generals", 1, protocol="ben-or", network="complete(n=30)"))
+    chart = messages(_playback("generals", 1, protocol="ben-or", network="complete(n=30)", f="0"))
     assert sum(map(len, _arrows(chart).values())) == 300
     assert chart["title"][0]["text"] == f"{30 * 29} in flight, 300 drawn, round 1"
     assert len(json.dumps(chart)) < 100_000

@@ -18,7 +18,7 @@ def row(sketch: Any, name: str) -> list[str]:
 
 
 def test_two_faces_are_arrows_of_two_colours() -> None:
-    settings = {"network": "complete(n=3)", "protocol": "berman-garay-perry", "placement": "last"}
+    settings = {"network": "complete(n=3)", "protocol": "berman-garay-perry", "placement": "last", "f": 1}
     sketch = told_values(models["generals"](**settings, **BELOW, conduct="equivocating", rng=0).run())
     assert sketch.title == [
         "Honest generals decided both 0 and 1.",

@@ -27,7 +27,7 @@ def test_a_bluffing_hub_deals_only_with_earlier_nodes():
 
 
 def test_a_broadcast_from_a_leaf_takes_one_more_round():
-    models = [Generals(network="shuffled(of=star(n=8))", rng=seed).run() for seed in (1, 2, 18)]
+    models = [Generals(network="shuffled(of=star(n=8))", f=0, rng=seed).run() for seed in (1, 2, 18)]
     assert {(model.network.degrees[0], model.outcome()["last_decision"]) for model in models} == {
         (7, 3),
         (1, 4),
