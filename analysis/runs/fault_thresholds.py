@@ -15,6 +15,7 @@ from ...models.agreement import AgreementModel
 from ...models.messages.scenario import MessageScenario
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
+from .configured_thresholds import read_configured_thresholds
 from .setting_columns import find_model_class
 from .stored_scenarios import read_partial_scenario, sample_settings
 
@@ -56,8 +57,11 @@ def describe_fault_threshold(model: type[AgreementModel], runs: pd.DataFrame) ->
 
 
 def find_fixed_threshold(model: type[AgreementModel], runs: pd.DataFrame) -> int | None:
-    """Return the value that the traitors give `f` in all runs that use it; None if there is no such value."""
+    """Return the value that all runs which use `f` have derived for it; None if there is no such value."""
     thresholds = _list_adapted_thresholds(model, runs)
+    is_given = "f" in runs.columns and pd.to_numeric(runs["f"], errors="coerce").notna().any()
+    if thresholds == {None} and "f" in model.reported_assumptions.choices and not is_given:
+        thresholds = {None if pd.isna(f) else int(f) for f in read_configured_thresholds(runs).unique()}
     return thresholds.pop() if len(thresholds) == 1 else None
 
 

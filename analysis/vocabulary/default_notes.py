@@ -4,6 +4,7 @@ from numbers import Integral
 
 import pandas as pd
 
+from ...models.shares import SHARE
 from ..labels import join_names
 from ..runs.dependent_defaults import FAULT_THRESHOLDS, DependentDefault, find_dependent_defaults
 from ..runs.points import rebuild_points
@@ -27,7 +28,7 @@ def write_default_note(runs: pd.DataFrame) -> str:
         return ""
     phrases_by_factors: dict[tuple[str, ...], list[str]] = {}
     for default in find_dependent_defaults(model.reported_assumptions, rebuild_points(model, runs)):
-        if not _is_threshold(default.name):
+        if not _has_threshold_note(default):
             phrases_by_factors.setdefault(default.factors, []).append(_name_default(runs, default))
 
     sentences = []
@@ -37,9 +38,10 @@ def write_default_note(runs: pd.DataFrame) -> str:
     return " ".join(sentences)
 
 
-def _is_threshold(name: str) -> bool:
-    """Return whether a parameter is the fault threshold, which has its own note, or belongs to a protocol."""
-    return name in FAULT_THRESHOLDS or name.startswith("protocol.")
+def _has_threshold_note(default: DependentDefault) -> bool:
+    """Return whether a parameter is a fault threshold that follows only the traitors, or belongs to a protocol."""
+    follows_traitors = set(default.factors) <= {"traitors", SHARE}
+    return (default.name in FAULT_THRESHOLDS and follows_traitors) or default.name.startswith("protocol.")
 
 
 def _name_default(runs: pd.DataFrame, default: DependentDefault) -> str:

@@ -69,7 +69,7 @@ def count_statements(network, conduct, protocol, node):
     """Count the pairs of a final recipient and a message of the traitor, once for all routes."""
     placement = {} if "adaptive" in str(conduct) else {"placement": f"given(nodes=[{node}])"}
     settings = {"network": network, "protocol": protocol, "conduct": conduct, "traitors": 1, **placement}
-    model = Generals(**settings, traced=True, rng=1).run()
+    model = Generals(**settings, f=1, traced=True, rng=1).run()
     (traitor,) = model.traitors
     links = model.party_setup.links
 

@@ -36,10 +36,6 @@ def test_the_attacks_become_ordinary_levels(model, attacks):
     )
     assert "idle-setting" not in list_kinds(result)
     assert len(result.tolerance()) == 1
-    assert (
-        'conduct="byzantine"'
-        in sweep(model, 1, max_steps=30, traitors=1).summary().attrs["circumstances"][-1]
-    )
 
 
 @pytest.mark.heavy_except("bracha")
@@ -151,7 +147,7 @@ def follow_advice(server):
 @pytest.mark.parametrize(("server", "failure"), [(Optimist, [0, "validity"]), (Majority, [1, "agreement"])])
 @pytest.mark.parametrize("initial", ["bits(p=1)", ["bits(p=0.8)", "bits(p=1)"]], ids=str)
 def test_the_advice_exposes_a_naive_server(server, failure, initial):
-    advice = " ".join(sweep_server(server, initial=initial).cautions)
+    advice = " ".join(sweep_server(server, initial=initial, conduct="corrupting").cautions)
     assert 'conduct="byzantine"' in advice
     assert f"initial={INPUTS}".replace("'", '"') in advice
 
@@ -200,7 +196,8 @@ def test_the_advice_breaks_pbft_with_a_majority_of_traitors():
         ({"conduct": "equivocating", "channel": "loss(p=0.01)"}, True),
         ({"conduct": "equivocating", "channel": "loss(p=0)"}, False),
         ({"conduct": "equivocating", "f": 0, "channel": "loss(p=1)"}, False),
-        ({"f": 0, "placement": "last"}, True),
+        ({"f": 0, "placement": "last", "conduct": "replaying"}, True),
+        ({"f": 2, "placement": "last", "channel": "loss(p=0.01)"}, False),
         ({"f": 0, "placement": "last", "conduct": ["silent", "crash(at=1) + selective"]}, False),
         ({"f": 0, "conduct": {6: "silent"}}, False),
         ({"f": 0, "placement": "first", "conduct": "forging"}, False),

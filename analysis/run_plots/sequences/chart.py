@@ -47,13 +47,13 @@ class SequenceChart(Content):
     >>> print(SequenceChart.of(model.run()).text())
       time        party 0         party 1
          0           ○               ○  start
-                     ◆ decides 0     │
-         1           ├─ initial(0) ─▶│
-                     ├── echo(0) ───▶│
-                     ├── ready(0) ──▶│
-                     │               ◆ decides 0
-         2           │◀── echo(0) ───┤
-                     │◀── ready(0) ──┤
+                     ◆ decides 1     │
+         1           ├─ initial(1) ─▶│
+                     ├── echo(1) ───▶│
+                     ├── ready(1) ──▶│
+                     │               ◆ decides 1
+         2           │◀── echo(1) ───┤
+                     │◀── ready(1) ──┤
     <BLANKLINE>
       ○ start   ◆ decides
       arrows mark the arrival of messages; self-messages are not drawn

@@ -172,3 +172,18 @@ def test_a_summary_claims_no_default_for_an_unknown_protocol():
     summary = summarise(protocol=[Bold(), "bracha"], traitors=[0, 1])
     assert "f=" not in summary
     assert "initial=" not in summary
+
+
+@pytest.mark.parametrize(
+    ("factors", "words"),
+    [
+        ({"network": "complete(n=7)", "traitors": [0, 1]}, "the fault threshold is f = 2"),
+        (
+            {"network": ["complete(n=7)", "ring(n=7)"]},
+            "also changes the default for the configured fault threshold",
+        ),
+    ],
+)
+def test_the_note_of_a_table_states_f(factors, words):
+    latex = accord.sweep("generals", factors, seed=1, workers=1, progress=False).latex()
+    assert words in " ".join(latex.replace("$", "").lower().split())
