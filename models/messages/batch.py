@@ -91,6 +91,7 @@ def _extract_result(batch: Batch, run: int, setup: MessageSetup) -> BatchResult:
     """Return what the event queue would have recorded in one run of a batch."""
     honest = [node for node in range(batch.n) if node not in setup.traitors]
     truthful = {node for node in setup.traitors if setup.puppet(node, setup.traitors).is_truthful}
+    has_lies = any(batch.sent[run, node] for node in setup.traitors if node not in truthful)
 
     decisions: list[list[Decision]] = [[] for _ in range(batch.n)]
     for node in sorted({*honest, *truthful}):  # the decisions of liars do not count
@@ -105,7 +106,7 @@ def _extract_result(batch: Batch, run: int, setup: MessageSetup) -> BatchResult:
         bytes=int(batch.bytes[run]),
         events=int(batch.events[run]),
         steps=_extract_steps(batch, run, honest),
-        claims=frozenset() if truthful == {*setup.traitors} else frozenset(setup.values),
+        claims=frozenset(setup.values) if has_lies else frozenset(),
     )
 
 

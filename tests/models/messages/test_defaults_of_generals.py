@@ -186,4 +186,4 @@ def test_a_summary_claims_no_default_for_an_unknown_protocol():
 )
 def test_the_note_of_a_table_states_f(factors, words):
     latex = accord.sweep("generals", factors, seed=1, workers=1, progress=False).latex()
-    assert words in " ".join(latex.replace("$", "").lower().split())
+    assert words in " ".join(latex.replace("~", " ").lower().split())

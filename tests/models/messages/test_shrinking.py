@@ -71,6 +71,7 @@ def test_a_synchronous_schedule_stays_one() -> None:
         protocol="berman-garay-perry",
         initial="bits",
         traitors=1,
+        f=1,
         conduct="equivocating",
         placement="last",
         allow_below_bound=True,
