@@ -136,6 +136,7 @@ def build_settings(model: str, entry: str, nodes: tuple[int, ...]) -> dict[str, 
             return {
                 **complete,
                 "scheduler": "random",
+                "conduct": "silent",
                 "protocol": "minimum(missing=3)",
                 "initial": initial,
                 "max_steps": 30,
