@@ -95,7 +95,8 @@ def test_rings_mark_the_points_outside_the_proven_bounds(generals, options, plac
 def test_curves_have_rings_and_bars_have_a_count(generals):
     assert list_entries(generals.plot("messages", x="step")).count(RING) == 1
     caption = generals.plot("messages", kind="bar").caption
-    assert caption.endswith(f"{RING}: 3 of 6 points. The fault threshold f follows the number of traitors.")
+    note = "Changing the network also changes the default for the configured fault threshold f."
+    assert caption.endswith(f"{RING}: 3 of 6 points. {note}")
 
 
 def test_covered_runs_and_a_users_column_have_no_rings(generals, drift):
