@@ -19,6 +19,8 @@ __all__ = [
     "has_own_network",
     "has_own_nodes",
     "has_unfit_tactic",
+    "may_average_with_traitors",
+    "may_be_broadcast",
     "may_get_finer_grid",
     "may_have_long_protocol",
     "may_lose_deadline",
@@ -100,6 +102,19 @@ def _may_play_rubinstein(stored: _Stored) -> bool:
     return are_rational and stored.get("information") == "complete" and is_waiting_costly
 
 
+def may_average_with_traitors(stored: _Stored) -> bool:
+    """Return whether a model of opinions has traitors, and a rule that may be linear, as a user's class can be."""
+    rule = str(stored.get("rule", "linear"))
+    return (rule.startswith("linear") or ":" in rule) and _has_traitors(stored)
+
+
+def _has_traitors(stored: _Stored) -> bool:
+    """Return whether a number, a share, a conduct or a placement chooses some traitors."""
+    has_number = _read_number(stored, "traitors") > 0 or _read_number(stored, "traitor_share") > 0
+    choosers = [str(stored.get(name)) for name in ("conduct", "placement")]
+    return has_number or any(text.startswith(("{", "attribute")) for text in choosers)
+
+
 def has_long_matching(stored: _Stored) -> bool:
     """Return whether the former step limit of the model `matching` cut its rounds."""
     return _read_number(stored, "matching.rounds") > 10_000
@@ -122,6 +137,22 @@ def may_have_long_protocol(stored: _Stored) -> bool:
     phases = _read_number(stored, "protocol.phases", faults + 1)
     rounds = max(_read_number(stored, "protocol.rounds"), 3 * phases)
     return _lacks_relay(stored) and rounds * _read_number(stored, "pace", 1) > _FORMER_STEP_LIMIT
+
+
+def may_be_broadcast(stored: _Stored) -> bool:
+    """Return whether the sender of a broadcast may have had the default input. A user's protocol can be a broadcast."""
+    others = (
+        "approximate",
+        "ben-or",
+        "ben-or-byzantine",
+        "berman-garay-perry",
+        "flood-set",
+        "minimum",
+        "paxos",
+    )
+    name = str(stored.get("protocol")).partition("(")[0]
+    has_typed_input = any(parameter.startswith("initial.") for parameter in stored)
+    return name not in (*others, "phase-king", "two-phase-commit") and not has_typed_input
 
 
 def has_many_commands(stored: _Stored) -> bool:

@@ -95,6 +95,40 @@ FORMER_DEFAULTS = [
         applies=lambda stored: "connected" in stored and "undirected" not in stored,
     ),
     *(FormerDefault(owner, name, value, 1, applies) for owner, name, value, applies in _UP_TO_REVISION_1),
+    # `f` followed the traitors, and the sender of a broadcast had a random input
+    FormerDefault("models.catalogue.generals:GeneralsScenario", "f", "traitors", last_revision=2),
+    FormerDefault(
+        "models.catalogue.generals:GeneralsScenario",
+        "initial",
+        "bits",
+        last_revision=2,
+        applies=conditions.may_be_broadcast,
+    ),
+    # only for data from before the parameter existed, because later data contain its value
+    FormerDefault(
+        "models.price_ledger.scenario:PriceLedgerScenario",
+        "lies_use_channel",
+        False,
+        last_revision=2,
+        applies=lambda stored: "lies_use_channel" not in stored,
+    ),
+    FormerDefault("models.placements.highest_degree:HighestDegree", "ties", "first", last_revision=2),
+    # linear runs with constant lies go on until they rest
+    FormerDefault(
+        "models.opinions.scenario:AveragingScenario",
+        "max_steps",
+        1000,
+        last_revision=2,
+        applies=conditions.may_average_with_traitors,
+    ),
+    # before the parameter existed, Raft always began with an election
+    FormerDefault(
+        "agents.stores.protocols.raft:Raft",
+        "initial_election",
+        True,
+        last_revision=2,
+        applies=lambda stored: "initial_election" not in stored,
+    ),
 ]
 """The table of former defaults, with the oldest rows first."""
 

@@ -150,7 +150,10 @@ _TEMPLATES_OF_PARTS = {
 _TEMPLATES_OF_VALUES = {
     "Escrow": {"True": "payments are held in escrow", "False": "there is no escrow"},
     "Head start for traitors": {"True": "traitors speak first", "False": "traitors have no head start"},
-    "Configured fault threshold f": {"": "the fault threshold is f = {value}"},
+    "Configured fault threshold f": {
+        "": "the fault threshold is f = {value}",
+        "traitors": "the fault threshold f is the number of traitors",
+    },
     "Fixed step limit": {"": "runs have at most {value} steps"},
     "Step limit": {"": "runs have at most {value} steps"},
     "Fixed time limit": {"": "runs have at most {value} rounds"},

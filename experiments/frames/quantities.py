@@ -37,7 +37,8 @@ class Quantity(NamedTuple):
     fails
         Function that marks further runs in which the quantity is surely false.
     is_awaited
-        Whether the quantity can still grow after any step. A run that was cut then leaves it open.
+        Whether the quantity can still grow after any step. A run that was cut then leaves it open, unless it had lost
+        its quorum.
     tested
         Function that marks the runs in which the quantity could have become true.
     is_duration
@@ -223,7 +224,8 @@ COMBINED: dict[str, Quantity] = {
         ("asked", "answered"),
         lambda runs: runs["answered"] == runs["asked"],
         is_awaited=True,
-        meaning="whether every command of the honest clients was answered",
+        meaning="whether every command of the honest clients was answered; false if commands stay open after the "
+        "quorum is lost, and missing if a limit ends any other run with open commands",
     ),
     "any_wrong": Quantity(
         "Any wrong read",

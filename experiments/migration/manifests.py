@@ -77,11 +77,14 @@ def _rewrite_levels(manifest: Manifest, model: type[AgreementModel], factor: str
     stored = plan["settings"]["parts"] if "settings" in plan else {}
     texts = PartTexts(model.Scenario, factor, plan["factors"], manifest.get("revision", 0), stored)
     rewritten = {old: texts.state_defaults(old, content) for old, content in content_by_label.items()}
+    for content in contents:
+        texts.update_varied_defaults(content)
     new_labels = {old: new for old, new in rewritten.items() if new != old}
     if not new_labels:
         return
 
     plan["factors"][factor] = [new_labels.get(str(label), label) for label in labels]
+    _relabel_answer_rows(manifest, factor, new_labels)
     if plan.get("where"):  # the condition must select the same points as in its day
         in_where = plan.setdefault("labels_in_where", {}).setdefault(factor, {})
         in_where.update({new: in_where.get(old, old) for old, new in new_labels.items()})
@@ -101,6 +104,15 @@ def _rewrite_levels(manifest: Manifest, model: type[AgreementModel], factor: str
         if label in new_labels:
             new_words = words if label in names else texts.state_defaults(words, content_by_label[label])
             pair[:] = new_labels[label], new_words
+
+
+def _relabel_answer_rows(manifest: Manifest, factor: str, new_labels: dict[str, str]) -> None:
+    """Let the cells of a study's answer find their rows under the new labels of a factor."""
+    answer = manifest.get("study_answer") or {}
+    for cell in answer.get("cells", {}).values():
+        row = cell.get("row", {})
+        if isinstance(row.get(factor), str):
+            row[factor] = new_labels.get(row[factor], row[factor])
 
 
 def _add_setting(manifest: Manifest, model: type[AgreementModel], name: str, values: dict[int, Any]) -> None:

@@ -57,6 +57,15 @@ class PartTexts:
             part.update({field: value for field, value in added.items() if part.get(field) is None})
         return completed
 
+    def update_varied_defaults(self, content: Any) -> None:
+        """Replace the former defaults in a content that other factors override, because its text omits them."""
+        part_class = self._catalogue.get(content.get("name", "")) if isinstance(content, dict) else None
+        if part_class is None:
+            return
+        for row in list_former_defaults(part_class, self._revision):
+            if row.parameter in self._varied and content.get(row.parameter) == row.value:
+                content[row.parameter] = read_plain_defaults(part_class)[row.parameter]
+
     def _rewrite_value(self, value: Any, catalogue: _Catalogue, varied: Collection[str] = ()) -> Any:
         if isinstance(value, str) and catalogue:
             with suppress(InputError):  # the label of a graph can have any brackets

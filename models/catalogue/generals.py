@@ -38,12 +38,14 @@ from ...core.parameters import has_own_code, is_of_accord
 from ..agreement import AnyScenario
 from ..declarations import ToleranceCriterion
 from ..mesa_bridge.batches import guard_batch_simulation
+from ..messages.abandonment import has_honest_activity
 from ..messages.assumptions import GeneralsAssumptions, describe_first_node
 from ..messages.base import ACCUSATIONS, CONNECTIVITY, COVERED, EVENTS, UNCOVERED, MessageModel
 from ..messages.batch import BatchResult, simulate_batches
 from ..messages.costly_defaults import check_cost_of_default_f
 from ..messages.guarantees import (
     count_traitors_for_routes,
+    describe_exceeded_bound,
     effective_traitors,
     is_safety_required_of_traitors,
     most_tolerated,
@@ -72,10 +74,11 @@ class GeneralsScenario(MessageScenario):
         {Problem.BROADCAST, Problem.CONSENSUS, Problem.APPROXIMATE, Problem.COMMIT}
     )
     has_sender: ClassVar[bool] = True
+    standard_inputs: ClassVar[tuple[str, ...]] = ("bits", "bits(p=0)", "bits(p=1)")
     tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion(
         success="succeeded",
         pooled=("placement", "initial"),
-        meaning="it satisfies agreement, validity, integrity and termination, and, outside the proven bounds, at "
+        meaning="it satisfies agreement, validity, integrity and termination, and, beyond the protocol's bounds, at "
         "least one party decides",
     )
     liars: ClassVar[int] = 0
@@ -155,6 +158,12 @@ class GeneralsScenario(MessageScenario):
             with suppress(InputError):  # the setup or the runs report it
                 return self.setup_class.draw_network(self, Seed(0))
         return None
+
+    def _list_levels_to_try(self, factor: str) -> tuple[str, ...]:
+        """Leave out mixed inputs in a broadcast, in which only the sender has one."""
+        levels = super()._list_levels_to_try(factor)
+        is_broadcast = self.protocol.problem is Problem.BROADCAST
+        return tuple(level for level in levels if not (is_broadcast and level == "bits"))
 
     def list_notes_on_inputs(self, others: Sequence[AnyScenario] = ()) -> list[str]:
         """Add a note for a protocol of agents that does not say whether it has a deadline."""
@@ -346,6 +355,8 @@ class Generals(MessageModel[GeneralsScenario]):
     stage: Stage | None = None
     """The acting agents, if the protocol or the conduct is a class of agents."""
 
+    _last_active_step = 0  # of the honest parties, as long as they may abandon a broadcast
+
     def setup(self) -> None:
         """Place the parties."""
         super().setup()
@@ -432,6 +443,16 @@ class Generals(MessageModel[GeneralsScenario]):
             self._decided = len(values)
 
         self._steps.append((self._spread, self._decided, sum(simulation.sent)))
+        if self.stage is None or not self._may_be_abandoned:
+            return
+        if has_honest_activity(simulation, set(self.honest), self.stage.followers):
+            self._last_active_step = self.clock
+
+    @property
+    def _may_be_abandoned(self) -> bool:
+        """Whether a traitor broadcasts, and no honest party has decided so far."""
+        is_broadcast = self.scenario.protocol.problem is Problem.BROADCAST
+        return 0 in self._traitors and is_broadcast and not self._decided
 
     def is_done(self) -> bool:
         """Return whether all parties have decided that can, and all pending events concern the other parties.
@@ -440,6 +461,9 @@ class Generals(MessageModel[GeneralsScenario]):
         """
         if self.stage is not None and self.stage.has_fixed_steps:  # the last step is the deadline
             return self._is_last_step
+        if self.stage is not None and self.stage.followers and self._may_be_abandoned:
+            # an agent can still decide after a timeout, and reads a message only in its next step
+            return self._is_last_step and self.clock - self._last_active_step >= self.scenario.pace
         if self._decided < self.network.n - len(self._traitors):
             return False
         if self.stage is not None and self.stage.followers:  # their timers never end
@@ -540,6 +564,18 @@ class Generals(MessageModel[GeneralsScenario]):
         self._end_run_at_step(len(result.steps))
 
     # Judgement ------------------------------------------------------------------------------------
+
+    @property
+    def uncovered(self) -> str:  # type: ignore[override]
+        """The reason why the protocol does not guarantee safety in this run; empty if safety is guaranteed.
+
+        An abandoned broadcast succeeds only within the bounds. For agents, an exceeded bound then replaces the usual
+        reason, which is the missing proof.
+        """
+        reason: str = super().uncovered
+        if isinstance(self.scenario.protocol, Agents) and self.over and self._may_be_abandoned:
+            return describe_exceeded_bound(self.scenario, self.network) or reason
+        return reason
 
     def judge(self) -> list[Judgement]:
         return judge(self.collect_decisions())

@@ -4,6 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from ...agents.messages.base import Problem
+from ...core.protocol_bounds import AGENTS_WITHOUT_PROOF
 from ..declarations import Assumptions
 from ..placements.spare_witnesses import SpareWitnesses
 from .guarantees import may_lie
@@ -62,7 +63,7 @@ class GeneralsAssumptions(MessageAssumptions):
         """Count these defaults as unknown if the protocol is, except for the `f` of a class of agents."""
         if "protocol" not in unknown:
             return scenario, unknown
-        if scenario.f is None and "a class of agents" in str(run.get("uncovered")):
+        if scenario.f is None and str(run.get("uncovered")).endswith(AGENTS_WITHOUT_PROOF):
             scenario = scenario.but(f="traitors")
         if scenario.f is None:
             unknown = [*unknown, "f"]

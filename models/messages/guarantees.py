@@ -21,6 +21,7 @@ from ...agents.party.stage import find_parts_with_agents
 from ...core.catalogue import find_catalogue
 from ...core.errors import InputError
 from ...core.parameters import get_public_name
+from ...core.protocol_bounds import AGENTS_WITHOUT_PROOF
 from ..networks.built import check_enough_honest_parties
 from ..networks.network import Network
 from ..networks.routes import connectivity, is_complete
@@ -34,6 +35,7 @@ __all__ = [
     "check",
     "count_routes_against",
     "count_traitors_for_routes",
+    "describe_exceeded_bound",
     "effective_traitors",
     "is_safety_required_of_traitors",
     "may_lie",
@@ -258,11 +260,25 @@ def _check_agents(scenario: MessageScenario) -> None:
 def uncovered(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> str:
     """Return the reason why the protocol does not guarantee safety in a run; empty if safety is guaranteed."""
     if isinstance(scenario.protocol, Agents):
-        return f"{scenario.protocol} is a class of agents, for which accord knows no proof"
+        return f"{scenario.protocol} is {AGENTS_WITHOUT_PROOF}"
     if reason := _find_broken_condition(scenario, network, inputs):
         return reason
     unproven = scenario.protocol.unproven(network.n, _count_assumed_traitors(scenario, network))
     return f"{_name(scenario)} is {unproven}" if unproven else ""
+
+
+def describe_exceeded_bound(scenario: MessageScenario, network: Network) -> str:
+    """Return why a run is beyond the bounds of a class of agents, which has only `f`; empty if it is within them."""
+    return _describe_excess(scenario, network, str(scenario.protocol)) or _describe_cut(scenario, network)
+
+
+def _describe_excess(scenario: MessageScenario, network: Network, protocol: str) -> str:
+    """Return a text if there are more traitors than `f`; otherwise an empty one."""
+    f, traitors = scenario.tolerated_on(network), effective_traitors(scenario)
+    if traitors <= f:
+        return ""
+    are = "is" if traitors == 1 else "are"
+    return f"{protocol} is configured to tolerate {_traitors(f)}, and there {are} {traitors}"
 
 
 def _find_broken_condition(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> str:
@@ -283,12 +299,8 @@ def _find_broken_condition(scenario: MessageScenario, network: Network, inputs: 
     if not is_safe_when_cut and (reason := _describe_cut(scenario, network)):
         return reason
 
-    configured = scenario.tolerated_on(network)
-    if traitors > configured:
-        are = "is" if traitors == 1 else "are"
-        return (
-            f"{_name(scenario)} is configured to tolerate {_traitors(configured)}, and there {are} {traitors}"
-        )
+    if reason := _describe_excess(scenario, network, _name(scenario)):
+        return reason
     if traitors and scenario.conduct.faults > protocol.faults:
         return f"{_name(scenario)} tolerates only {protocol.faults.name.lower()} faults"
     if scenario.liars and scenario.client_conduct.faults > protocol.client_faults:

@@ -9,6 +9,7 @@ from ...agents.messages.protocols import Faults
 from ...core.by_party import FromAttribute
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
+from ...core.protocol_bounds import mark_runs_within_bounds
 from ...core.standard_attacks import BYZANTINE
 from ..scenario import Scenario
 from ..verdict import Kind, Property
@@ -61,9 +62,10 @@ def _count_unshaken_settings(runs: "pd.DataFrame", scenario_class: type[Scenario
     is_examined &= are_liars if is_chosen else ~are_liars
 
     is_unproven = ~runs["covered"].astype(bool)
+    is_within_bounds = mark_runs_within_bounds(runs).astype(bool)
     marks = runs[[]].assign(
         broken=runs[safety].isin(["violated"]).any(axis=1),
-        finished=runs["termination"].isin(["held"]) & ~(is_unproven & _mark_abandoned_broadcasts(runs)),
+        finished=runs["termination"].isin(["held"]) & (is_within_bounds | ~_mark_abandoned_broadcasts(runs)),
         unproven=is_unproven,
         lossy=_mark_lossy_channels(runs, scenario_class),
     )
@@ -81,7 +83,7 @@ def list_sender_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -
     if not {"covered", "termination"} <= set(runs.columns):
         return []
     refusals = runs[_mark_abandoned_broadcasts(runs) & _mark_liars(runs, scenario_class)]
-    if refusals["covered"].nunique() < 2:
+    if mark_runs_within_bounds(refusals).nunique() < 2:
         return []
     caution = Caution(
         "if nobody follows a lying sender, succeeded is 1 within the proven bounds and 0 beyond them; also read "

@@ -18,9 +18,12 @@ from ...agents.messages.relay import Relay, Routes
 from ...agents.messages.routing import Routing, defer_routing
 from ...agents.party.machine import Stepping
 from ...agents.party.stage import Stage
+from ...core.array_types import Indices
 from ..networks.built import build
 from ..networks.network import Network
 from ..networks.routes import disjoint_routes, is_complete
+from ..placements import Placement
+from ..placements._weak_spots import draw_with_weak_spots
 from ..seeds import UNUSED, Purpose, Seed
 from .guarantees import check, count_routes_against, may_lie
 
@@ -59,10 +62,13 @@ class MessageSetup:
         inputs = cls.draw_inputs(scenario, network, seed)
         check(scenario, network, inputs)
 
-        rng = seed.stream(Purpose.PLACEMENT) if scenario.traitors else UNUSED
-        placement = scenario.placement.with_sender(0) if scenario.has_sender else scenario.placement
-        candidates = placement.candidates(network, scenario.traitors, rng)
-        placements = tuple([tuple(sorted(nodes)) for nodes in candidates.tolist()])
+        def draw_nodes(placement: Placement) -> Indices:
+            rng = seed.stream(Purpose.PLACEMENT) if scenario.traitors else UNUSED
+            informed = placement.with_sender(0) if scenario.has_sender else placement
+            return informed.candidates(network, scenario.traitors, rng)
+
+        candidates = draw_with_weak_spots(scenario, scenario.placement, draw_nodes)
+        placements = tuple([tuple(sorted(nodes.tolist())) for nodes in candidates])
         return cls(scenario, seed, network, inputs, placements)
 
     @staticmethod

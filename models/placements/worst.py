@@ -9,8 +9,9 @@ harmful candidate. In averaging and in models with messages, the most harmful ru
 several runs violate equally many properties, the widest final range of the honest opinions decides in averaging, and
 the greatest number of missing decisions or answers in models with messages. There, a stall counts for more than a
 faulty sender whom nobody follows.
+Among runs of linear averaging that agree, the greatest shift of the honest mean decides.
 In `price-ledger`, it leaves the fewest true entries.
-In `biased-averaging`, harm is measured as in averaging, and in `optimisation` by the final `distance`.
+In `biased-averaging`, the violations and the final range decide, and in `optimisation` the final `distance`.
 In `negotiation`, `market` and a `Society`, the most harmful run has the lowest `honest_change`: the honest parties lose
 most against their own gains in a run without traitors. In all other models, it is the run in which the honest parties
 gain least. This measure also decides, with a warning, if the run without traitors fails or has other parties. A

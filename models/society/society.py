@@ -498,7 +498,7 @@ class Society(Displayed, SocietyState[_Member]):
         prices: tuple[float, float],
         observations: Mapping[_Member, float] | None = None,
         head_start: bool = True,
-        lies_use_channel: bool | None = None,
+        lies_use_channel: bool = True,
     ) -> dict[_Member, float | None]:
         """Let witnesses announce a price over the present links, and return what each agent records.
 
@@ -523,8 +523,7 @@ class Society(Displayed, SocietyState[_Member]):
         head_start
             Whether the liars speak one round before the witnesses.
         lies_use_channel
-            Whether the `channel` also delays and loses lies. By default, they arrive in the next round, and the call
-            warns if honest messages may not.
+            Whether the `channel` also delays and loses lies. Otherwise, they arrive in the next round.
 
         Returns
         -------

@@ -24,7 +24,7 @@ from ..dissemination.playing import simulate_dissemination
 from ..dissemination.task import Task
 from ..mesa_model.acts import can_affect_price_spreading, keeps_silent
 from ..mesa_model.cautions import get_caution_counts
-from ..mesa_model.talk import can_fall_silent, let_last_quote_count, read_lies_in_talk, validate_switch
+from ..mesa_model.talk import can_fall_silent, validate_switch
 from ..mesa_model.values import is_finite
 from ..networks.network import Network
 from ..seeds import Seed
@@ -263,8 +263,7 @@ def _select_price_conducts(
     conduct: Conduct, agent: Member, own_class: type[Traitor] | None
 ) -> Conduct | None:
     """Return a new conduct with the parts that act on prices; None if the agent follows the mechanism."""
-    lies_in_talk = read_lies_in_talk(agent.model)
-    if lies_in_talk and keeps_silent(agent):
+    if keeps_silent(agent):
         return Joined(parts=(Silent(),))
     if own_class is not None:  # as in `hear`, its method `quote` replaces all other lies
         return Joined(parts=(conducts.choose(own_class),))
@@ -276,12 +275,12 @@ def _select_price_conducts(
                 f"agent {agent.label} has the conduct {single}, but not its class; give a class only as the "
                 "society's setting conduct"
             )
-        if lies_in_talk and can_fall_silent(single):
+        if can_fall_silent(single):
             continue  # it crashes in a later step, and not within this call
         if can_affect_price_spreading(single):
             check_lie_parameters(single)
             parts.append(single)
-    return let_last_quote_count(Joined(parts=tuple(parts)), agent.model) if parts else None
+    return Joined(parts=tuple(parts)) if parts else None
 
 
 def _record_use_of_conducts(society: SocietyState, task: Task) -> None:

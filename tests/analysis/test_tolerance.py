@@ -74,7 +74,7 @@ def test_the_named_runs_show_the_failures(quorums):
         # connectivity must exceed 2f (Dolev 1982)
         pytest.param(
             "generals",
-            {"network": ["complete(n=7)", "wheel(n=7)", "ring(n=7)"]},
+            {"network": ["complete(n=7)", "wheel(n=7)", "ring(n=7)"], "f": "traitors"},
             [[2, 1, 0], [None] * 3, [2, 1, 0]],
             marks=pytest.mark.slow,
         ),
@@ -188,9 +188,9 @@ def test_the_advised_placement_finds_a_hidden_failure(model, settings, placement
 
 
 def test_safe_needs_a_fixed_f_even_with_one_number_of_traitors():
-    assert read_columns(sweep(network="complete(n=4)", traitors=1, f=[None, 1]).tolerance(), "safe") == [
-        [None, 1]
-    ]
+    assert read_columns(
+        sweep(network="complete(n=4)", traitors=1, f=["traitors", 1]).tolerance(), "safe"
+    ) == [[None, 1]]
 
 
 def test_a_failure_without_traitors_names_no_attack():
@@ -357,7 +357,9 @@ def test_levels_are_printed_without_rounding_errors():
 
 @pytest.mark.parametrize("replicates", [1, 9, 10])
 def test_advice_on_replicates(replicates):
-    result = accord.sweep("generals", traitors=1, placement="last", replicates=replicates, seed=1)
+    result = accord.sweep(
+        "generals", traitors=1, placement="last", conduct="silent", replicates=replicates, seed=1
+    )
     assert ("With so few runs" in read_text(result.tolerance())) == (replicates < 10)
 
 

@@ -26,11 +26,11 @@ def list_kinds(result):
 
 @pytest.mark.heavy
 def test_equal_inputs_show_that_phase_king_fails_on_a_path():
-    settings = {"protocol": "phase-king", "network": "path(n=10)", "traitors": [0, 2]}
+    settings = {"protocol": "phase-king", "network": "path(n=10)", "traitors": [0, 2], "conduct": "silent"}
     result = sweep("generals", settings)
-    assert list_kinds(result) == ["mild-conduct", "untested-validity"]
-    caution = result.cautions[1]
-    assert "3 successful consensus runs" in list_paper_cautions(result, ["succeeded"])[1]
+    assert list_kinds(result) == ["untested-validity"]
+    caution = result.cautions[0]
+    assert "3 successful consensus runs" in list_paper_cautions(result, ["succeeded"])[0]
     assert "Outside the proven bounds: 3 of 6 runs" in repr(result.summary())
 
     advised = sweep("generals", settings | read_advice(caution))
@@ -68,7 +68,8 @@ def test_the_advice_on_a_broadcast_shows_which_placements_a_wheel_survives():
     ids=str,
 )
 def test_a_broadcast_that_cannot_deliver_fails_after_one_piece_of_advice(settings):
-    assert not follow_validity_advice({"protocol": "oral-messages", **settings})["succeeded"].any()
+    random_input = {"protocol": "oral-messages", "initial": "bits", "f": "traitors"}
+    assert not follow_validity_advice(random_input | settings)["succeeded"].any()
 
 
 @pytest.mark.parametrize("conduct", ["equivocating", "colluding"])
@@ -79,6 +80,7 @@ def test_the_advice_shows_that_three_generals_cannot_tolerate_a_traitor(conduct)
             "protocol": "oral-messages",
             "network.n": 3,
             "traitors": 1,
+            "f": 1,
             "conduct": conduct,
             "initial": "bits(p=0)",
         }
@@ -118,7 +120,7 @@ def test_random_votes_test_the_validity_of_a_commit():
 def test_a_chosen_traitorous_sender_gets_no_advice(choice):
     result = sweep(
         "generals",
-        {"protocol": "oral-messages", "network.n": 3, "traitors": 1, "conduct": "silent", **choice},
+        {"protocol": "oral-messages", "network.n": 3, "traitors": 1, "f": 1, "conduct": "silent", **choice},
     )
     assert result.runs["succeeded"].all()
     assert list_kinds(result) == (["mild-conduct"] if choice.get("conduct") == "equivocating" else [])
@@ -127,7 +129,7 @@ def test_a_chosen_traitorous_sender_gets_no_advice(choice):
 @pytest.mark.parametrize("conduct", ["silent", "crash"])
 def test_only_clusters_with_a_quorum_are_told_to_wait(conduct):
     settings = {"network": "complete(n=5)", "traitors": [2, 3], "conduct": conduct, "commands": 1}
-    short = sweep("servers", settings | {"max_steps": 5})
+    short = sweep("servers", settings | {"max_steps": 3})
     assert short.runs["quorum_lost"].tolist() == [False] * 3 + [True] * 3
     (caution,) = short.cautions
     assert re.match("3 of 6 runs .*not counting 3 .*slow, or without a quorum", caution)
@@ -182,7 +184,7 @@ def test_both_advised_conducts_do_harm():
 
 @pytest.mark.parametrize("limit", ["max_steps", "max_events"])
 def test_raising_the_named_limit_serves_all_commands(limit):
-    result = sweep("servers", {"commands": 1, limit: 5})
+    result = sweep("servers", {"commands": 1, limit: 3})
     (caution,) = result.cautions
     assert re.findall(r"max_\w+", caution) == [limit]
     assert list_paper_cautions(result, ["served_share"])[0].startswith(
@@ -239,7 +241,7 @@ def test_the_browser_has_the_cautions_of_the_sweep(name, factor):
             {"initial": ["bits", "bits(p=0)", "bits(p=1)"]},
         ),
         (
-            {"network": "star(n=7)", "traitors": 1, "placement": "highest-degree"},
+            {"network": "star(n=7)", "traitors": 1, "conduct": "silent", "placement": "highest-degree"},
             {"placement": "spare-witnesses(of=highest-degree)"},
         ),
     ],

@@ -122,13 +122,13 @@ def test_a_choice_is_named_only_if_it_has_an_effect(model, factors, named, omitt
         ),
         (
             "generals",
-            {"protocol": "flood-set", "traitors": [0, 1]},
+            {"protocol": "flood-set", "traitors": [0, 1], "f": "traitors"},
             "f follows traitors.",
         ),
         (
             "generals",
-            {"traitors": [0, 1]},
-            "f follows traitors.",
+            {"network.n": [4, 7], "traitors": [0, 1]},
+            "f follows network.n.",
         ),
         ("generals", {"f": [0, 1]}, ""),
         ("generals", {"f": 1, "network.n": [4, 7]}, "protocol.echo follows network.n."),

@@ -112,9 +112,6 @@ def test_a_summary_states_only_sizes_that_differ(factors: dict, line: str) -> No
         ("market", "colluding + breach", "a cartel is `conduct=ring`", 1),
         ("negotiation", "plausible(side=low)", "`plausible` ignores the honest demands", 1),
         ("averaging", "colluding", "cartel", 0),
-        ("generals", ["crash", "crash(at=0)"], "never interrupts a broadcast", 1),
-        ("servers", "crash(at=0, reach=0)", "never interrupts a broadcast", 1),
-        ("generals", "crash(at=0, reach=0.3)", "broadcast", 0),
     ],
 )
 def test_a_misleading_name_is_explained_once(model: str, conduct: object, words: str, count: int) -> None:

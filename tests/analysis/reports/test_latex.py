@@ -22,7 +22,7 @@ CODE = re.compile(r"Unless set|\\texttt|\w\(\w+=|\w\w=\w|\w\\_\w")
 NETWORKS = ["complete(n=12)", "ring(n=12)", "watts-strogatz(n=12, k=4, p=0.25)"]
 CORE_SWEEPS = {
     "averaging": {"network": NETWORKS, "rule": "w-msr", "max_steps": 30},
-    "generals": {"network": NETWORKS, "protocol": "bracha"},
+    "generals": {"network": NETWORKS, "protocol": "bracha", "conduct": "silent"},
     "market": {"network": NETWORKS, "periods": 1},
     "negotiation": {"network": NETWORKS, "deadline": 5},
     "price-ledger": {"network": NETWORKS},

@@ -200,16 +200,20 @@ def test_theorems_hold() -> None:
             "trader=shaded reputation.q=1 reputation.record=False",
         ),
         ("market", {**SMALL_MARKET, "reputation": "accusers(q=3)"}, "trader=shaded reputation.record=False"),
-        ("generals", {"traitors": [0, 1], "conduct": "silent", "f": 0}, "initial=bits(p=1)"),
-        ("generals", {"traitors": 1, "conduct": "silent"}, "initial=bits(p=1)"),
-        ("generals", {"traitors": 1, "conduct": ["equivocating", "corrupting"]}, "initial=bits(p=1)"),
+        (
+            "generals",
+            {"traitors": [0, 1], "conduct": "silent", "f": 0, "protocol": "paxos"},
+            "initial=bits(p=1)",
+        ),
+        ("generals", {"traitors": 1, "conduct": "silent"}, "f=traitors"),
+        ("generals", {"traitors": 1, "conduct": ["equivocating", "corrupting"]}, "f=traitors"),
         (
             "generals",
             {"traitors": 1, "conduct": "colluding", "control": {"conduct": "honest"}},
-            "initial=bits(p=1) conduct=corrupting",
+            "f=traitors conduct=corrupting",
         ),
-        ("generals", {"traitors": 1, "conduct": "crash"}, "initial=bits(p=1) conduct=crash(at=0, reach=0.5)"),
-        ("generals", {"traitors": 1, "conduct": "crash(at=2)"}, "initial=bits(p=1)"),
+        ("generals", {"traitors": 1, "conduct": "crash"}, "f=traitors conduct=crash(at=0, reach=0.5)"),
+        ("generals", {"traitors": 1, "conduct": "crash(at=2)"}, "f=traitors"),
         ("averaging", {"rule": "friedkin-johnsen"}, "weights=uniform rule.susceptibility=0.8"),
         ("averaging", {"rule": "friedkin-johnsen(stubbornness=0.3)"}, "weights=uniform"),
         ("registers", {"commands": 1}, "channel=exponential(mean=2)"),
@@ -386,29 +390,34 @@ def test_the_assumptions_name_the_parameters_of_accusers(reputation: Any, ending
     assert ending in " ".join(str(summary).split())
 
 
+class Patient(accord.General):
+    """A general that decides after f + 1 steps."""
+
+    fixed_steps = False
+
+    def step(self) -> None:
+        if self.decision is None and self.model.steps > self.f:
+            self.decide(1)
+
+
 @pytest.mark.parametrize(
-    ("network", "protocol", "traitors", "expected"),
+    ("network", "traitors", "expected"),
     [
-        ("complete(n=7)", "bracha", [0, 1, 3], {0: 2, 1: 2}),  # n > 3f
-        ("complete(n=7)", "bracha", [0, 1], {0: 1}),
-        ("wheel(n=7)", "bracha", [0, 2], {0: 1}),  # the connectivity 3 must exceed 2f
-        ("wheel(n=5)", "dolev-strong", [0, 3], {0: 2}),  # with signatures, it must only exceed f
+        ("complete(n=7)", [0, 1, 3], {0: 3, 1: 3}),
+        ("complete(n=7)", [0, 1], {0: 1}),
+        ("wheel(n=7)", [0, 2], {0: 1}),  # the connectivity 3 must exceed 2f
     ],
 )
-def test_f_rises_within_the_bound(
-    network: str, protocol: str, traitors: list[int], expected: dict[int, int]
-) -> None:
-    result = sweep(
-        "generals", network=network, protocol=protocol, traitors=traitors, conduct="silent", max_steps=1
-    )
+def test_f_rises_within_the_bound(network: str, traitors: list[int], expected: dict[int, int]) -> None:
+    fixed = {"protocol": Patient, "conduct": "silent", "relay": True, "max_steps": 1}
+    result = sweep("generals", fixed, network=network, traitors=traitors)
     (variant,) = (variant for variant in build_variants(Original(result), {}) if variant.parameter == "f")
     assert {position: levels["f"] for position, levels in variant.levels.items()} == expected
     assert variant.label == f"f={expected[0]}"
 
 
 def test_a_fixed_f_shows_that_the_threshold_caused_the_delay() -> None:
-    """Dolev and Strong's protocol takes f + 1 rounds."""
-    fixed = {"protocol": "dolev-strong", "conduct": "silent", "initial": "bits", "network": "complete(n=4)"}
+    fixed = {"protocol": Patient, "conduct": "silent", "initial": "bits(p=1)", "network": "complete(n=4)"}
     table = sweep("generals", fixed, traitors=[0, 2], seed=1).robustness("last_decision", replicates=3)
     check_finding(table, "f=2", "vanishes", 2, 0)
     assert "unequal thresholds" not in read_text(table)

@@ -21,7 +21,7 @@ def sweep_all_placements(model: str, shape: str, nodes: int, traitors: int, **se
 @pytest.mark.heavy
 @pytest.mark.parametrize(("shape", "served"), [("wheel", 26), ("star", 20), ("ring", 6)])
 def test_raft_serves_the_clients_that_reach_four_connected_servers(shape: str, served: int) -> None:
-    runs = sweep_all_placements("servers", shape, 7, 3, commands=2)
+    runs = sweep_all_placements("servers", shape, 7, 3, conduct="silent", commands=2)
     assert runs["served_share"].count() == 35
     assert runs["served_share"].sum() == served
 

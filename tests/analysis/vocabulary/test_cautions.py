@@ -179,6 +179,7 @@ SWEEPS = [
             "protocol": "oral-messages",
             "network.n": 3,
             "traitors": 1,
+            "f": 1,
             "conduct": "equivocating",
             "placement": "first",
         },
@@ -191,7 +192,7 @@ SWEEPS = [
     ),
     (
         "servers",
-        {"max_steps": 5},
+        {"max_steps": 2},
         ["commands that were unfinished when a run was cut short count as not served"],
     ),
     ("servers", {"client_conduct": "forging"}, ["no run has faulty clients, so their conduct has no effect"]),
@@ -248,7 +249,8 @@ def test_an_idle_conduct_keeps_the_parameters_that_distinguish_it():
 
 
 def test_the_first_election_names_the_result_in_words():
-    captions = list_result_captions(accord.sweep("servers", commands=1), ["latency_max"])
+    result = accord.sweep("servers", protocol="raft(initial_election=true)", commands=1)
+    captions = list_result_captions(result, ["latency_max"])
     assert captions == ["Caution: the wait for Raft's first election distorts the maximum latency."]
 
 

@@ -61,7 +61,7 @@ def test_the_former_defaults_count_as_typed(findings, age):
 def test_summaries_and_captions_state_the_former_values(findings, age):
     before, after = findings
     assert after["ledger"]["summary"] == before["ledger"]["summary"]
-    assert "The ledger records 3 negotiations." in after["ledger"]["latex"]
+    assert "The ledger records 3 negotiations" in after["ledger"]["latex"]
     assert "pairs=5" not in after["ledger"]["latex"]
     for text in (after["market"]["summary"], after["market"]["latex"], after["pickle"]["summary"]):
         assert f"Traitors: {DEFAULT_CONDUCTS[age]}." in text

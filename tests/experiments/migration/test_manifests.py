@@ -128,6 +128,9 @@ def test_the_migration_leaves_a_folder_of_today_alone_even_if_its_revision_is_ol
     )
     migrated = deepcopy(manifest)
     migrate_manifest(migrated, models[model])
+    if model == "generals":  # only the revision says what a missing `f` meant
+        assert {*migrated["identity"]["factors"]} == {"f", "initial"}
+        return
     assert migrated == manifest
 
 

@@ -22,6 +22,58 @@ ENDS = (0, 1)
 
 # the model, the factors of the old program, and the upgrade step
 STEPS = {
+    "slow-averaging": ("averaging", {"network": "ring(n=30)", "traitors": [1, 2]}, {"max_steps": 1000}),
+    "slow-vectors": (
+        "vectors",
+        {"network": "ring(n=30)", "rule": "linear", "traitor_share": 0.1},
+        {"max_steps": 1000},
+    ),
+    "lies-skip-channel": (
+        "price-ledger",
+        {"traitors": [0, 9], "mechanism": "quorum(size=1)", "channel": "constant(delay=3)"},
+        {"lies_use_channel": False},
+    ),
+    "ties": (
+        "price-ledger",
+        {"traitors": 7, "placement": "highest-degree"},
+        {"placement": "highest-degree(ties=first)"},
+    ),
+    "varied-ties": (
+        "price-ledger",
+        {"traitors": 7, "placement": "highest-degree", "placement.ties": ["first", "random"]},
+        {},
+    ),
+    "nested-ties": (
+        "price-ledger",
+        {"traitors": 7, "placement": "worst(draws=2, of=highest-degree)"},
+        {"placement": "worst(draws=2, of=highest-degree(ties=first))"},
+    ),
+    "silent-generals": (
+        "generals",
+        {"protocol": "phase-king", "network": "complete(n=5)", "f": 1, "traitors": [1, 2]},
+        {"conduct": "silent"},
+    ),
+    "f-of-generals": (
+        "generals",
+        {
+            "network": ["complete(n=9)", "wheel(n=9)"],
+            "traitors": [0, 1, 3],
+            "conduct": "forging",
+            "initial": "bits",
+        },
+        {"f": "traitors"},
+    ),
+    "costly-f": ("generals", {"protocol": "ben-or", "network": "complete(n=25)"}, {"f": "traitors"}),
+    "input-of-sender": (
+        "generals",
+        {"protocol": ["dolev-strong", "flood-set"], "f": 1, "channel": "loss(p=0.7)"},
+        {"initial": "bits"},
+    ),
+    "plain-generals": (
+        "generals",
+        {"network": "complete(n=7)", "traitors": [0, 1, 3]},
+        {"conduct": "silent", "f": "traitors", "initial": "bits"},
+    ),
     "liars": ("market", {"traitors": [0, 5]}, OLD_MARKET | {"conduct": "misreport"}),
     "size-of-lie": (
         "market",
@@ -72,8 +124,24 @@ STEPS = {
         {"domain": "trade(value=80, cost=30)", "deadline": 2500},
         {"max_steps": 1000},
     ),
+    "election": ("servers", {"protocol.patience": [8, 12]}, {"protocol.initial_election": True}),
+    "silent-servers": (
+        "servers",
+        {"traitors": [0, 2]},
+        {"protocol": "raft(initial_election=true)", "conduct": "silent"},
+    ),
+    "silent-disks": ("disks", {"traitors": [0, 4]}, {"conduct": "silent"}),
 }
-RESULTS = ["honest_gain", "traitor_gain", "steps"]
+RESULTS = [
+    "latency",
+    "final_disagreement",
+    "messages",
+    "decided",
+    "value",
+    "honest_gain",
+    "traitor_gain",
+    "steps",
+]
 COMMON = {"replicates": 4, "seed": 2, "progress": False}
 
 PROGRAM = f"""
@@ -92,7 +160,7 @@ def old_folders(tmp_path_factory):
 
 
 def read_results(runs):
-    return runs[RESULTS].astype(float)
+    return runs.filter(RESULTS).astype(float)
 
 
 @pytest.mark.parametrize("name", STEPS)
@@ -112,6 +180,29 @@ def test_the_folder_replays_as_stored(old_folders, name):
     assert str(result.summary())
 
 
+def test_old_averaging_without_traitors_still_goes_on(tmp_path):
+    factors = {"network": "path(n=20)", "traitors": [0, 1]}
+    run_in_release("0.14.0", PROGRAM, tmp_path, {"mixed": ("averaging", factors, {})})
+    result = accord.Result.open(tmp_path / "mixed")
+    steps = [result.replay(run).run().clock for run in result.runs["run"]]
+    assert steps == result.runs["steps"].tolist()
+    assert min(steps[:4]) > 1000 == max(steps[4:])
+
+
 def test_a_folder_gains_only_the_factors_that_it_needs(old_folders):
     assert {*accord.Result.open(old_folders / "liars").factors} == {"traitors", "conduct", "shouts"}
     assert accord.Result.open(old_folders / "star").factors["placement"] == ("random",)
+
+
+@pytest.mark.heavy
+def test_the_answer_of_an_old_study_finds_its_relabelled_rows(tmp_path):
+    program = """
+import pickle, sys
+from accord.experiments.study import Answer, Study, cell
+answer = Answer("It took {wait:.0f} rounds.", wait=cell("latency_median", protocol="raft"), holds="wait > 0")
+factors = {"protocol": ["raft", "pbft"]}
+Study(name="wait", question="How long?", model="servers", factors=factors, answer=answer).run(out="wait")
+pickle.dump(None, sys.stdout.buffer)
+"""
+    run_in_release("0.14.0", program, tmp_path, None)
+    assert "It took 4 rounds." in accord.Result.open(tmp_path / "wait").report().read_text("utf-8")

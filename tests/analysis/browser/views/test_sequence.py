@@ -29,11 +29,11 @@ def test_it_shows_messages_and_their_effects() -> None:
     # four parties start, and the sender's value reaches the three others in the first round
     assert [each["value"] for each in marks] == [[0, 0], [1, 0], [2, 0], [3, 0], [0, 1], [0, 2]]
     assert [each["coords"] for each in arrows[:3]] == [[[0, 1], [lane, 1]] for lane in (1, 2, 3)]
-    assert arrows[0]["name"] == "time 1, step 1\nparty 0 → party 1, party 2, party 3: initial(0)"
+    assert arrows[0]["name"] == "time 1, step 1\nparty 0 → party 1, party 2, party 3: initial(1)"
     _, marks = drawn(at(9, **BROADCAST))
     decided = {each["value"][0]: each["name"] for each in marks if each.get("symbol") == "diamond"}
     assert set(decided) == {0, 1, 2}
-    assert decided[1] == "time 3, step 3\nparty 1: decides 0"
+    assert decided[1] == "time 3, step 3\nparty 1: decides 1"
 
 
 def test_traitors_are_marked_and_each_time_appears_once() -> None:
