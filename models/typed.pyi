@@ -142,7 +142,7 @@ class Averaging(_Averaging):
         r"""Distributed averaging, resilient consensus and opinion dynamics on any network, with traitors.
 
         Args:
-            max_steps: maximal number of steps in a run; none: 1,000, or up to 50,000 if theory expects agreement
+            max_steps: maximal number of steps in a run; none: 1,000, but slow linear runs go on until they rest, for up to 50,000 steps without traitors and 100,000 with constant lies
             network: network of the parties; neighbours hear each other's opinions; by default the links of the trust matrix, if `weights` has one
             rule: rule by which honest parties update their opinions
             weights: weights that parties give to their neighbours; if the network is directed, the default is uniform, and schemes for undirected networks treat each arc as an edge
@@ -349,7 +349,7 @@ class Disks(_Disks):
         protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'merkle-disk',
         traitors: int = 0,
         traitor_share: float | None = None,
-        conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'silent',
+        conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'forging',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         f: int | Literal['traitors'] | str | None = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
@@ -400,7 +400,7 @@ class Disks(_Disks):
             keys: number of blocks on each disk
             reads: probability that a command is a read
             pause: time that a client waits between an answer and its next command, in rounds
-            warmup: time before the clients' first commands, in rounds, for example for the first election; latency and throughput do not include it
+            warmup: time before the clients' first commands, in rounds, for example for an election; latency and throughput do not include it
             rate: number of commands that all clients together send per round, at random times and without waiting for answers (open loop); None: each client sends its next command after an answer (closed loop)
             service: time that a server needs for each message from others, in rounds; it handles one at a time
             relay: whether parties relay messages between parties without a link, over disjoint routes; none: they do so if the network is not complete, unless the protocol is a class of agents
@@ -540,9 +540,9 @@ class Generals(_Generals):
         protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'bracha',
         traitors: int = 0,
         traitor_share: float | None = None,
-        conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'silent',
+        conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'forging',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
-        f: int | None = None,
+        f: int | Literal['traitors'] | str | None = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
         pace: float = 1.0,
@@ -568,14 +568,14 @@ class Generals(_Generals):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: placement of the traitors in the network
-            f: number of traitors that the protocol is configured to tolerate; None: the number of traitors, or, if they recover completely, the largest number that is faulty at the same time
+            f: number of traitors that the protocol is configured to tolerate; None: the greatest number that the protocol and the network allow, but the network never lowers it below 1; traitors (the default for a class of agents): the number of traitors, or, if they recover completely, the largest number that is faulty at the same time
             channel: delays and faults of the network
             scheduler: order in which pending events happen
             pace: length of a protocol round, in rounds of the network; the protocol's timers count protocol rounds
             allow_below_bound: whether to allow a run with too few parties or too many traitors for the protocol's guarantees
             max_events: maximal number of events in a run; none: 1,000,000, times the same factor as for max_steps
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
-            initial: inputs of the parties
+            initial: inputs of the parties; in a broadcast, the default is bits(p=1), or bits(p=0) if the fallback is 1
             relay: whether parties relay messages between parties without a link, over disjoint routes; none: they do so if the network is not complete, unless the protocol is a class of agents
         """
 
@@ -996,7 +996,7 @@ class PriceLedger(_PriceLedger):
         relative_tolerance: float = 0.01,
         parties: Table | None | str | Any = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
-        lies_use_channel: bool = False,
+        lies_use_channel: bool = True,
         resends: int = 0,
         patience: int = 100,
         rng: Any = None,
@@ -1023,7 +1023,7 @@ class PriceLedger(_PriceLedger):
             guess_error: greatest error of a server's private guess, as a share of the true price
             relative_tolerance: greatest error of an entry that counts as true, as a share of the true price
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
-            channel: losses, delays and partitions of the honest messages, and with lies_use_channel also of the lies
+            channel: losses, delays and partitions of the messages, including the lies unless lies_use_channel is False
             lies_use_channel: whether the channel also delays and loses lies; otherwise, they arrive in the next round
             resends: number of further rounds in which a server sends each vote, proof or announcement again
             patience: number of uneventful rounds that end a run which may not be over, such as one with your code
@@ -1102,7 +1102,7 @@ class Registers(_Registers):
             keys: number of storage keys; each command writes or reads one of them
             reads: probability that a command is a read
             pause: time that a client waits between an answer and its next command, in rounds
-            warmup: time before the clients' first commands, in rounds, for example for the first election; latency and throughput do not include it
+            warmup: time before the clients' first commands, in rounds, for example for an election; latency and throughput do not include it
             rate: number of commands that all clients together send per round, at random times and without waiting for answers (open loop); None: each client sends its next command after an answer (closed loop)
             service: time that a server needs for each message from others, in rounds; it handles one at a time
             relay: whether parties relay messages between parties without a link, over disjoint routes; none: they do so if the network is not complete, unless the protocol is a class of agents
@@ -1177,7 +1177,7 @@ class Servers(_Servers):
         protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'raft',
         traitors: int = 0,
         traitor_share: float | None = None,
-        conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'silent',
+        conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'forging',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         f: int | Literal['traitors'] | str | None = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
@@ -1228,7 +1228,7 @@ class Servers(_Servers):
             keys: number of storage keys; each command writes or reads one of them
             reads: probability that a command is a read
             pause: time that a client waits between an answer and its next command, in rounds
-            warmup: time before the clients' first commands, in rounds, for example for the first election; latency and throughput do not include it
+            warmup: time before the clients' first commands, in rounds, for example for an election; latency and throughput do not include it
             rate: number of commands that all clients together send per round, at random times and without waiting for answers (open loop); None: each client sends its next command after an answer (closed loop)
             service: time that a server needs for each message from others, in rounds; it handles one at a time
             relay: whether parties relay messages between parties without a link, over disjoint routes; none: they do so if the network is not complete, unless the protocol is a class of agents
@@ -1538,7 +1538,7 @@ class Vectors(_Vectors):
         r"""Consensus on vectors, with traitors.
 
         Args:
-            max_steps: maximal number of steps in a run; none: 1,000, or up to 50,000 if theory expects agreement
+            max_steps: maximal number of steps in a run; none: 1,000, but slow linear runs go on until they rest, for up to 50,000 steps without traitors and 100,000 with constant lies
             network: network of the parties; neighbours hear each other's opinions; by default the links of the trust matrix, if `weights` has one
             rule: rule by which honest parties update their opinions
             weights: weights that parties give to their neighbours; if the network is directed, the default is uniform, and schemes for undirected networks treat each arc as an edge

@@ -133,6 +133,7 @@ STEPS = {
     "silent-disks": ("disks", {"traitors": [0, 4]}, {"conduct": "silent"}),
 }
 RESULTS = [
+    "true_share",
     "latency",
     "final_disagreement",
     "messages",
