@@ -28,6 +28,10 @@ __all__ = [
 
 _Stored = Mapping[str, Any]
 _FORMER_STEP_LIMIT = 1000
+_PROTOCOLS_WITHOUT_SENDER = (
+    *("approximate", "ben-or", "ben-or-byzantine", "berman-garay-perry", "flood-set"),
+    *("minimum", "paxos", "phase-king", "two-phase-commit"),
+)
 
 
 def _read_number(stored: _Stored, name: str, default: float = 0) -> float:
@@ -141,18 +145,9 @@ def may_have_long_protocol(stored: _Stored) -> bool:
 
 def may_be_broadcast(stored: _Stored) -> bool:
     """Return whether the sender of a broadcast may have had the default input. A user's protocol can be a broadcast."""
-    others = (
-        "approximate",
-        "ben-or",
-        "ben-or-byzantine",
-        "berman-garay-perry",
-        "flood-set",
-        "minimum",
-        "paxos",
-    )
     name = str(stored.get("protocol")).partition("(")[0]
     has_typed_input = any(parameter.startswith("initial.") for parameter in stored)
-    return name not in (*others, "phase-king", "two-phase-commit") and not has_typed_input
+    return name not in _PROTOCOLS_WITHOUT_SENDER and not has_typed_input
 
 
 def has_many_commands(stored: _Stored) -> bool:

@@ -39,6 +39,7 @@ class FormerDefault(NamedTuple):
 
 
 _CALL_AUCTION = "models.market.institutions.call_auction:CallAuction"
+_GENERALS = "models.messages.generals_scenario:GeneralsScenario"
 _MARKET = "models.market.scenario:MarketScenario"
 _NEGOTIATION = "models.bargaining.scenario:NegotiationScenario"
 _SETTLEMENT = "models.settlement.scenario:SettlementScenario"
@@ -67,7 +68,7 @@ _UP_TO_REVISION_1: list[tuple[str, str, Any, Callable[[Mapping[str, Any]], bool]
     ("models.catalogue.matching:MatchingScenario", "max_steps", 10_000, conditions.has_long_matching),
     ("models.parties.scenario:PartyScenario", "max_steps", 1000, conditions.has_many_periods),
     ("models.catalogue.sampling:SamplingScenario", "max_steps", 1000, conditions.has_long_sampling),
-    ("models.catalogue.generals:GeneralsScenario", "max_steps", 1000, conditions.may_have_long_protocol),
+    (_GENERALS, "max_steps", 1000, conditions.may_have_long_protocol),
     ("models.stores.scenario:StoreScenario", "max_steps", 1000, conditions.has_many_commands),
     # a column `role` had no effect
     *((owner, "roles", None, conditions.has_own_nodes) for owner in (_MARKET, _SETTLEMENT, _NEGOTIATION)),
@@ -96,9 +97,9 @@ FORMER_DEFAULTS = [
     ),
     *(FormerDefault(owner, name, value, 1, applies) for owner, name, value, applies in _UP_TO_REVISION_1),
     # `f` followed the traitors, and the sender of a broadcast had a random input
-    FormerDefault("models.catalogue.generals:GeneralsScenario", "f", "traitors", last_revision=2),
+    FormerDefault(_GENERALS, "f", "traitors", last_revision=2),
     FormerDefault(
-        "models.catalogue.generals:GeneralsScenario",
+        _GENERALS,
         "initial",
         "bits",
         last_revision=2,

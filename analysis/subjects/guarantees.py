@@ -177,7 +177,7 @@ def is_outside_all_proofs(model: "AgreementModel") -> bool:
     if protocol.timing is Timing.SYNCHRONOUS and untimely(scenario, model.network):
         return True
     n = model.network.n
-    return bool(protocol.unproven(n, scenario.tolerated_on(model.network)))
+    return bool(protocol.unproven(n, scenario.choose_f_for_network(model.network)))
 
 
 def guarantee_counts(

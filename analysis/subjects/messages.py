@@ -157,7 +157,9 @@ def rounds(protocol: Protocol, nodes: int, f: int | None, initial: Opening) -> R
 
     from ..theory.ben_or import LARGEST, best_rounds, random_rounds, worst_rounds
 
-    if str(protocol) != "ben-or" or not isinstance(initial, Bits) or f is None or not nodes > 2 * f:
+    if str(protocol) != "ben-or" or not isinstance(initial, Bits):
+        return Rounds()
+    if f is None or isinstance(f, str) or not nodes > 2 * f:
         return Rounds()
 
     n, f = int(nodes), int(f)

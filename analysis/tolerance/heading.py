@@ -18,7 +18,8 @@ def write_heading(trials: Trials, words: Words | None = None) -> str:
     if words is not None:
         attacks = [_name_attack(attack, words) for attack in attacks]
 
-    heading = f"Only against {join_levels(attacks)}"
+    noun = "attack" if len(attacks) == 1 else "attacks"
+    heading = f"Only {noun} tried: {join_levels(attacks)}"
     placements = set(map(str, read_field_values(trials.runs, "placement")))
     return f"{heading}, at random nodes" if placements == {"random"} else heading
 

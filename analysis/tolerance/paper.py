@@ -88,7 +88,9 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
             *compare_with_proofs(rows),
         ],
         cautions=[
-            *list_paper_cautions(select_placed_runs(trials.result), list(result.runs.columns)),
+            *list_paper_cautions(
+                select_placed_runs(trials.result), {*result.runs} - trials.irrelevant_results
+            ),
             *map(remove_fix, list_criterion_cautions(result, criterion)),
         ],
         words=words,

@@ -8,7 +8,7 @@ from ...experiments.added_runs.extension import Extension
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 from ..labels import plural
-from .rows import Bracket, Row, build_rows
+from .rows import Row, build_rows
 
 __all__ = ["search_for_failures"]
 
@@ -44,11 +44,10 @@ def search_for_failures(
 
 def _list_undecided_runs(result: Result, rows: Sequence[Row]) -> "pd.Series[int]":
     """Return the numbers of the runs whose rows more traitors could still change."""
-    undecided = [
-        row for row in rows if row.tolerated.failed is None or _is_open(row.safe) or _is_open(row.proven)
-    ]
+    undecided = filter(_can_row_change, rows)
     return result.runs["run"].loc[[index for row in undecided for index in (*row.runs.index, *row.untried)]]
 
 
-def _is_open(bracket: Bracket) -> bool:
-    return bracket.passed is not None and bracket.failed is None
+def _can_row_change(row: Row) -> bool:
+    applicable = [bracket for bracket in (row.safe, row.proven) if bracket.passed is not None]
+    return any(bracket.failed is None for bracket in (row.tolerated, *applicable))

@@ -8,7 +8,6 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ...core.errors import InputError
 from ...models.shares import SHARE
 from ..designs.parts import Needed
 from ..designs.plan import Plan
@@ -17,10 +16,9 @@ from ..executors.progress import Clock
 from ..executors.running import add_runs_quietly
 from ..folders.file_names import ADDED_RUNS
 from ..folders.layout import Layout
-from ..folders.manifest import read_manifest_and_layout
 from ..folders.refusal import CannotContinueError
 from ..result import Result
-from .joined_result import JoinedResult
+from .joined_result import JoinedResult, open_joined_result
 from .obstacles import ObstacleError, require_unchanged_plan
 from .variants import plan_variants
 
@@ -45,7 +43,7 @@ class Extension:
         self._folder = result.folder / ADDED_RUNS
         self._clock = Clock()
 
-        self._joined = self._open_stored_runs()
+        self._joined = open_joined_result(self._original, factors)
         if self._joined is None:
             layout, variants = self._plan.layout, self._plan.origin.variants
         else:
@@ -87,25 +85,6 @@ class Extension:
         np.maximum.at(needed, points, replicates + 1)
         needed[self._unchanged] = 0
         return replace(self._plan, part=Needed(tuple(needed.tolist())))
-
-    def _open_stored_runs(self) -> JoinedResult | None:
-        """Return the runs of an earlier call; None if there are none, or if the sweep has grown since."""
-        try:
-            manifest, layout = read_manifest_and_layout(self._folder)
-        except InputError:
-            return None
-        original = self._original._layout
-        point_count = len(layout.design) - len(manifest["variants"]["of"])
-        if (point_count, layout.replicates) != (len(original.design), original.replicates):
-            return None
-
-        joined = JoinedResult(self._original)
-        placeholders = np.arange(point_count) * layout.replicates
-        # in an archive, each folder has its own copies of the user's files
-        own = self._original.without_absolute_paths()._layout.settings_of(placeholders)
-        theirs = joined.without_absolute_paths()._layout.settings_of(placeholders)
-        shared = [factor for factor in original.design.levels if factor not in self._factors]
-        return joined if all(own[factor] == theirs.get(factor) for factor in shared) else None
 
 
 def _tabulate_runs(result: Result, layout: Layout, variants: Variants) -> pd.DataFrame:

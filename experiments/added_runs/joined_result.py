@@ -9,12 +9,14 @@ import pyarrow as pa
 from numpy.typing import NDArray
 
 from ...core.cautions import Caution
+from ...core.errors import InputError
 from ..executors.packet import is_hidden_column
 from ..folders.file_names import ADDED_RUNS
+from ..folders.manifest import read_manifest_and_layout
 from ..folders.stored_cautions import read_run_cautions
 from ..result import Result
 
-__all__ = ["JoinedResult"]
+__all__ = ["JoinedResult", "open_joined_result"]
 
 
 class JoinedResult(Result):
@@ -64,3 +66,22 @@ class JoinedResult(Result):
         for caution, runs in self._original._run_cautions.items():
             cautions.setdefault(caution, set()).update(self._numbers[self._numbers.index.isin(runs)])
         return cautions
+
+
+def open_joined_result(original: Result, open_factors: Collection[str]) -> JoinedResult | None:
+    """Return the runs that an earlier call has added; None if there are none, or if the sweep has grown since."""
+    try:
+        manifest, layout = read_manifest_and_layout(original.folder / ADDED_RUNS)
+    except InputError:
+        return None
+    point_count = len(layout.design) - len(manifest["variants"]["of"])
+    if (point_count, layout.replicates) != (len(original._layout.design), original.replicates):
+        return None
+
+    joined = JoinedResult(original)
+    placeholders = np.arange(point_count) * layout.replicates
+    # in an archive, each folder has its own copies of the user's files
+    own = original.without_absolute_paths()._layout.settings_of(placeholders)
+    theirs = joined.without_absolute_paths()._layout.settings_of(placeholders)
+    shared = [factor for factor in original.factors if factor not in open_factors]
+    return joined if all(own[factor] == theirs.get(factor) for factor in shared) else None

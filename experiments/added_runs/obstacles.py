@@ -24,14 +24,14 @@ class ObstacleError(Exception):
 
 
 def require_unchanged_plan(result: Result) -> Plan:
-    """Return the plan of a sweep, or raise ObstacleError unless further runs are free and would match its own."""
+    """Return the plan of a sweep, or raise ObstacleError if further runs would cost money or not match its own."""
     _check_folder(result)
     try:
         plan = result._plan or restore_plan(result.folder, result.manifest, result._layout)
     except InputError as error:
         raise ObstacleError(str(error)) from None
     if plan.points.speakers:
-        raise ObstacleError("they would ask a language model or a person")
+        raise ObstacleError("new runs would call a language model or a person")
 
     plan = replace(plan, history=FolderHistory())  # a plan skips the check of a folder that it has opened
     try:

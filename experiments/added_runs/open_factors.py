@@ -24,7 +24,9 @@ def list_open_factors(model: type[AgreementModel], manifest: Manifest) -> list[s
 
 def _has_default_of_accord(scenario_class: type[Scenario], manifest: Manifest, factor: str) -> bool:
     """Return whether a factor has a default that comes neither from the user's class nor from a table of parties."""
-    built_in = next(base for base in scenario_class.__mro__ if is_of_accord(base) and _declares(base, factor))
+    built_in = next(
+        base for base in scenario_class.__mro__ if is_of_accord(base) and _declares_factor(base, factor)
+    )
     default = _read_default(built_in, factor)
     if _read_default(scenario_class, factor) != default:
         return False
@@ -35,7 +37,7 @@ def _has_default_of_accord(scenario_class: type[Scenario], manifest: Manifest, f
     return bool(labels) and {*labels} <= {default, *standard}
 
 
-def _declares(kind: type, factor: str) -> bool:
+def _declares_factor(kind: type, factor: str) -> bool:
     return factor in getattr(kind, "model_fields", ())
 
 
@@ -62,5 +64,6 @@ def _read_default_beside_control(manifest: Manifest, factor: str) -> list[str]:
     """Return the default that a sweep has added as the treatment, if the user typed only the control "honest"."""
     labels = list(dict.fromkeys(map(str, manifest["plan"]["factors"][factor])))
     typed = dict(manifest.get("wording", {}).get(factor, {}).get("typed", ()))
-    is_control = factor in manifest["plan"].get("control", ())
-    return labels[:1] if is_control and labels[1:] == ["honest"] and labels[0] not in typed else []
+    if factor not in manifest["plan"].get("control", ()) or labels[1:] != ["honest"]:
+        return []
+    return [label for label in labels[:1] if label not in typed]

@@ -35,16 +35,18 @@ def plan_variants(plan: Plan, manifest: Manifest, factors: Sequence[str]) -> Pla
     variants: list[_Variant] = []
     links: Variants = {"of": [], "unchanged": []}
     for point in points:
-        defaults = _read_defaults(plan, point, factors)
-        valid = _list_valid_variants(plan, point, factors) or [defaults]
+        levels = plan.design.point(point)
+        scenario = plan.points.scenarios.get(point) or plan.scenario(point)
+        defaults = {factor: getattr(scenario, factor) for factor in factors}
+        variants_of_point = _list_variants(scenario, factors, _is_attacked(levels))
+        valid = [variant for variant in variants_of_point if _is_valid(plan, levels | variant)] or [defaults]
         placeholders.append(valid[0])
-        has_traitors = _has_traitors(plan.design.point(point))
-        if has_traitors and str(defaults.get("conduct")) == "honest":  # a control
+        if _is_attacked(levels) and str(defaults.get("conduct")) == "honest":  # a control
             continue
 
         for variant in valid:
             changed = {factor for factor in factors if variant[factor] != defaults[factor]}
-            if not has_traitors:
+            if not _is_attacked(levels):
                 changed -= {"conduct", "placement"}
             if not changed and not plan.design.own_seeds:
                 links["unchanged"].append(len(points) + len(variants))
@@ -56,28 +58,19 @@ def plan_variants(plan: Plan, manifest: Manifest, factors: Sequence[str]) -> Pla
     return _describe_origin(replace(larger, listed_seeds=plan.listed_seeds), plan, manifest, factors, links)
 
 
-def _has_traitors(levels: Mapping[str, Any]) -> bool:
+def _is_attacked(levels: Mapping[str, Any]) -> bool:
     return bool(levels.get("traitors") or levels.get(SHARE))
 
 
-def _read_defaults(plan: Plan, point: int, factors: Sequence[str]) -> _Variant:
-    scenario = plan.points.scenarios.get(point) or plan.scenario(point)
-    return {factor: getattr(scenario, factor) for factor in factors}
-
-
-def _list_valid_variants(plan: Plan, point: int, factors: Sequence[str]) -> list[_Variant]:
-    """Return the variants of a point that the model accepts. Without traitors, only the inputs matter."""
-    levels = plan.design.point(point)
-    scenario = plan.points.scenarios.get(point) or plan.scenario(point)
+def _list_variants(scenario: Scenario, factors: Sequence[str], is_attacked: bool) -> list[_Variant]:
+    """Return all combinations of the levels to try. Without traitors, only the inputs matter."""
     choices = []
     for factor in factors:
         names = scenario._list_levels_to_try(factor)
-        if factor != "initial" and not _has_traitors(levels):
+        if factor != "initial" and not is_attacked:
             names = names[:1]
-        choices.append([_build_level(plan.model.Scenario, factor, name) for name in names])
-
-    variants = [dict(zip(factors, parts, strict=True)) for parts in product(*choices)]
-    return [variant for variant in variants if _is_valid(plan, levels | variant)]
+        choices.append([_build_level(type(scenario), factor, name) for name in names])
+    return [dict(zip(factors, parts, strict=True)) for parts in product(*choices)]
 
 
 @lru_cache(maxsize=256)  # a plan describes each object only once

@@ -123,7 +123,7 @@ def verify(folder: Path | str) -> list[Fault]:
     has_question = is_question(folder)
     problems, has_runs = _verify_question(folder) if has_question else _verify_sweep(folder)
     for name in list_added_sweeps(folder):
-        problems += _move_faults(faults(folder / name, *read_manifest_and_layout(folder / name)), name)
+        problems += _prefix_fault_paths(faults(folder / name, *read_manifest_and_layout(folder / name)), name)
     if not problems and not has_runs:
         remedy = "the call that made this folder" if has_question else format_resume_advice(folder)
         raise InputError(
@@ -141,7 +141,7 @@ def verify(folder: Path | str) -> list[Fault]:
     return problems
 
 
-def _move_faults(problems: Iterable[Fault], sweep: str) -> list[Fault]:
+def _prefix_fault_paths(problems: Iterable[Fault], sweep: str) -> list[Fault]:
     """Return the faults of the sweep in a subfolder as those of the folder."""
     return [replace(fault, file=f"{sweep}/{fault.file}", sweep=sweep) for fault in problems]
 
@@ -180,7 +180,7 @@ def _verify_question(folder: Path) -> tuple[list[Fault], bool]:
                 sweep_faults = [Fault(_NO_SHARD, "", "damaged")]
             else:
                 sweep_faults = [Fault(_NO_SHARD, MANIFEST, "missing")]
-        problems += _move_faults(sweep_faults, name)
+        problems += _prefix_fault_paths(sweep_faults, name)
         has_runs |= sweep_has_runs
     return problems, has_runs
 

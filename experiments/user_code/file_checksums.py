@@ -26,9 +26,7 @@ def collect_file_checksums(settings: Any) -> dict[str, str]:
     elif isinstance(settings, list | tuple):
         values = settings
     for value in values:
-        if not isinstance(
-            value, str | int | float
-        ):  # most values are plain, and this test saves a call for each
+        if not isinstance(value, str | int | float):  # this saves a call for most values
             checksums |= collect_file_checksums(value)
     return checksums
 

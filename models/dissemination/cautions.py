@@ -4,22 +4,14 @@ from collections.abc import Iterable
 
 from ...agents.conducts import Conduct
 from ...agents.conducts.silent import Silent
-from ...core.parameters import has_own_code
-from ..messages.channels import Channel, Row
 from .task import tells_lies
 
-__all__ = ["DROPPED_LIES", "can_delay_or_lose", "can_send_lies"]
+__all__ = ["DROPPED_LIES", "can_send_lies"]
 
 DROPPED_LIES = (
     "no lie was sent, because {}.announce says the same for a traitor's false price as for the true one; build its "
     "messages from the argument price"
 )
-
-
-def can_delay_or_lose(channel: Channel) -> bool:
-    """Return whether a message can fail to arrive in the next round."""
-    row = Row.of(channel)
-    return row.worst() > 1 or row.stable_from() > 0 or not row.reliable() or has_own_code(channel)
 
 
 def can_send_lies(conducts: Iterable[Conduct]) -> bool:

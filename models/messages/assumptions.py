@@ -55,7 +55,7 @@ class MessageAssumptions(Assumptions[MessageScenario]):
 
 
 class GeneralsAssumptions(MessageAssumptions):
-    """Allows for the defaults of `f` and `initial` in `generals`, which depend on the protocol and the network."""
+    """The assumptions of `generals`, whose defaults of `f` and `initial` depend on the protocol and the network."""
 
     def correct_stand_in(
         self, scenario: MessageScenario, unknown: list[str], run: Mapping[str, Any]

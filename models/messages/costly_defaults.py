@@ -36,9 +36,8 @@ if TYPE_CHECKING:
 
 __all__ = ["check_cost_of_default_f"]
 
-_ROUNDS_PER_MEAN = (
-    3  # Ben-Or's number of rounds is geometric, so 95 % of the runs end within three times its mean
-)
+# Ben-Or's number of rounds is geometric, so 95 % of the runs end within three times its mean
+_ROUNDS_PER_MEAN = 3
 _DEEPEST_RELAY = 20  # oral messages of this depth are beyond every limit
 
 
@@ -51,7 +50,7 @@ def check_cost_of_default_f(scenario: MessageScenario, network: Network) -> None
     """Raise InputError if runs would pass a limit with the default of `f`, but not with a smaller `f`."""
     if type(scenario.protocol) not in _ESTIMATES:
         return
-    default = scenario.tolerated_on(network)
+    default = scenario.choose_f_for_network(network)
     limit = _name_passed_limit(scenario, network, default)
     if not limit:
         return
@@ -99,9 +98,8 @@ def _estimate_lockstep(scenario: MessageScenario, network: Network, f: int) -> _
     rounds = _build_machine(protocol, n, f).rounds
     rounds_of_kings = {PhaseKing: rounds // 2, BermanGarayPerry: rounds // 3}.get(type(protocol), 0)
     messages = (rounds - rounds_of_kings) * n * n + rounds_of_kings * n
-    return _Cost(
-        messages + _count_starts_and_timers(n, rounds), steps=0
-    )  # the step limit covers these rounds
+    # the step limit covers these rounds
+    return _Cost(messages + _count_starts_and_timers(n, rounds), steps=0)
 
 
 def _estimate_signed(scenario: MessageScenario, network: Network, f: int) -> _Cost:
@@ -137,7 +135,7 @@ def _estimate_ben_or(scenario: MessageScenario, network: Network, f: int) -> _Co
 def _estimate_rounds_of_coins(heard: int, needed: int) -> float:
     """Return the mean number of rounds until `needed` of the `heard` coins are equal.
 
-    Each party hears its own coin, which suits some of the parties. So only the other coins count.
+    A party always hears its own coin, and some party's coin has the needed value. So only the other coins count.
 
     >>> _estimate_rounds_of_coins(6, 6)
     16.0

@@ -85,11 +85,11 @@ def may_lie(scenario: MessageScenario) -> bool:
     return bool(scenario.protocol.relays_can_lie)
 
 
-def most_tolerated(scenario: MessageScenario, n: int) -> int:
+def most_tolerated(scenario: MessageScenario, n: int, traitors: int = 0) -> int:
     """Return the greatest number of faulty parties that a protocol tolerates among n parties.
 
     If the user weakened a threshold, the proof may cover only fewer faulty parties than `least` allows. The result is
-    then the greatest number that the proof covers. If this is less than the number of traitors, thresholds are ignored.
+    then the greatest number that the proof covers. If this is less than `traitors`, thresholds are ignored.
     """
     protocol = scenario.protocol
 
@@ -103,7 +103,7 @@ def most_tolerated(scenario: MessageScenario, n: int) -> int:
     possible = list(takewhile(fits, range(n)))
     proven = (f for f in reversed(possible) if not protocol.unproven(n, f))
     most = next(proven, -1)
-    return most if most >= effective_traitors(scenario) else max(possible, default=0)
+    return most if most >= traitors else max(possible, default=0)
 
 
 def count_routes_against(scenario: MessageScenario, traitors: int) -> int:
@@ -137,7 +137,7 @@ def _count_assumed_traitors(scenario: MessageScenario, network: Network) -> int:
 
     If the user did not choose `f`, the protocol must tolerate all traitors of the scenario.
     """
-    f = int(scenario.tolerated_on(network))
+    f = int(scenario.choose_f_for_network(network))
     return f if isinstance(scenario.f, int) else max(f, effective_traitors(scenario))
 
 
@@ -193,7 +193,7 @@ def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) 
             f"initial={scenario.initial}: {_name(scenario)}: {unsuited}; use bits, or given(values=[0, 1, ...])"
         )
     if protocol not in acting:  # this raises an error if the protocol needs too much memory
-        protocol.machine(Seat(0, parties, scenario.tolerated_on(network), inputs[0], servers=n))
+        protocol.machine(Seat(0, parties, scenario.choose_f_for_network(network), inputs[0], servers=n))
 
     # a quorum of more than all parties is a mistake, unless the user insists on it
     is_mistake = (protocol.needed(n, 0) or 0) > n
@@ -274,7 +274,7 @@ def describe_exceeded_bound(scenario: MessageScenario, network: Network) -> str:
 
 def _describe_excess(scenario: MessageScenario, network: Network, protocol: str) -> str:
     """Return a text if there are more traitors than `f`; otherwise an empty one."""
-    f, traitors = scenario.tolerated_on(network), effective_traitors(scenario)
+    f, traitors = scenario.choose_f_for_network(network), effective_traitors(scenario)
     if traitors <= f:
         return ""
     are = "is" if traitors == 1 else "are"
@@ -346,7 +346,7 @@ def unguaranteed(scenario: MessageScenario, network: Network, inputs: Sequence[V
         return f"{_name(scenario)} may block if a party fails"
 
     # allowed, because they do not all fail at the same time
-    if scenario.traitors > scenario.tolerated_on(network):
+    if scenario.traitors > scenario.choose_f_for_network(network):
         if not scenario.conduct.passes:
             return "more parties fail repeatedly than the protocol tolerates"
         if protocol.timing is Timing.ASYNCHRONOUS:

@@ -237,6 +237,6 @@ class MessageScenario(PartyScenario):
         """Return `f` for a network with `nodes` parties and the connectivity `routes`. None means a complete one."""
         return self.tolerated(nodes)
 
-    def tolerated_on(self, network: Network) -> int:
+    def choose_f_for_network(self, network: Network) -> int:
         """Return the number of traitors that the protocol is configured to tolerate on the network of a run."""
         return self.tolerated(network.n)

@@ -89,7 +89,7 @@ class MessageSetup:
     @cached_property
     def f(self) -> int:
         """Number of traitors that the protocol is configured to tolerate."""
-        return int(self.scenario.tolerated_on(self.network))
+        return int(self.scenario.choose_f_for_network(self.network))
 
     @property
     def parties(self) -> int:

@@ -37,7 +37,7 @@ from .equal_weights import EqualWeights
 from .judge import Account
 from .monitor import CONSERVED, Monitor
 from .setup import Setting
-from .step_limits import USUAL_LIMIT, goes_on_with_traitors, goes_on_without_traitors
+from .step_limits import USUAL_LIMIT, should_extend_run_with_traitors, should_extend_run_without_traitors
 from .stretch import Stretch
 
 __all__ = ["Batch"]
@@ -287,7 +287,7 @@ class Batch:
             return places
 
         moves = self.opinions.measure_moves(np.full_like(self._columns, last_step), self._columns)
-        return [place for place in places if not self._goes_on(place, moves[place])]
+        return [place for place in places if not self._should_extend_run(place, moves[place])]
 
     @property
     def _can_extend_runs(self) -> bool:
@@ -300,12 +300,12 @@ class Batch:
         is_linear = self._rule.is_linear and self._rule.contact is Contact.ALL
         return is_linear and not (self.opinions.is_changing or self.opinions.longest_delay)
 
-    def _goes_on(self, place: int, last_move: float) -> bool:
+    def _should_extend_run(self, place: int, last_move: float) -> bool:
         """Return whether a linear run goes on at a multiple of the usual limit."""
         run = self._unfinished[place]
         setting = self._settings[run]
         if not len(setting.traitors):
-            return goes_on_without_traitors(
+            return should_extend_run_without_traitors(
                 self.clock, setting.network.n, self.estimate_steps_to_agreement(run)
             )
 
@@ -315,7 +315,7 @@ class Batch:
         if new_lies is None or is_still:
             return False
         coordinates = len(self._settings) if self._joined else 1
-        return goes_on_with_traitors(
+        return should_extend_run_with_traitors(
             self.clock, coordinates * setting.network.n, new_lies[self._columns[place]]
         )
 

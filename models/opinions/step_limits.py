@@ -4,7 +4,7 @@ Linear averaging on fixed links comes to rest, however slowly. If such a run wer
 resilient, because the lies have not yet spread. Every 1,000 steps, the batch therefore asks which of these runs go on.
 """
 
-__all__ = ["USUAL_LIMIT", "goes_on_with_traitors", "goes_on_without_traitors"]
+__all__ = ["USUAL_LIMIT", "should_extend_run_with_traitors", "should_extend_run_without_traitors"]
 
 USUAL_LIMIT = 1_000
 
@@ -14,17 +14,17 @@ _MAX_TRAJECTORY_SIZE = 10_000_000  # number of opinions; more could take too muc
 _STEPS_OF_CONSTANT_LIE = 500  # a lie that has lasted so long counts as constant
 
 
-def goes_on_without_traitors(steps: int, opinions: int, expected_steps: float) -> bool:
+def should_extend_run_without_traitors(steps: int, opinions: int, expected_steps: float) -> bool:
     """Return whether a run of so many opinions goes on after `steps`, if theory expects it to take `expected_steps`."""
     if steps > USUAL_LIMIT:
         return steps < _MAX_STEPS_WITHOUT_TRAITORS
     return expected_steps <= min(_MAX_STEPS_WITHOUT_TRAITORS, _MAX_TRAJECTORY_SIZE // opinions)
 
 
-def goes_on_with_traitors(steps: int, opinions: int, last_step_with_new_lie: int) -> bool:
+def should_extend_run_with_traitors(steps: int, opinions: int, last_step_with_new_lie: int) -> bool:
     """Return whether the lies are constant, and a run of so many opinions can afford another 1,000 steps.
 
-    >>> [goes_on_with_traitors(steps, opinions=4_000, last_step_with_new_lie=1) for steps in (1_000, 2_000)]
+    >>> [should_extend_run_with_traitors(steps, opinions=4_000, last_step_with_new_lie=1) for steps in (1_000, 2_000)]
     [True, False]
     """
     are_lies_constant = steps - last_step_with_new_lie >= _STEPS_OF_CONSTANT_LIE

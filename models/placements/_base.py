@@ -63,11 +63,11 @@ class Placement(Parameters, ABC):
         return self
 
     def with_aim(self, aim: "Placement") -> "Placement":
-        """Return a placement that chooses like `aim`, but keeps the restrictions of this one."""
+        """Return a placement that chooses the same nodes as `aim`, but keeps the restrictions of this one."""
         return aim
 
     @property
-    def draws_freely(self) -> bool:
+    def is_unrestricted_draw(self) -> bool:
         """Whether the nodes are drawn at random, and `with_aim` can keep all restrictions."""
         return False
 

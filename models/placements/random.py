@@ -18,7 +18,7 @@ class Random(Placement):
     """Random nodes."""
 
     @property
-    def draws_freely(self) -> bool:
+    def is_unrestricted_draw(self) -> bool:
         return type(self) is Random  # a subclass may restrict the nodes
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:

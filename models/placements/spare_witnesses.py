@@ -53,8 +53,8 @@ class SpareWitnesses(Placement):
         return self.but(of=self.of.with_aim(aim))
 
     @property
-    def draws_freely(self) -> bool:
-        return self.of.draws_freely
+    def is_unrestricted_draw(self) -> bool:
+        return self.of.is_unrestricted_draw
 
     @property
     def tries_weak_spots(self) -> bool:

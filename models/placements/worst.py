@@ -66,12 +66,12 @@ class Worst(Placement):
         return self.of.with_aim(aim)
 
     @property
-    def draws_freely(self) -> bool:
-        return self.of.draws_freely
+    def is_unrestricted_draw(self) -> bool:
+        return self.of.is_unrestricted_draw
 
     @property
     def tries_weak_spots(self) -> bool:
-        return self.draws_freely
+        return self.is_unrestricted_draw
 
     @property
     def needs_roles(self) -> bool:

@@ -6,9 +6,10 @@ from ...agents.conducts.silent import Silent
 from ...agents.mechanisms.quorum import Quorum
 from ...agents.mechanisms.signed_median import SignedMedian
 from ...agents.mechanisms.trimmed_averaging import TrimmedAveraging
+from ...core.parameters import has_own_code
 from ..declarations import Assumptions
-from ..dissemination.cautions import can_delay_or_lose
 from ..dissemination.task import tells_lies
+from ..messages.channels import Channel, Row
 from .scenario import PriceLedgerScenario
 
 __all__ = ["PriceLedgerAssumptions"]
@@ -24,7 +25,7 @@ class PriceLedgerAssumptions(Assumptions[PriceLedgerScenario]):
         if name == "head_start":  # it also decides how much a server sends before it crashes
             return do_traitors_speak and conduct.lies
         if name == "lies_use_channel":
-            return do_traitors_speak and tells_lies(conduct) and can_delay_or_lose(scenario.channel)
+            return do_traitors_speak and tells_lies(conduct) and _can_delay_or_lose_messages(scenario.channel)
         return super().can_affect_runs(name, scenario, unknown)
 
     def read_threshold(self, scenario: PriceLedgerScenario) -> int | None:
@@ -57,3 +58,9 @@ class PriceLedgerAssumptions(Assumptions[PriceLedgerScenario]):
         if type(value) is SignedMedian and value.size is None:
             return f"{setting} with the votes of more than two thirds of the witnesses"
         return setting
+
+
+def _can_delay_or_lose_messages(channel: Channel) -> bool:
+    """Return whether a message can fail to arrive in the next round."""
+    row = Row.of(channel)
+    return row.worst() > 1 or row.stable_from() > 0 or not row.reliable() or has_own_code(channel)

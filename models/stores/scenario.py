@@ -181,7 +181,7 @@ class StoreScenario(MessageScenario):
         """Return the number of faulty servers that the protocol is configured to tolerate among `nodes` servers."""
         if self.does_f_follow_traitors:
             return effective_traitors(self)
-        return self.f if isinstance(self.f, int) else most_tolerated(self, nodes)
+        return self.f if isinstance(self.f, int) else most_tolerated(self, nodes, effective_traitors(self))
 
     @property
     def asked(self) -> int:

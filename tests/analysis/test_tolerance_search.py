@@ -1,6 +1,7 @@
 """`Result.tolerance` tries what the user has left open, and gives the table of the full sweep."""
 
 import pickle
+from dataclasses import replace
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -13,6 +14,8 @@ from accord.__main__ import main
 from accord.agents.conducts import conducts
 from accord.agents.language.scripted import scripted_server
 from accord.experiments import bundle, verify
+from accord.experiments.designs.plan_context import FolderHistory
+from accord.experiments.executors.running import run_plan
 from accord.models.catalogue import models
 from mesa import DataCollector
 
@@ -110,6 +113,37 @@ def test_no_run_of_the_sweep_is_computed_again():
     ].tolist() == ["bits(p=0.0)"]
 
 
+def test_a_table_of_violations_needs_no_caution_on_refusals():
+    result = sweep("generals", protocol="bracha", network="complete(n=7)", traitors=range(5), replicates=3)
+    table = result.tolerance()
+    assert table.loc[0, ["tolerated", "failure"]].tolist() == [2, "agreement"]
+    assert "Tried 0 to 3 traitors" in read_text(table)
+    assert "The search stopped where more traitors could not change a row." in read_text(table)
+    assert "lying sender" not in read_text(table) + table.latex()
+
+
+@pytest.mark.parametrize("protocol", ["flood-set(rounds=2)", "bracha(echo=4)"])
+def test_a_typed_threshold_does_not_let_f_follow_the_traitors(protocol):
+    settings = {"protocol": protocol, "network": "complete(n=5)", "traitors": range(4)}
+    short, full = (sweep("generals", settings | typed).tolerance() for typed in ({}, SHORTHANDS | INPUTS))
+    pd.testing.assert_frame_equal(read_findings(short), read_findings(full))
+    assert "f=1" in read_text(full)
+
+
+def test_a_retry_also_repeats_the_added_runs_that_failed():
+    class Reader(Sceptic):
+        def step(self):
+            Path("needed.txt").read_text()
+            super().step()
+
+    result = sweep_ledger(mechanism=Reader, network="complete(n=8)", traitors=[0, 1], out="runs")
+    assert result.tolerance()["failure"].tolist() == ["error"]
+    Path("needed.txt").write_text("")
+    plan = replace(result._plan, history=FolderHistory())
+    repeated = run_plan(plan, workers=1, out="runs", time_limit=None, progress=None, retry=["failed"])
+    assert repeated.tolerance()["tolerated"].tolist() == [1]
+
+
 def test_consensus_gets_mixed_and_unanimous_inputs():
     result = sweep("generals", protocol="phase-king", network="complete(n=5)", traitors=1, placement="last")
     result.tolerance()
@@ -181,6 +215,8 @@ def test_each_failure_can_be_replayed(capsys):
         assert (settings.traitors, str(settings.conduct)) == (row.fails_at, row.attack)
         assert str(settings.placement) == row.placement
         assert model.outcome()["true_share"] < 1
+    with pytest.raises(accord.InputError, match=r"numbered 0 to 19$"):
+        result.replay(10**6)
     with pytest.raises(SystemExit) as ending:
         main(["replay", "runs", str(row.run)])
     assert not ending.value.code
@@ -251,9 +287,9 @@ def test_a_local_class_is_attacked_and_replayed():
 def require_stored_runs_only(result, attack, reason):
     table = result.tolerance()
     assert not (result.folder / "added-runs").exists()
-    assert repr(table).startswith(f"Only against {attack}")
+    assert repr(table).startswith(f"Only attack tried: {attack}")
     assert reason in read_text(table)
-    assert f"Only against {attack}" in table._repr_html_()
+    assert f"Only attack tried: {attack}" in table._repr_html_()
     name = attack.partition("(")[0].replace("-", " ")
     assert name in accord.plot(table).figure.get_suptitle().lower()
     assert name in table.latex().partition(r"\caption")[2].partition(r"\label")[0].lower()
@@ -296,14 +332,14 @@ def test_an_older_revision_gets_no_runs():
     old = Result.open("grid")
     table = old.tolerance()
     assert not (old.folder / "added-runs").exists()
-    assert repr(table).startswith("Only against silent, extreme")
+    assert repr(table).startswith("Only attacks tried: silent, extreme")
     assert "another revision" in read_text(table)
 
 
 def test_reports_add_no_runs(capsys):
     with pytest.raises(SystemExit):
         main(["sweep", "price-ledger", "traitors=0..1", "conduct=byzantine", "--out", "runs"])
-    assert "Only against silent, forging, equivocating, at random nodes" in capsys.readouterr().out
+    assert "Only attacks tried: silent, forging, equivocating, at random nodes" in capsys.readouterr().out
     with pytest.raises(SystemExit):
         main(["plot", "runs"])
     assert not Path("runs/added-runs").exists()

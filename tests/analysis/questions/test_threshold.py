@@ -100,7 +100,7 @@ def test_a_constant_response_is_reported_and_its_runs_are_kept(tmp_path: Path) -
         ({"replicates": 1}, "a tenth of the 6 runs of the full grid is 0 runs"),
         ({"factor": "protocol"}, "protocol has one level"),
         ({"factor": "conduct", "factors": {"conduct": ["silent", "random"]}}, "not numbers, such as silent"),
-        ({"factor": "f"}, "'f' is not a factor of this study"),
+        ({"factor": "pace"}, "'pace' is not a factor of this study"),
         ({"response": "agreed"}, "the response 'agreed' cannot be evaluated"),
         ({"response": "steps"}, "'steps' is not true or false; write a comparison, such as 'steps > ...'"),
         ({"by": "conduct"}, "by='conduct' is not another factor with several numbers"),

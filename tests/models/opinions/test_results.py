@@ -66,7 +66,7 @@ def test_the_worst_stubborn_traitor_shifts_a_consensus_most(kind):
 def test_a_summary_says_that_tolerated_traitors_can_shift_the_consensus():
     factors = {"network": "petersen", "initial": "ramp", "traitors": [0, 1], "conduct": "stubborn(value=0.8)"}
     linear = accord.sweep("averaging", factors, **COMMON)
-    assert "shift the consensus, as they did in 2 such runs" in " ".join(str(linear.summary()).split())
+    assert "towards their own values, as they did in 2 runs" in " ".join(str(linear.summary()).split())
     assert "consensus" not in str(linear.summary("steps"))
     resilient = accord.sweep("averaging", factors | {"rule": "w-msr"}, **COMMON)
     assert "consensus" not in str(resilient.summary())

@@ -5,7 +5,7 @@ import pytest
 from accord.agents import Traitor
 from accord.agents.conducts import Conduct
 from accord.models import Averaging, Vectors
-from accord.models.opinions.step_limits import goes_on_with_traitors
+from accord.models.opinions.step_limits import should_extend_run_with_traitors
 from accord.models.seeds import Seed
 
 SLOW = {"network": "ring(n=18)", "traitors": 1, "rng": 1}
@@ -95,8 +95,8 @@ def test_agents_that_do_not_promise_to_settle_are_cut_once_they_rest():
 
 
 def test_the_limits_of_a_run_with_traitors():
-    assert [goes_on_with_traitors(steps, 10, 1) for steps in (99_000, 100_000)] == [True, False]
-    assert [goes_on_with_traitors(1000, 10, changed) for changed in (500, 501)] == [True, False]
+    assert [should_extend_run_with_traitors(steps, 10, 1) for steps in (99_000, 100_000)] == [True, False]
+    assert [should_extend_run_with_traitors(1000, 10, changed) for changed in (500, 501)] == [True, False]
 
 
 @pytest.mark.heavy
