@@ -45,8 +45,8 @@ def _describe_shifted_consensus(runs: pd.DataFrame) -> str:
     count = int(runs[list(verdicts)].eq(pd.Series(verdicts)).all(axis=1).sum())
     if not count:
         return ""
-    runs = plural(count, "run")
-    return f"A run is tolerated even if traitors pull the consensus towards their own values, as they did in {runs}."
+    number = plural(count, "run")
+    return f"A run is tolerated even if traitors pull the consensus towards their own values, as they did in {number}."
 
 
 def _describe_missing_change(runs: pd.DataFrame, name: str) -> str:

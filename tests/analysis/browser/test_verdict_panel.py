@@ -65,7 +65,13 @@ def test_all_tiles_are_folded_below_the_names_of_the_violations(rendered: Callab
 
 
 def test_the_verdict_names_the_server_that_has_kept_its_disk() -> None:
-    verdict = Playback(models["servers"], named("lost-disk").side.address.at(53)).model.verdict
+    settings = {
+        **named("lost-disk").side.address.parameters,
+        "protocol": "raft(heartbeat=9, initial_election=true)",
+        "conduct": "crash(at=30, recover=1, loses=disk)",
+        "channel": "partition(groups=[[2]], until=30) + partition(groups=[[1]], at=30, until=80)",
+    }
+    verdict = Playback(models["servers"], Address("servers", settings, seed=29, step=53)).model.verdict
     assert (
         "server 1 has a write of 1 to key 0 (command 0 from client 0) (see servers 2 and 1)" in verdict.text
     )

@@ -53,7 +53,7 @@ def products():
 @pytest.fixture(scope="module")
 def tolerance():
     factors = {"network": NETWORKS[:2], "traitors": [0, 1, 2], "conduct": "forging"}
-    return accord.sweep("price-ledger", factors, seed=1).tolerance()
+    return accord.sweep("price-ledger", factors, placement="random", seed=1).tolerance()
 
 
 def test_a_grid_has_a_column_for_each_level_and_a_panel_for_each_result(products):

@@ -337,7 +337,8 @@ def test_durations_that_hit_the_limit_decide_nothing():
 def test_a_conduct_that_cannot_act_is_no_alternative():
     order = {"protocol": "oral-messages", "initial": "bits(p=1)", "placement": "spare-witnesses"}
     result = accord.sweep("generals", order, traitors=1, seed=1)
-    assert list(result.robustness(replicates=3).alternative) == ['conduct="corrupting"']
+    alternatives = result.robustness(replicates=3).alternative
+    assert list(alternatives) == ['f="traitors"', 'conduct="corrupting"']
 
 
 def test_the_users_conduct_leaves_the_control_honest():
