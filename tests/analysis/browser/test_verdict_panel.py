@@ -66,7 +66,7 @@ def test_all_tiles_are_folded_below_the_names_of_the_violations(rendered: Callab
 
 def test_the_verdict_names_the_server_that_has_kept_its_disk() -> None:
     settings = {
-        **named("lost-disk").side.address.parameters,
+        **named("lost-disk").side.address.settings,
         "protocol": "raft(heartbeat=9, initial_election=true)",
         "conduct": "crash(at=30, recover=1, loses=disk)",
         "channel": "partition(groups=[[2]], until=30) + partition(groups=[[1]], at=30, until=80)",
