@@ -5,9 +5,9 @@ of these parties are traitors. Which vertex connectivity does a network need so 
 **Design.** There are two networks for each vertex connectivity from 1 to 6. Harary's network has the smallest possible
 number of links, and the other has a different structure. All have twelve parties. On a complete network, these are
 enough for each protocol, so only missing links can cause failures. The traitors have random positions. They are silent,
-change all messages that they forward, tell different things to different parties, or send random messages. The inputs
-are random. In additional runs of the consensus protocols, all inputs are 1. A party without connection to the others is
-then least likely to decide correctly by chance.
+change all messages that they forward, tell different things to different parties, or send random messages. All inputs
+are 1, so that a party without connection to the others is least likely to decide correctly by chance. The consensus
+protocols also run with random inputs.
 """
 
 from ..study import Answer, Small, Study, cell
@@ -44,7 +44,7 @@ sparse = Study(
         "relay": True,
         "allow_below_bound": True,
     },
-    where="initial == 'bits' or protocol in ['ben-or-byzantine', 'phase-king']",
+    where="initial != 'bits' or protocol in ['ben-or-byzantine', 'phase-king']",
     replicates=10,
     seed=1,
     record=(),
