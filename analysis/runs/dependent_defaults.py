@@ -40,6 +40,7 @@ class DependentDefault(NamedTuple):
     name: str
     factors: tuple[str, ...]  # empty if they are unknown, as they can be in a sample
     values: tuple[object, ...]  # empty if they are many or long, or if only the runs compute them
+    is_requested: bool = False  # as with f="traitors"
 
 
 class _Parameter(NamedTuple):
@@ -56,6 +57,7 @@ class _Default(NamedTuple):
     sources: tuple[str, ...]  # the quantities from which the run will compute it; empty if it has a value
     fingerprint: str  # a text that changes when the parameter's value does
     value: object
+    is_requested: bool = False
 
 
 def find_dependent_defaults(declared: Assumptions[Any], points: Points) -> list[DependentDefault]:
@@ -84,7 +86,10 @@ def find_dependent_defaults(declared: Assumptions[Any], points: Points) -> list[
     merged: dict[tuple[str, tuple[str, ...]], list[_Default]] = {}
     for parameter, factors in followers.items():
         merged.setdefault((parameter.name, tuple(factors)), []).extend(defaults[parameter].values())
-    return [DependentDefault(*key, _list_few_values(found)) for key, found in merged.items()]
+    return [
+        DependentDefault(*key, _list_few_values(found), all(default.is_requested for default in found))
+        for key, found in merged.items()
+    ]
 
 
 def _list_effective_defaults(
@@ -132,7 +137,9 @@ def _list_defaults(declared: Assumptions[Any], scenario: Scenario) -> Iterator[_
             is_unset = field not in part.model_fields_set or vars(part).get(field) is None
             if sources:  # the parameter has no value yet
                 values = [read_source(declared, scenario, source) for source in sources]
-                yield _Default(parameter, sources, fingerprint=str(values), value=None)
+                yield _Default(
+                    parameter, sources, fingerprint=str(values), value=None, is_requested=not is_unset
+                )
             elif is_unset:
                 value = getattr(part, field)
                 yield _Default(parameter, sources, fingerprint=str(value), value=value)

@@ -130,6 +130,12 @@ def test_a_typed_threshold_does_not_let_f_follow_the_traitors(protocol):
     assert "f=1" in read_text(full)
 
 
+def test_an_f_that_was_told_to_follow_the_traitors_is_called_no_default():
+    table = sweep("generals", f="traitors", traitors=[0, 1]).tolerance()
+    assert "As requested, f follows traitors." in read_text(table)
+    assert "Unless set" not in read_text(table)
+
+
 def test_a_retry_also_repeats_the_added_runs_that_failed():
     class Reader(Sceptic):
         def step(self):

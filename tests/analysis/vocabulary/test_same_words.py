@@ -45,7 +45,7 @@ def test_tables_for_papers_have_the_words(result: Result) -> None:
     assert rf"{{{FACTOR}}} \\" in grid
     assert rf"Number of traitors & Linear & {LEVEL} \\" in grid
 
-    tolerance = result.tolerance().latex()
+    tolerance = result.tolerance()[["rule", "tolerated"]].latex()
     assert f"{FACTOR} & Tolerated" in tolerance
     assert f"\n{LEVEL} & " in tolerance
 
