@@ -1,7 +1,6 @@
 """The results of the larger sweep, in which the runs of the original sweep stand for the unchanged variants."""
 
 from collections.abc import Collection
-from functools import cached_property
 
 import numpy as np
 import pandas as pd
@@ -13,7 +12,6 @@ from ...core.errors import InputError
 from ..executors.packet import is_hidden_column
 from ..folders.file_names import ADDED_RUNS
 from ..folders.manifest import read_manifest_and_layout
-from ..folders.stored_cautions import read_run_cautions
 from ..result import Result
 
 __all__ = ["JoinedResult", "open_joined_result"]
@@ -58,11 +56,8 @@ class JoinedResult(Result):
         settings = pa.table(self._layout.settings_of(own["run"].to_numpy(dtype=np.int64))).to_pandas()
         return own.assign(**settings.astype(added.dtypes[settings.columns].to_dict()))
 
-    @cached_property
-    def _run_cautions(self) -> dict[Caution, set[int]]:
-        if self._whole is not None:
-            return self._whole._run_cautions
-        cautions = read_run_cautions(self.folder, self._layout)
+    def _read_run_cautions(self) -> dict[Caution, set[int]]:
+        cautions = super()._read_run_cautions()
         for caution, runs in self._original._run_cautions.items():
             cautions.setdefault(caution, set()).update(self._numbers[self._numbers.index.isin(runs)])
         return cautions

@@ -275,6 +275,9 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
         """The cautions that arose during the runs of the whole folder, each with the numbers of its runs."""
         if self._whole is not None:
             return self._whole._run_cautions
+        return self._read_run_cautions()
+
+    def _read_run_cautions(self) -> dict[Caution, set[int]]:
         return read_run_cautions(self._require_folder(), self._layout)
 
     def _read_detail_frame(

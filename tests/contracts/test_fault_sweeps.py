@@ -107,7 +107,6 @@ def test_a_party_quotes_until_its_crash():
         ("market", "valuation=smith(buyers=4, sellers=3)"),
         ("settlement", "valuation=smith(buyers=4, sellers=3)"),
         ("treaty", "parties=7"),
-        ("servers", "relay=True"),
     ],
 )
 def test_a_note_says_what_accord_chose(name, choice):

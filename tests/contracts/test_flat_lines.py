@@ -199,7 +199,7 @@ def test_f_alone_adds_no_traitors():
 
 
 @pytest.mark.heavy
-@pytest.mark.parametrize("conduct", ["silent", "crash(at=40)"])
+@pytest.mark.parametrize("conduct", ["silent", "crash(at=20)"])
 def test_the_advised_response_finds_where_a_cluster_dies(conduct):
     factors = {"traitors": [2, 3], "conduct": conduct, "commands": 8, "max_steps": 200}
     options = {"factor": "traitors", "replicates": 12, "runs": 24, "seed": 1, "workers": 1}

@@ -92,7 +92,8 @@ def test_given_axes_show_the_first_mechanism_and_name_it(ring: Result) -> None:
     ],
 )
 def test_the_first_cell_below_100_is_where_the_table_fails(model: str, factors: dict[str, Any]) -> None:
-    result = run_sweep(model, traitors=[0, 1, 2], **factors)
+    inputs = {"initial": "bits"} if model == "generals" else {}
+    result = run_sweep(model, traitors=[0, 1, 2], placement="random", **inputs, **factors)
     (fails_at,) = result.tolerance()["fails_at"]
     cells = read_texts(tolerance_map.page(result).axes[0])
     assert cells[: fails_at + 1] == ["100"] * fails_at + ["0"]

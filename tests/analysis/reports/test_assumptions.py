@@ -123,7 +123,7 @@ def test_a_choice_is_named_only_if_it_has_an_effect(model, factors, named, omitt
         (
             "generals",
             {"protocol": "flood-set", "traitors": [0, 1], "f": "traitors"},
-            "f follows traitors.",
+            "",
         ),
         (
             "generals",

@@ -116,7 +116,7 @@ def test_overwrite_renames_even_a_complete_folder(old_files):
 
 
 def test_resume_returns_a_complete_folder_without_a_plan_and_without_writing(old_files, monkeypatch):
-    monkeypatch.delattr("accord.experiments.sweeps.Plan")
+    monkeypatch.delattr("accord.experiments.sweeps.restore_plan")
     assert len(resume(OUT, retry="failed").runs) == 4
     assert read_files() == old_files
     with pytest.raises(InputError, match="workers"):

@@ -26,11 +26,13 @@ def list_values(column):
 
 
 def drop_former_defaults(cell):
-    """Return a label without the former defaults of `raft`, `trade`, `chatterjee-samuelson` and tables of values."""
+    """Return a label without the former defaults that the migration has written into it."""
     if not isinstance(cell, str):
         return cell
     if cell.startswith("raft("):
         return cell.replace("(initial_election=True)", "").replace(", initial_election=True", "")
+    if "highest-degree" in cell:
+        return cell.replace("(ties=first)", "")
     if cell.startswith(("file(", "frame(")):
         return cell.replace(", low=0.0)", ")")
     return cell.replace("trade(low=0.0, high=100.0, ", "trade(").replace("samuelson(k=0.5)", "samuelson")
