@@ -17,7 +17,7 @@ def write_folders():
     )
     where = "conduct != 'misreport' or traitors == 3"
     accord.sweep("market", conduct=conducts, traitors=[2, 3], periods=1, where=where, out="typed", **COMMON)
-    write_run(accord.models.Generals(traitors=1, rng=3).run(), "run.json")
+    write_run(accord.models.Generals(initial="bits", traitors=1, rng=3).run(), "run.json")
 
 
 if __name__ == "__main__":

@@ -83,7 +83,6 @@ def test_own_constant_lies_last_as_long_as_the_built_in_one(conduct):
     ],
     ids=["typed", "drift", "late-change", "fixed-steps", "other-rule", "delays", "large"],
 )
-@pytest.mark.slow
 def test_other_runs_are_cut(settings, steps):
     model = Averaging(**SLOW | {"network": "ring(n=30)"} | settings, record=()).run()
     assert (model.clock, model.verdict.termination) == (steps, "inconclusive")
@@ -112,7 +111,6 @@ def test_batches_and_single_steps_agree(conduct):
     assert max(model.clock for model in models) > 1000
 
 
-@pytest.mark.slow
 def test_vectors_rest_too():
     model = Vectors(**SLOW, rule="linear", conduct="stubborn(value=0.9)").run()
     assert model.clock > 1000
