@@ -22,10 +22,10 @@ from ...models.placements.random import Random
 from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ..labels import plural
-from ..runs.dependent_defaults import find_dependent_defaults, fingerprint_fault_thresholds
+from ..runs.dependent_defaults import FAULT_THRESHOLDS, find_dependent_defaults, fingerprint_fault_thresholds
 from ..runs.object_texts import merge_object_texts
 from ..runs.points import Points, rebuild_points
-from ..runs.setting_columns import find_model_class
+from ..runs.setting_columns import find_model_class, get_field_name
 from ..runs.stored_fields import read_field_values
 from .dependent_defaults import describe_dependent_defaults
 from .escaping import format_code
@@ -63,6 +63,8 @@ def does_f_follow_traitors(model: type[AgreementModel], runs: pd.DataFrame) -> b
 
     If the setting cannot be rebuilt, every threshold that the user has not fixed counts as following the traitors.
     """
+    if not any(get_field_name(name) in model.Scenario.model_fields for name in FAULT_THRESHOLDS):
+        return False
     scenarios = list(rebuild_points(model, runs).scenarios.values())
     if not scenarios:
         return _has_unset_threshold(model, runs)

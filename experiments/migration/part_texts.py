@@ -59,7 +59,9 @@ class PartTexts:
 
     def update_varied_defaults(self, content: Any) -> None:
         """Replace the former defaults in a content that other factors override, because its text omits them."""
-        part_class = self._catalogue.get(content.get("name", "")) if isinstance(content, dict) else None
+        if not self._varied or not isinstance(content, dict):
+            return
+        part_class = self._catalogue.get(content.get("name", ""))
         if part_class is None:
             return
         for row in list_former_defaults(part_class, self._revision):
