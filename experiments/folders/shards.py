@@ -8,6 +8,7 @@ A shard has one file for each recorded frame.
 # must handle both. The `Layout` of a sweep has its design and the declared columns of each frame.
 
 import os
+import re
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from hashlib import sha256
@@ -391,11 +392,24 @@ def _have_same_settings(column: pa.ChunkedArray, expected: pa.Array) -> bool:
     texts = [array for array in (column, expected) if pa.types.is_string(array.type)]
     if any(pc.any(pc.match_substring_regex(array, r"[/\\]")).as_py() for array in texts):
         return True
+    if len(texts) == 2:
+        pairs = set(zip(column.to_pylist(), expected.to_pylist(), strict=True))
+        return all(_can_be_earlier_label(stored, label) for stored, label in pairs if stored is not None)
     try:
         equal = pc.equal(column, expected)  # other versions of accord can have other types of numbers
     except pa.ArrowNotImplementedError:  # pyarrow cannot compare these types, such as text and numbers
         return False
     return pc.all(equal).as_py() is not False  # None means that there were no values to compare
+
+
+def _can_be_earlier_label(stored: str, label: str) -> bool:
+    """Return whether a label equals a stored one, apart from parameters that the migration may have added.
+
+    >>> [_can_be_earlier_label(stored, "raft(initial_election=True)") for stored in ("raft", "raft(heartbeat=9)")]
+    [True, False]
+    """
+    words = iter(re.findall(r"[^\s(),]+", label))
+    return all(word in words for word in re.findall(r"[^\s(),]+", stored))  # in the same order
 
 
 def read_run_numbers_and_statuses(folder: Path, layout: Layout) -> tuple[NDArray[np.int64], list[str]]:

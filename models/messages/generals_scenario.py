@@ -106,7 +106,7 @@ class GeneralsScenario(MessageScenario):
         if self.does_f_follow_traitors:
             return effective_traitors(self)
 
-        most = most_tolerated(self, nodes)
+        most = most_tolerated(self, nodes, traitors=1)  # a weakened threshold must not switch off the others
         if routes is None or routes >= nodes - 1:
             return most
         return min(most, max(count_traitors_for_routes(self, routes), 1))

@@ -44,7 +44,7 @@ def describe_ties(places: int, draws: Sequence[NDArray[np.integer]]) -> list[str
     return [
         Finding(
             "placement: the numbering of the nodes decides most of the places, because ties=first takes the first "
-            "of the nodes with equal degrees; remove ties=first",
+            "of the nodes with equal degrees; use highest-degree(ties=random)",
             plain="many nodes have equal degrees, so their numbering decides most of the placement",
         )
     ]

@@ -77,3 +77,9 @@ def test_all_folders_open_with_their_stored_values_and_one_caution(archive):
             )
         assert repr(result.summary()).count("CHANGELOG.md") == 1, folder
         assert verify(folder) == []
+
+
+def test_a_folder_without_checksums_opens_although_its_labels_gain_former_defaults():
+    unpack_archive("050_mechanisms")
+    Path("small/checksums.txt").unlink(missing_ok=True)
+    assert any("ties=first" in level for level in Result.open("small").runs["placement"])
