@@ -46,8 +46,9 @@ class JoinedResult(Result):
         if frame == "runs":
             own = self._replace_settings(own.drop(columns="control", errors="ignore"), added)
 
-        parts = [part for part in (added, pd.concat([own, own_hidden], axis=1)) if len(part)] or [added]
-        joined = pd.concat(parts).sort_values("run", kind="stable", ignore_index=True)
+        own = pd.concat([own, own_hidden], axis=1)
+        parts = [part for part in (added, own) if len(part)]  # an empty frame could change the dtypes
+        joined = pd.concat(parts or [added]).sort_values("run", kind="stable", ignore_index=True)
         is_hidden = joined.columns.map(is_hidden_column).to_numpy(dtype=bool)
         return joined.loc[:, ~is_hidden].copy(), joined.loc[:, is_hidden]
 

@@ -1,6 +1,7 @@
 """Open factors: the choices of an adversary that the user has not made in a sweep."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
+from typing import Any
 
 from ...core.parameters import is_of_accord
 from ...models.agreement import AgreementModel
@@ -24,9 +25,8 @@ def list_open_factors(model: type[AgreementModel], manifest: Manifest) -> list[s
 
 def _has_default_of_accord(scenario_class: type[Scenario], manifest: Manifest, factor: str) -> bool:
     """Return whether a factor has a default that comes neither from the user's class nor from a table of parties."""
-    built_in = next(
-        base for base in scenario_class.__mro__ if is_of_accord(base) and _declares_factor(base, factor)
-    )
+    bases: Iterator[Any] = filter(is_of_accord, scenario_class.__mro__)
+    built_in = next(base for base in bases if _declares_factor(base, factor))
     default = _read_default(built_in, factor)
     if _read_default(scenario_class, factor) != default:
         return False

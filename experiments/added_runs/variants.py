@@ -39,7 +39,9 @@ def plan_variants(plan: Plan, manifest: Manifest, factors: Sequence[str]) -> Pla
         scenario = plan.points.scenarios.get(point) or plan.scenario(point)
         defaults = {factor: getattr(scenario, factor) for factor in factors}
         variants_of_point = _list_variants(scenario, factors, _is_attacked(levels))
-        valid = [variant for variant in variants_of_point if _is_valid(plan, levels | variant)] or [defaults]
+        valid = [variant for variant in variants_of_point if _is_valid(plan, levels | variant)]
+        if not valid:
+            valid = [defaults]
         placeholders.append(valid[0])
         if _is_attacked(levels) and str(defaults.get("conduct")) == "honest":  # a control
             continue

@@ -130,8 +130,9 @@ class GeneralsScenario(MessageScenario):
     def _list_levels_to_try(self, factor: str) -> tuple[str, ...]:
         """Leave out mixed inputs in a broadcast, in which only the sender has one."""
         levels = super()._list_levels_to_try(factor)
-        is_broadcast = self.protocol.problem is Problem.BROADCAST
-        return tuple(level for level in levels if not (is_broadcast and level == "bits"))
+        if self.protocol.problem is not Problem.BROADCAST:
+            return levels
+        return tuple(level for level in levels if level != "bits")
 
     def list_notes_on_inputs(self, others: Sequence[AnyScenario] = ()) -> list[str]:
         """Add a note for a protocol of agents that does not say whether it has a deadline."""
