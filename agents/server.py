@@ -8,6 +8,7 @@ of the `mechanisms/`. Elsewhere, the model acts for its servers, by a protocol i
 from collections.abc import Mapping
 from typing import Any, ClassVar
 
+from .messages.keys import Keys
 from .party.acting import Shown
 from .party.base import Host
 from .party.model_types import ServerModel, StoreClientModel
@@ -49,6 +50,9 @@ class Server(Host):
         In `PriceLedger`: whether the server knows the price at the start.
     witnesses : frozenset of int
         If the class is a mechanism: the nodes of all witnesses, some of which can be traitors.
+    keys : Keys
+        ``keys.sign(self.node, content)`` returns a signature, which can be the `data` of a message and names its
+        `signer`. ``keys.verify(signature, content)`` checks one. Traitors with the same conduct share their keys.
     root, proof
         In `PriceLedger`: the trusted Merkle root, and a witness's proof of the price; other servers have the proof
         None. ``Ledger.check(self.root, 0, price, proof)`` verifies a claim.
@@ -74,6 +78,7 @@ class Server(Host):
     model: ServerModel
     is_witness: bool
     witnesses: frozenset[int]
+    keys: Keys
     root: tuple[bytes, int]
     proof: tuple[bytes, ...] | None
 

@@ -21,7 +21,7 @@ from .code_owners import is_user_code
 from .lazy_globals import resolve_global
 from .signatures import read_members
 
-__all__ = ["list_reachable_objects", "named_in", "remembering", "search_with_cache"]
+__all__ = ["named_in", "remembering", "search_with_cache"]
 
 _ATOMS = {bool, int, float, complex, str, bytes, type(None), CodeType, FrameType, BuiltinFunctionType}
 _CONTAINERS = list, tuple, dict, set, frozenset, deque
@@ -40,11 +40,6 @@ def named_in(levels: Iterable[Any], model: type) -> dict[int, Any]:
         return {}
     reached = search_with_cache(_find_reachable_objects, [getattr(model, "mesa_class", model), *code])
     return {key: objects[key] for key in objects.keys() & reached.keys()}
-
-
-def list_reachable_objects(values: Iterable[Any], model: type) -> list[Any]:
-    """Return the objects in some values, and those that their code or that of a model can refer to."""
-    return [*_find_reachable_objects([model, *values]).values()]
 
 
 @contextmanager

@@ -6,11 +6,11 @@ from ...agents.conducts import Conduct
 from ...agents.conducts.silent import Silent
 from .task import tells_lies
 
-__all__ = ["DROPPED_LIES", "can_send_lies"]
+__all__ = ["FAILED_DOUBLE", "can_send_lies"]
 
-DROPPED_LIES = (
-    "no lie was sent, because {}.announce says the same for a traitor's false price as for the true one; build its "
-    "messages from the argument price"
+FAILED_DOUBLE = (
+    "the liars may be too weak, because mechanism={} failed when it ran on a traitor's node with a false price ({}); "
+    "let it run there, both as a witness and as another server"
 )
 
 

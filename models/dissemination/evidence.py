@@ -13,13 +13,14 @@ from ...agents.conducts.forging import Forging
 from ...agents.conducts.replaying import Replaying
 from ...agents.messages.keys import Keys
 from ...agents.messages.mail import Mail
-from ..seeds import GlobalNumbers
 from .task import Coalition, Task
 
-__all__ = ["EVIDENCE", "Evidence"]
+__all__ = ["EVIDENCE", "WRONG_SECRET", "Evidence"]
 
 EVIDENCE = (Forging, Replaying)
 """The conducts that choose the evidence for a price."""
+WRONG_SECRET = b"not the secret"
+"""The source of the signatures that `forging` imitates."""
 
 
 class Evidence:
@@ -55,22 +56,9 @@ class Evidence:
             return self._copy_other_deals_messages(node, deal, book[deal])
         messages = self._compose_price_announcement(node, deal, book[deal], self.keys, self._task.prices)
         if self.forges:
-            imitated = Keys(tuple(self._task.witnesses), b"not the secret")
+            imitated = Keys(tuple(self._task.witnesses), WRONG_SECRET)
             messages += self._compose_price_announcement(node, deal, book[deal], imitated, book)
         return messages
-
-    def does_announce_ignore_lie(self, node: int, deal: int, book: tuple[float, ...]) -> bool:
-        """Return whether the mechanism gives a traitor the same messages for its own prices as for the true ones."""
-        task = self._task
-        with GlobalNumbers(0):  # both calls get the same random numbers, and use up none of the run's
-            lying = self.compose_claims(node, deal, book)
-        with GlobalNumbers(0):
-            truthful = self.compose_claims(node, deal, task.prices)
-            if not truthful and node not in task.witnesses:  # the lack of a witness's key is a real defence
-                witness = task.create_entry(min(task.witnesses), deal)
-                task.mechanism.announce(witness, task.prices[deal])
-                truthful = witness.outbox
-        return repr(lying) == repr(truthful)  # the data can be arrays
 
     def _copy_other_deals_messages(self, node: int, deal: int, price: float) -> list[Mail]:
         """Return what the witnesses announce about another deal. Their evidence fits only its true price."""

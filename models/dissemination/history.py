@@ -37,8 +37,8 @@ class History:
         The number of messages that servers have sent by the mechanism, counted once for each link.
     is_tested
         Whether a learner has recorded a price, or has heard a false one.
-    are_lies_dropped
-        Whether the traitors have had false prices, all of which the mechanism's `announce` has ignored.
+    error_of_double
+        An error that the user's code has raised while it composed a lie; empty if there was none.
     ending
         None while the rounds go on.
     onsets
@@ -52,7 +52,7 @@ class History:
     tallies: list[Tally] = field(default_factory=list)
     messages: int = 0
     is_tested: bool = False
-    are_lies_dropped: bool = False
+    error_of_double: str = ""
     ending: Ending | None = None
     onsets: dict[int, Audit] = field(default_factory=dict, compare=False)
     recorded_at: NDArray[np.int64] | None = field(default=None, compare=False)

@@ -20,12 +20,11 @@ from ...agents.conducts import Claims, Conduct, Joined, View
 from ...agents.conducts.crash import Crash
 from ...agents.conducts.forging import Forging
 from ...agents.conducts.misreport import Misreport
-from ...agents.messages.machine import is_value
 from ...agents.messages.mail import Mail
 from ...agents.party.parts import Agents
 from ...core.array_types import Values
 from ...core.errors import InputError
-from ...core.parameters import get_public_name, has_own_code, is_of_accord, list_changed_parameters
+from ...core.parameters import get_public_name, has_own_code, list_changed_parameters
 from ..deals.interleaving import interleave_classes
 from .audit import Audit
 from .evidence import EVIDENCE, Evidence
@@ -86,7 +85,7 @@ class Insight:
 
     def __init__(self, task: Task, clock: int, audit: Audit) -> None:
         self.task = task
-        self._clock = clock
+        self.clock = clock
         self._audit = audit
 
     @cached_property
@@ -140,7 +139,7 @@ class Insight:
             "luck": task.conduct_rng.random(own.shape),
         }
         flat = {name: np.full(own.shape, array).ravel() for name, array in arrays.items()}
-        return View(step=self._clock, **flat)
+        return View(step=self.clock, **flat)
 
 
 def choose_prices_to_tell(
@@ -262,25 +261,16 @@ def _are_prices_equal(one: Values, other: Values) -> bool:
 
 
 class Lies(Quotes):
-    """The quotes of one traitor, with the messages that carry them.
-
-    Attributes
-    ----------
-    are_dropped : bool or None
-        Whether the user's `announce` has ignored all false prices so far; None until it has received one.
-    """
+    """The quotes of one traitor, with the messages that carry them under a built-in mechanism."""
 
     def __init__(self, task: Task, node: int, coalition: Coalition, ask_agent: AskAgent | None) -> None:
         super().__init__(task, [node], coalition, ask_agent)
         self._node = node
-        self.are_dropped: bool | None = None
-        self._prices = task.prices
-        self._may_drop = not (is_of_accord(task.mechanism.announce) or self.evidence.replays)
-        self._messages = self._compose_messages_for_listeners(self.told) if self._has_chosen else []
+        self._messages: list[tuple[int, int, list[Mail]]] | None = None
 
     def compose_messages(self, insight: Insight) -> list[tuple[int, int, list[Mail]]]:
         """Return the messages of this round, as triples of a listener, a deal and the messages about it."""
-        if self.revise_prices(insight):
+        if self.revise_prices(insight) or self._messages is None:
             self._messages = self._compose_messages_for_listeners(self.told)
         return self._messages
 
@@ -296,16 +286,4 @@ class Lies(Quotes):
     def _compose_claims_of_prices(self, book: tuple[float, ...]) -> dict[int, list[Mail]]:
         """Return the messages that claim these prices, by deal."""
         deals = [deal for deal, price in enumerate(book) if isfinite(price)]
-        claims = {deal: self.evidence.compose_claims(self._node, deal, book) for deal in deals}
-        if self._may_drop:
-            self._note_dropped_lies(book, claims)
-        return claims
-
-    def _note_dropped_lies(self, book: tuple[float, ...], claims: dict[int, list[Mail]]) -> None:
-        for deal, messages in claims.items():
-            if self.are_dropped is False or book[deal] == self._prices[deal]:
-                continue
-            is_stated = any(is_value(mail.value) and mail.value == book[deal] for mail in messages)
-            self.are_dropped = not is_stated and self.evidence.does_announce_ignore_lie(
-                self._node, deal, book
-            )
+        return {deal: self.evidence.compose_claims(self._node, deal, book) for deal in deals}

@@ -20,12 +20,20 @@ MOVED = {
     **{f"mesa_model.society_{name}": f"society.{name}" for name in ("channel", "run", "scenario", "state")},
     # up to 0.14.0
     "opinions.padding": "opinions.neighbour_table",
+    "dissemination.own_servers.forging": "dissemination.forgery.forger",
+    "price_ledger.trial": "price_ledger.engine",
 }
 """Today's module for each former one. Both paths omit the leading ``accord.models``."""
 
+_REMOVED = {
+    "opinions.padding": "Padding",
+    "dissemination.own_servers.forging": "Forger",
+    "price_ledger.trial": "try_plain_lies",
+}
+
 
 class Padding:
-    """Takes the state of the former class with this name, which nothing reads."""
+    """Takes the place of a removed class or function, whose state nothing reads."""
 
 
 class _MovedModule(ModuleType):
@@ -44,4 +52,5 @@ def add_moved_modules() -> None:
     for path in MOVED:
         name = f"accord.models.{path}"
         sys.modules[name] = _MovedModule(name)
-    vars(sys.modules["accord.models.opinions.padding"])["Padding"] = Padding
+    for path, name in _REMOVED.items():
+        vars(sys.modules[f"accord.models.{path}"])[name] = Padding

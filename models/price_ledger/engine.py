@@ -10,7 +10,7 @@ A run is played in one of four ways. The last two give the same numbers as the f
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from functools import cached_property, partial
+from functools import cached_property
 from logging import getLogger
 from math import nan
 
@@ -24,7 +24,7 @@ from ...core.parameters import is_of_accord
 from ..dissemination.arrays.choice import are_arrays_worthwhile
 from ..dissemination.arrays.playing import play_on_arrays
 from ..dissemination.arrays.rounds import ArrayRounds
-from ..dissemination.cautions import DROPPED_LIES
+from ..dissemination.cautions import FAILED_DOUBLE
 from ..dissemination.history import Ending, History
 from ..dissemination.own_servers.rounds import ServerRounds
 from ..dissemination.playing import can_use_array_rounds
@@ -43,7 +43,6 @@ from .negotiation import (
 from .run_notes import describe_noisy_ending
 from .setup import build_dissemination_task
 from .stage import LedgerStage
-from .trial import try_plain_lies
 
 __all__ = ["LedgerEngine"]
 
@@ -186,7 +185,7 @@ class LedgerEngine(LedgerModel):
             return
 
         if self.issues_warnings:
-            for sentence in self._describe_dropped_lies():
+            for sentence in self._describe_failed_double():
                 issue_caution(sentence)
         if self.stage is not None:
             self.stage.check_names()
@@ -202,13 +201,14 @@ class LedgerEngine(LedgerModel):
             return (Finding(NO_DEAL.format(self.scenario.tactic), plain=plain),)
         of_agents = () if self.stage is None else self.stage.cautions
         of_ending = describe_noisy_ending(self.scenario, self._history)
-        return (*of_agents, *self._describe_dropped_lies(), *of_ending)
+        return (*of_agents, *self._describe_failed_double(), *of_ending)
 
-    def _describe_dropped_lies(self) -> list[str]:
-        if not self._history.are_lies_dropped:
+    def _describe_failed_double(self) -> list[str]:
+        error = self._history.error_of_double
+        if not error:
             return []
-        plain = "the traitors' false prices were never sent, so the mechanism was not tested against lies"
-        return [Finding(DROPPED_LIES.format(type(self.scenario.mechanism).__name__), plain=plain)]
+        plain = "the mechanism's code failed while it composed the traitors' lies, so these may be too weak"
+        return [Finding(FAILED_DOUBLE.format(self.scenario.mechanism, error), plain=plain)]
 
     # The choice among the four ways -------------------------------------------------------------
 
@@ -230,8 +230,7 @@ class LedgerEngine(LedgerModel):
         if self.stage is None:
             return self._repeat_skipped_rounds(Rounds(task))
         if self.stage.followers:
-            trial = partial(try_plain_lies, self)
-            return ServerRounds(task, self.stage, self.scenario.max_steps, self.stage.ask_traitors, trial)
+            return ServerRounds(task, self.stage, self.scenario.max_steps, self.stage.ask_traitors)
         return Rounds(task, self.stage.ask_traitors)
 
     def _repeat_skipped_rounds(self, rounds: Rounds) -> Rounds:

@@ -1,7 +1,6 @@
 """The model of a user's servers during one call of `spread`. The society's own agents stay as they are."""
 
 from collections.abc import Iterable, Sequence
-from copy import deepcopy
 from dataclasses import replace
 from functools import cached_property
 from random import Random
@@ -17,7 +16,6 @@ from ..dissemination.lies import USUAL_LIE
 from ..dissemination.own_servers.interface import list_audiences
 from ..dissemination.own_servers.rounds import ServerRounds
 from ..dissemination.own_servers.stage import ServerStage
-from ..dissemination.own_servers.trial import run_guarded_trial
 from ..dissemination.task import Task
 from ..seeds import Purpose, Seed
 from .state import SocietyState
@@ -41,6 +39,8 @@ class ServerRoom:
 
     Attributes
     ----------
+    society : Society
+        The society that has called `spread`.
     steps, clock : int
         The present round of the call.
     """
@@ -49,12 +49,8 @@ class ServerRoom:
     issues_warnings = False  # the society warns once for all its calls
     _uncopied: frozenset[str] = frozenset()
 
-    def __init__(
-        self, society: SocietyState, task: Task, seed: Seed, max_rounds: int, *, is_trial: bool = False
-    ) -> None:
-        self._society = society
-        self._is_trial = is_trial
-        self._has_refused_society = False
+    def __init__(self, society: SocietyState, task: Task, seed: Seed, max_rounds: int) -> None:
+        self.society = society
         self.seed = seed
         self.network = replace(task.network, labels=[member.label for member in society.at])
         self.witness_nodes = task.witnesses
@@ -68,8 +64,8 @@ class ServerRoom:
         self.agents = list(self.stage.followers.values())
         for server, member in zip(self.agents, society.at, strict=True):
             if not server.defines("data"):
-                server.data = deepcopy(member.data) if is_trial else member.data
-        self.rounds = ServerRounds(task, self.stage, max_rounds, try_plain_lies=self._try_plain_lies)
+                server.data = member.data
+        self.rounds = ServerRounds(task, self.stage, max_rounds)
 
     def play_rounds(self) -> History:
         """Play all rounds, and return their history."""
@@ -92,29 +88,7 @@ class ServerRoom:
         goes_on = self.stage.has_fixed_steps or self.rounds.history.ending is None
         self.running = goes_on and self.clock < self._max_rounds
 
-    def _try_plain_lies(self) -> bool:
-        classes = {type(server) for server in self.agents}
-        return run_guarded_trial(self._play_trial, type(self), [self.rounds.task, *classes])
-
-    def _play_trial(self) -> bool:
-        """Return whether new servers that get plain lies from round 1 on need neither data nor the society."""
-        trial = ServerRoom(self._society, self.rounds.task, self.seed, self._max_rounds, is_trial=True)
-        forger = trial.rounds.forger
-        forger.may_speak_first = True
-
-        while trial.running and not forger.has_seen_data:
-            trial._play_round()
-        return not (forger.has_seen_data or trial._has_refused_society)
-
     # What servers ask ---------------------------------------------------------------------------
-
-    @property
-    def society(self) -> SocietyState:
-        """The society that has called `spread`. The servers of a trial run do not get it, as they could change it."""
-        if self._is_trial:
-            self._has_refused_society = True  # the user's code may catch the error
-            raise InputError("a trial run has no society")
-        return self._society
 
     @cached_property
     def rng(self) -> np.random.Generator:

@@ -17,7 +17,7 @@ from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
 from ...core.errors import InputError, quote_value
 from ...core.notebook_errors import shorten_tracebacks
-from ..dissemination.cautions import DROPPED_LIES
+from ..dissemination.cautions import FAILED_DOUBLE
 from ..dissemination.history import History
 from ..dissemination.lies import Question, check_lie_parameters, freeze_first_round_lies
 from ..dissemination.playing import simulate_dissemination
@@ -105,8 +105,8 @@ def spread_price(
     society._acts_of_accord.note_talk(society)
 
     history = _play_task(society, task)
-    if history.are_lies_dropped:
-        sentence = DROPPED_LIES.format(type(task.mechanism).__name__)
+    if history.error_of_double:
+        sentence = FAILED_DOUBLE.format(task.mechanism, history.error_of_double)
         get_caution_counts(society).tell(sentence, sentence)
     if history.ending is None:
         get_caution_counts(society).tell(

@@ -17,14 +17,6 @@ _SEVERAL_DECISIONS = (
     "{} decided different prices in one step, and only the last one is judged; call decide only while self.decision is "
     "None"
 )
-_LIARS_WAITED = (
-    "the liars waited until a server of mechanism={} had used a topic, because its messages may need data of an "
-    "unknown form; to lie from round 1, use a Traitor whose step sends the messages in price-ledger"
-)
-_TRIAL_STOPPED = (
-    "the liars waited until a server of mechanism={} had used a topic, because accord stopped its trial run when your "
-    "code was about to {}; this can change the results, so remove that operation, and debug with print or breakpoint()"
-)
 _FALSE_WITNESS = (
     "a witness of the class {} ended with a false price, but the results assume that honest witnesses keep the true "
     "one; let only servers without is_witness change their price"
@@ -46,16 +38,6 @@ class ServerWarnings:
         self._task = task
         self._names = stage.names
         self._honest = honest
-
-    def warn_of_waiting_liars(self, side_effect: str) -> None:
-        """Warn that liars were silent because they did not know the form of a message.
-
-        `side_effect` is the action that has stopped the trial run; empty if there was none.
-        """
-        if side_effect:
-            self._names.tell(_TRIAL_STOPPED.format(self._task.mechanism, side_effect))
-        else:
-            self._names.tell(_LIARS_WAITED.format(self._task.mechanism))
 
     def warn_of_several_decisions(self, agent: Party) -> None:
         """Warn that a server has decided repeatedly in one step, provided that its decision is judged."""

@@ -1,0 +1,124 @@
+"""Doubles: hidden copies of the user's code, which run on a traitor's node as if its false price were true.
+
+No double ever runs on an honest node, so it cannot sign for one, even if the user's code has its own signatures.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import NamedTuple, Protocol
+
+from ....agents.messages.keys import Keys
+from ....agents.messages.mail import Mail
+from ..task import Task
+
+__all__ = ["Cast", "Claim", "Double", "MechanismCast", "Role", "Sent"]
+
+Sent = tuple[Sequence[int], Mail]
+"""A message after its recipients."""
+
+
+class Claim(NamedTuple):
+    """What the liar on a node tells a listener about a deal. `book` has its prices for all deals."""
+
+    node: int
+    deal: int
+    book: tuple[float, ...]
+
+    @property
+    def price(self) -> float:
+        """The false price."""
+        return self.book[self.deal]
+
+
+@dataclass(frozen=True, kw_only=True)
+class Role:
+    """What a double believes at its start.
+
+    Attributes
+    ----------
+    claim : Claim
+    is_witness : bool
+        Whether it has observed the false price. Otherwise, it is about to hear it.
+    witnesses : frozenset of int
+    keys : Keys
+    book : tuple of float
+        The prices from which a witness takes its proofs.
+    is_sole_authority : bool
+        Whether it believes that the trusted root commits to its book, and that it is its own neighbour.
+    """
+
+    claim: Claim
+    is_witness: bool
+    witnesses: frozenset[int]
+    keys: Keys
+    book: tuple[float, ...]
+    is_sole_authority: bool = False
+
+
+class Double(Protocol):
+    """A hidden copy of the user's code."""
+
+    def take_turn(self, clock: int, price: float, inbox: Sequence[Mail]) -> Sequence[Sent]:
+        """Return the messages of a round in which the double holds a price."""
+
+
+class Cast(Protocol):
+    """The source of the doubles in one dissemination."""
+
+    @property
+    def topics(self) -> Sequence[str]:
+        """The topics of the user's code."""
+
+    @property
+    def overheard(self) -> Mapping[str, object]:
+        """The data of the latest honest message under each topic."""
+
+    def create_double(self, role: Role) -> Double:
+        """Return a double whose code has not run yet."""
+
+
+class MechanismCast:
+    """The doubles of a user's `Mechanism`, each of which is an entry. `listeners` has those of each node."""
+
+    topics = ("",)
+
+    def __init__(self, task: Task, listeners: Sequence[Sequence[int]]) -> None:
+        self._task = task
+        self._listeners = listeners
+        self.overheard: dict[str, object] = {}  # all messages have the same topic, so none is needed
+
+    def create_double(self, role: Role) -> Double:
+        return _EntryDouble(self._task, role, self._listeners[role.claim.node])
+
+
+class _EntryDouble:
+    def __init__(self, task: Task, role: Role, listeners: Sequence[int]) -> None:
+        claim = role.claim
+        self._mechanism = task.mechanism
+        self._listeners = listeners
+        self._is_witness = role.is_witness
+        self._has_announced = False
+        self._entry = replace(
+            task.create_entry(claim.node, claim.deal),
+            price=claim.price if role.is_witness else None,
+            guess=claim.price,
+            witnesses=role.witnesses,
+            keys=role.keys,
+            commitment=task.mechanism.commit(role.book) if role.is_sole_authority else task.commitment,
+            book=role.book if role.is_witness else (),
+        )
+
+    def take_turn(self, clock: int, price: float, inbox: Sequence[Mail]) -> Sequence[Sent]:
+        entry = self._entry
+        entry.outbox = []
+        if entry.price is not None:
+            entry.price = price
+
+        if not self._is_witness:
+            self._mechanism.learn(entry, inbox)
+        else:
+            if not self._has_announced:
+                self._has_announced = True
+                self._mechanism.announce(entry, price)
+            self._mechanism.relay(entry, inbox)
+        return [(self._listeners, mail) for mail in entry.outbox]

@@ -1,0 +1,170 @@
+"""The one rule for lies: a liar sends what the user's code would send from its node if the false price were true.
+
+Hidden doubles run this code, as a witness of the false price and as a server that has just heard it. They work in two
+ways:
+
+- For each price, they run ahead and write a script, which the liar repeats in every round. It therefore keeps its head
+  start, even under a topic that honest servers reach much later.
+- If messages have data, further doubles keep pace with the real rounds and hear the liar's real inbox. They supply
+  what changes over time, such as a round number or the answer to a challenge.
+
+If no double uses a topic, the liar sends its price under it with the data that it has overheard.
+"""
+
+from collections.abc import Sequence
+from math import isclose, isfinite
+
+from ....agents.messages.machine import is_value
+from ....agents.messages.mail import Mail
+from ..lies import Insight, Lies
+from ..rest import has_no_plan_for_later_rounds
+from ..task import Task
+from .doubles import Cast, Claim
+from .rehearsal import Rehearsal
+from .script import Script
+from .writer import ScriptWriter
+
+__all__ = ["Forger"]
+
+_Messages = list[tuple[int, int, list[Mail]]]
+
+
+class Forger:
+    """Turns the prices of the liar on a node into messages of the user's code.
+
+    Attributes
+    ----------
+    error : str
+        An error that has stopped a double in the real rounds; empty if there was none.
+    """
+
+    def __init__(self, task: Task, node: int, lies: Lies, cast: Cast) -> None:
+        self._task = task
+        self._node = node
+        self._lies = lies
+        self._cast = cast
+        settles = has_no_plan_for_later_rounds(task.mechanism)
+        self._writer = ScriptWriter(task, node, lies.evidence, cast, settles=settles)
+
+        self._claims: dict[Claim, list[int]] = {}  # with their listeners
+        self._scripts: dict[Claim, Script] = {}
+        self._plain_script: Script | None = None  # it serves for all prices
+        self._has_written_script = False
+        self._rehearsals: dict[tuple[int, int], Rehearsal] = {}  # by deal and first listener
+        self._messages: _Messages | None = None
+        self.error = ""
+
+    def compose_messages(self, insight: Insight, inboxes: Sequence[Sequence[Mail]]) -> _Messages:
+        """Return the messages of this round, as triples of a listener, a deal and the messages about it."""
+        if self._lies.revise_prices(insight) or self._messages is None:
+            self._collect_claims(insight.clock)
+        elif self._plain_script is not None:
+            return self._messages
+
+        messages = []
+        for claim, listeners in self._claims.items():
+            messages += self._compose_claim(claim, listeners, insight.clock, inboxes[claim.deal])
+        messages.sort(key=lambda triple: triple[:2])
+
+        self._lies.have_changed |= self._have_messages_changed(messages)
+        self._messages = messages
+        return messages
+
+    def _collect_claims(self, clock: int) -> None:
+        """Group the listeners by the prices that they are told, and forget the scripts of other prices."""
+        listeners = self._task.network.out_neighbours(self._node).tolist()
+        self._claims = {}
+        for listener, book in zip(listeners, map(tuple, self._lies.told.tolist()), strict=True):
+            for deal in (deal for deal, price in enumerate(book) if isfinite(price)):
+                self._claims.setdefault(Claim(self._node, deal, book), []).append(listener)
+        self._scripts = {claim: script for claim, script in self._scripts.items() if claim in self._claims}
+
+        if self._claims and not self._has_written_script and self._plain_script is None:
+            self._plain_script = self._writer.write_plain_script(next(iter(self._claims)), clock)
+
+    def _compose_claim(
+        self, claim: Claim, listeners: Sequence[int], clock: int, inbox: Sequence[Mail]
+    ) -> _Messages:
+        """Return the messages that claim one price."""
+        if self._plain_script is not None:
+            forms = self._plain_script.get_messages
+            return [
+                (
+                    listener,
+                    claim.deal,
+                    [Mail(self._node, claim.price, mail.topic) for mail in forms(listener)],
+                )
+                for listener in listeners
+            ]
+
+        current = self._keep_pace(claim, listeners[0], clock, inbox)
+        script = self._find_or_write_script(claim, clock, current)
+        guessed = self._guess_messages_of_unused_topics(script, claim.price)
+        triples = [
+            (listener, claim.deal, [*self._merge_messages(script, current, listener), *guessed])
+            for listener in listeners
+        ]
+        return [triple for triple in triples if triple[2]]
+
+    def _keep_pace(self, claim: Claim, listener: int, clock: int, inbox: Sequence[Mail]) -> Script:
+        """Return what doubles that began with the honest servers say about a price in this round."""
+        current = Script(self._node, forges=self._lies.evidence.forges)
+        if clock < self._task.first_honest_round:
+            return current
+
+        key = claim.deal, listener
+        if key not in self._rehearsals:
+            self._rehearsals[key] = self._writer.start_rehearsal_among_neighbours(claim)
+        rehearsal = self._rehearsals[key]
+        sent = rehearsal.play_round(clock, claim.price, inbox)
+        self.error = self.error or rehearsal.error
+
+        # a double may still speak of an earlier price
+        current.add_messages((nodes, mail) for nodes, mail in sent if _states_price(mail, claim.price))
+        return current
+
+    def _find_or_write_script(self, claim: Claim, clock: int, current: Script) -> Script:
+        """Return the script of a claim. Doubles that follow a changing price by themselves need none."""
+        if claim not in self._scripts:
+            if self._has_written_script and current.topics.issuperset(self._cast.topics):
+                return current
+            self._scripts[claim] = self._writer.write_script(claim, clock)
+            self._has_written_script = True
+        return self._scripts[claim]
+
+    def _merge_messages(self, script: Script, current: Script, listener: int) -> list[Mail]:
+        """Return the messages of a script, with those of this round. A current opinion replaces an earlier one."""
+        planned = script.get_messages(listener)
+        latest = current.get_messages(listener)
+        if self._task.mechanism.converges:
+            topics = {mail.topic for mail in latest}
+            if any(not script.has_message(listener, mail) for mail in latest):
+                return [*latest, *(mail for mail in planned if mail.topic not in topics)]
+        return [*planned, *(mail for mail in latest if not script.has_message(listener, mail))]
+
+    def _guess_messages_of_unused_topics(self, script: Script, price: float) -> list[Mail]:
+        """Return the price under each topic that a script lacks, if the form of its data is known."""
+        if not script.topics:  # the code has nothing to say without the key of a witness
+            return []
+        known = {} if script.has_data else dict.fromkeys(self._cast.topics)
+        known |= self._cast.overheard
+        return [
+            Mail(self._node, price, topic, data)
+            for topic, data in known.items()
+            if topic not in script.topics
+        ]
+
+    def _have_messages_changed(self, messages: _Messages) -> bool:
+        """Return whether there is news besides new prices. The round number of an opinion is none."""
+        earlier = self._messages or []
+        if self._task.mechanism.converges:
+            return _count_messages(messages) > _count_messages(earlier)
+        return repr(messages) != repr(earlier)  # data can be arrays
+
+
+def _states_price(mail: Mail, price: float) -> bool:
+    return is_value(mail.value) and isclose(mail.value, price)
+
+
+def _count_messages(messages: _Messages) -> int:
+    return sum(len(sent) for _, _, sent in messages)

@@ -1,0 +1,91 @@
+"""The doubles of a user's servers. They belong to no model, and see stand-ins of the real model and its agents."""
+
+from collections.abc import Iterable, Sequence
+from math import isnan
+from typing import Any
+
+from ....agents.merkle.ledger import Ledger
+from ....agents.messages.mail import Mail
+from ....agents.party.base import Party
+from ....agents.party.groups import PartyList
+from ..forgery.doubles import Double, Role, Sent
+from ..task import Task
+from .entries import read_ledger_price
+from .interface import give_common_knowledge, list_server_topics
+from .stage import ServerStage
+from .stand_ins import StandIns
+
+__all__ = ["ServerCast"]
+
+
+class ServerCast:
+    """The source of the doubles on a stage."""
+
+    def __init__(self, task: Task, stage: ServerStage) -> None:
+        self._stage = stage
+        self._root = Ledger(task.prices).root
+        self.topics = list_server_topics(task.mechanism)
+        self.overheard: dict[str, object] = {}
+
+    def create_double(self, role: Role) -> Double:
+        return _ServerDouble(self._stage, role, self._root)
+
+
+class _ServerDouble:
+    """A server that belongs to no model. Its ``__init__`` is called in its first turn."""
+
+    def __init__(self, stage: ServerStage, role: Role, root: tuple[bytes, int]) -> None:
+        node, real = role.claim.node, stage.followers[role.claim.node]
+        self._stage = stage
+        self._is_initialised = False
+        self._stand_ins = StandIns(stage.model)
+        self._model = self._stand_ins.find_stand_in(stage.model)
+        # copies of what these methods read would take time in proportion to the size of the network
+        vars(self._model).update(
+            audience=stage.model.audience,
+            neighbours=stage.model.neighbours,
+            parties_at=self._find_parties,
+            ledger=self._read_ledger,
+            seed=stage.model.seed,
+        )
+
+        book = Ledger(role.book)
+        self._server = server = stage._create_agent(real._part_of_accord, node)
+        give_common_knowledge(server, role.witnesses, role.keys)
+        vars(server).update(
+            model=self._model,
+            is_witness=role.is_witness,
+            root=book.root if role.is_sole_authority else root,
+            proof=book.proof(0) if role.is_witness else None,
+            inbox=(),
+            decision=None,
+        )
+        if "data" in vars(real):
+            vars(server)["data"] = self._stand_ins.copy_value(real.data)
+        if role.is_sole_authority and not server.defines("neighbours"):
+            vars(server)["neighbours"] = PartyList([server, *server.neighbours])
+
+    def take_turn(self, clock: int, price: float, inbox: Sequence[Mail]) -> Sequence[Sent]:
+        stage, server = self._stage, self._server
+        self._model.steps = self._model.clock = clock
+        server._opinion_of_accord = price
+        stage.effects = []
+        try:
+            if not self._is_initialised:
+                self._is_initialised = True
+                stage.initialise_agent(server)
+            vars(server)["inbox"] = tuple(inbox)
+            stage.call(server, type(server).step)
+        finally:
+            stage.effects = None
+            sent = stage.outboxes.pop(server.node, [])
+        return sent
+
+    def _find_parties(self, nodes: Iterable[int]) -> list[Party]:
+        return [self._stand_ins.find_stand_in(party) for party in self._stage.model.parties_at(nodes)]
+
+    def _read_ledger(self, node: int) -> tuple[Any, ...]:
+        if node != self._server.node:
+            self._stage.refuse_honest_read_of_true_state()
+        entry = read_ledger_price(self._server)
+        return (None if isnan(entry) else entry,)
