@@ -79,7 +79,7 @@ class _Random(Puppet):
         return recipients[0] != self.seat.node and recipients[0] in self.role.coalition
 
     def speak(self, memory: Any, effect: Send) -> Step:
-        alphabet = self.role.alphabet
+        alphabet = effect.message.list_substitutes(self.role.alphabet)
         return memory, tuple(Flip(self.own(to), alphabet) for to in effect.to if alphabet)
 
     def fell(self, memory: Any, key: int, value: Message) -> Step:

@@ -108,6 +108,20 @@ class Message:
             changes["message"] = carried.saying(value)
         return replace(self, **changes) if changes else self  # type: ignore[type-var]
 
+    def sign_again(self, keys: Keys) -> Self:
+        """Return the message with valid signatures of the owners of the keys, after its value has changed.
+
+        A message with signatures overrides this method. By default, only a message inside it is signed again.
+        """
+        carried = getattr(self, "message", None)
+        if not isinstance(carried, Message):
+            return self
+        return replace(self, message=carried.sign_again(keys))  # type: ignore[type-var]
+
+    def list_substitutes(self, alphabet: tuple["Message", ...]) -> tuple["Message", ...]:
+        """Return the messages of an alphabet as a traitor sends them in place of this one; by default, unchanged."""
+        return alphabet
+
     def addressee(self, to: int) -> int:
         """Return the final recipient of this message if it is sent to party `to`, which may have to pass it on."""
         return to

@@ -54,6 +54,15 @@ class Signed(Message):
         added = keys.sign(signer, (self.value, self.signatures))
         return Signed(self.value, (*self.signatures, added))
 
+    def sign_again(self, keys: Keys) -> "Signed":
+        chain = Signed(self.value)
+        for signature in self.signatures:
+            if signature.signer in keys.owners:
+                chain = chain.by(signature.signer, keys)
+            else:
+                chain = Signed(self.value, (*chain.signatures, signature))
+        return chain
+
     def is_genuine(self, keys: Keys, n: int) -> bool:
         """Return whether all signatures are valid and come from different parties 0..n-1, with party 0 first."""
         if not is_value(self.value) or not all(

@@ -15,6 +15,7 @@ import mesa
 import numpy as np
 
 from ...core.errors import InputError, quote_value
+from ..messages.keys import Joint, Signature
 from ..messages.machine import Decide, Message, Value, is_value
 from ..messages.mail import Mail
 from .model_types import PartyModel
@@ -34,11 +35,17 @@ _ADVICE_FOR_SOCIETIES = (
 
 @dataclass(frozen=True, slots=True)
 class Said(Message):
-    """A message of an agent on its way. Conducts lie about its value, and leave its data unchanged."""
+    """A message of an agent on its way. Conducts lie about its value, and the user's code provides the data."""
 
     value: Value
     topic: str = ""
     data: Any = None
+
+    def list_substitutes(self, alphabet: tuple[Message, ...]) -> tuple[Message, ...]:
+        """Return the messages of an alphabet with the data of this one."""
+        if self.data is None:
+            return alphabet
+        return tuple(Said(said.value, said.topic, self.data) for said in alphabet if isinstance(said, Said))
 
 
 class Shown(property, Generic[_T]):
@@ -204,7 +211,7 @@ class Acting(mesa.Agent):
         topic
             One of the class attribute `topics`.
         data
-            Numbers, texts, bytes, or lists of them. Recipients get tuples in place of lists.
+            Numbers, texts, bytes, signatures, or lists of them. Recipients get tuples in place of lists.
         """
         self._check_can_send("send")
 
@@ -271,7 +278,7 @@ def _freeze_data(data: Any) -> Any:
         data = data.tolist()
     if isinstance(data, list | tuple):
         return tuple(map(_freeze_data, data))
-    if not isinstance(data, int | float | str | bytes | None):
+    if not isinstance(data, int | float | str | bytes | Signature | Joint | None):
         raise InputError(
             f"a message cannot contain {quote_value(data)}; use numbers, strings, bytes, or lists of them"
         )

@@ -13,14 +13,17 @@ from typing import TYPE_CHECKING, Any
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ..messages.base import Protocol
 from ..messages.faulty_machine import Puppet
+from ..messages.keys import Keys
 from ..messages.machine import Decide, Effect, Machine, Message, Seat, Send, Step, Timer, Value, is_value
 from .acting import Mail, Said
+from .base import Party
 from .model_types import StageModel
+from .sent_messages import SentMessages
 
 if TYPE_CHECKING:
     from .stage import Stage
 
-__all__ = ["Lying", "Stepping", "build_messages"]
+__all__ = ["Lying", "Stepping", "build_messages", "give_keys"]
 
 _SPENT = "_error_of_accord"  # marks attributes that have made their step without a copy
 
@@ -30,17 +33,23 @@ class _State:
     inbox: tuple[Mail, ...]
     attributes: dict[str, Any] = field(compare=False, repr=False)
     has_lie: bool = field(default=False, compare=False, repr=False)
+    steps: int = field(default=0, compare=False, repr=False)
 
 
 class _InputModel(StageModel, typing.Protocol):
     inputs: tuple[Value, ...]
 
+    def create_keys(self, node: int) -> Keys: ...
+
 
 class Stepping(Machine):
-    """The machine of the agent at a seat."""
+    """The machine of the agent at a seat. It notes its messages in `sent`, if traitors may lie about them."""
 
-    def __init__(self, seat: Seat, stage: Any) -> None:
+    _sent: SentMessages | None = None
+
+    def __init__(self, seat: Seat, stage: Any, sent: SentMessages | None = None) -> None:
         self.seat = seat
+        self._sent = sent
         self._stage: Stage[_InputModel] = stage
         self._agent = self._stage.followers[seat.node]
 
@@ -49,7 +58,8 @@ class Stepping(Machine):
         agent = self._agent
         agent.__dict__ = self._stage.build_initial_attributes(agent._part_of_accord, self.seat.node)
         vars(agent).update(_opinion_of_accord=self.seat.value, decision=None, inbox=())
-        step = self._acted(self._stage.initialise_agent, agent)
+        give_keys(agent, self._stage.model.create_keys(self.seat.node))
+        step = self._acted(0, self._stage.initialise_agent, agent)
         self._stage.names.check(agent, inbox=())
         if agent._opinion_of_accord != self.seat.value and agent.decision is None:
             raise InputError(
@@ -64,7 +74,7 @@ class Stepping(Machine):
         model, lies, has_lie = self._stage.model, self._stage.lies, state.has_lie
         if lies.are_missing and not has_lie and self.seat.node not in model.traitors:
             has_lie = lies.is_lie(sender, model.inputs[sender], self.seat.node, message)
-        return _State((*state.inbox, mail), state.attributes, has_lie), ()
+        return _State((*state.inbox, mail), state.attributes, has_lie, state.steps), ()
 
     def timeout(self, state: _State, name: Any) -> Step:
         """Call the `step` of the agent."""
@@ -76,7 +86,7 @@ class Stepping(Machine):
         attributes["inbox"] = state.inbox
         if state.has_lie:
             self._stage.lies.watch(agent, "inbox")
-        step = self._acted(self._stage.call, agent, type(agent).step)
+        step = self._acted(state.steps + 1, self._stage.call, agent, type(agent).step)
         if not isinstance(attributes.get("inbox", ()), Iterable):  # the agent may filter it
             self._stage.names.clash(type(agent), "inbox")
         self._stage.lies.are_missing &= not self._stage.lies.were_read
@@ -97,7 +107,7 @@ class Stepping(Machine):
             attributes[_SPENT] = str(error)
             return same
 
-    def _acted(self, call: Any, *values: Any) -> Step:
+    def _acted(self, steps: int, call: Any, *values: Any) -> Step:
         stage, agent, decision = self._stage, self._agent, vars(self._agent)["decision"]
         effects: list[Effect] = []
         self._stage.effects = effects
@@ -111,14 +121,16 @@ class Stepping(Machine):
         stage.names.check(agent, decision=decision)
         if stage.lies.are_missing and agent is not stage.liars.get(self.seat.node):
             stage.lies.note(self.seat, effects)
-        return _State((), vars(self._agent)), (*effects, Timer("step", 1))
+        if self._sent is not None:
+            self._sent.note_effects(self.seat.node, steps, effects)
+        return _State((), vars(self._agent), steps=steps), (*effects, Timer("step", 1))
 
 
 class Lying(Puppet):
     """The machine of a `Traitor`. Its method `quote` chooses the value of each message for each recipient."""
 
     def speak(self, memory: Any, effect: Send) -> Step:
-        """Replace a message by the quotes of the traitor."""
+        """Replace a message by the quotes of the traitor, which it signs with the keys of all traitors."""
         message = effect.message
         if not is_value(message.about):
             return memory, (effect,)
@@ -130,7 +142,14 @@ class Lying(Puppet):
                     f"quote has returned {quote_value(quote)}; return a number, or None for silence"
                 )
         pairs = zip(effect.to, quotes, strict=True)
-        return memory, [Send((to,), message.saying(quote)) for to, quote in pairs if is_value(quote)]
+        lies = [(to, message.saying(quote)) for to, quote in pairs if is_value(quote)]
+        return memory, [Send((to,), lie.sign_again(self.seat.keys)) for to, lie in lies]
+
+
+def give_keys(agent: Party, keys: Keys) -> None:
+    """Set the attribute `keys` of an agent, unless its class uses this name for something else."""
+    if not agent.defines("keys"):
+        vars(agent)["keys"] = keys
 
 
 def build_messages(protocol: Protocol, seat: Seat, value: Value, topic: str, data: Any) -> Sequence[Message]:

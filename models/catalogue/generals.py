@@ -19,9 +19,10 @@ from typing import Any, ClassVar
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.messages.machine import Message, Value
+from ...agents.messages.keys import Keys
+from ...agents.messages.machine import Message, Seat, Value
 from ...agents.messages.protocols import Problem
-from ...agents.party.machine import build_messages
+from ...agents.party.machine import build_messages, give_keys
 from ...agents.party.parts import Agents
 from ...agents.party.reserved_names import ReservedNames
 from ...agents.party.stage import Stage, find_parts_with_agents
@@ -203,6 +204,7 @@ class Generals(MessageModel[GeneralsScenario]):
 
         for liar in stage.quoting:
             liar._opinion_of_accord = self.inputs[liar.node]
+            give_keys(liar, self.create_keys(liar.node))
             stage.initialise_agent(liar)
         if self.schedule is None:
             # the first events are the starts, which call `__init__` of the other agents
@@ -244,9 +246,16 @@ class Generals(MessageModel[GeneralsScenario]):
         return sorted([node, *self.network.out_neighbours(node).tolist()])
 
     def build_messages(self, node: int, value: Value, topic: str, data: Any) -> Sequence[Message]:
-        """Return the messages for what an acting agent says. Traitors have the keys of all traitors."""
-        seat = self.party_setup.seat(node, self._traitors if node in self._traitors else None)
-        return build_messages(self.scenario.protocol, seat, value, topic, data)
+        """Return the messages for what an acting agent says."""
+        return build_messages(self.scenario.protocol, self._create_seat(node), value, topic, data)
+
+    def create_keys(self, node: int) -> Keys:
+        """Return the keys of an acting agent."""
+        return self._create_seat(node).keys
+
+    def _create_seat(self, node: int) -> Seat:
+        """Return the seat of an acting agent. Traitors have the keys of all traitors."""
+        return self.party_setup.seat(node, self._traitors if node in self._traitors else None)
 
     def parties(self) -> None:
         if self.stage is None:

@@ -63,6 +63,9 @@ class _Vote(Message):
     value: Value
     signature: Signature
 
+    def sign_again(self, keys: Keys) -> "_Vote":
+        return _Vote(self.value, _renew_vote(self.signature, self.value, keys))
+
 
 @dataclass(frozen=True, slots=True)
 class _Certificate(Message):
@@ -72,6 +75,10 @@ class _Certificate(Message):
     @property
     def signers(self) -> tuple[int, ...]:
         return tuple([signature.signer for signature in self.signatures])
+
+    def sign_again(self, keys: Keys) -> "_Certificate":
+        votes = [_renew_vote(signature, self.value, keys) for signature in self.signatures]
+        return _Certificate(self.value, tuple(votes))
 
     def is_genuine(self, keys: Keys, n: int, quorum: int) -> bool:
         """Return whether a quorum of the parties 0..n-1 has signed the value."""
@@ -137,6 +144,11 @@ class Ratification(Protocol):
 
 def _sign_vote(signer: int, value: Value, keys: Keys) -> Signature:
     return keys.sign(signer, ("vote", value))
+
+
+def _renew_vote(signature: Signature, value: Value, keys: Keys) -> Signature:
+    """Return the same party's vote for a value if the keys can sign it, and otherwise the old signature."""
+    return _sign_vote(signature.signer, value, keys) if signature.signer in keys.owners else signature
 
 
 def _is_vote(signature: Any, value: Any, keys: Keys, n: int) -> bool:

@@ -1,0 +1,8 @@
+"""Rehearsals: how a traitor in `generals` learns what a user's code would send if a false value were true.
+
+Conducts choose only the value and the topic of a lie. Its data, such as a checksum, must come from the user's code. A
+party often repeats only what others have told it, so a copy of the traitor alone would never send the false value. A
+rehearsal therefore runs copies of all parties, with this value as their input (`rehearsal.py`). The real agents never
+notice them (`isolation.py`). `matching.py` finds the rehearsed message that corresponds to a real one, `signatures.py`
+spoils whatever only an honest party could have made, and `fitting.py` puts the result into the traitor's messages.
+"""

@@ -1,0 +1,67 @@
+"""Fitting: the outermost machine of a traitor among a user's agents, which gives each lie its data."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import groupby
+from typing import Any
+
+from ...messages.faulty_machine import FaultyState, Puppet, Role
+from ...messages.machine import Effect, Message, Send, Step
+from ..acting import Said
+from ..sent_messages import SentMessages
+from .matching import Occasion, Rehearsals
+
+__all__ = ["Fitting"]
+
+
+class Fitting(Puppet):
+    """Wraps the faulty machine of a conduct, and completes the messages that this has changed or invented."""
+
+    def __init__(self, role: Role, sent: SentMessages, rehearsals: Rehearsals) -> None:
+        super().__init__(role)
+        self._sent, self._rehearsals = sent, rehearsals
+
+    @property
+    def is_truthful(self) -> bool:
+        return self.honest.is_truthful
+
+    def is_stopped(self, state: FaultyState) -> bool:
+        return self.honest.is_stopped(state.inner)
+
+    def rewrite(self, memory: Any, effects: Sequence[Effect]) -> Step:
+        rewritten: list[Effect] = []
+        for effect in effects:
+            rewritten += self._fit_effect(effect) if isinstance(effect, Send) else [effect]
+        return memory, rewritten
+
+    def _fit_effect(self, effect: Send) -> list[Send]:
+        """Give each recipient the data that is meant for it."""
+        fitted = {to: self._fit_message(effect.message, effect.message, to) for to in effect.to}
+        return [Send(tuple(to), message) for message, to in groupby(effect.to, fitted.__getitem__)]
+
+    def _fit_message(self, message: Any, envelope: Message, hop: int) -> Any:
+        """Return a message, or a packet with a message, whose data fits its value."""
+        if hasattr(message, "message"):
+            return replace(message, message=self._fit_message(message.message, envelope, hop))
+        if not isinstance(message, Said):  # a user's conduct can send anything
+            return message
+
+        author, recipient = envelope.author(self.seat.node), envelope.addressee(hop)
+        occasion = self._find_occasion(message, author, recipient)
+        if occasion is None:
+            return message
+        return self._rehearsals.fit_data_to_lie(message, occasion, self.role.coalition)
+
+    def _find_occasion(self, message: Said, author: int, recipient: int) -> Occasion | None:
+        """Return the circumstances of a lie; None for a true message, or if a conduct has chosen the data."""
+        if self._sent.was_sent(message, author):
+            return None
+
+        earlier = self._sent.list_latest_first(author, recipient)
+        same_data = [(step, truth) for step, truth in earlier if truth.data == message.data]
+        same_topic = [(step, truth) for step, truth in same_data if truth.topic == message.topic]
+        if same_data:
+            return Occasion(author, recipient, *(same_topic or same_data)[0])
+        if message.data is not None:
+            return None
+        return Occasion(author, recipient, *earlier[0]) if earlier else Occasion(author, recipient, 0, None)

@@ -1,0 +1,147 @@
+"""A protocol that is written as agents meets the same traitors as the built-in one, and useless defences do not help."""
+
+from hashlib import sha256
+
+import accord
+import pytest
+from accord.models import Generals
+
+pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
+
+ATTACKS = (*Generals.Scenario.standard_attacks, "equivocating", "corrupting", "stubborn")
+SETTINGS = {
+    "complete": {"network": "complete(n=5)"},
+    "lossy": {"network": "complete(n=5)", "channel": "loss(p=0.2)"},
+    "sparse": {"network": "ring(n=5)", "relay": False},
+    "relayed": {"network": "ring(n=5)", "relay": True},
+}
+
+
+def digest(*parts):
+    return sha256(repr(parts).encode()).hexdigest()
+
+
+# each defence returns the data of a message from its sender, recipient, step and value
+DEFENCES = {
+    "none": lambda sender, to, step, value: None,
+    "round": lambda sender, to, step, value: step,
+    "address": lambda sender, to, step, value: to,
+    "checksum": lambda sender, to, step, value: digest(value),
+    "small checksum": lambda sender, to, step, value: (step + value) % 3,
+    "signature": lambda sender, to, step, value: digest(f"key of {sender}", value),
+    "all": lambda sender, to, step, value: (step, to, digest(f"key of {sender}", to, step, value)),
+}
+
+
+class Defended(accord.General):
+    """Drops each message whose data is not what the defence demands."""
+
+    fixed_steps = False
+
+    def __init__(self, model, defence="none"):
+        super().__init__(model)
+        self.defence, self.age = defence, 0
+        self.begin()
+
+    def begin(self):
+        pass
+
+    def tell(self, value, topic=""):
+        for to in self.model.audience(self.node):
+            self.send(to, value, topic, DEFENCES[self.defence](self.node, to, self.age, value))
+
+    def step(self):
+        defend = DEFENCES[self.defence]
+        inbox = [mail for mail in self.inbox if mail.data == defend(mail.sender, self.node, self.age, mail.value)]
+        self.age += 1
+        self.act(inbox)
+
+
+class PhaseKing(Defended):
+    """The built-in protocol phase-king."""
+
+    def begin(self):
+        self.value, self.votes = self.opinion, 0
+        self.tell(self.value)
+
+    def act(self, inbox):
+        if self.decision is not None:
+            return
+        n, king = self.model.network.n, (self.age - 1) // 2
+        heard = {mail.sender: mail.value for mail in reversed(inbox)}
+        if self.age % 2:
+            ones = sum(value == 1 for value in heard.values())
+            self.value, self.votes = int(2 * ones > n), max(ones, n - ones)
+        elif self.votes < n // 2 + self.f + 1:
+            self.value = int(heard.get(king) == 1)
+
+        if self.age == 2 * (self.f + 1):
+            self.decide(self.value)
+        elif self.age % 2 == 0 or self.node == king:
+            self.tell(self.value)
+
+
+class Echo(Defended):
+    """A broadcast with too low a threshold. Parties only repeat what they hear, and believe any first word."""
+
+    problem = "broadcast"
+    topics = ("initial", "echo")
+
+    def begin(self):
+        self.has_echoed, self.echoes = False, accord.Votes()
+        if self.node == 0:
+            self.tell(self.opinion, "initial")
+
+    def act(self, inbox):
+        self.echoes.count([mail for mail in inbox if mail.topic == "echo"])
+        if inbox and not self.has_echoed:
+            self.has_echoed = True
+            self.tell(inbox[0].value, "echo")
+        if self.decision is None and (value := self.echoes.quorum(2)) is not None:
+            self.decide(value)
+
+
+class EarlyStopping(Defended):
+    """Votes until all votes agree, so a run with conflicts has more rounds than one without."""
+
+    def begin(self):
+        self.tell(self.opinion)
+
+    def act(self, inbox):
+        if self.decision is not None or not inbox:
+            return
+        values = [mail.value for mail in inbox]
+        if len(set(values)) == 1 or self.age == 4:
+            self.decide(values[-1])
+        else:
+            self.tell(values[self.node % len(values)])
+
+
+def run(protocol, setting, conduct, seed, **parameters):
+    given = {"traitors": 2, "f": 1, "max_steps": 24, "allow_below_bound": True, **SETTINGS[setting], **parameters}
+    return Generals(protocol=protocol, conduct=conduct, rng=seed, **given).run()
+
+
+def list_decisions(model):
+    return [[(each.value, each.time) for each in model.simulation.decisions[node]] for node in model.honest]
+
+
+@pytest.mark.parametrize("setting", SETTINGS)
+@pytest.mark.parametrize("conduct", [each for each in ATTACKS if each not in ("forging", "random")])
+def test_agents_equal_the_built_in_protocol(setting, conduct):
+    for seed in range(3):
+        built_in = run("phase-king", setting, conduct, seed)
+        agents = run(PhaseKing, setting, conduct, seed, **{"protocol.defence": "all"})
+        assert list_decisions(agents) == list_decisions(built_in)
+        assert agents.outcome()["honest_messages"] == built_in.outcome()["honest_messages"]
+
+
+@pytest.mark.parametrize("setting", SETTINGS)
+@pytest.mark.parametrize("conduct", ATTACKS)
+@pytest.mark.parametrize("protocol", [PhaseKing, Echo, EarlyStopping])
+def test_useless_defences_change_no_run(protocol, conduct, setting):
+    for seed in range(3):
+        plain = list_decisions(run(protocol, setting, conduct, seed))
+        for defence in DEFENCES:
+            defended = run(protocol, setting, conduct, seed, **{"protocol.defence": defence})
+            assert list_decisions(defended) == plain, defence
