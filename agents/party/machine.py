@@ -18,7 +18,7 @@ from ..messages.machine import Decide, Effect, Machine, Message, Seat, Send, Ste
 from .acting import Mail, Said
 from .base import Party
 from .model_types import StageModel
-from .sent_messages import SentMessages
+from .transcript import Transcript
 
 if TYPE_CHECKING:
     from .stage import Stage
@@ -43,13 +43,13 @@ class _InputModel(StageModel, typing.Protocol):
 
 
 class Stepping(Machine):
-    """The machine of the agent at a seat. It notes its messages in `sent`, if traitors may lie about them."""
+    """The machine of the agent at a seat. It notes its steps in `transcript`, if traitors may lie."""
 
-    _sent: SentMessages | None = None
+    _transcript: Transcript | None = None
 
-    def __init__(self, seat: Seat, stage: Any, sent: SentMessages | None = None) -> None:
+    def __init__(self, seat: Seat, stage: Any, transcript: Transcript | None = None) -> None:
         self.seat = seat
-        self._sent = sent
+        self._transcript = transcript
         self._stage: Stage[_InputModel] = stage
         self._agent = self._stage.followers[seat.node]
 
@@ -59,7 +59,7 @@ class Stepping(Machine):
         agent.__dict__ = self._stage.build_initial_attributes(agent._part_of_accord, self.seat.node)
         vars(agent).update(_opinion_of_accord=self.seat.value, decision=None, inbox=())
         give_keys(agent, self._stage.model.create_keys(self.seat.node))
-        step = self._acted(0, self._stage.initialise_agent, agent)
+        step = self._acted(0, (), self._stage.initialise_agent, agent)
         self._stage.names.check(agent, inbox=())
         if agent._opinion_of_accord != self.seat.value and agent.decision is None:
             raise InputError(
@@ -86,7 +86,7 @@ class Stepping(Machine):
         attributes["inbox"] = state.inbox
         if state.has_lie:
             self._stage.lies.watch(agent, "inbox")
-        step = self._acted(state.steps + 1, self._stage.call, agent, type(agent).step)
+        step = self._acted(state.steps + 1, state.inbox, self._stage.call, agent, type(agent).step)
         if not isinstance(attributes.get("inbox", ()), Iterable):  # the agent may filter it
             self._stage.names.clash(type(agent), "inbox")
         self._stage.lies.are_missing &= not self._stage.lies.were_read
@@ -107,7 +107,7 @@ class Stepping(Machine):
             attributes[_SPENT] = str(error)
             return same
 
-    def _acted(self, steps: int, call: Any, *values: Any) -> Step:
+    def _acted(self, steps: int, inbox: tuple[Mail, ...], call: Any, *values: Any) -> Step:
         stage, agent, decision = self._stage, self._agent, vars(self._agent)["decision"]
         effects: list[Effect] = []
         self._stage.effects = effects
@@ -121,8 +121,8 @@ class Stepping(Machine):
         stage.names.check(agent, decision=decision)
         if stage.lies.are_missing and agent is not stage.liars.get(self.seat.node):
             stage.lies.note(self.seat, effects)
-        if self._sent is not None:
-            self._sent.note_effects(self.seat.node, steps, effects)
+        if self._transcript is not None:
+            self._transcript.note_step(self.seat.node, steps, self.seat.value, inbox, effects)
         return _State((), vars(self._agent), steps=steps), (*effects, Timer("step", 1))
 
 

@@ -19,9 +19,9 @@ from ...agents.messages.routing import Routing, defer_routing
 from ...agents.party.machine import Stepping
 from ...agents.party.parts import Agents
 from ...agents.party.rehearsals.fitting import Fitting
-from ...agents.party.rehearsals.matching import Rehearsals
-from ...agents.party.sent_messages import SentMessages
+from ...agents.party.rehearsals.search import Rehearsals
 from ...agents.party.stage import Stage
+from ...agents.party.transcript import Transcript
 from ...core.array_types import Indices
 from ..networks.built import build
 from ..networks.network import Network
@@ -147,7 +147,8 @@ class MessageSetup:
     def unrelayed(self, seat: Seat) -> Machine:
         """Return the machine of an honest party, which assumes that it can send to all others."""
         if self.stage is not None and seat.node in self.stage.followers:
-            return Stepping(seat, self.stage, self._sent_by_agents)
+            transcript = None if self._rehearsals is None else self._rehearsals.transcript
+            return Stepping(seat, self.stage, transcript)
         return self.scenario.protocol.machine(seat)
 
     def _build_relay(self, machine: Machine) -> Relay:
@@ -162,24 +163,22 @@ class MessageSetup:
         labels = self.network.labels
         conduct = self.scenario.conduct.of(node, None if labels is None else labels[node])
         role = self._role(node, coalition)
-        if self._sent_by_agents is None:
+        if self._rehearsals is None:
             return self._build_puppet(conduct, role)
-        return Fitting(role.inside(partial(self._build_puppet, conduct)), self._sent_by_agents, self._rehearsals)
+        return Fitting(role.inside(partial(self._build_puppet, conduct)), self._rehearsals)
 
     @cached_property
-    def _sent_by_agents(self) -> SentMessages | None:
-        """The true messages of the user's agents; None unless they are the protocol, and traitors can lie."""
+    def _rehearsals(self) -> Rehearsals | None:
+        """The source of the data in lies; None unless a user's agents are the protocol, and traitors can lie."""
         scenario = self.scenario
-        has_liars = scenario.traitors and scenario.conduct.faults is Faults.BYZANTINE
-        is_acted = self.stage is not None and isinstance(scenario.protocol, Agents)
-        return SentMessages() if has_liars and is_acted else None
+        if self.stage is None or not isinstance(scenario.protocol, Agents):
+            return None
+        if not scenario.traitors or scenario.conduct.faults is not Faults.BYZANTINE:
+            return None
 
-    @cached_property
-    def _rehearsals(self) -> Rehearsals:
-        assert self.stage is not None
-        pace = self.scenario.pace * (1 if self.routes is None else self.routes.longest)
-        reaches_all = self.scenario.relay or is_complete(self.network)
-        return Rehearsals(self.stage, pace, detour=0 if reaches_all else self.network.n)
+        pace = scenario.pace * (1 if self.routes is None else self.routes.longest)
+        reaches_all = scenario.relay or is_complete(self.network)
+        return Rehearsals(self.stage, Transcript(), pace, detour=0 if reaches_all else self.network.n)
 
     def _build_puppet(self, conduct: Conduct, role: Role) -> Puppet:
         """Return a faulty machine that tells each party the same, whether its messages are relayed or not."""

@@ -8,8 +8,8 @@ from typing import Any
 from ...messages.faulty_machine import FaultyState, Puppet, Role
 from ...messages.machine import Effect, Message, Send, Step
 from ..acting import Said
-from ..sent_messages import SentMessages
-from .matching import Occasion, Rehearsals
+from .matching import fit_data_to_lie
+from .search import Occasion, Rehearsals
 
 __all__ = ["Fitting"]
 
@@ -17,9 +17,9 @@ __all__ = ["Fitting"]
 class Fitting(Puppet):
     """Wraps the faulty machine of a conduct, and completes the messages that this has changed or invented."""
 
-    def __init__(self, role: Role, sent: SentMessages, rehearsals: Rehearsals) -> None:
+    def __init__(self, role: Role, rehearsals: Rehearsals) -> None:
         super().__init__(role)
-        self._sent, self._rehearsals = sent, rehearsals
+        self._rehearsals = rehearsals
 
     @property
     def is_truthful(self) -> bool:
@@ -50,18 +50,25 @@ class Fitting(Puppet):
         occasion = self._find_occasion(message, author, recipient)
         if occasion is None:
             return message
-        return self._rehearsals.fit_data_to_lie(message, occasion, self.role.coalition)
+
+        lie = fit_data_to_lie(self._rehearsals, message, occasion, self.role.coalition)
+        if occasion.truth is not None and lie.data != occasion.truth.data:
+            self._rehearsals.transcript.lies[author, recipient, lie.data] = occasion.step, occasion.truth
+        return lie
 
     def _find_occasion(self, message: Said, author: int, recipient: int) -> Occasion | None:
         """Return the circumstances of a lie; None for a true message, or if a conduct has chosen the data."""
-        if self._sent.was_sent(message, author):
-            return None
+        transcript = self._rehearsals.transcript
+        for step, messages in transcript.list_steps_backwards(author, recipient):
+            if message in messages:
+                return None
+            # a changed message still has the true data, and one from the alphabet has none
+            replaced = [truth for truth in messages if message.data in (truth.data, None)]
+            if replaced:
+                same_topic = [truth for truth in replaced if truth.topic == message.topic]
+                return Occasion(author, recipient, step, (same_topic or replaced)[0])
 
-        earlier = self._sent.list_latest_first(author, recipient)
-        same_data = [(step, truth) for step, truth in earlier if truth.data == message.data]
-        same_topic = [(step, truth) for step, truth in same_data if truth.topic == message.topic]
-        if same_data:
-            return Occasion(author, recipient, *(same_topic or same_data)[0])
-        if message.data is not None:
-            return None
-        return Occasion(author, recipient, *earlier[0]) if earlier else Occasion(author, recipient, 0, None)
+        if message.data is None:
+            return Occasion(author, recipient, 0, None)
+        earlier_lie = transcript.lies.get((author, recipient, message.data))  # of another traitor on the route
+        return None if earlier_lie is None else Occasion(author, recipient, *earlier_lie)

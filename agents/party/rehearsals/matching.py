@@ -1,191 +1,175 @@
-"""Find the rehearsed message that a party would send in place of a real one, if a false value were true."""
+"""Find the rehearsed message that a party would send in place of a real one, if a false value were true.
 
-from collections import Counter
-from collections.abc import Iterator, Sequence
+A real run and a rehearsal need not send a message in the same step. The true message is therefore first found in a
+rehearsal of the true value, where its data identifies it. The lie is the message at this place in a rehearsal of the
+false value. If the true message depends on a conflict or a delay, the lie comes from the mirror image of the real run.
+"""
+
+from collections.abc import Sequence
 from dataclasses import replace
-from math import isclose
 from typing import Any, NamedTuple
 
-from ...messages.machine import Value
 from ..acting import Said
-from ..stage import Stage
-from .rehearsal import Line, Rehearsal, Variant
-from .signatures import list_pieces, spoil_signatures
+from .rehearsal import Variant
+from .search import Match, Occasion, Rehearsals
+from .signatures import list_pieces
 
-__all__ = ["Occasion", "Rehearsals"]
+__all__ = ["fit_data_to_lie"]
 
-_STEPS_AHEAD = 8  # a rehearsed message can come this much later than the real one, if all parties are linked
-
-
-class Occasion(NamedTuple):
-    """The circumstances of a lie: its supposed author, its recipient, its step, and the true message, if any."""
-
-    author: int
-    recipient: int
-    step: int
-    truth: Said | None
+_LONGEST_LAG = 30  # steps; each lag needs a rehearsal of its own
 
 
-class _Match(NamedTuple):
-    """A rehearsed message. `turn` counts the earlier messages of its step with the same topic and recipient."""
+class _Place(NamedTuple):
+    """Where in the rehearsals to look for a lie."""
 
     variant: Variant
     step: int
-    turn: int
-    message: Said | None
+    turn: int = 0
 
 
-class Rehearsals:
-    """The rehearsals of a run. Each takes place when a lie first needs it.
+def fit_data_to_lie(rehearsals: Rehearsals, lie: Said, occasion: Occasion, coalition: tuple[int, ...]) -> Said:
+    """Return a lie with the data that the author's code would add, but without the signatures of honest parties.
 
-    Parameters
-    ----------
-    stage
-        The real agents.
-    pace
-        The length of an agent's step, in rounds of the network.
-    detour
-        The number of further steps that a value may need to cross the network.
+    If the code never sends such a message, the lie keeps the data of the true one.
     """
+    truth = occasion.truth
+    if truth is not None:
+        lie = replace(lie, data=truth.data)
+    keeps_topic = truth is not None and truth.topic == lie.topic
+    if lie == truth or (keeps_topic and _is_data_independent_of_value(rehearsals, lie, occasion)):
+        return lie
 
-    def __init__(self, stage: Stage[Any], pace: float, detour: int) -> None:
-        self._stage, self._pace = stage, pace
-        self._steps_ahead = _STEPS_AHEAD + detour
-        self._rehearsals: dict[tuple[Value, Variant], Rehearsal] = {}
+    reference = _match_true_message(rehearsals, occasion)
+    if keeps_topic and not _is_exact(reference, occasion):
+        mirrored = _match_mirror_image(rehearsals, lie, occasion)
+        if mirrored is not None:
+            return _forge_message(mirrored, lie.topic, mirrored.message.data, coalition)
 
-    def fit_data_to_lie(self, lie: Said, occasion: Occasion, coalition: tuple[int, ...]) -> Said:
-        """Return a lie with the data that the author's code would add, but without the signatures of honest parties.
+    place = _locate_lie(reference, occasion)
+    match = _match_message(rehearsals, lie, place, occasion)
+    if match is None:
+        match = _match_under_other_topic(rehearsals, lie, occasion)
+    elif not keeps_topic and match.step != place.step:
+        match = _move_match_to_step(rehearsals, match, place, occasion)
+    if match is None:
+        return lie
 
-        If the code never sends such a message, the lie keeps the data of the true one.
-        """
-        truth = occasion.truth
-        if truth is not None:
-            lie = replace(lie, data=truth.data)
-        if not self._may_need_other_data(lie, occasion):
+    data = match.message.data
+    if reference is not None:
+        if data == reference.message.data:
             return lie
+        data = _keep_unrelated_parts(lie.data, reference.message.data, data)
+    return _forge_message(match, lie.topic, data, coalition) if data is not None else replace(lie, data=None)
 
-        reference = self._match_true_message(occasion)
-        found = self._match_lie(lie, occasion, reference)
-        if found is None:
-            return lie
 
-        rehearsal, rehearsed = found
-        data = rehearsed.data
-        if truth is not None and reference.message is not None:
-            if data == reference.message.data:
-                return lie
-            data = _keep_unrelated_parts(truth.data, reference.message.data, data)
-        if data is None:
-            return replace(lie, data=None)
-        return replace(rehearsed, data=spoil_signatures(data, coalition, rehearsal.find_secrets(coalition)))
+def _forge_message(match: Match, topic: str, data: Any, coalition: tuple[int, ...]) -> Said:
+    """Return a lie with the rehearsed value, because 1 and 1.0 can have different checksums."""
+    return Said(match.message.value, topic, match.rehearsal.spoil_signatures(data, coalition))
 
-    def _may_need_other_data(self, lie: Said, occasion: Occasion) -> bool:
-        """Return False if a quick test shows that the data does not depend on the value, as with a round number."""
-        truth = occasion.truth
-        if truth is None or truth.topic != lie.topic:
-            return True
-        if truth.data is None:
-            return False
 
-        low, high = (self._list_matches(value, Variant(), lie.topic, occasion) for value in (0, 1))
-        return not low or _list_data(low) != _list_data(high)
+def _is_data_independent_of_value(rehearsals: Rehearsals, lie: Said, occasion: Occasion) -> bool:
+    """Return True if a quick test shows that the value does not change the data, as with a round number."""
+    if lie.data is None:
+        return True
+    low, high = (rehearsals.list_own_matches(lie.saying(value), Variant(), occasion) for value in (0, 1))
+    return bool(low) and _list_data(low) == _list_data(high)
 
-    def _match_true_message(self, occasion: Occasion) -> _Match:
-        """Return the place of the true message in a rehearsal of its value. Without a match, only the step is known."""
-        truth = occasion.truth
-        unknown = _Match(Variant(), occasion.step, 0, None)
-        if truth is None:
-            return unknown
-        pieces = [*list_pieces(truth.data)]
 
-        def rate_match(match: _Match) -> tuple[int, int]:
-            assert match.message is not None
-            pairs = zip(pieces, list_pieces(match.message.data), strict=False)
-            return sum(real == rehearsed for real, rehearsed in pairs), -abs(match.step - occasion.step)
+def _list_data(matches: Sequence[Match]) -> list[Any]:
+    return [match.message.data for match in matches]
 
-        def list_matches(variant: Variant) -> list[_Match]:
-            matches = self._list_matches(truth.value, variant, truth.topic, occasion)
-            return _select_value(matches, truth.value)
 
-        def has_true_data(matches: Sequence[_Match]) -> bool:
-            return truth.data in _list_data(matches)
-
-        matches = list_matches(Variant())
-        if matches and not has_true_data(matches) and matches[0].step < occasion.step:
-            matches += list_matches(Variant(lag=occasion.step - matches[0].step))
-        if not has_true_data(matches):
-            matches += list_matches(Variant(forgets=True))
-        return max(matches, key=rate_match, default=unknown)
-
-    def _match_lie(self, lie: Said, occasion: Occasion, reference: _Match) -> tuple[Rehearsal, Said] | None:
-        """Return the rehearsed message with the value and topic of a lie that is nearest to the reference."""
-
-        def measure_distance(match: _Match) -> tuple[int, int]:
-            return abs(match.step - reference.step), abs(match.turn - reference.turn)
-
-        for rehearsal, matches in self._list_sources(lie, occasion, reference):
-            if matches := _select_value(matches, lie.value):
-                message = min(matches, key=measure_distance).message
-                assert message is not None
-                return rehearsal, message
+def _match_true_message(rehearsals: Rehearsals, occasion: Occasion) -> Match | None:
+    """Return the message that is most like the true one, in the rehearsals of the true value."""
+    truth = occasion.truth
+    if truth is None:
         return None
 
-    def _list_sources(
-        self, lie: Said, occasion: Occasion, reference: _Match
-    ) -> Iterator[tuple[Rehearsal, list[_Match]]]:
-        """Yield the author's messages under the topic of a lie, from the most suitable rehearsal to the least."""
-        variant = reference.variant
-        if reference.message is None and occasion.truth is not None:  # such as a value for "undecided"
-            variant = Variant(forgets=True)
+    def rate_match(match: Match) -> tuple[int, int]:
+        return _count_equal_pieces(truth, match.message), -abs(match.step - occasion.step)
 
-        for value in dict.fromkeys((lie.value, 0, 1)):
-            for each in dict.fromkeys((variant, Variant())):
-                matches = self._list_matches(value, each, lie.topic, occasion)
-                yield self._get_rehearsal(value, each, occasion), matches
-
-        # the topic belongs to another party, such as the sender of a broadcast
-        rehearsal = self._get_rehearsal(lie.value, Variant(), occasion)
-        for place, lines in enumerate(rehearsal.lines):
-            if place != occasion.author and self._select_lines(lines, Variant(), lie.topic, occasion):
-                played = rehearsal.impersonate_party(place, occasion.author)
-                yield rehearsal, self._select_lines(played, Variant(), lie.topic, occasion)
-
-    def _list_matches(self, value: Value, variant: Variant, topic: str, occasion: Occasion) -> list[_Match]:
-        lines = self._get_rehearsal(value, variant, occasion).lines[occasion.author]
-        return self._select_lines(lines, variant, topic, occasion)
-
-    def _select_lines(
-        self, lines: Sequence[Line], variant: Variant, topic: str, occasion: Occasion
-    ) -> list[_Match]:
-        """Return the lines under a topic that go to the recipient, or else all lines under this topic."""
-        last_step = occasion.step + self._steps_ahead
-        lines = [line for line in lines if line.message.topic == topic and line.step <= last_step]
-        addressed = [line for line in lines if occasion.recipient in line.to]
-
-        turns: Counter[int] = Counter()
-        matches = []
-        for step, _, message in addressed or lines:
-            matches.append(_Match(variant, step, turns[step], message))
-            turns[step] += 1
-        return matches
-
-    def _get_rehearsal(self, value: Value, variant: Variant, occasion: Occasion) -> Rehearsal:
-        """Return a rehearsal that is long enough. One that is too short is repeated with twice as many steps."""
-        rehearsal = self._rehearsals.get((value, variant))
-        steps = occasion.step + self._steps_ahead
-        if rehearsal is None or rehearsal.steps < steps:
-            rehearsal = Rehearsal(self._stage, value, variant, steps + occasion.step + 2, self._pace)
-            self._rehearsals[value, variant] = rehearsal
-        return rehearsal
+    matches = rehearsals.list_own_matches(truth, Variant(), occasion)
+    if not any(_is_exact(match, occasion) for match in matches):
+        matches += rehearsals.list_own_matches(truth, Variant(forgets=True), occasion)
+    return max(matches, key=rate_match, default=None)
 
 
-def _list_data(matches: Sequence[_Match]) -> list[Any]:
-    return [match.message.data for match in matches if match.message is not None]
+def _count_equal_pieces(one: Said, other: Said) -> int:
+    pairs = zip(list_pieces(one.data), list_pieces(other.data), strict=False)
+    return sum(first == second for first, second in pairs)
 
 
-def _select_value(matches: Sequence[_Match], value: Value) -> list[_Match]:
-    """Return the matches with a value. A mean of equal inputs can differ from it by rounding."""
-    return [match for match in matches if match.message is not None and isclose(match.message.value, value)]
+def _is_exact(match: Match | None, occasion: Occasion) -> bool:
+    """Return whether a rehearsal has the true message in its true step."""
+    return match is not None and (match.step, match.message) == (occasion.step, occasion.truth)
+
+
+def _match_mirror_image(rehearsals: Rehearsals, lie: Said, occasion: Occasion) -> Match | None:
+    """Return the lie as the author sends it in this step, if the true and the false value are exchanged."""
+    truth = occasion.truth
+    assert truth is not None
+    matches = rehearsals.list_mirrored_matches(lie, truth.value, occasion)
+    return max(matches, key=lambda match: _count_equal_pieces(truth, match.message), default=None)
+
+
+def _match_under_other_topic(rehearsals: Rehearsals, lie: Said, occasion: Occasion) -> Match | None:
+    """Return the false value under a topic that gives the true value the true data, as a plain checksum does."""
+    truth = occasion.truth
+    if truth is None:
+        return None
+    for topic in rehearsals.topics:
+        for reference in rehearsals.list_own_matches(replace(truth, topic=topic), Variant(), occasion):
+            if reference.message.data != truth.data:
+                continue
+            place = _locate_lie(reference, occasion)
+            match = _match_message(rehearsals, replace(lie, topic=topic), place, occasion)
+            if match is not None and match.step == place.step:
+                return match
+    return None
+
+
+def _locate_lie(reference: Match | None, occasion: Occasion) -> _Place:
+    if reference is not None:
+        return _Place(reference.rehearsal.variant, reference.step, reference.turn)
+    # no rehearsal has a value such as "undecided", which can come in any round
+    return _Place(Variant(forgets=occasion.truth is not None), occasion.step)
+
+
+def _match_message(rehearsals: Rehearsals, wanted: Said, place: _Place, occasion: Occasion) -> Match | None:
+    """Return the message with the wanted value and topic that is nearest to a place."""
+
+    def measure_distance(match: Match) -> tuple[int, int]:
+        return abs(match.step - place.step), abs(match.turn - place.turn)
+
+    return min(rehearsals.list_any_matches(wanted, place.variant, occasion), key=measure_distance, default=None)
+
+
+def _move_match_to_step(rehearsals: Rehearsals, match: Match, place: _Place, occasion: Occasion) -> Match:
+    """Return a message whose data has the right round, if the code sends an invented topic only in other steps."""
+    lag = min(max(place.step - match.step, 1), _LONGEST_LAG)
+    delayed = _match_message(rehearsals, match.message, place._replace(variant=Variant(lag=lag)), occasion)
+    if delayed is not None and delayed.step == place.step:
+        return delayed
+    shows_time = delayed is not None and delayed.message.data != match.message.data
+
+    for topic in rehearsals.topics if occasion.truth is None else [occasion.truth.topic]:
+        other = _match_message(rehearsals, replace(match.message, topic=topic), place, occasion)
+        if other is None or other.step != place.step or not _have_same_form(match, other):
+            continue
+        if shows_time or _differ_in_round_number(match, other):
+            return other
+    return match
+
+
+def _have_same_form(one: Match, other: Match) -> bool:
+    first, second = ([*map(type, list_pieces(match.message.data))] for match in (one, other))
+    return first == second
+
+
+def _differ_in_round_number(one: Match, other: Match) -> bool:
+    rounds = range(max(one.step, other.step) + 2)
+    pairs = zip(list_pieces(one.message.data), list_pieces(other.message.data), strict=True)
+    return any(first != second and first in rounds and second in rounds for first, second in pairs)
 
 
 def _keep_unrelated_parts(real: Any, true: Any, false: Any) -> Any:

@@ -1,38 +1,26 @@
-"""One rehearsal: copies of all agents run without faults, and all have the same input."""
+"""The two kinds of rehearsal: a run in which all parties have the same input, and a mirror image of the real run."""
 
-from collections.abc import Collection, Iterable, Sequence
-from contextlib import AbstractContextManager, suppress
-from copy import copy, deepcopy
-from functools import cached_property
-from math import ceil
+from abc import ABC, abstractmethod
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
 
-import mesa
-
-from ....core.debugging import interrupt_on_quit
-from ...messages.keys import Keys
-from ...messages.machine import Effect, Send, Value
+from ...messages.machine import Value
 from ..acting import Mail, Said
 from ..base import Party
-from ..machine import give_keys
-from ..reserved_names import ReservedNames
 from ..stage import Stage
-from .isolation import undo_side_effects
-from .signatures import Impostor, list_pieces
+from ..transcript import Line, Transcript
+from .copies import Copies
+from .signatures import Impostor, Secrets, list_pieces
 
-__all__ = ["Line", "Rehearsal", "Variant"]
+__all__ = ["Mirrored", "Rehearsal", "Script", "Unanimous", "Variant"]
 
-
-class Line(NamedTuple):
-    """A message that an agent sends in a step. Step 0 is its ``__init__``."""
-
-    step: int
-    to: tuple[int, ...]
-    message: Said
+Script = list[list[Line]]
+"""The messages of one agent, by step."""
 
 
 class Variant(NamedTuple):
-    """How a rehearsal is drawn out, because a real run with conflicts and losses takes longer.
+    """How a unanimous rehearsal is drawn out, because a real run with conflicts and losses takes longer.
 
     Parameters
     ----------
@@ -46,155 +34,147 @@ class Variant(NamedTuple):
     lag: int = 0
 
 
-class Rehearsal:
-    """The messages of all parties in the first `steps` steps, if each has the input `value`.
+class Rehearsal(ABC):
+    """Copies of all agents, which make as many steps as a lie needs.
 
-    `pace` is the length of a step in rounds of the network.
+    Attributes
+    ----------
+    scripts : list of Script
+        The messages of each node so far.
     """
 
-    def __init__(self, stage: Stage[Any], value: Value, variant: Variant, steps: int, pace: float) -> None:
-        self.steps = steps
-        self._stage, self._value, self._variant, self._pace = stage, value, variant, pace
-        self.lines: list[list[Line]] = [[] for _ in range(stage.size)]
-        self._inboxes: list[list[list[Mail]]] = [[[] for _ in range(steps + 1)] for _ in range(stage.size)]
-        self._impersonations: dict[tuple[int, int], list[Line]] = {}
-        self._secrets: dict[tuple[int, ...], set[Any]] = {}
+    variant = Variant()
 
-        with self._isolate_copies():
-            model = _RehearsedModel(stage, value, pace)
-            for step in range(steps + 1):
-                for node in range(stage.size):
-                    lines = self._play_step(model, node, step)
-                    self.lines[node] += lines
-                    self._deliver_lines(node, lines)
+    def __init__(self, stage: Stage[Any], inputs: Sequence[Value], pace: float) -> None:
+        self._copies = Copies(stage, inputs, pace)
+        self._nodes = range(stage.size)
+        self.scripts: list[Script] = [[] for _ in self._nodes]
+        self._inboxes: dict[tuple[int, int], list[Mail]] = defaultdict(list)  # by node and step
+        self._impostors: dict[tuple[int, int, int], tuple[Party, Script]] = {}
+        self._secrets = Secrets()
+        self._searched_steps = [0] * stage.size  # for secrets, by node
 
-    def impersonate_party(self, place: int, node: int) -> list[Line]:
+    @abstractmethod
+    def _play_step(self, node: int, step: int) -> list[Line]:
+        """Return the messages of a copy's step, and record the inbox."""
+
+    def advance_copies(self, last_step: int, nodes: Iterable[int] | None = None) -> None:
+        """Let all copies, or some, make the steps that they lack."""
+        behind = [node for node in nodes or self._nodes if len(self.scripts[node]) <= last_step]
+        if not behind:
+            return
+        with self._copies.isolate_steps():
+            for step in range(min(len(self.scripts[node]) for node in behind), last_step + 1):
+                for node in behind:
+                    if len(self.scripts[node]) == step:
+                        self.scripts[node].append(self._play_step(node, step))
+
+    def _step_agent(self, agent: Party, place: int, step: int) -> list[Line]:
+        if self.variant.forgets:
+            agent.decision = None
+        return self._copies.play_step(agent, step, self._inboxes.get((place, step), ()))
+
+    def impersonate_party(self, place: int, node: int, links: int) -> Script:
         """Return what the party at `node` would send if it had the part and the inboxes of the party at `place`."""
-        if (place, node) not in self._impersonations:
-            with self._isolate_copies():
-                model = _RehearsedModel(self._stage, self._value, self._pace)
-                model.replace_agent_by_impostor(place, node)
-                steps = [self._play_step(model, place, step) for step in range(self.steps + 1)]
-            self._impersonations[place, node] = [line for lines in steps for line in lines]
-        return self._impersonations[place, node]
+        if (place, node, links) not in self._impostors:
+            self._impostors[place, node, links] = self._copies.create_impostor(Impostor(node, place, links)), []
+        agent, script = self._impostors[place, node, links]
 
-    def find_secrets(self, coalition: tuple[int, ...]) -> Collection[Any]:
-        """Return the pieces of data that the parties outside a coalition can make, but none of its members."""
-        if coalition not in self._secrets:
-            nodes = range(self._stage.size)
-            honest = [self._find_personal_pieces(node) for node in nodes if node not in coalition]
-            secrets = set().union(*honest).difference(*map(self._find_personal_pieces, coalition))
-            self._secrets[coalition] = secrets.difference(nodes)  # an address is no secret
-        return self._secrets[coalition]
+        if missing_steps := range(len(script), len(self.scripts[place])):
+            with self._copies.isolate_steps():
+                script += [self._step_agent(agent, place, step) for step in missing_steps]
+        return script
 
-    def _find_personal_pieces(self, node: int) -> set[Any]:
-        """Return the pieces of a party's data that another node would not send in its place."""
-        pieces = _collect_pieces(self.lines[node])
-        if not pieces:
-            return pieces
-        other = (node + 1) % self._stage.size
-        return pieces - _collect_pieces(self.impersonate_party(node, other))
+    def spoil_signatures(self, data: Any, coalition: tuple[int, ...]) -> Any:
+        """Return rehearsed data with wrong signatures in place of those that a coalition cannot make."""
+        for node in self._nodes:
+            self._search_new_steps_for_secrets(node)
+        return self._secrets.spoil_signatures(data, coalition)
 
-    def _isolate_copies(self) -> AbstractContextManager[None]:
-        return undo_side_effects(self._stage.classes, self._stage.model)
+    def _search_new_steps_for_secrets(self, node: int) -> None:
+        script = self.scripts[node]
+        for step in range(self._searched_steps[node], len(script)):
+            if any(line.message.data is not None for line in script[step]):
+                imitation = self.impersonate_party(node, (node + 1) % len(self._nodes), links=node)
+                pieces = _find_personal_pieces(script[step], imitation[step])
+                self._secrets.add_pieces(node, pieces.difference(self._nodes))  # an address is no secret
+        self._searched_steps[node] = len(script)
 
-    def _play_step(self, model: "_RehearsedModel", node: int, step: int) -> list[Line]:
-        if self._variant.forgets:
-            model.party(node).decision = None
-        effects = model.call_agent(node, step, tuple(self._inboxes[node][step]))
-        sends = [effect for effect in effects if isinstance(effect, Send)]
-        return [Line(step, send.to, send.message) for send in sends if isinstance(send.message, Said)]
 
-    def _deliver_lines(self, sender: int, lines: Iterable[Line]) -> None:
-        for step, recipients, message in lines:
-            arrival = max(step, self._variant.lag) + 1
-            mail = Mail(sender, message.value, message.topic, message.data)
-            for recipient in recipients if arrival <= self.steps else ():
-                self._inboxes[recipient][arrival].append(mail)
+def _find_personal_pieces(lines: Sequence[Line], imitation: Sequence[Line]) -> set[Any]:
+    """Return the pieces of data that an impostor does not reproduce. Nothing follows if it sends other values."""
+    values = {line.message.value for line in imitation}
+    comparable = [line for line in lines if line.message.value in values or not values]
+    return _collect_pieces(comparable) - _collect_pieces(imitation)
 
 
 def _collect_pieces(lines: Iterable[Line]) -> set[Any]:
     return {piece for line in lines for piece in list_pieces(line.message.data)}
 
 
-class _RehearsedModel:
-    """The model as the copies see it. It has its own parties, clock and random numbers, and keeps what they assign."""
-
-    def __init__(self, real: Stage[Any], value: Value, pace: float) -> None:
-        self._real_model = real.model
-        self._value, self._pace = value, pace
-
-        self.stage = stage = copy(real)
-        stage.model = stage._shown = self
-        stage.names = ReservedNames((), (), warns=False)
-        stage.liars = {}
-        stage.followers = {
-            node: self._copy_agent(agent._part_of_accord, node) for node, agent in real.followers.items()
-        }
-
-    def __getattr__(self, name: str) -> Any:
-        return getattr(object.__getattribute__(self, "_real_model"), name)
-
-    def _copy_agent(self, part: Any, node: int, keys: Keys | None = None) -> Party:
-        agent = self.stage._create_agent(part, node)
-        vars(agent).update(_opinion_of_accord=self._value, decision=None, inbox=())
-        give_keys(agent, keys or self._real_model.create_keys(node))
-        return agent
-
-    def replace_agent_by_impostor(self, place: int, node: int) -> None:
-        """Let the party at `node` play the part of the agent at `place`."""
-        keys = self._real_model.create_keys(node)
-        fellows = [owner for owner in keys.owners if owner != node]
-        keys = Keys((Impostor(node, place), *fellows), keys.secret)
-        part = self.party(place)._part_of_accord
-        self.stage.followers[place] = self._copy_agent(part, Impostor(node, place), keys)
-
-    def call_agent(self, node: int, step: int, inbox: tuple[Mail, ...]) -> list[Effect]:
-        """Return the effects of a copy's step. An error only ends this step, because no real run need have it."""
-        stage, agent = self.stage, self.party(node)
-        self.steps = self.clock = self.time = ceil(round(step * self._pace, 9))
-        vars(agent)["inbox"] = inbox
-        effects: list[Effect] = []
-        stage.effects = effects
-        with suppress(Exception), interrupt_on_quit():
-            if step:
-                stage.call(agent, type(agent).step)
-            else:
-                stage.initialise_agent(agent)
-        return effects
-
-    @cached_property
-    def random(self) -> Any:
-        return deepcopy(self._real_model.random)
-
-    @cached_property
-    def rng(self) -> Any:
-        return deepcopy(self._real_model.rng)
-
-    @property
-    def agents(self) -> Any:
-        return mesa.agent.AgentSet(self.stage.followers.values(), random=self.random)
-
-    def register_agent(self, agent: mesa.Agent) -> None:
-        """Ignore an agent that a copy creates."""
-
-    def party(self, node: int) -> Party:
-        return self.stage.followers[_find_place(node)]
-
-    def parties_at(self, nodes: Iterable[int]) -> list[Party]:
-        return [self.party(node) for node in nodes]
-
-    def neighbours(self, node: int) -> Sequence[int]:
-        neighbours: Sequence[int] = self._real_model.neighbours(_find_place(node))
-        return neighbours
-
-    def audience(self, node: int) -> list[int]:
-        audience: list[int] = self._real_model.audience(_find_place(node))
-        return audience
-
-    def build_messages(self, node: int, value: Value, topic: str, data: Any) -> Sequence[Said]:
-        return (Said(value, topic, data),)
+def _address_mail(sender: int, message: Said) -> Mail:
+    return Mail(sender, message.value, message.topic, message.data)
 
 
-def _find_place(node: int) -> int:
-    return node.place if isinstance(node, Impostor) else node
+class Unanimous(Rehearsal):
+    """A run without faults in which all parties have the input `value`. Most protocols then send only this value."""
+
+    def __init__(self, stage: Stage[Any], value: Value, variant: Variant, pace: float) -> None:
+        super().__init__(stage, [value] * stage.size, pace)
+        self.variant = variant
+
+    def _play_step(self, node: int, step: int) -> list[Line]:
+        lines = self._step_agent(self._copies.agents[node], node, step)
+        arrival = max(step, self.variant.lag) + 1
+        for recipients, message in lines:
+            for recipient in recipients:
+                self._inboxes[recipient, arrival].append(_address_mail(node, message))
+        return lines
+
+
+class Mirrored(Rehearsal):
+    """The real run with two values exchanged. It has the same conflicts, delays and losses.
+
+    If a protocol treats the values alike, each party sends the one wherever it has really sent the other.
+    """
+
+    def __init__(self, stage: Stage[Any], values: tuple[Value, Value], real: Transcript, pace: float) -> None:
+        self._real = real
+        self._opposites = dict(zip(values, reversed(values), strict=True))
+        inputs = [self._mirror_value(real.inputs.get(node, 0)) for node in range(stage.size)]
+        super().__init__(stage, inputs, pace)
+
+    def _mirror_value(self, value: Value) -> Value:
+        return self._opposites.get(value, value)
+
+    def _play_step(self, node: int, step: int) -> list[Line]:
+        inbox = self._real.inboxes.get((node, step), ())
+        self._inboxes[node, step] = [self._mirror_mail(mail, node, step) for mail in inbox]
+        return self._step_agent(self._copies.agents[node], node, step)
+
+    def _mirror_mail(self, mail: Mail, recipient: int, step: int) -> Mail:
+        """Return the message with the opposite value that the sender has at the same place; else the real one."""
+        origin = self._find_origin(mail, recipient, step)
+        if origin is None:
+            return mail
+
+        sent_in, turn, real_messages = origin
+        mirrored = [message for to, message in self.scripts[mail.sender][sent_in] if recipient in to]
+        wanted = self._mirror_value(mail.value), mail.topic
+        # the opposite of a lie is the message that its sender should really have sent
+        for message in (*mirrored[turn : turn + 1], *mirrored, *real_messages):
+            if (message.value, message.topic) == wanted:
+                return _address_mail(mail.sender, message)
+        return mail
+
+    def _find_origin(self, mail: Mail, recipient: int, step: int) -> tuple[int, int, list[Said]] | None:
+        """Return the step in which a real message was sent, its turn, and all messages of that step to the recipient."""
+        message = Said(mail.value, mail.topic, mail.data)
+        lie = self._real.lies.get((mail.sender, recipient, mail.data))
+        last_step, truth = lie if lie is not None else (step - 1, message)
+        for sent_in, messages in self._real.list_steps_backwards(mail.sender, recipient, min(last_step, step - 1)):
+            if truth in messages:
+                return sent_in, messages.index(truth), messages
+            if any(sent.data == mail.data for sent in messages):
+                return sent_in, 0, messages
+        return None

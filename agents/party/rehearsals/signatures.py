@@ -4,26 +4,30 @@ Signatures from `Keys` name their signer. A signature that the user has built is
 node plays the signer's part, and the pieces of data that then change depend on who sends them.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
 from typing import Any, Self
 
 from ...messages.keys import Joint, Signature
 
-__all__ = ["Impostor", "list_pieces", "spoil_signatures"]
+__all__ = ["Impostor", "Secrets", "list_pieces"]
+
+_SHORTEST_EMBEDDED = 8  # a shorter signature could be part of a text by chance
 
 
 class Impostor(int):
     """The node of a party that plays the part of the party at `place`.
 
     It passes tests such as ``self.node == 0`` as that party would, but it is its own number in all computations.
+    It uses the links of the node `links`.
     """
 
     place: int
+    links: int
 
-    def __new__(cls, node: int, place: int = 0) -> Self:
+    def __new__(cls, node: int, place: int = 0, links: int = 0) -> Self:
         impostor = super().__new__(cls, node)
-        impostor.place = place
+        impostor.place, impostor.links = place, links
         return impostor
 
     def __eq__(self, other: object) -> bool:
@@ -60,26 +64,45 @@ def list_pieces(data: Any) -> Iterator[Any]:
         yield int(data) if isinstance(data, Impostor) else data
 
 
-def spoil_signatures(data: Any, coalition: Collection[int], secrets: Collection[Any]) -> Any:
-    """Return data with wrong signatures in place of those that a coalition cannot make.
+class Secrets:
+    """The pieces of data that only particular parties can make."""
 
-    `secrets` has the pieces of data that only honest parties can make without their keys.
-    """
-    if isinstance(data, tuple):
-        return tuple(spoil_signatures(part, coalition, secrets) for part in data)
-    if isinstance(data, Signature):
-        signer = int(data.signer)
-        return Signature(signer, data.tag if signer in coalition else _spoil_piece(data.tag))
-    if isinstance(data, Joint):
-        return data if data.least <= len(coalition) else replace(data, tag=_spoil_piece(data.tag))
-    if isinstance(data, Impostor):
-        return int(data)
-    if data in secrets:
-        return _spoil_piece(data)
-    if isinstance(data, str | bytes):  # a chain of signatures can be one text
-        for secret in sorted(piece for piece in secrets if type(piece) is type(data) and len(piece) >= 8):
-            data = data.replace(secret, _spoil_piece(secret))
-    return data
+    def __init__(self) -> None:
+        self._makers: dict[Any, set[int]] = {}
+        self._lengths: set[int] = set()
+
+    def add_pieces(self, node: int, pieces: Iterable[Any]) -> None:
+        """Note pieces that a party sends, and that another node would not send in its place."""
+        for piece in pieces:
+            self._makers.setdefault(piece, set()).add(node)
+            if isinstance(piece, str | bytes) and len(piece) >= _SHORTEST_EMBEDDED:
+                self._lengths.add(len(piece))
+
+    def spoil_signatures(self, data: Any, coalition: Collection[int]) -> Any:
+        """Return data with wrong signatures in place of those that a coalition cannot make."""
+        if isinstance(data, tuple):
+            return tuple(self.spoil_signatures(part, coalition) for part in data)
+        if isinstance(data, Signature):
+            signer = int(data.signer)
+            return Signature(signer, data.tag if signer in coalition else _spoil_piece(data.tag))
+        if isinstance(data, Joint):
+            return data if data.least <= len(coalition) else replace(data, tag=_spoil_piece(data.tag))
+        if isinstance(data, Impostor):
+            return int(data)
+        if self._is_secret(data, coalition):
+            return _spoil_piece(data)
+        return self._spoil_within_text(data, coalition) if isinstance(data, str | bytes) else data
+
+    def _spoil_within_text(self, text: Any, coalition: Collection[int]) -> Any:
+        """Spoil the secrets in a string or in bytes, such as a chain of joined signatures."""
+        for length in sorted(self._lengths):
+            for start in range(len(text) - length + 1):
+                if self._is_secret(piece := text[start : start + length], coalition):
+                    text = text.replace(piece, _spoil_piece(piece))
+        return text
+
+    def _is_secret(self, piece: Any, coalition: Collection[int]) -> bool:
+        return piece in self._makers and self._makers[piece].isdisjoint(coalition)
 
 
 def _spoil_piece(piece: Any) -> Any:

@@ -38,7 +38,7 @@ class Defended(accord.General):
 
     fixed_steps = False
 
-    def __init__(self, model, defence="none"):
+    def __init__(self, model, defence=""):
         super().__init__(model)
         self.defence, self.age = defence, 0
         self.begin()
@@ -47,38 +47,54 @@ class Defended(accord.General):
         pass
 
     def tell(self, value, topic=""):
+        if not self.defence:  # one message to all, so that a channel loses the same copies as of a built-in one
+            self.say(value, topic)
+            return
         for to in self.model.audience(self.node):
             self.send(to, value, topic, DEFENCES[self.defence](self.node, to, self.age, value))
 
+    def read_round(self, mail):
+        return self.age
+
+    def is_valid(self, mail):
+        return not self.defence or mail.data == DEFENCES[self.defence](mail.sender, self.node, self.read_round(mail), mail.value)
+
     def step(self):
-        defend = DEFENCES[self.defence]
-        inbox = [mail for mail in self.inbox if mail.data == defend(mail.sender, self.node, self.age, mail.value)]
+        inbox = [*filter(self.is_valid, self.inbox)]
         self.age += 1
         self.act(inbox)
 
 
 class PhaseKing(Defended):
-    """The built-in protocol phase-king."""
+    """The built-in protocol phase-king for f=1. Its messages name their round, which here is their topic."""
+
+    topics = ("0", "1", "2", "3")
 
     def begin(self):
-        self.value, self.votes = self.opinion, 0
-        self.tell(self.value)
+        self.value, self.votes, self.heard_by_round = self.opinion, 0, {topic: {} for topic in self.topics}
+        self.tell(self.value, "0")
+
+    def read_round(self, mail):
+        return int(mail.topic)
 
     def act(self, inbox):
         if self.decision is not None:
             return
-        n, king = self.model.network.n, (self.age - 1) // 2
-        heard = {mail.sender: mail.value for mail in reversed(inbox)}
+        for mail in inbox:
+            if self.read_round(mail) in (self.age - 1, self.age):
+                self.heard_by_round[mail.topic].setdefault(mail.sender, mail.value)
+
+        n, king, heard = self.model.network.n, (self.age - 1) // 2, self.heard_by_round[str(self.age - 1)]
         if self.age % 2:
             ones = sum(value == 1 for value in heard.values())
             self.value, self.votes = int(2 * ones > n), max(ones, n - ones)
         elif self.votes < n // 2 + self.f + 1:
             self.value = int(heard.get(king) == 1)
 
-        if self.age == 2 * (self.f + 1):
+        if self.age == 4:
             self.decide(self.value)
         elif self.age % 2 == 0 or self.node == king:
-            self.tell(self.value)
+            self.tell(self.value, str(self.age))
 
 
 class Echo(Defended):
@@ -93,7 +109,7 @@ class Echo(Defended):
             self.tell(self.opinion, "initial")
 
     def act(self, inbox):
-        self.echoes.count([mail for mail in inbox if mail.topic == "echo"])
+        self.echoes.count(inbox, "echo")
         if inbox and not self.has_echoed:
             self.has_echoed = True
             self.tell(inbox[0].value, "echo")
@@ -126,12 +142,12 @@ def list_decisions(model):
     return [[(each.value, each.time) for each in model.simulation.decisions[node]] for node in model.honest]
 
 
-@pytest.mark.parametrize("setting", SETTINGS)
-@pytest.mark.parametrize("conduct", [each for each in ATTACKS if each not in ("forging", "random")])
+@pytest.mark.parametrize("setting", ["complete", "lossy", "relayed"])
+@pytest.mark.parametrize("conduct", ATTACKS)
 def test_agents_equal_the_built_in_protocol(setting, conduct):
     for seed in range(3):
         built_in = run("phase-king", setting, conduct, seed)
-        agents = run(PhaseKing, setting, conduct, seed, **{"protocol.defence": "all"})
+        agents = run(PhaseKing, setting, conduct, seed)
         assert list_decisions(agents) == list_decisions(built_in)
         assert agents.outcome()["honest_messages"] == built_in.outcome()["honest_messages"]
 
