@@ -6,7 +6,7 @@ all inputs are 0 or 1, it replaces 0 by 1, and 1 by 0. If a message contains ano
 message changes too.
 **Effect.** With ``p=1`` all recipients hear the same lie. With a smaller `p` only some recipients hear the lie, which
 is harder to tolerate. If messages are signed, every change is detected, so this conduct does no more harm than the loss
-of the changed messages.
+of the changed messages. Among your own agents, however, a traitor makes its own signature fit the lie.
 **Names.** Value fault, bit flip, message corruption, commission fault; with ``p=1`` symmetric Byzantine.
 
 References

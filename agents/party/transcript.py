@@ -41,14 +41,18 @@ class Transcript:
         self._lines: dict[tuple[int, int], list[Line]] = defaultdict(list)
         self._latest_steps: dict[int, int] = {}
 
-    def note_step(self, node: int, step: int, value: Value, inbox: tuple[Mail, ...], effects: Iterable[Effect]) -> None:
+    def note_step(
+        self, node: int, step: int, value: Value, inbox: tuple[Mail, ...], effects: Iterable[Effect]
+    ) -> None:
         """Note a step of the agent with the input `value`."""
         self.inputs[node] = value
         self.inboxes[node, step] = inbox
         self._lines[node, step] += list_lines(effects)
         self._latest_steps[node] = step
 
-    def list_steps_backwards(self, node: int, recipient: int, last: int | None = None) -> Iterator[tuple[int, list[Said]]]:
+    def list_steps_backwards(
+        self, node: int, recipient: int, last: int | None = None
+    ) -> Iterator[tuple[int, list[Said]]]:
         """Yield the steps up to `last` in which an agent has sent messages to a recipient, with these messages."""
         for step in range(self._latest_steps.get(node, -1) if last is None else last, -1, -1):
             lines = self._lines.get((node, step), ())

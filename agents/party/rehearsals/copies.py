@@ -33,7 +33,9 @@ class Copies:
         stage.model = stage._shown = _ShownModel(real.model, stage)
         stage.names = ReservedNames((), (), warns=False)
         stage.liars = {}
-        stage.followers = {node: self._copy_agent(node, node, real.model.create_keys(node)) for node in real.followers}
+        stage.followers = {
+            node: self._copy_agent(node, node, real.model.create_keys(node)) for node in real.followers
+        }
         self.agents = stage.followers
 
     def create_impostor(self, node: Impostor) -> Party:

@@ -33,7 +33,7 @@ def undo_side_effects(classes: Iterable[type], model: object) -> Iterator[None]:
 
     with ExitStack() as stack:
         stack.callback(random.setstate, random.getstate())
-        stack.callback(np.random.set_state, np.random.get_state())
+        stack.callback(np.random.set_state, np.random.get_state())  # noqa: NPY002
         for kind in own_classes:
             stack.callback(_restore_class, kind, dict(vars(kind)))
         for value in shared:
@@ -63,7 +63,8 @@ def _restore_dict(container: dict[Any, Any], before: dict[Any, Any]) -> None:
     for key in container.keys() - before.keys():
         del container[key]
     for key, value in before.items():
-        container[key] = value
+        if key not in container or container[key] is not value:
+            container[key] = value
 
 
 def _restore_items(container: list[Any] | set[Any], before: list[Any]) -> None:

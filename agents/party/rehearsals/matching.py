@@ -27,7 +27,9 @@ class _Place(NamedTuple):
     turn: int = 0
 
 
-def fit_data_to_lie(rehearsals: Rehearsals, lie: Said, occasion: Occasion, coalition: tuple[int, ...]) -> Said:
+def fit_data_to_lie(
+    rehearsals: Rehearsals, lie: Said, occasion: Occasion, coalition: tuple[int, ...]
+) -> Said:
     """Return a lie with the data that the author's code would add, but without the signatures of honest parties.
 
     If the code never sends such a message, the lie keeps the data of the true one.
@@ -141,7 +143,9 @@ def _match_message(rehearsals: Rehearsals, wanted: Said, place: _Place, occasion
     def measure_distance(match: Match) -> tuple[int, int]:
         return abs(match.step - place.step), abs(match.turn - place.turn)
 
-    return min(rehearsals.list_any_matches(wanted, place.variant, occasion), key=measure_distance, default=None)
+    return min(
+        rehearsals.list_any_matches(wanted, place.variant, occasion), key=measure_distance, default=None
+    )
 
 
 def _move_match_to_step(rehearsals: Rehearsals, match: Match, place: _Place, occasion: Occasion) -> Match:

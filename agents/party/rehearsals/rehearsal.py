@@ -77,7 +77,10 @@ class Rehearsal(ABC):
     def impersonate_party(self, place: int, node: int, links: int) -> Script:
         """Return what the party at `node` would send if it had the part and the inboxes of the party at `place`."""
         if (place, node, links) not in self._impostors:
-            self._impostors[place, node, links] = self._copies.create_impostor(Impostor(node, place, links)), []
+            self._impostors[place, node, links] = (
+                self._copies.create_impostor(Impostor(node, place, links)),
+                [],
+            )
         agent, script = self._impostors[place, node, links]
 
         if missing_steps := range(len(script), len(self.scripts[place])):
@@ -94,14 +97,22 @@ class Rehearsal(ABC):
     def _search_new_steps_for_secrets(self, node: int) -> None:
         script = self.scripts[node]
         for step in range(self._searched_steps[node], len(script)):
-            if any(line.message.data is not None for line in script[step]):
-                imitation = self.impersonate_party(node, (node + 1) % len(self._nodes), links=node)
-                pieces = _find_personal_pieces(script[step], imitation[step])
-                self._secrets.add_pieces(node, pieces.difference(self._nodes))  # an address is no secret
+            self._secrets.add_pieces(node, self._find_personal_pieces(node, step))
         self._searched_steps[node] = len(script)
 
+    def _find_personal_pieces(self, node: int, step: int) -> set[Any]:
+        """Return the pieces of a step's data that other nodes do not reproduce in this party's place."""
+        lines = self.scripts[node][step]
+        pieces = _collect_pieces(lines).difference(self._nodes)  # an address is no secret
+        for shift in (1, 2):  # one impostor can have a part of its own, such as that of the sender
+            other = (node + shift) % len(self._nodes)
+            if pieces and other != node:
+                imitation = self.impersonate_party(node, other, links=node)[step]
+                pieces &= _find_unmatched_pieces(lines, imitation)
+        return pieces
 
-def _find_personal_pieces(lines: Sequence[Line], imitation: Sequence[Line]) -> set[Any]:
+
+def _find_unmatched_pieces(lines: Sequence[Line], imitation: Sequence[Line]) -> set[Any]:
     """Return the pieces of data that an impostor does not reproduce. Nothing follows if it sends other values."""
     values = {line.message.value for line in imitation}
     comparable = [line for line in lines if line.message.value in values or not values]
@@ -168,11 +179,13 @@ class Mirrored(Rehearsal):
         return mail
 
     def _find_origin(self, mail: Mail, recipient: int, step: int) -> tuple[int, int, list[Said]] | None:
-        """Return the step in which a real message was sent, its turn, and all messages of that step to the recipient."""
+        """Return the step in which a real message was sent, its turn, and that step's messages to the recipient."""
         message = Said(mail.value, mail.topic, mail.data)
         lie = self._real.lies.get((mail.sender, recipient, mail.data))
         last_step, truth = lie if lie is not None else (step - 1, message)
-        for sent_in, messages in self._real.list_steps_backwards(mail.sender, recipient, min(last_step, step - 1)):
+        for sent_in, messages in self._real.list_steps_backwards(
+            mail.sender, recipient, min(last_step, step - 1)
+        ):
             if truth in messages:
                 return sent_in, messages.index(truth), messages
             if any(sent.data == mail.data for sent in messages):

@@ -72,7 +72,9 @@ class Rehearsals:
 
         rehearsal.advance_copies(occasion.step - 1)
         rehearsal.advance_copies(occasion.step, [occasion.author])  # others may not have made this step yet
-        return _select_matches(rehearsal, rehearsal.scripts[occasion.author], [occasion.step], wanted, occasion)
+        return _select_matches(
+            rehearsal, rehearsal.scripts[occasion.author], [occasion.step], wanted, occasion
+        )
 
     def list_own_matches(self, wanted: Said, variant: Variant, occasion: Occasion) -> list[Match]:
         """Return the author's messages with the wanted value and topic, in the rehearsal of this value."""
@@ -86,7 +88,9 @@ class Rehearsals:
                 return matches
         return []
 
-    def _list_sources(self, wanted: Said, variant: Variant, occasion: Occasion) -> Iterator[tuple[Rehearsal, Script]]:
+    def _list_sources(
+        self, wanted: Said, variant: Variant, occasion: Occasion
+    ) -> Iterator[tuple[Rehearsal, Script]]:
         """Yield what the author sends in the rehearsals, from the most suitable one to the least."""
         author = occasion.author
         for value in dict.fromkeys((wanted.value, 0, 1)):
@@ -101,11 +105,15 @@ class Rehearsals:
                 yield rehearsal, rehearsal.impersonate_party(place, author, links=author)
                 yield rehearsal, rehearsal.impersonate_party(place, author, links=place)
 
-    def _search_script(self, rehearsal: Rehearsal, script: Script, wanted: Said, occasion: Occasion) -> list[Match]:
+    def _search_script(
+        self, rehearsal: Rehearsal, script: Script, wanted: Said, occasion: Occasion
+    ) -> list[Match]:
         """Return the wanted messages around the step of a lie, or else those of the first steps."""
         first, last = max(occasion.step - self._window, 0), occasion.step + self._window
         matches = _select_matches(rehearsal, script, range(first, last + 1), wanted, occasion)
-        return matches or _select_matches(rehearsal, script, range(min(first, 2 * self._window)), wanted, occasion)
+        return matches or _select_matches(
+            rehearsal, script, range(min(first, 2 * self._window)), wanted, occasion
+        )
 
     def _get_rehearsal(self, value: Value, variant: Variant, occasion: Occasion) -> Rehearsal:
         """Return a unanimous rehearsal that has all steps in which to search."""
@@ -115,7 +123,9 @@ class Rehearsals:
 
         last_step = occasion.step + self._window
         if len(rehearsal.scripts[occasion.author]) <= last_step:
-            rehearsal.advance_copies(last_step + 3)  # a few more, because the isolation of the copies takes time
+            rehearsal.advance_copies(
+                last_step + 3
+            )  # a few more, because the isolation of the copies takes time
         return rehearsal
 
 
