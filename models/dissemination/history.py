@@ -34,7 +34,11 @@ class History:
     tallies
         One for each round, beginning with round 1.
     messages
-        The number of messages that servers have sent by the mechanism, counted once for each link.
+        The number of messages that servers have sent by the mechanism, counted once for each link, and without
+        those of the final wait.
+    waits_since
+        The round after which the run has only waited, as `cost.py` explains. None if it is still at work, and in the
+        compiled loops, which never wait.
     is_tested
         Whether a learner has recorded a price, or has heard a false one.
     error_of_double
@@ -51,6 +55,7 @@ class History:
     audit: Audit
     tallies: list[Tally] = field(default_factory=list)
     messages: int = 0
+    waits_since: int | None = field(default=None, compare=False)
     is_tested: bool = False
     error_of_double: str = ""
     ending: Ending | None = None
@@ -64,8 +69,8 @@ class History:
 
     @property
     def last_change(self) -> int:
-        """The latest round in which a learner recorded or revised a price; 0 if there is none."""
-        return self.find_last_round(lambda tally: tally.movement > 0)
+        """The latest round in which a learner recorded or revised a price before the final wait; 0 if there is none."""
+        return self.find_last_round(lambda tally: tally.movement > 0, until=self.waits_since)
 
     def add_round(self, task: Task, ledgers: NDArray[np.float64]) -> None:
         """Store and audit the ledgers at the end of a round."""
@@ -93,9 +98,10 @@ class History:
         row, deal = divmod(int(excess.argmax()), len(audit.prices))
         return audit.learners[row], deal, float(audit.recorded[row, deal])
 
-    def find_last_round(self, condition: Callable[[Tally], bool]) -> int:
-        """Return the latest round whose tally meets a condition; 0 if there is none."""
-        return next((step for step in range(self.clock, 0, -1) if condition(self.tallies[step - 1])), 0)
+    def find_last_round(self, condition: Callable[[Tally], bool], until: int | None = None) -> int:
+        """Return the latest round, up to `until`, whose tally meets a condition; 0 if there is none."""
+        steps = range(until or self.clock, 0, -1)
+        return next((step for step in steps if condition(self.tallies[step - 1])), 0)
 
     def measure_ledgers_at_round(self, step: int) -> tuple[float, float, float, float, float]:
         """Return the shares of true, false and missing entries, the mean error, and the greatest range of a deal."""

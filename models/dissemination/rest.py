@@ -4,16 +4,19 @@ accord's own mechanisms only react to messages, so a silent round proves that th
 waiting for a later round. Unless it declares that it `settles`, its run goes on until all entries are final, or until
 nothing has happened for `patience` rounds. The second kind of end proves nothing about the entries that are missing.
 
-A run waits for all honest messages that are under way, unless they only repeat earlier ones or all servers had already
-decided. It also waits for delayed lies that can change an entry, and up to `patience` rounds for lost ones. Under a
+A run waits for all honest messages that are under way, unless they only repeat earlier ones, or are the opinions of
+servers that have converged. It also waits for delayed lies that can change an entry, and up to `patience` rounds for lost ones. Under a
 faulty channel, `patience` ends the runs of servers that keep repeating themselves, and averaging over a link that
 delivers nothing. It also ends trimmed averaging if the lies change for ever, but can no longer make an entry false.
 
 Lies that only quote honest opinions need no such wait. They change in their last digits long after the opinions have
 converged, so the run ends with the opinions.
+
+A wait in which nothing happens is no cost of the mechanism, and `cost.py` deducts it.
 """
 
 from collections.abc import Collection
+from functools import cached_property
 from math import inf, isnan
 
 from ...agents.conducts import Conduct
@@ -36,6 +39,7 @@ from ..messages.borders import Border
 from ..messages.channels import Row
 from .arrays.post import ArrayPost
 from .convergence import ROUNDING, estimate_duration_of_movements, has_converged, is_creeping
+from .cost import Calm, Meter
 from .history import Ending, History
 from .lies import Quotes, list_price_changing_conducts
 from .post import Post
@@ -92,6 +96,15 @@ class Rest:
         recovery_time = _find_channel_recovery_time(task)
         self._channel_recovers_at = task.first_honest_round + round_up_to_rounds(recovery_time)
 
+    @cached_property
+    def _meter(self) -> Meter:
+        return Meter(self._task, self._history)
+
+    @cached_property
+    def _own_post(self) -> Post | None:
+        """The post if it carries the messages of a user's mechanism, and otherwise None."""
+        return self._post if isinstance(self._post, Post) and has_own_code(self._task.mechanism) else None
+
     def can_silence_leave_entries_missing(self) -> bool:
         """Return whether entries are missing, and a silence in the coming round could end the run without a wait."""
         if not self._is_predictable or self._post.clock <= self._task.first_honest_round:
@@ -103,7 +116,10 @@ class Rest:
         return self._converges or self._post.news_until <= self._post.clock
 
     def note_round_and_find_ending(self) -> Ending | None:
-        """Take note of the latest round, and return why the run ends with it; None if it goes on."""
+        """Take note of the latest round, and return why the run ends with it; None if it goes on.
+
+        This also deducts the messages of the present wait from those in the history.
+        """
         task, history = self._task, self._history
         if not task.prices:
             return Ending.AT_REST
@@ -121,10 +137,64 @@ class Rest:
                 self._delivered_at = max(self._delivered_at, self._post.changed_lies_until)
             self._ledgers_then = history.audit
 
-        if history.clock <= max(task.first_honest_round, self._last_crash + 1):
+        if history.clock <= task.first_honest_round:
+            return None
+        stands_still = self._have_opinions_converged() if self._converges else self._changed_at < history.clock
+        self._measure_cost(stands_still=stands_still)
+        if not stands_still or history.clock <= self._last_crash + 1:
             return None
         ending = self._find_ending_of_opinions() if self._converges else self._find_ending_of_records()
         return None if ending is None else self._postpone_ending_for_lies(ending)
+
+    def _measure_cost(self, *, stands_still: bool) -> None:
+        """Tell the meter how far the run has come to rest, whatever it may still be waiting for."""
+        post, clock = self._own_post, self._history.clock
+        if post is not None:
+            has_new_votes = post.last_vote == clock
+        else:
+            has_new_votes = not self._converges and self._post.news_until > clock
+        self._meter.forget_broken_calm(has_new_votes=has_new_votes)
+
+        if stands_still:
+            stage = self._find_calm_of_opinions() if self._converges else self._find_calm_of_records()
+            if stage is not None:
+                self._meter.note_calm(stage)
+        self._meter.deduct_wait(are_votes_under_way=self._votes_until > clock)
+
+    def _find_calm_of_records(self) -> Calm | None:
+        clock, post = self._history.clock, self._post
+        if post.busy_until <= clock:
+            return Calm.SILENCE
+        if post.news_until <= clock:
+            return Calm.NEWS
+        is_complete = not self._history.audit.is_missing.any()
+        has_delivered = self._own_post is not None and clock >= self._delivered_at
+        return Calm.LEDGERS if is_complete and has_delivered else None
+
+    def _find_calm_of_opinions(self) -> Calm | None:
+        if self._has_all_news_arrived():
+            return Calm.NEWS
+        return Calm.LEDGERS if self._history.clock > max(self._changed_at, self._delivered_at) else None
+
+    def _has_all_news_arrived(self) -> bool:
+        """Return whether servers whose opinions have converged have heard all that could move them again."""
+        clock, post, own_post = self._history.clock, self._post, self._own_post
+        if post.channel is None:
+            has_news = own_post is not None and clock in (own_post.last_vote, own_post.last_resent_opinion)
+            return post.busy_until <= clock + 1 and not has_news
+
+        if own_post is not None and post.busy_until <= clock:  # a lost message has no successor
+            return True
+        if own_post is not None and post.news_until > clock:
+            return False
+        # opinions also stand still while the news is lost or late
+        has_waited = clock > max(self._changed_at, self._delivered_at)
+        return has_waited and post.have_links_delivered_since(self._changed_at)
+
+    @property
+    def _votes_until(self) -> int:
+        """The round by which the votes of a user's mechanism have arrived or been lost."""
+        return 0 if self._own_post is None else self._own_post.votes_until
 
     def _postpone_ending_for_lies(self, ending: Ending) -> Ending | None:
         """Return the ending, unless a lie that is under way or lost can still change an entry."""
@@ -156,8 +226,6 @@ class Rest:
     def _find_ending_of_records(self) -> Ending | None:
         """Apply the rule for servers that record prices, and then fall silent."""
         clock, post = self._history.clock, self._post
-        if self._changed_at == clock:
-            return None
 
         # over a perfect channel, a repeated message cannot change the mind of a server that settles
         ignores_repeats = self._is_predictable and post.channel is None
@@ -170,26 +238,30 @@ class Rest:
             return Ending.AT_REST
 
         are_decisions = isinstance(self._task.mechanism, Agents)
-        if is_complete and are_decisions and clock >= self._delivered_at:
+        if is_complete and are_decisions and clock >= max(self._delivered_at, self._votes_until):
             return Ending.AT_REST
         return self._find_ending_by_patience(max(self._changed_at, post.news_until))
 
     def _find_ending_of_opinions(self) -> Ending | None:
-        """Apply the rule for servers that revise their opinions, and therefore never fall silent."""
-        history, post = self._history, self._post
-        if not self._have_opinions_converged():
-            return None
-
+        """Apply the rule for servers that revise their opinions, and therefore need not fall silent."""
         if self._is_predictable:
             if self._have_lies_changed() and not self._do_lies_follow_opinions:
                 return self._find_ending_under_changing_lies()
-            if post.channel is None:
-                return Ending.AT_REST if post.busy_until <= history.clock + 1 else None
-            # opinions also stand still while the news is lost or late
-            has_waited = history.clock > max(self._changed_at, self._delivered_at)
-            if has_waited and post.have_links_delivered_since(self._changed_at):
+            if self._has_all_news_arrived() and not self._may_opinions_carry_votes():
                 return Ending.AT_REST
+            if self._post.channel is None and self._own_post is None:
+                return None
         return self._find_ending_by_patience(max(self._changed_at, self._delivered_at))
+
+    def _may_opinions_carry_votes(self) -> bool:
+        """Return whether the user's servers say something new, although their entries do not move at all.
+
+        Such entries have not converged step by step, and may be waiting for the data of these messages.
+        """
+        post, history = self._own_post, self._history
+        if post is None or history.tallies[-1].movement >= ROUNDING:
+            return False
+        return post.last_changed_opinion == history.clock
 
     def _have_opinions_converged(self) -> bool:
         earlier, latest = (tally.movement for tally in self._history.tallies[-2:])
@@ -203,9 +275,13 @@ class Rest:
         return not is_creeping(before - oldest, now - before, self._history.audit.limits, duration).any()
 
     def _find_ending_under_changing_lies(self) -> Ending | None:
-        """End the run only if all entries are true, and trimming keeps them within their present range."""
+        """End a built-in run only if all entries are true, and trimming keeps them within their present range.
+
+        The user's servers end as they would without `settles`. Their lies may differ only in a round number.
+        """
         conducts = self._task.conducts.values()
-        if self._history.tallies[-1].false or not trims_endless_lies(self._task.mechanism, conducts):
+        stays_true = not self._history.tallies[-1].false and trims_endless_lies(self._task.mechanism, conducts)
+        if self._own_post is None and not stays_true:
             return None
         return self._find_ending_by_patience(max(self._changed_at, self._delivered_at))
 
@@ -214,7 +290,7 @@ class Rest:
         return is_change_under_way or any(lies.have_changed for lies in self._lies)
 
     def _find_ending_by_patience(self, last_event: int) -> Ending | None:
-        waited = self._history.clock - max(last_event, self._channel_recovers_at)
+        waited = self._history.clock - max(last_event, self._votes_until, self._channel_recovers_at)
         return Ending.OUT_OF_PATIENCE if waited >= self._patience else None
 
 

@@ -1,0 +1,110 @@
+"""The built-in mechanisms as a user would write them. The servers check no signatures, so they suit only crashes."""
+
+import statistics
+
+import accord
+from accord.agents.mechanisms import mechanisms
+
+
+def vary(kind, **attributes):
+    return type(kind.__name__, (kind,), {"__module__": __name__, **attributes})
+
+
+def copy_as_mechanism(name, **attributes):
+    built_in = mechanisms[name]
+    return vary(built_in, learn=lambda self, entry, inbox: built_in.learn(self, entry, inbox), **attributes)()
+
+
+class Mean(accord.Server):
+    converges = True
+
+    def __init__(self, model):
+        super().__init__(model)
+        self.heard = {}
+        self.age = 0
+
+    def step(self):
+        self.age += 1
+        self.heard.update((mail.sender, mail.value) for mail in self.inbox if mail.sender != self.node)
+        if self.age > 1 and not self.is_witness:
+            opinions, total = self.trust(), 0.0
+            for opinion in opinions:
+                total += opinion
+            self.opinion = (self.opinion + total) / (1 + len(opinions))
+        if self.age == 1 or not self.is_witness:
+            self.say(self.opinion, data=self.stamp())
+
+    def trust(self):
+        return self.heard.values()
+
+    def stamp(self):
+        return None
+
+
+class TrimmedMean(Mean):
+    def trust(self):
+        return mechanisms["trimmed-averaging"]().trusted(self.opinion, self.heard.values())
+
+
+class Voter(accord.Server):
+    def __init__(self, model):
+        super().__init__(model)
+        self.votes = accord.Votes()
+
+    def step(self):
+        self.votes.count(self.inbox)
+        price = self.opinion if self.is_witness else self.votes.plurality(2)
+        if self.decision is None and price is not None:
+            self.decide(price)
+            self.say(price)
+
+
+class Checker(accord.Server):
+    def step(self):
+        heard = [(mail.value, mail.data) for mail in self.inbox]
+        for price, proof in [(self.opinion, self.proof)] if self.is_witness else heard:
+            if self.decision is None and accord.Ledger.check(self.root, 0, price, proof):
+                self.decide(price)
+                self.say(price, data=proof)
+
+
+class Forwarder(accord.Server):
+    def __init__(self, model):
+        super().__init__(model)
+        self.votes = {}
+
+    def step(self):
+        own = [(self.node, self.opinion)] if self.is_witness else []
+        for witness, price in own + [(self.read_witness(mail), mail.value) for mail in self.inbox]:
+            if witness not in self.votes:
+                self.votes[witness] = price
+                self.forward(witness, price)
+        if not self.is_witness:
+            self.record(list(self.votes.values()))
+
+    def read_witness(self, mail):
+        return mail.data
+
+    def forward(self, witness, price):
+        self.say(price, data=witness)
+
+    def record(self, prices):
+        if self.decision is None and len(prices) > len(self.witnesses) // 2:
+            self.decide(prices[0])
+
+
+class Median(Forwarder):
+    converges = True
+
+    def record(self, prices):
+        self.opinion = statistics.median(prices) if len(prices) > 2 * len(self.witnesses) // 3 else None
+
+
+SERVERS = {
+    "averaging": Mean,
+    "trimmed-averaging": TrimmedMean,
+    "quorum": Voter,
+    "signed-quorum": Forwarder,
+    "signed-median": Median,
+    "merkle": Checker,
+}
