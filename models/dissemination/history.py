@@ -43,6 +43,9 @@ class History:
         Whether a learner has recorded a price, or has heard a false one.
     error_of_double
         An error that the user's code has raised while it composed a lie; empty if there was none.
+    has_late_entries
+        Whether a learner has filled an entry after the first honest round, so that this is more than a first guess.
+        Only `Rounds` notes it.
     ending
         None while the rounds go on.
     onsets
@@ -58,6 +61,7 @@ class History:
     waits_since: int | None = field(default=None, compare=False)
     is_tested: bool = False
     error_of_double: str = ""
+    has_late_entries: bool = field(default=False, compare=False)
     ending: Ending | None = None
     onsets: dict[int, Audit] = field(default_factory=dict, compare=False)
     recorded_at: NDArray[np.int64] | None = field(default=None, compare=False)

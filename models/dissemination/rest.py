@@ -5,9 +5,10 @@ waiting for a later round. Unless it declares that it `settles`, its run goes on
 nothing has happened for `patience` rounds. The second kind of end proves nothing about the entries that are missing.
 
 A run waits for all honest messages that are under way, unless they only repeat earlier ones, or are the opinions of
-servers that have converged. It also waits for delayed lies that can change an entry, and up to `patience` rounds for lost ones. Under a
-faulty channel, `patience` ends the runs of servers that keep repeating themselves, and averaging over a link that
-delivers nothing. It also ends trimmed averaging if the lies change for ever, but can no longer make an entry false.
+servers that have converged. It also waits for delayed lies that can change an entry, and up to `patience` rounds for
+lost ones. Under a faulty channel, `patience` ends the runs of servers that keep repeating themselves, and averaging
+over a link that delivers nothing. It also ends trimmed averaging if the lies change for ever, but can no longer make an
+entry false.
 
 Lies that only quote honest opinions need no such wait. They change in their last digits long after the opinions have
 converged, so the run ends with the opinions.
@@ -139,7 +140,9 @@ class Rest:
 
         if history.clock <= task.first_honest_round:
             return None
-        stands_still = self._have_opinions_converged() if self._converges else self._changed_at < history.clock
+        stands_still = (
+            self._have_opinions_converged() if self._converges else self._changed_at < history.clock
+        )
         self._measure_cost(stands_still=stands_still)
         if not stands_still or history.clock <= self._last_crash + 1:
             return None
@@ -261,7 +264,7 @@ class Rest:
         post, history = self._own_post, self._history
         if post is None or history.tallies[-1].movement >= ROUNDING:
             return False
-        return post.last_changed_opinion == history.clock
+        return post.sorter.have_opinions_changed()
 
     def _have_opinions_converged(self) -> bool:
         earlier, latest = (tally.movement for tally in self._history.tallies[-2:])
@@ -280,7 +283,9 @@ class Rest:
         The user's servers end as they would without `settles`. Their lies may differ only in a round number.
         """
         conducts = self._task.conducts.values()
-        stays_true = not self._history.tallies[-1].false and trims_endless_lies(self._task.mechanism, conducts)
+        stays_true = not self._history.tallies[-1].false and trims_endless_lies(
+            self._task.mechanism, conducts
+        )
         if self._own_post is None and not stays_true:
             return None
         return self._find_ending_by_patience(max(self._changed_at, self._delivered_at))

@@ -8,18 +8,15 @@ their own values, and the sender has also used it in the previous round.
 Servers that do not converge have no opinions, so all their messages count as votes.
 """
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Hashable, Mapping, Sequence
 from enum import Enum, auto
-from typing import NamedTuple
 
 from ...agents.messages.machine import is_value
 from ...agents.messages.mail import Mail
 from .task import Task
 
-__all__ = ["Kind", "Letter", "Sorter"]
-
-Form = tuple[str, type]
+__all__ = ["Batch", "Kind", "Letter", "Sorter"]
 
 
 class Kind(Enum):
@@ -27,23 +24,14 @@ class Kind(Enum):
 
     VOTE = auto()
     SURPLUS_VOTE = auto()  # its sender has had time to forward all votes, and may never fall silent
-    COVERED_REPEAT = auto()  # of a vote that the post is resending anyway
     REPEAT = auto()
     OPINION = auto()
-    CHANGED_OPINION = auto()
 
 
-class Letter(NamedTuple):
-    """A message with its deal and its listeners."""
-
-    deal: int
-    listeners: tuple[int, ...]
-    mail: Mail
-
-    @property
-    def form(self) -> Form:
-        """The topic of the message, and the type of its data."""
-        return self.mail.topic, type(self.mail.data)
+Letter = tuple[int, Sequence[int], Mail]
+"""A deal, the listeners, and a message about the deal."""
+Batch = tuple[Kind, int, Sequence[int], list[Mail]]
+"""Successive messages of one server, after their common kind, deal and listeners."""
 
 
 class Sorter:
@@ -51,100 +39,133 @@ class Sorter:
 
     def __init__(self, task: Task) -> None:
         self._task = task
-        self._converges = task.mechanism.converges
-        self._clock = 0
         self._first_rounds: dict[Hashable, int] = {}  # of each vote
 
         # by sender, deal and topic: the number of rounds with a new vote, and the latest of them
-        self._voting_rounds: Counter[tuple[int, int, str]] = Counter()
-        self._last_votes: dict[tuple[int, int, str], int] = {}
+        self._voting_rounds: dict[tuple[int, int, str], tuple[int, int]] = {}
         self._max_voting_rounds = len(task.witnesses) + len(task.liars)
 
-        self._stated_values: dict[tuple[int, float], int] = {}  # the first round of each deal and value
-        self._forms_of_opinions: set[Form] = set()
-        self._last_uses: dict[tuple[int, int, Form], int] = {}  # by sender, deal and form
-        # of this round and of the previous one
-        self._opinions: set[Hashable] = set()
-        self._earlier_opinions: set[Hashable] = set()
+        self._stated_values: set[tuple[int, float]] = set()  # with their deals
+        self._fresh_lies: list[tuple[int, Mail]] = []
+        self._forms_of_opinions: set[tuple[str, type]] = set()
+        self._earlier_letters: Mapping[int, Sequence[Letter]] = {}
+        self._opinions: list[Letter] = []
+        self._earlier_opinions: list[Letter] = []
 
-    def note_stated_value(self, clock: int, deal: int, mail: Mail) -> None:
-        """Note the value of a lie or a vote, which servers can pass on in later rounds."""
-        if self._converges and is_value(mail.value):
-            self._stated_values.setdefault((deal, mail.value), clock)
+    def note_lies(self, deal: int, messages: Sequence[Mail]) -> None:
+        """Note lies, whose values converging servers can pass on in later rounds."""
+        self._fresh_lies += [(deal, mail) for mail in messages]
 
-    def sort_letters(self, clock: int, letters: Mapping[int, Sequence[Letter]]) -> dict[int, list[Kind]]:
-        """Return the kind of each letter that some servers have sent in a round. Both are given by sender."""
-        if clock > self._clock:
-            self._clock = clock
-            self._earlier_opinions, self._opinions = self._opinions, set()
-        if not self._converges:
-            return {sender: [self._sort_vote(letter) for letter in sent] for sender, sent in letters.items()}
+    def sort_votes(self, clock: int, letters: Sequence[Letter]) -> list[Batch]:
+        """Return the batches of a server that has no opinions, without the votes that are being resent anyway."""
+        return _bundle_letters(letters, [self._sort_vote(clock, letter) for letter in letters])
 
-        own = {sender: self._find_own_values(sender, sent) for sender, sent in letters.items()}
-        for sender, places in own.items():
-            self._forms_of_opinions.update(letters[sender][place].form for place in places)
-        return {sender: self._sort_letters_of_sender(sender, letters[sender], own[sender]) for sender in own}
+    def sort_round(self, clock: int, letters: Mapping[int, Sequence[Letter]]) -> dict[int, list[Batch]]:
+        """Do the same as `sort_votes` for all servers of a converging mechanism, by sender, in each round."""
+        own_values = {sender: self._mark_own_values(sender, sent) for sender, sent in letters.items()}
+        self._earlier_opinions, self._opinions = self._opinions, []
+        batches = {}
+        for sender, sent in letters.items():
+            are_opinions = own_values[sender]
+            if not all(are_opinions):
+                are_opinions = self._mark_opinions(clock, sender, sent, are_opinions)
+            batches[sender] = _bundle_letters(sent, self._sort_letters(clock, sent, are_opinions))
 
-    def _find_own_values(self, sender: int, letters: Sequence[Letter]) -> set[int]:
-        """Return the places of the letters whose values no vote or lie has stated before. A witness has none."""
+        for deal, mail in self._fresh_lies:
+            self._note_stated_value(deal, mail)
+        self._fresh_lies.clear()
+        self._earlier_letters = letters
+        return batches
+
+    def have_opinions_changed(self) -> bool:
+        """Return whether an opinion of the latest round differs from those of the round before, if only in its data."""
+        earlier = set(map(_identify_letter, self._earlier_opinions))
+        return not earlier.issuperset(map(_identify_letter, self._opinions))
+
+    def _mark_own_values(self, sender: int, letters: Sequence[Letter]) -> list[bool]:
+        """Mark the letters whose values no vote or lie has stated, and note their forms. A witness has none."""
         if sender in self._task.witnesses:
-            return set()
-        return {
-            place
-            for place, (deal, _, mail) in enumerate(letters)
-            if is_value(mail.value) and self._stated_values.get((deal, mail.value), self._clock) == self._clock
-        }
+            return [False] * len(letters)
+        marks = []
+        for deal, _, mail in letters:
+            is_own = is_value(mail.value) and (deal, mail.value) not in self._stated_values
+            if is_own:
+                self._forms_of_opinions.add(_get_form(mail))
+            marks.append(is_own)
+        return marks
 
-    def _sort_letters_of_sender(self, sender: int, letters: Sequence[Letter], own: set[int]) -> list[Kind]:
-        opinions = own if len(own) == len(letters) else own | self._find_opinions_by_form(sender, letters, own)
-        kinds = []
-        for place, letter in enumerate(letters):
-            self._last_uses[sender, letter.deal, letter.form] = self._clock
-            kinds.append(self._sort_opinion(letter) if place in opinions else self._sort_vote(letter))
+    def _mark_opinions(
+        self, clock: int, sender: int, letters: Sequence[Letter], own: list[bool]
+    ) -> list[bool]:
+        """Also mark the opinions that equal a stated value. Listeners get at most one of these in each form."""
+        due = {(deal, _get_form(mail)) for deal, _, mail in self._earlier_letters.get(sender, ())}
+        states_guess = clock == self._task.first_honest_round and sender not in self._task.witnesses
+        rivals = defaultdict(list)
+        for place, (deal, listeners, mail) in enumerate(letters):
+            form = _get_form(mail)
+            if form in self._forms_of_opinions and (states_guess or (deal, form) in due):
+                rivals[deal, form, *listeners].append(place)
+
+        marks = own.copy()
+        for places in rivals.values():
+            if not any(own[place] for place in places):
+                marks[places[-1]] = _identify_letter(letters[places[-1]]) not in self._first_rounds
+        return marks
+
+    def _sort_letters(
+        self, clock: int, letters: Sequence[Letter], are_opinions: list[bool]
+    ) -> list[Kind | None]:
+        kinds: list[Kind | None] = []
+        for letter, is_opinion in zip(letters, are_opinions, strict=True):
+            if is_opinion:
+                self._opinions.append(letter)
+                kinds.append(Kind.OPINION)
+            else:
+                self._note_stated_value(letter[0], letter[2])
+                kinds.append(self._sort_vote(clock, letter))
         return kinds
 
-    def _find_opinions_by_form(self, sender: int, letters: Sequence[Letter], own: set[int]) -> set[int]:
-        """Return the places of opinions that equal a stated value. A listener gets at most one in each form."""
-        places_by_channel = defaultdict(list)
-        for place, letter in enumerate(letters):
-            if letter.form in self._forms_of_opinions and self._is_opinion_due(sender, letter):
-                places_by_channel[letter.deal, letter.listeners, letter.form].append(place)
-
-        last_places = (places[-1] for places in places_by_channel.values() if own.isdisjoint(places))
-        return {place for place in last_places if _identify_letter(letters[place]) not in self._first_rounds}
-
-    def _is_opinion_due(self, sender: int, letter: Letter) -> bool:
-        """Return whether a server is stating its guess, or has used the form of a letter in the previous round."""
-        if self._clock == self._task.first_honest_round:
-            return sender not in self._task.witnesses
-        return self._last_uses.get((sender, letter.deal, letter.form)) == self._clock - 1
-
-    def _sort_opinion(self, letter: Letter) -> Kind:
-        key = _identify_letter(letter)
-        self._opinions.add(key)
-        return Kind.OPINION if key in self._earlier_opinions else Kind.CHANGED_OPINION
-
-    def _sort_vote(self, letter: Letter) -> Kind:
-        age = self._clock - self._first_rounds.setdefault(_identify_letter(letter), self._clock)
+    def _sort_vote(self, clock: int, letter: Letter) -> Kind | None:
+        """Return the kind of a vote; None if the post is resending the same vote anyway."""
+        age = clock - self._first_rounds.setdefault(_identify_letter(letter), clock)
         if age:
-            return Kind.COVERED_REPEAT if age <= self._task.resends else Kind.REPEAT
+            return Kind.REPEAT if age > self._task.resends else None
 
-        self.note_stated_value(self._clock, letter.deal, letter.mail)
-        key = letter.mail.sender, letter.deal, letter.mail.topic
-        if self._last_votes.get(key) != self._clock:
-            self._last_votes[key] = self._clock
-            self._voting_rounds[key] += 1
-        return Kind.VOTE if self._voting_rounds[key] <= self._max_voting_rounds else Kind.SURPLUS_VOTE
+        deal, _, mail = letter
+        key = mail.sender, deal, mail.topic
+        count, latest = self._voting_rounds.get(key, (0, 0))
+        if latest < clock:
+            count += 1
+            self._voting_rounds[key] = count, clock
+        return Kind.VOTE if count <= self._max_voting_rounds else Kind.SURPLUS_VOTE
+
+    def _note_stated_value(self, deal: int, mail: Mail) -> None:
+        if is_value(mail.value):
+            self._stated_values.add((deal, mail.value))
+
+
+def _get_form(mail: Mail) -> tuple[str, type]:
+    return mail.topic, type(mail.data)
+
+
+def _bundle_letters(letters: Sequence[Letter], kinds: Sequence[Kind | None]) -> list[Batch]:
+    """Return the letters that have a kind in batches, so that they meet the same losses as a built-in mechanism's."""
+    batches: list[Batch] = []
+    for (deal, listeners, mail), kind in zip(letters, kinds, strict=True):
+        if batches and batches[-1][:3] == (kind, deal, listeners):
+            batches[-1][3].append(mail)
+        elif kind is not None:
+            batches.append((kind, deal, listeners, [mail]))
+    return batches
 
 
 def _identify_letter(letter: Letter) -> Hashable:
     """Return a key that is equal only for repeated letters.
 
-    In general, it has the text of the message, because data need not be hashable, and 1 equals 1.0. A plain price needs
-    no text.
+    It has the text of the data, because data need not be hashable, and 1 equals 1.0. A plain price needs no text.
     """
     deal, listeners, mail = letter
     is_price = type(mail.value) is float and mail.value > 0
-    if is_price and mail.data is None and type(mail.topic) is str:
-        return letter
-    return deal, listeners, repr(mail)
+    if is_price and type(mail.topic) is str:
+        return deal, mail.sender, mail.value, mail.topic, repr(mail.data), *listeners
+    return deal, repr(mail), *listeners

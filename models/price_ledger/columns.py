@@ -40,13 +40,14 @@ RUN_COLUMNS = {
     ),
     **MEASURES,
     "messages": Column.of_messages(
-        "messages of all servers except liars, each with one price for one neighbour; lost messages count too",
+        "messages of all servers except liars, each with one price for one neighbour; lost messages count too, but not "
+        "those of the final wait",
         title="Number of messages, excluding liars",
     ),
     "rounds": Column(
         "int64",
         "rounds",
-        "last round in which a server recorded or revised a price",
+        "last round in which a server recorded or revised a price, before the final wait",
         title="Time to the last entry (rounds)",
     ),
 }

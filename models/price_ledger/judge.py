@@ -74,7 +74,7 @@ def _have_opinions_settled(history: History) -> bool:
     """Return whether converging opinions count as entries. Opinions that never moved may still be waiting to start."""
     if history.ending is Ending.OUT_OF_PATIENCE:
         has_moved = any(0 < tally.movement < inf for tally in history.tallies)
-        return has_moved or not history.tallies[-1].false
+        return has_moved or history.has_late_entries or not history.tallies[-1].false
     return history.ending is Ending.AT_REST
 
 
