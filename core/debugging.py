@@ -1,13 +1,14 @@
-"""Debugging: let pdb work in the user's code, although accord catches its errors."""
+"""Debugging: let pdb work in the user's code, although accord catches its errors and hides the output of trial runs."""
 
 import sys
 from bdb import BdbQuit
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from traceback import walk_tb
+from io import StringIO
+from traceback import walk_stack, walk_tb
 from types import FrameType
 
-__all__ = ["DebuggerQuit", "interrupt_on_quit"]
+__all__ = ["DebuggerOutput", "DebuggerQuit", "interrupt_on_quit"]
 
 
 class DebuggerQuit(KeyboardInterrupt):
@@ -27,6 +28,20 @@ def interrupt_on_quit() -> Iterator[None]:
             sys.modules["pdb"].Pdb._last_pdb_instance = None
             raise DebuggerQuit from error
         raise
+
+
+class DebuggerOutput(StringIO):
+    """A replacement for the standard output that shows only what the debugger and its commands print."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._shown = sys.stdout
+
+    def write(self, text: str) -> int:
+        if _includes_debugger(walk_stack(sys._getframe())):
+            self._shown.write(text)
+            self._shown.flush()
+        return len(text)
 
 
 def _includes_debugger(frames: Iterable[tuple[FrameType, int]]) -> bool:

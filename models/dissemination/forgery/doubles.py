@@ -66,6 +66,10 @@ class Cast(Protocol):
     """The source of the doubles in one dissemination."""
 
     @property
+    def classes(self) -> Sequence[type]:
+        """The classes of the user's code."""
+
+    @property
     def topics(self) -> Sequence[str]:
         """The topics of the user's code."""
 
@@ -85,6 +89,7 @@ class MechanismCast:
     def __init__(self, task: Task, listeners: Sequence[Sequence[int]]) -> None:
         self._task = task
         self._listeners = listeners
+        self.classes = [type(task.mechanism)]
         self.overheard: dict[str, object] = {}  # all messages have the same topic, so none is needed
 
     def create_double(self, role: Role) -> Double:

@@ -13,6 +13,7 @@ If no double uses a topic, the liar sends its price under it with the data that 
 
 from collections.abc import Sequence
 from math import isclose, isfinite
+from operator import itemgetter
 
 from ....agents.messages.machine import is_value
 from ....agents.messages.mail import Mail
@@ -24,9 +25,10 @@ from .rehearsal import Rehearsal
 from .script import Script
 from .writer import ScriptWriter
 
-__all__ = ["Forger"]
+__all__ = ["Forger", "Messages"]
 
-_Messages = list[tuple[int, int, list[Mail]]]
+Messages = list[tuple[int, int, list[Mail]]]
+"""Triples of a listener, a deal and the messages about it."""
 
 
 class Forger:
@@ -34,6 +36,8 @@ class Forger:
 
     Attributes
     ----------
+    messages
+        Those of the present round.
     error : str
         An error that has stopped a double in the real rounds; empty if there was none.
     """
@@ -51,52 +55,67 @@ class Forger:
         self._plain_script: Script | None = None  # it serves for all prices
         self._has_written_script = False
         self._rehearsals: dict[tuple[int, int], Rehearsal] = {}  # by deal and first listener
-        self._messages: _Messages | None = None
+        self._has_claims = False
+        self.messages: Messages = []
         self.error = ""
 
-    def compose_messages(self, insight: Insight, inboxes: Sequence[Sequence[Mail]]) -> _Messages:
-        """Return the messages of this round, as triples of a listener, a deal and the messages about it."""
-        if self._lies.revise_prices(insight) or self._messages is None:
-            self._collect_claims(insight.clock)
-        elif self._plain_script is not None:
-            return self._messages
+    @property
+    def needs_doubles(self) -> bool:
+        """Whether the messages of this round must come from `rehearse_round`."""
+        return self._plain_script is None and bool(self._claims)
+
+    def revise_claims(self, insight: Insight) -> None:
+        """Choose the prices of this round. If these need no doubles, also compose the messages."""
+        if not self._lies.revise_prices(insight) and self._has_claims:
+            return
+
+        self._has_claims = True
+        self._claims = self._group_listeners_by_claim()
+        self._scripts = {claim: script for claim, script in self._scripts.items() if claim in self._claims}
+        if not self.needs_doubles:
+            self.messages = self._compose_plain_messages()
+
+    def rehearse_round(self, clock: int, inboxes: Sequence[Sequence[Mail]]) -> None:
+        """Let the doubles compose the messages of this round. `inboxes` has the liar's real messages, by deal."""
+        if not self._has_written_script:
+            self._plain_script = self._writer.write_plain_script(next(iter(self._claims)), clock)
+        if self._plain_script is not None:
+            self.messages = self._compose_plain_messages()
+            return
 
         messages = []
         for claim, listeners in self._claims.items():
-            messages += self._compose_claim(claim, listeners, insight.clock, inboxes[claim.deal])
-        messages.sort(key=lambda triple: triple[:2])
-
+            messages += self._compose_claim(claim, listeners, clock, inboxes[claim.deal])
+        messages = _sort_by_listener(messages)
         self._lies.have_changed |= self._have_messages_changed(messages)
-        self._messages = messages
-        return messages
+        self.messages = messages
 
-    def _collect_claims(self, clock: int) -> None:
-        """Group the listeners by the prices that they are told, and forget the scripts of other prices."""
+    def _group_listeners_by_claim(self) -> dict[Claim, list[int]]:
         listeners = self._task.network.out_neighbours(self._node).tolist()
-        self._claims = {}
+        claims: dict[Claim, list[int]] = {}
         for listener, book in zip(listeners, map(tuple, self._lies.told.tolist()), strict=True):
-            for deal in (deal for deal, price in enumerate(book) if isfinite(price)):
-                self._claims.setdefault(Claim(self._node, deal, book), []).append(listener)
-        self._scripts = {claim: script for claim, script in self._scripts.items() if claim in self._claims}
+            for deal, price in enumerate(book):
+                if isfinite(price):
+                    claims.setdefault(Claim(self._node, deal, book), []).append(listener)
+        return claims
 
-        if self._claims and not self._has_written_script and self._plain_script is None:
-            self._plain_script = self._writer.write_plain_script(next(iter(self._claims)), clock)
+    def _compose_plain_messages(self) -> Messages:
+        """Return the messages of the plain script, with the present prices."""
+        script = self._plain_script
+        if script is None:  # there are no claims
+            return []
+
+        messages = []
+        for claim, listeners in self._claims.items():
+            for listener in listeners:
+                sent = [Mail(self._node, claim.price, mail.topic) for mail in script.get_messages(listener)]
+                messages.append((listener, claim.deal, sent))
+        return _sort_by_listener(messages)
 
     def _compose_claim(
         self, claim: Claim, listeners: Sequence[int], clock: int, inbox: Sequence[Mail]
-    ) -> _Messages:
+    ) -> Messages:
         """Return the messages that claim one price."""
-        if self._plain_script is not None:
-            forms = self._plain_script.get_messages
-            return [
-                (
-                    listener,
-                    claim.deal,
-                    [Mail(self._node, claim.price, mail.topic) for mail in forms(listener)],
-                )
-                for listener in listeners
-            ]
-
         current = self._keep_pace(claim, listeners[0], clock, inbox)
         script = self._find_or_write_script(claim, clock, current)
         guessed = self._guess_messages_of_unused_topics(script, claim.price)
@@ -154,17 +173,21 @@ class Forger:
             if topic not in script.topics
         ]
 
-    def _have_messages_changed(self, messages: _Messages) -> bool:
+    def _have_messages_changed(self, messages: Messages) -> bool:
         """Return whether there is news besides new prices. The round number of an opinion is none."""
-        earlier = self._messages or []
         if self._task.mechanism.converges:
-            return _count_messages(messages) > _count_messages(earlier)
-        return repr(messages) != repr(earlier)  # data can be arrays
+            return _count_messages(messages) > _count_messages(self.messages)
+        return repr(messages) != repr(self.messages)  # data can be arrays
 
 
 def _states_price(mail: Mail, price: float) -> bool:
     return is_value(mail.value) and isclose(mail.value, price)
 
 
-def _count_messages(messages: _Messages) -> int:
+def _sort_by_listener(messages: Messages) -> Messages:
+    """Return messages in the order of the built-in lies, so that a channel loses the same ones."""
+    return sorted(messages, key=itemgetter(0, 1))
+
+
+def _count_messages(messages: Messages) -> int:
     return sum(len(sent) for _, _, sent in messages)

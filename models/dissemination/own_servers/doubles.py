@@ -24,6 +24,7 @@ class ServerCast:
     def __init__(self, task: Task, stage: ServerStage) -> None:
         self._stage = stage
         self._root = Ledger(task.prices).root
+        self.classes = [*dict.fromkeys(map(type, stage.followers.values()))]
         self.topics = list_server_topics(task.mechanism)
         self.overheard: dict[str, object] = {}
 

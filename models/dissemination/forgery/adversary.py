@@ -1,0 +1,56 @@
+"""The forgers of all liars. They act together, because it takes time to undo the side effects of their doubles."""
+
+from collections.abc import Mapping
+
+from ....agents.party.rehearsals.isolation import undo_side_effects
+from ..lies import Insight, Lies
+from ..post import Post
+from ..task import Task
+from .doubles import Cast
+from .forger import Forger, Messages
+
+__all__ = ["Adversary"]
+
+
+class Adversary:
+    """The liars that speak through the user's code. `lies` has their prices, by node.
+
+    Attributes
+    ----------
+    forgers : dict
+        The forger of each of these liars, by node.
+    error : str
+        The first error that has stopped a double in the real rounds; empty if there was none.
+    """
+
+    def __init__(self, task: Task, lies: Mapping[int, Lies], cast: Cast, post: Post) -> None:
+        self._task = task
+        self._cast = cast
+        self._post = post
+        self._clock = 0  # of the latest messages
+        self.forgers = {node: Forger(task, node, quotes, cast) for node, quotes in lies.items()}
+        self.error = ""
+
+    def compose_messages(self, node: int, insight: Insight) -> Messages:
+        """Return the messages of a liar in this round. The first call of a round composes those of all liars."""
+        if self._clock < insight.clock:
+            self._clock = insight.clock
+            self._play_round(insight)
+        return self.forgers[node].messages
+
+    def _play_round(self, insight: Insight) -> None:
+        task = self._task
+        rehearsing = {}
+        for node, forger in self.forgers.items():
+            if task.last_rounds[node] >= insight.clock:
+                forger.revise_claims(insight)  # this can run a `Traitor`, which is real
+                if forger.needs_doubles:
+                    rehearsing[node] = forger
+        if not rehearsing:
+            return
+
+        with undo_side_effects(self._cast.classes, self._cast):
+            for node, forger in rehearsing.items():
+                inboxes = [self._post.get_inbox(node, deal) for deal in range(len(task.prices))]
+                forger.rehearse_round(insight.clock, inboxes)
+                self.error = self.error or forger.error
