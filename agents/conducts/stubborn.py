@@ -8,7 +8,7 @@ warning says if this is another number than `value`.
 or a tax silences the strategy, the traitor is silent, too. A floor moves the bid of a stubborn buyer up. The initial
 opinion is the strategy's first quote, which in a call auction is the order for the first unit.
 **In a negotiation.** `value` is the utility that the traitor asks for, and not a price. By default, it is that of its
-best outcome.
+best outcome. The traitor accepts every offer that is worth this much, and no other.
 **Effect.** One stubborn party controls linear averaging, and all parties converge to its value. Several stubborn
 parties with different values keep the honest parties apart, at opinions between these values. In message protocols this
 is the mildest lie, because all parties hear the same value.

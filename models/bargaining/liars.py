@@ -2,7 +2,8 @@
 
 A traitor is a dishonest party, and its conduct defines how it lies. The traitor claims a profile, which may be false;
 see `claims.py`. Some conducts also change the traitor's bids: they choose the utility that the traitor asks for, and
-the traitor offers an outcome that is worth at least this utility.
+the traitor offers an outcome that is worth at least this utility. It accepts an offer if and only if the offer meets
+this demand, whatever its honest tactic would accept.
 
 A false claim is never caught. A traitor is caught only if it defaults on a deal, cites an unsigned offer, or has a
 conduct that can be silent and leaves without an offer. With `single-text`, only the conduct `silent` counts as silence,
@@ -10,6 +11,7 @@ and only if the session has no deal.
 """
 
 from collections.abc import Collection, Sequence
+from functools import cached_property
 from itertools import chain
 
 import numpy as np
@@ -17,7 +19,6 @@ from pydantic import Field
 
 from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.tactics import Tactic
-from ...agents.bargaining.tactics.fair import Fair
 from ...agents.bargaining.view import Act, Answer, SessionResult, View
 from ...agents.conducts import Conduct
 from ...agents.conducts import View as Quoting
@@ -80,11 +81,11 @@ def apply_lies(
 class Lying(Tactic):
     """The tactic of a traitor: a conduct changes the bids of an honest tactic.
 
-    If the conduct chooses silence, the party leaves. If the honest tactic speaks or has no `bid`, the conduct changes
-    only its offers. Its texts, its acceptances and its decisions to leave stay as they are, except that `fair` also
-    accepts what is as good as its changed offer. Until a crash, the honest tactic makes all moves. An answer comes one
-    step before the counteroffer, so a party can still accept an offer in the last step before its crash, but it leaves
-    instead of making a counteroffer.
+    The conduct's demand decides both what the party offers and what it accepts. The honest tactic decides on an offer
+    only if the conduct repeats its demands. If the conduct chooses silence, the party leaves. A tactic that speaks or
+    has no `bid` can also leave, unless the offer meets the demand. Until a crash, the honest tactic makes all moves. An
+    answer comes one step before the counteroffer, so a party can still accept an offer in the last step before its
+    crash, but it leaves instead of making a counteroffer.
     """
 
     honest: Tactic = Field(description="tactic that the party would use if it were honest")
@@ -92,6 +93,11 @@ class Lying(Tactic):
     turn: Proportion = Field(
         0.0, description="position of this session among the party's sessions, from 0 (first) to 1 (last)"
     )
+
+    @cached_property
+    def _accepted(self) -> list[int]:
+        """The offers that the honest tactic would have accepted in this session."""
+        return []
 
     @property
     def speaks(self) -> bool:
@@ -112,7 +118,7 @@ class Lying(Tactic):
         self.honest.end_session(result)
 
     def say(self, view: View, offer: int | None) -> tuple[Act, str]:
-        """Ask the honest tactic once, and let the conduct change its offer. A silent party leaves without a word."""
+        """Ask the honest tactic once, and let the conduct change its move. A silent party leaves without a word."""
         return self.changed(view, offer, *self.honest.say(view, offer))
 
     def changed(self, view: View, offer: int | None, act: Act, text: str = "") -> tuple[Act, str]:
@@ -121,16 +127,54 @@ class Lying(Tactic):
             act, text = self._copy_before_crash(view).changed(view, offer, act, text)
             return (Answer.LEAVE, "") if _is_counteroffer(view, act) else (act, text)
 
-        outcome = offer if isinstance(act, Answer) else act
-        if act is Answer.LEAVE or outcome is None or self._is_honest(view):
+        if self._is_honest(view) or (offer is None and isinstance(act, Answer)):
             return act, text
 
-        demand = self._choose_demand(view, outcome)
+        move = self._overrule_move(view, offer, act, self._infer_bid(view, offer, act))
+        are_offers = not isinstance(move, Answer) and not isinstance(act, Answer)
+        return move, (text if are_offers or move is act else "")  # the text would announce another answer
+
+    def _infer_bid(self, view: View, offer: int | None, act: Act) -> int:
+        """Return the outcome that stands for the honest demand behind a move.
+
+        An answer reveals no bid. A tactic that leaves has conceded nothing, and one that accepts would settle for the
+        worst offer that it has accepted so far.
+        """
+        if not isinstance(act, Answer):
+            return act
+        if act is Answer.LEAVE or offer is None:
+            return int(view.profile.order[0])
+        self._accepted.append(offer)
+        return min(self._accepted, key=view.profile.utilities.item)
+
+    def _overrule_move(self, view: View, offer: int | None, act: Act, bid: int) -> Act:
+        """Return the move that follows from the conduct's demand, given the honest move and the honest bid."""
+        profile = view.profile
+        demand = self._choose_demand(view, bid)
         if np.isnan(demand):
-            return Answer.LEAVE, ""
-        if act is Answer.ACCEPT or demand == view.profile.utilities[outcome]:
-            return act, text
-        return int(view.profile.above(demand)), text  # the reservation value is no limit for such a tactic
+            return Answer.LEAVE
+
+        is_accepted = act is Answer.ACCEPT
+        is_met = offer is not None and _meets_demand(view, offer, demand, allows_loss=is_accepted)
+        keeps_bid = demand == profile.utilities[bid]
+        if keeps_bid and (is_met == is_accepted or self._repeats_other_demand(view, offer, bid)):
+            return act
+
+        if is_met:
+            return Answer.ACCEPT
+        if act is Answer.LEAVE:
+            return act
+        if self.speaks:  # the reservation value is no limit for such a tactic
+            return int(profile.above(demand))
+        return _find_offer_above(profile, demand) if profile.acceptable.size else Answer.LEAVE
+
+    def _repeats_other_demand(self, view: View, offer: int | None, bid: int) -> bool:
+        """Return whether the conduct would also repeat another honest demand, and so does not match `bid` by chance."""
+        utilities = view.profile.utilities
+        for other in (offer, utilities.argmin(), utilities.argmax()):
+            if other is not None and utilities[other] != utilities[bid]:
+                return bool(self._choose_demand(view, int(other)) == utilities[other])
+        return True
 
     def _copy_before_crash(self, view: View) -> "Lying":
         """Return this tactic with the conduct of the step in which the party answers."""
@@ -191,26 +235,20 @@ class Lying(Tactic):
         if self._is_honest(view):
             return self.honest.respond(view, offer)
         if self.speaks or self.honest.only_responds:
-            return self._change_response(view, offer)
+            return self.say(view, offer)[0]
         if not view.profile.acceptable.size:  # there is no bid, but the offer can still be good enough
-            act, _ = self.changed(view, offer, super().respond(view, offer))
-            return act
+            return self.changed(view, offer, super().respond(view, offer))[0]
 
-        demand = self._choose_demand(view)
-        if np.isnan(demand):
-            return Answer.LEAVE
-        return self.answer(view, offer, _find_offer_above(view.profile, demand))
+        bid = int(view.profile.above(view.profile.utilities[self.honest.bid(view)]))
+        return self._overrule_move(view, offer, self.answer(view, offer, bid), bid)
 
-    def _change_response(self, view: View, offer: int | None) -> Act:
-        """Return the response of a tactic without a `bid`, after the conduct has changed its offer."""
-        honest_act, text = self.honest.say(view, offer)
-        act, _ = self.changed(view, offer, honest_act, text)
-        if isinstance(act, Answer) or act == honest_act:
-            return act
 
-        # `fair` has compared the rival's offer with a counteroffer that it will not make
-        is_fair = type(self.honest).respond is Fair.respond
-        return self.answer(view, offer, act) if is_fair else act
+def _meets_demand(view: View, offer: int, demand: float, *, allows_loss: bool) -> bool:
+    """Return whether an offer is worth the demand. The best outcome meets every demand."""
+    profile = view.answering or view.profile
+    offered = profile.utilities[offer]
+    is_enough = offered >= profile.utilities[profile.above(demand)] - profile.rounding
+    return bool(is_enough and (allows_loss or offered >= profile.reservation))
 
 
 def _is_counteroffer(view: View, act: Act) -> bool:

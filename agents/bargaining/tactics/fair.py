@@ -5,7 +5,6 @@ less `guilt` for each unit that it gets more itself [1]_. With several rivals, i
 offers an acceptable outcome with a probability proportional to exp(felt utility / noise). It accepts an offer that
 feels as good as its own next offer, less a tolerance that grows from 0 until the deadline. It votes for a mediator's
 text that feels no worse. The columns of a run have the plain utilities, and not the felt ones.
-**As a traitor.** If a conduct changes its offer, the party also accepts what is worth at least as much as this offer.
 **Needs.** The party must know the other party's utilities, so use `information=utilities`. It compares utilities and
 not gains, so all parties need the same unit, such as points or money.
 **Effect.** The defaults were tuned on people who divide goods; see `docs/compared-with-people.md`. The tactic predicts

@@ -110,7 +110,7 @@ class Micro(Tactic):
     def least(self, view: View, bid: int) -> float:
         """Return the utility of the worst outcome that the party is ready to offer. The actual bid may be better."""
         made = self._own_offers
-        asked = float(view.profile.utilities[bid])  # a conduct can ask for less than the tactic
+        asked = float(view.profile.utilities[bid])  # a subclass can bid less than this tactic
         if made.is_concession_due(view):
             return min(asked, made.worst, float(view.profile.ranked[made.next_rank]))
         return min(asked, made.worst)

@@ -252,21 +252,53 @@ class Naming(Tactic):
     ("act", "offer", "conduct", "changed"),
     [
         (6, None, "stubborn(value=7.5)", 8),
-        (6, 3, "stubborn(value=1)", 1),  # below the reservation value
+        (6, 1, "stubborn(value=1)", 2),  # the reservation value
+        (6, 3, "stubborn(value=1)", Answer.ACCEPT),
         (6, 3, "stubborn(value=6)", 6),
         (6, None, "silent", Answer.LEAVE),
-        (Answer.ACCEPT, 3, "stubborn(value=8)", Answer.ACCEPT),
+        (Answer.ACCEPT, 3, "stubborn(value=8)", 8),
+        (Answer.ACCEPT, 8, "stubborn(value=8)", Answer.ACCEPT),
+        (Answer.LEAVE, 9, "stubborn(value=8)", Answer.ACCEPT),
         (Answer.ACCEPT, 3, "silent", Answer.LEAVE),
         (Answer.LEAVE, 3, "stubborn(value=8)", Answer.LEAVE),
         (Answer.LEAVE, None, "stubborn(value=8)", Answer.LEAVE),
     ],
 )
-def test_a_conduct_changes_only_the_offers_of_a_tactic_without_bid(
+def test_a_conduct_changes_the_moves_of_a_tactic_without_bid(
     act: Any, offer: int | None, conduct: str, changed: Any
 ) -> None:
     (table,) = Negotiation(domain="pie(size=10, steps=10, reservation=2)").tables
     liar = Lying(honest=Naming(act=act), conduct=conducts.choose(conduct))
     assert liar.respond(View(table.space, table.profiles[0], 0, 9), offer) == changed
+
+
+class Speaking(Naming):
+    @property
+    def speaks(self) -> bool:
+        return True
+
+    def say(self, view: View, offer: int | None) -> Any:
+        return self.act, "words"
+
+
+@pytest.mark.parametrize(
+    ("act", "offer", "demand", "said"),
+    [
+        (6, 3, 8, (8, "words")),
+        (6, 0, 1, (1, "words")),  # below the reservation value
+        (6, 4, 3, (Answer.ACCEPT, "")),
+        (Answer.ACCEPT, 3, 8, (8, "")),
+        (Answer.ACCEPT, 9, 8, (Answer.ACCEPT, "words")),
+        (Answer.ACCEPT, 1, 0, (Answer.ACCEPT, "words")),  # a loss of its own choice
+        (Answer.LEAVE, 3, 8, (Answer.LEAVE, "words")),
+    ],
+)
+def test_a_text_is_dropped_with_the_answer_that_it_announces(
+    act: Any, offer: int, demand: int, said: Any
+) -> None:
+    (table,) = Negotiation(domain="pie(size=10, steps=10, reservation=2)").tables
+    liar = Lying(honest=Speaking(act=act), conduct=conducts.choose(f"stubborn(value={demand})"))
+    assert liar.say(View(table.space, table.profiles[0], 0, 9), offer) == said
 
 
 def test_a_conduct_changes_a_move_from_outside() -> None:
