@@ -113,11 +113,12 @@ def test_an_attribute_keeps_the_capitals_of_a_role() -> None:
     assert "Be Kind" in asked[0][0]
 
 
-def test_a_conduct_changes_the_offers_of_a_model_and_nothing_else() -> None:
+def test_a_conduct_overrules_the_offers_and_acceptances_of_a_model() -> None:
     liar = {"traitors": 1, "placement": "given(nodes=[0])", "rivals": "stubborn"}
     model, asked = played(offer(4, "Four."), ACCEPT, conduct="stubborn", **liar)
     assert moves(model)[0] == (0, "offer", "share=10.0", "Four.")
-    assert (moves(model)[-1][1], len(asked)) == ("accept", 2)
+    assert (moves(model)[-1][1], len(asked)) == ("reject", 4)
+    assert moves(model)[2] == (0, "offer", "share=10.0", "")
     model, _ = played(offer(4), conduct="silent", **liar)
     assert (model.outcome()["ended"], list(model.caught)) == ("left", [0])
     model, _ = played("?", conduct="stubborn", **liar)
