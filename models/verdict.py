@@ -63,6 +63,9 @@ class Property:
         The name in figures and tables, if `name` would not be clear, such as "Budget balance".
     dates_violation
         Whether the column with the property's step, such as `agreement_step`, also has the step of a violation.
+    times_success
+        Whether this column measures the time until the property holds. Use False if a run goes on for other reasons,
+        and is judged only at its end.
     """
 
     name: str
@@ -74,6 +77,7 @@ class Property:
     success: str = field(default="", kw_only=True)
     title: str = field(default="", kw_only=True)
     dates_violation: bool = field(default=True, kw_only=True, repr=False)
+    times_success: bool = field(default=False, kw_only=True, repr=False)
 
     def read_step(self, judgement: "Judgement") -> int | None:
         """Return the value for the column with the property's step."""

@@ -162,10 +162,10 @@ def _name_verdict(runs: pd.DataFrame, name: str) -> Title | None:
     model = find_declaring_model(runs)
     properties = () if model is None else model.properties
     declared = {known.name: known.title for known in properties}
-    undated = {known.name for known in properties if not known.dates_violation}
+    timed = {known.name for known in properties if known.times_success}
     title = Title(declared.get(judged) or heading(judged))
     if name == f"{judged}_step":
-        is_time_to_success = judged == "termination" or judged in undated
+        is_time_to_success = judged == "termination" or judged in timed
         if is_time_to_success and not runs.loc[runs[name].notna(), judged].isin(["violated"]).any():
             return Title(f"Time to {title.phrase}", _name_time_unit(runs))
         return Title(f"Time to the verdict on {title.phrase}", _name_time_unit(runs))

@@ -212,6 +212,8 @@ def _build_property_columns(model: type[AgreementModel]) -> dict[str, Column]:
 def _describe_step(judged: Property) -> str:
     if judged.dates_violation:
         return f"step at which {judged.name} began to hold or was violated; missing if neither happened"
+    if judged.times_success:
+        return f"step at which {judged.name} was reached; missing unless {judged.name} held"
     return f"step at which the run ended with {judged.name}; missing unless {judged.name} held"
 
 

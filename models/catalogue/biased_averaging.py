@@ -169,6 +169,7 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
             "a party has a bias",
             violation="the run ended, and the opinions still differed",
             success="all parties agreed",
+            dates_violation=False,
         ),
         Property(
             "validity",

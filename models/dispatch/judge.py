@@ -23,6 +23,7 @@ PROPERTIES = (
         "the prices of honest units differed at the start",
         violation="the run ended, and honest units still had different prices",
         success="all honest units had the same price",
+        dates_violation=False,
     ),
     Property(
         "validity",

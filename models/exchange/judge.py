@@ -22,6 +22,8 @@ PROPERTIES = (
         "no common rate",
         violation="the run ended without a common price",
         success="all parties valued the goods at the same price",
+        dates_violation=False,
+        times_success=True,
     ),
     Property(
         "validity",

@@ -29,6 +29,7 @@ PROPERTIES = (
         "neighbours without a deal",
         violation="two neighbours were both without a deal",
         success="all possible deals were made",
+        dates_violation=False,
     ),
     Property(
         "validity",

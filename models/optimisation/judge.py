@@ -20,6 +20,7 @@ PROPERTIES = (
         "the initial range was greater than the tolerance, or a traitor lied or stayed silent",
         violation="the run ended, and the estimates of honest parties still differed",
         success="all honest parties had the same estimate",
+        dates_violation=False,
     ),
     Property(
         "validity",

@@ -22,6 +22,7 @@ PROPERTIES = (
         "the prices of honest traders differed at the start",
         violation="the run ended, and honest traders had different prices",
         success="all honest traders had the same price",
+        dates_violation=False,
     ),
     Property(
         "validity",

@@ -18,6 +18,8 @@ PROPERTIES = (
         "not reached",
         violation="the run ended, and the robots had not reached their common goal",
         success="the robots reached their common goal",
+        dates_violation=False,
+        times_success=True,
     ),
     Property(
         "validity",

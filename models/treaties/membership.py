@@ -16,6 +16,7 @@ PROPERTIES = (
         "some country joined or left",
         violation="the run ended, and some countries stayed outside the treaty",
         success="all countries were members",
+        dates_violation=False,
     ),
     Property(
         "validity",

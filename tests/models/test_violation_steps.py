@@ -2,7 +2,8 @@
 
 import pytest
 from accord import Negotiator, sweep
-from accord.models import Negotiation
+from accord.analysis.vocabulary.results import name_result
+from accord.models import Negotiation, models
 
 
 @pytest.mark.parametrize(
@@ -36,3 +37,38 @@ def test_a_losing_deal_has_its_own_step():
         model.step()
     began = model.clock
     assert model.run().verdict["validity"].step == began < model.clock
+
+
+@pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
+@pytest.mark.parametrize(
+    ("name", "factors", "title"),
+    [
+        (
+            "biased-averaging",
+            {"controller": ["proportional", "integral"]},
+            "Time to the verdict on agreement",
+        ),
+        ("coalition", {}, "Time to the verdict on agreement"),
+        ("swarm", {"robots": 6, "sight": [0.01, 2], "behaviour": "rendezvous"}, "Time to agreement"),
+        ("optimisation", {"algorithm": "gradient-descent"}, "Time to the verdict on agreement"),
+    ],
+)
+def test_a_run_without_agreement_has_no_agreement_step(name, factors, title):
+    runs = sweep(name, factors, replicates=2, seed=1, record=[]).runs
+    assert "violated" in runs["agreement"].tolist()
+    assert runs["agreement_step"].notna().tolist() == runs["agreement"].eq("held").tolist()
+    assert name_result(runs, "agreement_step").words == title
+
+
+def test_only_a_conflict_between_decisions_has_a_date():
+    dated = {
+        name
+        for name, model in models.items()
+        for judged in model.properties
+        if judged.name == "agreement" and judged.dates_violation
+    }
+    assert dated == {
+        *("chain", "deadlock", "disks", "generals", "ledgers", "locks"),
+        *("price-ledger", "sampling", "servers", "shards", "treaty", "two-generals"),
+        *("market", "negotiation"),  # they guarantee no agreement, and so never violate it
+    }

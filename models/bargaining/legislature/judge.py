@@ -30,6 +30,8 @@ PROPERTIES = (
         "no proposal passed",
         violation="no proposal had passed",
         success="a proposal passed",
+        dates_violation=False,
+        times_success=True,
     ),
     Property(
         "validity",
