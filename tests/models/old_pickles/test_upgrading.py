@@ -63,7 +63,9 @@ pickle.dump(stored, sys.stdout.buffer)
 @pytest.fixture(scope="module")
 def pickles(tmp_path_factory):
     runs = {name: (name, settings) for name, settings in UNCHANGED.items()} | CORRECTED
-    return run_in_release("0.10.0", WRITER, tmp_path_factory.mktemp("release"), given=runs)
+    stored = run_in_release("0.10.0", WRITER, tmp_path_factory.mktemp("release"), given=runs)
+    stored["coalition"]["record"].run["agreement_step"] = None  # the release has a step without agreement
+    return stored
 
 
 def load_model(stored, stage):
