@@ -103,8 +103,8 @@ def test_patience_does_not_run_out_while_votes_are_under_way():
 
 
 def test_votes_count_after_all_servers_have_decided():
-    # the last server decides with the votes of 3 and 1 in round 5, before that of 0 has reached it
-    assert read_cost(run(Forwarder, network="path(n=5)", witnesses=[0, 1, 3])) == (3 * 8, 5)
+    # all servers have two votes in round 5, but that of server 0 reaches server 7 only in round 9
+    assert read_cost(run(Forwarder, network="path(n=8)", witnesses=[0, 4, 5])) == (3 * 14, 5)
 
 
 def test_a_server_may_forward_votes_and_state_its_opinion_in_the_same_form():
@@ -218,4 +218,10 @@ def test_the_cost_of_a_built_in_mechanism_does_not_depend_on_patience(changes):
 def test_a_false_price_that_a_converging_server_has_learnt_at_once_is_a_violation():
     settings = {"network": "complete(n=5)", "witnesses": [0, 1, 2], "placement": "given(nodes=[0, 1])"}
     model = run(copy_as_mechanism("signed-median", converges=True), traitors=2, **settings)
+    assert model.verdict.validity == "violated"
+
+
+def test_a_lie_with_a_round_number_does_not_hide_a_violation():
+    own = vary(Mean, settles=True, stamp=lambda server: server.age)
+    model = run(own, traitors=1, placement="last", max_steps=300, **PATH)
     assert model.verdict.validity == "violated"
