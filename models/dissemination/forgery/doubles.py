@@ -43,8 +43,10 @@ class Role:
     keys : Keys
     book : tuple of float
         The prices from which a witness takes its proofs.
-    is_sole_authority : bool
-        Whether it believes that the trusted root commits to its book, and that it is its own neighbour.
+    is_own_neighbour : bool
+        Whether it counts itself among its neighbours, so that it also addresses a message to itself.
+    has_false_root : bool
+        Whether it believes that the trusted root commits to its book.
     """
 
     claim: Claim
@@ -52,7 +54,8 @@ class Role:
     witnesses: frozenset[int]
     keys: Keys
     book: tuple[float, ...]
-    is_sole_authority: bool = False
+    is_own_neighbour: bool = False
+    has_false_root: bool = False
 
 
 class Double(Protocol):
@@ -109,7 +112,7 @@ class _EntryDouble:
             guess=claim.price,
             witnesses=role.witnesses,
             keys=role.keys,
-            commitment=task.mechanism.commit(role.book) if role.is_sole_authority else task.commitment,
+            commitment=task.mechanism.commit(role.book) if role.has_false_root else task.commitment,
             book=role.book if role.is_witness else (),
         )
 

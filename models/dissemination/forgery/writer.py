@@ -52,7 +52,11 @@ class ScriptWriter:
     def write_script(self, claim: Claim, clock: int) -> Script:
         """Return the messages that claim a price in the round `clock`."""
         script = self._create_script()
-        rehearsals = [self._start_full_rehearsal(claim, clock), self._start_rehearsal_as_authority(claim)]
+        rehearsals = [
+            self._start_full_rehearsal(claim, clock),
+            self._start_solitary_rehearsal(claim, has_false_root=False),
+            self._start_solitary_rehearsal(claim, has_false_root=True),
+        ]
         rounds = self._play_ahead(script, rehearsals, claim.price, clock)
         self._max_rounds = max(rounds, _USUAL_ROUNDS)  # other prices need no longer wait
         self._add_forgeries(script, claim, clock, rounds)
@@ -82,13 +86,17 @@ class ScriptWriter:
         witness, learner = map(self._cast.create_double, (witness_role, trusting))
         return Rehearsal(self._node, witness, learner, speakers, is_strict=True, accomplices=accomplices)
 
-    def _start_rehearsal_as_authority(self, claim: Claim) -> Rehearsal:
-        """Return a rehearsal in which the liar is the only witness, and the root fits its price.
+    def _start_solitary_rehearsal(self, claim: Claim, *, has_false_root: bool) -> Rehearsal:
+        """Return a rehearsal in which the liar is the only witness, and hears only itself.
 
-        This lets the doubles speak even if their code first checks a proof, a signature or an address.
+        This lets the doubles speak even if their code first checks a signature, an address or, with a false root, a proof.
         """
-        alone = frozenset({self._node})
-        roles = [replace(role, witnesses=alone, is_sole_authority=True) for role in self._assign_roles(claim)]
+        beliefs = {
+            "witnesses": frozenset({self._node}),
+            "is_own_neighbour": True,
+            "has_false_root": has_false_root,
+        }
+        roles = [replace(role, **beliefs) for role in self._assign_roles(claim)]
         witness, learner = map(self._cast.create_double, roles)
         return Rehearsal(self._node, witness, learner, [self._node])
 

@@ -56,14 +56,14 @@ class _ServerDouble:
         vars(server).update(
             model=self._model,
             is_witness=role.is_witness,
-            root=book.root if role.is_sole_authority else root,
+            root=book.root if role.has_false_root else root,
             proof=book.proof(0) if role.is_witness else None,
             inbox=(),
             decision=None,
         )
         if "data" in vars(real):
             vars(server)["data"] = self._stand_ins.copy_value(real.data)
-        if role.is_sole_authority and not server.defines("neighbours"):
+        if role.is_own_neighbour and not server.defines("neighbours"):
             vars(server)["neighbours"] = PartyList([server, *server.neighbours])
 
     def take_turn(self, clock: int, price: float, inbox: Sequence[Mail]) -> Sequence[Sent]:
