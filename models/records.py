@@ -13,6 +13,7 @@ from numpy.typing import NDArray
 from ..core.errors import InputError, UnknownNameError, quote_value
 
 __all__ = [
+    "CALLS_COLUMN",
     "HONEST_MEAN_PREFIX",
     "OBSERVERS_COLUMN",
     "PARTY_POSITION",
@@ -31,6 +32,8 @@ __all__ = [
     "rows_to_step_columns",
 ]
 
+CALLS_COLUMN = "_calls_of_accord"
+"""The hidden column with the settings of a society's calls of `spread` and `bargain`, if it has made any."""
 HONEST_MEAN_PREFIX = "_honest_of_accord_"
 """The beginning of the hidden columns that frames show as `honest_NAME`."""
 OBSERVERS_COLUMN = "_observers_of_accord"

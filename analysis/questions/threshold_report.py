@@ -9,6 +9,7 @@ import pandas as pd
 from ...experiments.folders.outputs import draft_outputs
 from ...experiments.result import Result
 from ..labels import number, plural
+from ..reports.call_settings import describe_call_settings
 from ..reports.circumstances import describe_choices, describe_networks
 from ..reports.document import Report, write_document
 from ..reports.escaping import format_code
@@ -80,7 +81,8 @@ def _circumstances(found: Threshold) -> list[str]:
     ]
     # only the first round has all settings, but it has only some levels of the searched factor
     networks = [] if found.factor.startswith("network") else describe_networks(rounds[0])
-    return [*networks, *describe_choices(pd.concat([result.runs for result in rounds], ignore_index=True))]
+    choices = describe_choices(pd.concat([result.runs for result in rounds], ignore_index=True))
+    return [*networks, *choices, *describe_call_settings(*rounds)]
 
 
 def write_report(found: Threshold, folder: Path, by: str | None = None) -> Report:

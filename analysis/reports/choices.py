@@ -12,13 +12,20 @@ from ...experiments.result import Result
 from ..runs.fault_thresholds import describe_fault_threshold
 from ..runs.setting_columns import find_model_class
 from .assumptions import describe_assumptions
+from .call_settings import describe_call_settings
 from .traitor_conducts import describe_conducts
 
 __all__ = ["describe_choices", "find_choices", "read_stored_choices", "serialise_choices"]
 
 
 def find_choices(result: Result, *, brief: bool = False) -> list[str]:
-    """Return the line of a sweep. It comes from the folder if the model's class is not loaded."""
+    """Return the line of a sweep, with the settings of a society's calls."""
+    sentences = [*_find_declared_choices(result, brief=brief), *describe_call_settings(result)]
+    return [" ".join(sentences)] if sentences else []
+
+
+def _find_declared_choices(result: Result, *, brief: bool) -> list[str]:
+    """Return the line on the model's parameters. It comes from the folder if the model's class is not loaded."""
     if find_model_class(result.runs) is None:
         return read_stored_choices(result, brief=brief)
     return describe_choices(result.runs, brief=brief)

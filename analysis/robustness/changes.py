@@ -28,6 +28,8 @@ class Variant:
     """The typed lie that one of the model's alternatives replaces."""
     is_declared: bool = False
     """Whether the alternative comes from the model, and not from the user."""
+    call_defaults: Mapping[str, Any] = field(default_factory=dict)
+    """The defaults of a society's calls that the variant replaces, in place of a parameter."""
 
 
 def change_levels(

@@ -1,6 +1,7 @@
 """Run a sweep with each alternative, after a check that the present code still gives the stored results."""
 
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -24,6 +25,7 @@ from ..runs.reporters import add_reporter_means
 from ..runs.traitor_effects import advise_on_missing_change, find_pooled_gain, list_main_changes
 from ..statistics.endings import MAX_CONVERGED_ERROR, Outcome, has_converged, read_outcome
 from ..statistics.population_notes import describe_populations
+from .call_variants import describe_call_variant
 from .changes import Variant
 from .original import Original
 from .remarks import describe_unusual_endings, list_new_cautions
@@ -65,7 +67,7 @@ def try_alternatives(
     column = _choose_column(result, column)
     counts = _count_replicates(original, replicates)
     variants = build_variants(original, own)
-    plans = [original.plan_with_baselines(column, variant.levels, counts) for variant in variants]
+    plans = [_plan_variant(original, variant, column, counts) for variant in variants]
 
     run = partial(run_plan_quietly, workers=workers, progress=progress)
     before = _repeat_original(original, column, counts, run)
@@ -126,6 +128,11 @@ def _count_replicates(original: Original, asked: int | None) -> list[int]:
             f"replicates={asked}, but the sweep lists {len(seeds)} seeds; repeat it with more seeds"
         )
     return [int(asked)] * len(original.settings)
+
+
+def _plan_variant(original: Original, variant: Variant, column: str, counts: Sequence[int]) -> Plan:
+    plan = original.plan_with_baselines(column, variant.levels, counts)
+    return replace(plan, call_defaults=variant.call_defaults)
 
 
 def _repeat_original(
@@ -211,7 +218,7 @@ def _judge_variant(
     after[changed] = new.ends
     is_special = before.is_special.copy()
     is_special[changed] = new.is_special
-    remarks = list(describe_unusual_endings(result.runs, column))
+    remarks = [*describe_call_variant(variant), *describe_unusual_endings(result.runs, column)]
 
     parameter = variant.parameter
     declared = original.model.reported_assumptions.alternatives

@@ -8,9 +8,12 @@ import pandas as pd
 
 from ...core.cautions import CautionKind
 from ...core.errors import InputError
+from ...experiments.frames.call_settings import read_call_settings
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
 from ...models.declarations import Alternative
+from ...models.society.run import SocietyRun
+from .call_variants import build_call_variants, list_call_alternatives
 from .changes import Variant, change_levels, defines_control, format_value, has_effect, is_among
 from .original import Original, Setting
 from .own_variants import build_own_variants
@@ -27,9 +30,10 @@ def can_test_assumptions(result: Result) -> bool:
     This runs no model and imports no code of the user. Of a large sweep, it examines only some settings.
     """
     model = find_known_model(result.model)
-    if model is None or not model.reported_assumptions.alternatives:
+    if model is None or not result.counts.get("ok"):
         return False
-    if not result.counts.get("ok"):
+    has_call_alternatives = issubclass(model, SocietyRun) and bool(list_call_alternatives(result))
+    if not (model.reported_assumptions.alternatives or has_call_alternatives):
         return False
     if result._plan is None:
         needs_import = result.manifest.get("parts") or result.manifest.get("classes")
@@ -40,7 +44,7 @@ def can_test_assumptions(result: Result) -> bool:
         original = Original(result)
         points = np.random.default_rng(0).permutation(original.points)[:_MAX_PROBED_SETTINGS]
         settings = [original.read_setting(point) for point in points.tolist()]
-        return any(_build_declared_variants(original, settings))
+        return has_call_alternatives or any(_build_declared_variants(original, settings))
     except InputError:
         return False
 
@@ -51,9 +55,10 @@ def build_variants(original: Original, own: Mapping[str, Any]) -> list[Variant]:
         return build_own_variants(original, own)
 
     variants = list(_build_declared_variants(original, original.settings))
+    variants += build_call_variants(original.result, original.settings)
     if not variants:
         reason = "this model declares no alternatives"
-        if original.model.reported_assumptions.alternatives:
+        if original.model.reported_assumptions.alternatives or read_call_settings(original.result):
             reason = "none of the model's alternatives applies to this sweep"
         example = f"result.robustness({_suggest_parameter(original)}=[...])"
         raise InputError(f"{reason}; give your own, as in {example} in Python")

@@ -13,6 +13,7 @@ from ...models.shares import SHARE
 from ..labels import join_names, number, share
 from ..runs.fault_thresholds import find_fixed_threshold
 from ..runs.stored_fields import read_field_values
+from .call_settings import write_call_clauses
 from .clauses import name_part, put_in_singular, write_decisive_clause, write_part_clause, write_value_clause
 from .factor_labels import factor_labels, find_level_label
 from .factors import name_factor
@@ -70,6 +71,9 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     for field in others:
         group = chosen if field in set_fields else defaults
         group += clauses[field]
+    main_calls, minor_calls = write_call_clauses(result)
+    chosen += main_calls
+    defaults += minor_calls
 
     noun = name_factor(runs, "traitors").phrase.removeprefix("number of ")
     deeds = [*clauses.get("placement", ()), *clauses.get("conduct", ())]

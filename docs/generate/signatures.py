@@ -8,6 +8,7 @@ from accord.agents.party.acting import Acting
 from accord.core.parameters import Parameters, is_of_accord
 from accord.models.agreement import AgreementModel
 from accord.models.catalogue import models
+from accord.models.mesa_model.call_settings import resolve_default
 
 _MOST = 8  # parameters of a class that is no model
 
@@ -38,7 +39,8 @@ def _parameters(function: Any) -> list[str]:
     return shown
 
 
-def _default(value: Any) -> str:
+def _default(given: Any) -> str:
+    value = resolve_default(given)
     if isinstance(value, tuple):
         return f"({', '.join(map(_default, value))}{',' * (len(value) == 1)})"
     if isinstance(value, str):

@@ -20,7 +20,7 @@ from ...core.frame_copies import ReturnsFrameCopies
 from ...models.agreement import AgreementModel
 from ...models.deals.base import DealingScenario
 from ...models.deals.party_gains import GAINS_COLUMN
-from ...models.records import Column, Detail
+from ...models.records import CALLS_COLUMN, Column, Detail
 from ...models.shares import SHARE
 from ..executors.packet import is_hidden_column
 from ..folders.file_names import FRAMES
@@ -56,6 +56,8 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
     _baselines: NDArray[np.int64] = np.zeros((0, 2), dtype=np.int64)
     """The number of each run that has a baseline, and the number of this baseline. Reading the runs sets it."""
     _populations: Populations | None = None
+    _call_logs: "pd.Series[str] | None" = None
+    """The settings of `spread` and `bargain`, by the number of each run that has any. Reading the runs sets them."""
 
     def __init__(self, folder: Path | str) -> None:
         super().__init__(folder)
@@ -121,6 +123,7 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
             runs = complete_runs_frame(runs, self.manifest, self._layout)
             runs = append_honest_means(self._append_gain_changes(runs, hidden), hidden)
             self._note_populations(runs, hidden)
+            self._note_call_logs(runs, hidden)
             report_stray_shard_files(self.folder)
             report_lost_runs(self.folder, self.manifest, len(runs))
             if not self.is_temporary:  # summaries need these too, and a later sweep can renumber the runs
@@ -169,6 +172,18 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
         """Return the populations of all runs of the folder; None if the model has no gains."""
         _ = self.runs  # reading the runs notes them
         return self._find_whole()._populations
+
+    def _note_call_logs(self, runs: "pd.DataFrame", hidden: "pd.DataFrame") -> None:
+        if CALLS_COLUMN in hidden:  # many runs share one text
+            self._call_logs = (
+                hidden[CALLS_COLUMN].set_axis(runs["run"].to_numpy()).dropna().astype("category")
+            )
+
+    def _list_call_logs(self) -> list[str]:
+        """Return the distinct texts in which these runs have recorded the settings of `spread` and `bargain`."""
+        runs = self.runs  # reading the runs notes them
+        logs = self._find_whole()._call_logs
+        return [] if logs is None else [*logs[logs.index.isin(runs["run"])].unique()]
 
     def _find_whole(self) -> Self:
         """Return the result with all runs of the folder."""

@@ -9,6 +9,7 @@ from ...agents.mechanisms.trimmed_averaging import TrimmedAveraging
 from ...core.parameters import has_own_code
 from ..declarations import Assumptions
 from ..dissemination.task import tells_lies
+from ..dissemination.thresholds import format_mechanism_threshold
 from ..messages.channels import Channel, Row
 from .scenario import PriceLedgerScenario
 
@@ -37,14 +38,7 @@ class PriceLedgerAssumptions(Assumptions[PriceLedgerScenario]):
 
     def format_threshold(self, name: str, scenario: PriceLedgerScenario) -> str:
         """Return a mechanism with its decisive parameter, even if this is the default."""
-        value = getattr(scenario, name)
-        if type(value) is Quorum:
-            return f"quorum(size={value.size})"
-        if type(value) is TrimmedAveraging:
-            return f"trimmed-averaging(f={value.f})"
-        if type(value) is SignedMedian and value.size is None:
-            return f"signed-median(trim={value.trim})"
-        return ""
+        return format_mechanism_threshold(getattr(scenario, name))
 
     def explain_choice(self, name: str, setting: str, scenarios: Sequence[PriceLedgerScenario]) -> str:
         """Return a setting, with its meaning where the name does not show it."""

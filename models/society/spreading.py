@@ -17,18 +17,30 @@ from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
 from ...core.errors import InputError, quote_value
 from ...core.notebook_errors import shorten_tracebacks
+from ...core.parameters import has_own_code
 from ..dissemination.cautions import FAILED_DOUBLE
 from ..dissemination.history import History
 from ..dissemination.lies import Question, check_lie_parameters, freeze_first_round_lies
 from ..dissemination.playing import simulate_dissemination
-from ..dissemination.task import Task
+from ..dissemination.task import Task, is_perfect
+from ..dissemination.thresholds import format_mechanism_threshold
 from ..mesa_model.acts import can_affect_price_spreading, keeps_silent
+from ..mesa_model.call_settings import (
+    HEAD_START,
+    LIES_USE_CHANNEL,
+    MECHANISM,
+    RANGE,
+    find_call_log,
+    resolve_default,
+)
 from ..mesa_model.cautions import get_caution_counts
 from ..mesa_model.talk import can_fall_silent, validate_switch
 from ..mesa_model.values import is_finite
 from ..networks.network import Network
 from ..seeds import Seed
-from .server_room import ServerRoom
+from .arrivals import Arrivals, RecordingRoom, Replay, play_and_keep_arrivals
+from .evidence_check import EvidenceCheck
+from .spread_result import SpreadResult
 from .state import Member, SocietyState, SpreadLedger
 
 __all__ = ["spread_price"]
@@ -60,7 +72,7 @@ def spread_price(
     observations: Mapping[_Member, float] | None,
     head_start: bool,
     lies_use_channel: bool,
-) -> dict[_Member, float | None]:
+) -> SpreadResult[_Member]:
     """Let witnesses announce a price, and return the entry of each agent with a node; None if it records nothing.
 
     Raises
@@ -85,8 +97,8 @@ def spread_price(
         hull=(np.array([low]), np.array([high])),
         tolerance=_TOLERANCE,
         scales=np.array([high - low]),
-        head_start=validate_switch("head_start", head_start),
-        lies_use_channel=validate_switch("lies_use_channel", lies_use_channel),
+        head_start=validate_switch("head_start", resolve_default(head_start)),
+        lies_use_channel=validate_switch("lies_use_channel", resolve_default(lies_use_channel)),
         channel=society._channel_of_accord.with_network(society.given_network),
         resends=0,
         patience=_PATIENCE,
@@ -102,9 +114,10 @@ def spread_price(
 
     task = freeze_first_round_lies(task, partial(_ask_traitors, society.at))
     _record_use_of_conducts(society, task)
+    _record_settings(society, task, (low, high), head_start, lies_use_channel)
     society._acts_of_accord.note_talk(society)
 
-    history = _play_task(society, task)
+    history, source = _play_task(society, task)
     if history.error_of_double:
         sentence = FAILED_DOUBLE.format(task.mechanism, history.error_of_double)
         get_caution_counts(society).tell(sentence, sentence)
@@ -120,20 +133,58 @@ def spread_price(
         entries[node] = price
     limit = None if differing else _TOLERANCE * (high - low)
     society._ledger_of_accord = SpreadLedger(price, limit, entries, witness_nodes, task.liars)
-    return {agent: None if isnan(entry) else entry for agent, entry in zip(society.at, entries, strict=True)}
+
+    result = SpreadResult(
+        {agent: None if isnan(entry) else entry for agent, entry in zip(society.at, entries, strict=True)}
+    )
+    result.messages = history.messages
+    result.rounds = history.last_change
+    result._agents = tuple(society.at)
+    result._source = source
+    result._check = EvidenceCheck(task)
+    return result
 
 
-def _play_task(society: SocietyState, task: Task) -> History:
+def _play_task(society: SocietyState, task: Task) -> tuple[History, Arrivals | Replay]:
+    """Play the rounds, and return their history with the source of their messages."""
+    if Agents in type(task.mechanism).__mro__:  # `isinstance` is slow for abstract classes
+        return _play_own_servers(society, task)
+    if has_own_code(task.mechanism) or has_own_code(task.channel):
+        return play_and_keep_arrivals(task, _MAX_ROUNDS)
+
+    replay = Replay.prepare(task, _MAX_ROUNDS)
+    return simulate_dissemination(task, _MAX_ROUNDS), replay
+
+
+def _play_own_servers(society: SocietyState, task: Task) -> tuple[History, Arrivals]:
     """Play the rounds, and pass on the warnings about the user's servers."""
-    if Agents not in type(task.mechanism).__mro__:  # `isinstance` is slow for abstract classes
-        return simulate_dissemination(task, _MAX_ROUNDS)
-
     seed = Seed(int(society._server_luck.integers(2**63)))
-    room = ServerRoom(society, task, seed, _MAX_ROUNDS)
+    room = RecordingRoom(society, task, seed, _MAX_ROUNDS)
     history = room.play_rounds()
     for sentence in room.list_cautions():
         get_caution_counts(society).tell(sentence, sentence)
-    return history
+    return history, room.arrivals
+
+
+def _record_settings(
+    society: SocietyState, task: Task, prices: tuple[float, float], head_start: bool, lies_use_channel: bool
+) -> None:
+    """Record the settings that can affect a call. The two switches are as the model has passed them."""
+    log = find_call_log(society)
+    assert log is not None  # every society has one
+    assert task.statements is not None  # the lies are frozen
+    mechanism = task.mechanism
+    do_liars_speak = any(not np.isnan(told).all() for told in task.statements.values())
+
+    log.note_setting(MECHANISM, mechanism, format_mechanism_threshold(mechanism) or str(mechanism))
+    if (
+        do_liars_speak or mechanism.converges or has_own_code(mechanism)
+    ):  # the range bounds lies, and sets guesses
+        log.note_setting(RANGE, prices, prices)
+    if do_liars_speak:
+        log.note_setting(HEAD_START.name, head_start, task.head_start)
+    if do_liars_speak and not is_perfect(task.channel):
+        log.note_setting(LIES_USE_CHANNEL.name, lies_use_channel, task.lies_use_channel)
 
 
 def _validate_price_range(prices: Any) -> tuple[float, float]:

@@ -1,0 +1,105 @@
+"""Words for the settings of a society's calls of `spread` and `bargain`."""
+
+from typing import Any
+
+from ...experiments.frames.call_settings import CallSetting, read_call_settings
+from ...experiments.result import Result
+from ...models.mesa_model.call_settings import (
+    DEADLINE,
+    ESCROW,
+    HEAD_START,
+    LIES_USE_CHANNEL,
+    MAX_VALUES,
+    MECHANISM,
+    PRICES,
+    RANGE,
+    STEPS,
+)
+from ..labels import join_names, number, plural
+
+__all__ = ["select_stated_settings", "write_call_clauses", "write_call_value"]
+
+# in the order in which they are stated
+_NOUNS = {
+    MECHANISM: "the mechanism",
+    HEAD_START.name: "the liars' head start",
+    LIES_USE_CHANNEL.name: "the channel's effect on lies",
+    RANGE: "the public price range",
+    PRICES.name: "the range of offers",
+    STEPS.name: "the grid of offers",
+    DEADLINE.name: "the deadline of a bargain",
+    ESCROW.name: "the use of escrow",
+}
+_CLAUSES_OF_CONSTANTS = {
+    (HEAD_START.name, True): "liars speak one round before the witnesses",
+    (HEAD_START.name, False): "liars have no head start",
+    (LIES_USE_CHANNEL.name, True): "the channel also affects lies",
+    (LIES_USE_CHANNEL.name, False): "lies bypass the channel",
+    (PRICES.name, None): "offers lie between the seller's cost and the buyer's value",
+    (ESCROW.name, True): "deals use escrow",
+    (ESCROW.name, False): "there is no escrow",
+}
+
+
+def select_stated_settings(*results: Result) -> dict[str, CallSetting]:
+    """Return the settings that readers need, which are all but those that the sweep varies under their own names."""
+    settings = read_call_settings(*results)
+    stated = {}
+    for name in filter(settings.__contains__, _NOUNS):
+        setting = settings[name]
+        is_swept = len(setting.values) > 1 and any(_is_factor(result, name, setting) for result in results)
+        if not is_swept:
+            stated[name] = setting
+    return stated
+
+
+def _is_factor(result: Result, name: str, setting: CallSetting) -> bool:
+    """Return whether a setting merely passes on a factor with its name."""
+    argument = name.partition(".")[2]
+    if setting.is_default or argument not in result.factors:
+        return False
+    if name == MECHANISM or len(setting.values) > MAX_VALUES:  # the levels cannot be compared
+        return True
+    levels = set(result.runs[argument].astype(str))
+    return levels.issuperset(map(write_call_value, setting.values))
+
+
+def write_call_value(value: Any) -> str:
+    """Return a value as a user would type it.
+
+    >>> write_call_value((0.0, 2.5)), write_call_value(1000)
+    ('(0, 2.5)', '1000')
+    """
+    return f"({value[0]:.12g}, {value[1]:.12g})" if isinstance(value, tuple) else str(value)
+
+
+def write_call_clauses(result: Result) -> tuple[list[str], list[str]]:
+    """Return the clauses of a caption: the main ones, and those on the defaults of `bargain`."""
+    main: list[str] = []
+    minor: list[str] = []
+    for name, setting in select_stated_settings(result).items():
+        if _is_factor(result, name, setting):  # it has its own clause
+            continue
+        group = minor if setting.is_default and name.startswith("bargain.") else main
+        group.append(_write_clause(name, setting.values))
+    return main, minor
+
+
+def _write_clause(name: str, values: list[Any]) -> str:
+    if len(values) == 1:
+        return _CLAUSES_OF_CONSTANTS.get((name, values[0])) or _write_clause_with_value(name, values[0])
+    if name in (MECHANISM, DEADLINE.name) and len(values) <= MAX_VALUES:
+        return f"{_NOUNS[name]} is {join_names([*map(str, values)], 'or')}"
+    return f"{_NOUNS[name]} varies"
+
+
+def _write_clause_with_value(name: str, value: Any) -> str:
+    if name == MECHANISM:
+        return f"prices spread by the mechanism “{value}”"
+    if name == STEPS.name:
+        return f"the range of offers has {plural(value, 'step')}"
+    if name == DEADLINE.name:
+        return f"a bargain ends after at most {plural(value, 'offer')}"
+    if isinstance(value, tuple):
+        return f"{_NOUNS[name]} is {number(value[0])} to {number(value[1])}"
+    return f"{_NOUNS[name]} is {value}"
