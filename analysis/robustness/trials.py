@@ -132,7 +132,7 @@ def _count_replicates(original: Original, asked: int | None) -> list[int]:
 
 def _plan_variant(original: Original, variant: Variant, column: str, counts: Sequence[int]) -> Plan:
     plan = original.plan_with_baselines(column, variant.levels, counts)
-    return replace(plan, call_defaults=variant.call_defaults)
+    return replace(plan, call_defaults=tuple(variant.call_defaults.items()))
 
 
 def _repeat_original(

@@ -90,9 +90,9 @@ class Plan:
         affect no result.
     listed_seeds : tuple of int
         The seed of each replicate, if the user has listed them. `seed` then has no effect.
-    call_defaults : mapping
-        Other defaults for a society's calls of `spread` and `bargain`. No manifest stores them, so they suit only
-        the temporary sweeps of `Result.robustness`.
+    call_defaults : tuple of pairs
+        The names and values of other defaults for a society's calls of `spread` and `bargain`. No manifest stores them,
+        so they suit only the temporary sweeps of `Result.robustness`.
     """
 
     model: type[AgreementModel]
@@ -106,7 +106,7 @@ class Plan:
     origin: Origin = field(default_factory=Origin, repr=False, compare=False)
     history: FolderHistory = field(default_factory=FolderHistory, repr=False, compare=False)
     listed_seeds: tuple[int, ...] = ()
-    call_defaults: Mapping[str, Any] = field(default_factory=dict)
+    call_defaults: tuple[tuple[str, Any], ...] = ()
 
     @classmethod
     def of(

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable, Mapping
 from copy import copy
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Self
+from typing import TYPE_CHECKING, Any, Self
 
 import numpy as np
 from numpy.typing import NDArray
@@ -56,7 +56,7 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
     _baselines: NDArray[np.int64] = np.zeros((0, 2), dtype=np.int64)
     """The number of each run that has a baseline, and the number of this baseline. Reading the runs sets it."""
     _populations: Populations | None = None
-    _call_logs: "pd.Series[str] | None" = None
+    _call_logs: "pd.Series[Any] | None" = None
     """The settings of `spread` and `bargain`, by the number of each run that has any. Reading the runs sets them."""
 
     def __init__(self, folder: Path | str) -> None:
