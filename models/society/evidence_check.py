@@ -13,11 +13,13 @@ from ...agents.merkle.ledger import Ledger
 from ...agents.messages.keys import Keys, Signature
 from ...agents.messages.mail import Mail
 from ...core.parameters import is_of_accord
+from ..dissemination.evidence import WRONG_SECRET
+from ..dissemination.forgery.authors import has_imitated_signature
 from ..dissemination.task import Task
 
 __all__ = ["EvidenceCheck", "Verdict"]
 
-_FORGED_KEYS = Keys((), b"not the secret")  # those of the conduct `forging`
+_FORGED_KEYS = Keys((), WRONG_SECRET)
 
 
 class Verdict(NamedTuple):
@@ -67,7 +69,7 @@ class EvidenceCheck:
         """Return whether a signature is genuine and covers the value of a message; None if this is unknown."""
         if _does_signature_cover(self.keys, signature, mail.value, mail.topic):
             return True
-        if signature.signer in self._voters:
+        if signature.signer in self._voters or has_imitated_signature(signature):
             return False
         if _does_signature_cover(_FORGED_KEYS, signature, mail.value, mail.topic):
             return False

@@ -225,3 +225,15 @@ def test_a_lie_with_a_round_number_does_not_hide_a_violation():
     own = vary(Mean, settles=True, stamp=lambda server: server.age)
     model = run(own, traitors=1, placement="last", max_steps=300, **PATH)
     assert model.verdict.validity == "violated"
+
+
+@pytest.mark.parametrize("price", [30, 50])  # all agents guess 50
+@pytest.mark.parametrize("name", ["averaging", "signed-median"])
+def test_spread_has_the_cost_of_the_built_in_mechanism(name, price):
+    society = accord.Society(network="ring(n=8)", rng=1)
+    witnesses = [society.at[node] for node in (0, 1, 4)]
+    expected = society.spread(price, witnesses, name, prices=(0, 100))
+    for own in (SERVERS[name], vary(SERVERS[name], settles=True), copy_as_mechanism(name)):
+        seen = society.spread(price, witnesses, own, prices=(0, 100))
+        assert (seen.messages, seen.rounds) == (expected.messages, expected.rounds)
+        assert list(seen.values()) == pytest.approx(list(expected.values()), abs=0.01)
