@@ -65,8 +65,8 @@ class Entry:
 class Mechanism(Parameters, ABC):
     """Base class of mechanisms, by which servers learn the price of a deal from their neighbours.
 
-    A mechanism needs only the method `learn`. Traitors run `announce` with a false price, so they attack your own
-    mechanism in the form that it expects.
+    A mechanism needs only the method `learn`. Traitors run `announce` and `learn` with a false price, so they
+    attack your own mechanism in the form that it expects.
 
     Attributes
     ----------
@@ -103,8 +103,7 @@ class Mechanism(Parameters, ABC):
     def announce(self, entry: Entry, price: float) -> None:
         """Let a witness announce the price of a deal, once. By default, it offers no evidence.
 
-        Traitors call this method with their false `price`. If its messages ignore this argument, accord warns that no
-        lie was sent.
+        Traitors call this method with their false `price`.
         """
         entry.say(price)
 

@@ -20,12 +20,10 @@ MOVED = {
     **{f"mesa_model.society_{name}": f"society.{name}" for name in ("channel", "run", "scenario", "state")},
     # up to 0.14.0
     "opinions.padding": "opinions.neighbour_table",
-    "dissemination.own_servers.forging": "dissemination.forgery.forger",
-    "price_ledger.trial": "price_ledger.engine",
 }
 """Today's module for each former one. Both paths omit the leading ``accord.models``."""
 
-_REMOVED = {
+_REMOVED = {  # up to 0.14.0
     "opinions.padding": "Padding",
     "dissemination.own_servers.forging": "Forger",
     "price_ledger.trial": "try_plain_lies",
@@ -52,5 +50,6 @@ def add_moved_modules() -> None:
     for path in MOVED:
         name = f"accord.models.{path}"
         sys.modules[name] = _MovedModule(name)
-    for path, name in _REMOVED.items():
-        vars(sys.modules[f"accord.models.{path}"])[name] = Padding
+    for path, member in _REMOVED.items():
+        name = f"accord.models.{path}"
+        vars(sys.modules.setdefault(name, ModuleType(name)))[member] = Padding

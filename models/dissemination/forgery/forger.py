@@ -152,14 +152,12 @@ class Forger:
         return self._scripts[claim]
 
     def _merge_messages(self, script: Script, current: Script, listener: int) -> list[Mail]:
-        """Return the messages of a script, with those of this round. A current opinion replaces an earlier one."""
+        """Return the messages of a script. Under a topic for which this round has others, these replace them."""
         planned = script.get_messages(listener)
         latest = current.get_messages(listener)
-        if self._task.mechanism.converges:
-            topics = {mail.topic for mail in latest}
-            if any(not script.has_message(listener, mail) for mail in latest):
-                return [*latest, *(mail for mail in planned if mail.topic not in topics)]
-        return [*planned, *(mail for mail in latest if not script.has_message(listener, mail))]
+        renewed = {mail.topic for mail in latest if not script.has_message(listener, mail)}
+        kept = [mail for mail in planned if mail.topic not in renewed]
+        return kept + [mail for mail in latest if mail.topic in renewed]
 
     def _guess_messages_of_unused_topics(self, script: Script, price: float) -> list[Mail]:
         """Return the price under each topic that a script lacks, if the form of its data is known."""

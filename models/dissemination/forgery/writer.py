@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from ....agents.messages.machine import is_value
+from ....agents.messages.mail import Mail
 from ...seeds import GlobalNumbers
 from ..evidence import WRONG_SECRET, Evidence
 from ..task import Task
@@ -57,8 +58,10 @@ class ScriptWriter:
             self._start_solitary_rehearsal(claim, has_false_root=False),
             self._start_solitary_rehearsal(claim, has_false_root=True),
         ]
-        rounds = self._play_ahead(script, rehearsals, claim.price, clock)
-        self._max_rounds = max(rounds, _USUAL_ROUNDS)  # other prices need no longer wait
+        rounds = max(self._play_ahead(script, rehearsals, claim.price, clock), _USUAL_ROUNDS)
+        self._max_rounds = rounds  # other prices need no longer wait
+        if not script.topics:
+            script.add_messages(self._find_reply_to_bare_price(claim, clock))
         self._add_forgeries(script, claim, clock, rounds)
 
         announcement = rehearsals[0].announcement
@@ -147,6 +150,11 @@ class ScriptWriter:
         listeners = self._task.network.out_neighbours(self._node).tolist()
         has_all_parts = self._measure_progress(script, rehearsals) == len(set(self._cast.topics)) + 2
         return has_all_parts and all(map(script.get_messages, listeners))
+
+    def _find_reply_to_bare_price(self, claim: Claim, clock: int) -> list[Sent]:
+        """Return what the doubles say if all neighbours state the price without data."""
+        heard = [Mail(node, claim.price, topic) for node in self._neighbours for topic in self._cast.topics]
+        return self.start_rehearsal_among_neighbours(claim).play_round(clock, claim.price, heard)
 
     def _add_forgeries(self, script: Script, claim: Claim, clock: int, rounds: int) -> None:
         """Add what the conduct `forging` announces with wrong keys for all witnesses, and with a false ledger."""

@@ -198,6 +198,16 @@ TRAITORS = [
 ATTACKS = [*PriceLedger.Scenario.standard_attacks, "misreport(factor=1.5)"]
 
 
+def summarise_run(model):
+    outcome = model.outcome()
+    judgements = [model.verdict[name] for name in ("validity", "termination", "agreement")]
+    return (
+        [(judgement.status, judgement.vacuous) for judgement in judgements],
+        outcome["messages"],
+        outcome["rounds"],
+    )
+
+
 def compare_runs(built_in, seed, **settings):
     original, *copies = (
         PriceLedger(mechanism=mechanism, pairs=1, witnesses=5, **settings, rng=seed).run()
@@ -206,7 +216,7 @@ def compare_runs(built_in, seed, **settings):
     for copy in copies:
         where = f"{copy.scenario.mechanism} with {settings} and seed {seed}"
         np.testing.assert_allclose(copy.audit.recorded, original.audit.recorded, rtol=1e-4, err_msg=where)
-        assert copy.verdict.violated == original.verdict.violated, where
+        assert summarise_run(copy) == summarise_run(original), where
 
 
 def compare_under_attacks(built_in, network, seeds):

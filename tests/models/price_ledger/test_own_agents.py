@@ -141,8 +141,7 @@ class HopCounter(accord.Server):
 
 
 def test_lies_have_the_form_of_the_servers_messages_and_repetitions_end_a_run():
-    with pytest.warns(UserWarning, match="the liars waited"):  # for the first echo
-        model = run(**PATH, **LIAR, mechanism=HopCounter, patience=5)
+    model = run(**PATH, **LIAR, mechanism=HopCounter, patience=5)
     assert read_shares(model) == [1 / 3] * 3
     assert model.clock == 4 + 5
 
