@@ -45,7 +45,7 @@ def fit_data_to_lie(
     if keeps_topic and not _is_exact(reference, occasion):
         mirrored = _match_mirror_image(rehearsals, lie, occasion)
         if mirrored is not None:
-            return _forge_message(mirrored, lie.topic, mirrored.message.data, coalition)
+            return _forge_message(mirrored, lie, mirrored.message.data, coalition)
 
     place = _locate_lie(reference, occasion)
     match = _match_message(rehearsals, lie, place, occasion)
@@ -61,12 +61,12 @@ def fit_data_to_lie(
         if data == reference.message.data:
             return lie
         data = _keep_unrelated_parts(lie.data, reference.message.data, data)
-    return _forge_message(match, lie.topic, data, coalition) if data is not None else replace(lie, data=None)
+    return _forge_message(match, lie, data, coalition) if data is not None else replace(lie, data=None)
 
 
-def _forge_message(match: Match, topic: str, data: Any, coalition: tuple[int, ...]) -> Said:
+def _forge_message(match: Match, lie: Said, data: Any, coalition: tuple[int, ...]) -> Said:
     """Return a lie with the rehearsed value, because 1 and 1.0 can have different checksums."""
-    return Said(match.message.value, topic, match.rehearsal.spoil_signatures(data, coalition))
+    return Said(match.message.value, lie.topic, match.rehearsal.spoil_signatures(data, coalition, lie.data))
 
 
 def _is_data_independent_of_value(rehearsals: Rehearsals, lie: Said, occasion: Occasion) -> bool:

@@ -88,11 +88,11 @@ class Rehearsal(ABC):
                 script += [self._step_agent(agent, place, step) for step in missing_steps]
         return script
 
-    def spoil_signatures(self, data: Any, coalition: tuple[int, ...]) -> Any:
-        """Return rehearsed data with wrong signatures in place of those that a coalition cannot make."""
+    def spoil_signatures(self, data: Any, coalition: tuple[int, ...], true_data: Any) -> Any:
+        """Return rehearsed data with wrong signatures in place of those that a coalition cannot make or copy."""
         for node in self._nodes:
             self._search_new_steps_for_secrets(node)
-        return self._secrets.spoil_signatures(data, coalition)
+        return self._secrets.spoil_signatures(data, coalition, {*list_pieces(true_data)})
 
     def _search_new_steps_for_secrets(self, node: int) -> None:
         script = self.scripts[node]

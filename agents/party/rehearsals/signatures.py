@@ -78,17 +78,19 @@ class Secrets:
             if isinstance(piece, str | bytes) and len(piece) >= _SHORTEST_EMBEDDED:
                 self._lengths.add(len(piece))
 
-    def spoil_signatures(self, data: Any, coalition: Collection[int]) -> Any:
-        """Return data with wrong signatures in place of those that a coalition cannot make."""
+    def spoil_signatures(self, data: Any, coalition: Collection[int], known: Collection[Any]) -> Any:
+        """Return data with wrong signatures in place of those that a coalition neither has (`known`) nor can make."""
         if isinstance(data, tuple):
-            return tuple(self.spoil_signatures(part, coalition) for part in data)
+            return tuple(self.spoil_signatures(part, coalition, known) for part in data)
+        if isinstance(data, Impostor):
+            return int(data)
+        if data in known:
+            return data
         if isinstance(data, Signature):
             signer = int(data.signer)
             return Signature(signer, data.tag if signer in coalition else _spoil_piece(data.tag))
         if isinstance(data, Joint):
             return data if data.least <= len(coalition) else replace(data, tag=_spoil_piece(data.tag))
-        if isinstance(data, Impostor):
-            return int(data)
         if self._is_secret(data, coalition):
             return _spoil_piece(data)
         return self._spoil_within_text(data, coalition) if isinstance(data, str | bytes) else data

@@ -80,6 +80,20 @@ def test_a_lying_sender_signs_its_lie(seal):
     assert spread_gossip(seal, "corrupting", traitor=0) == [0] * 5
 
 
+def test_a_lie_keeps_what_an_honest_party_has_really_signed():
+    class Badged(Gossip):
+        """The sender signs only its name, and not the value."""
+
+        def make_seal(self, signer, value):
+            return self.keys.sign(signer, "sender"), digest(value)
+
+        def is_sealed(self, value, seal):
+            return self.keys.verify(seal[0], "sender") and seal[1] == digest(value)
+
+    given = {"network": "ring(n=6)", "traitors": 1, "placement": "given(nodes=[1])", "max_steps": 7}
+    assert Generals(protocol=Badged, conduct="corrupting", **given).run().party(2).decision == 0
+
+
 class DolevStrong(accord.General):
     problem = "broadcast"
     fixed_steps = False

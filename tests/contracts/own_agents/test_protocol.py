@@ -201,18 +201,7 @@ def test_a_lie_with_all_useless_defences_changes_the_decisions(protocol, conduct
 
 
 def test_tolerance_does_not_reward_useless_defences():
-    factors = {
-        "protocol": EarlyStopping,
-        "protocol.defence": ["none", "all"],
-        "network": "complete(n=4)",
-        "traitors": [0, 1],
-    }
-    result = accord.sweep(
-        "generals",
-        factors | {"placement": "last", "conduct": "forging"},
-        max_steps=6,
-        replicates=1,
-        seed=1,
-        workers=1,
-    )
+    factors = {"protocol": PhaseKing, "protocol.defence": ["none", "all"], "traitors": [0, 1], "f": 1}
+    factors |= {"network": "complete(n=4)", "placement": "given(nodes=[1])", "initial": "bits(p=1)"}
+    result = accord.sweep("generals", factors | {"conduct": "corrupting"}, replicates=1, seed=1, workers=1)
     assert result.tolerance().to_pandas()["fails_at"].tolist() == [1, 1]
