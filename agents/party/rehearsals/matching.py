@@ -61,7 +61,9 @@ def fit_data_to_lie(
         if data == reference.message.data:
             return lie
         data = _keep_unrelated_parts(lie.data, reference.message.data, data)
-    return _forge_message(match, lie, data, coalition) if data is not None else replace(lie, data=None)
+    if data is None:
+        return replace(lie, data=None)
+    return _forge_message(match, lie, data, coalition)
 
 
 def _forge_message(match: Match, lie: Said, data: Any, coalition: tuple[int, ...]) -> Said:
