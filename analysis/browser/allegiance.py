@@ -13,6 +13,7 @@ from ...agents.conducts.named import Named
 from ...core.errors import InputError
 from ...experiments.user_code.model_types import has_network
 from ...models.placements.given import Given
+from ..subjects.mesa_model import is_society
 from ..subjects.opinions import traitors_of
 from .address import Address
 from .controls import changed
@@ -44,7 +45,8 @@ def list_traitors(playback: Playback) -> list[int]:
     model = playback.model
     if not has_network(model):
         return []
-    return [node for node in traitors_of(model).tolist() if node < model.network.n]
+    placed = model.traitors if is_society(model) else traitors_of(model)  # a society can move them later
+    return [node for node in placed.tolist() if node < model.network.n]
 
 
 def turn_node(playback: Playback, node: int) -> Playback:

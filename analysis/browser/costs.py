@@ -41,7 +41,7 @@ def _list_gain_tiles(model: SocietyRun) -> list[Tile]:
         by_class = average_honest_gains_by_class(gains, classes, model.honest)
         shown = [name for name in by_class if name in gaining]
         means = {(f"Gain per honest {name}", f"honest_gain_{name}"): by_class[name] for name in shown}
-    means["Gain per traitor", "traitor_gain"] = average_gains(gains[model.traitors])
+    means["Gain per traitor", "traitor_gain"] = average_gains(gains[model.counted_traitors])
     known = {key: number(mean, short=True) for key, mean in means.items() if pd.notna(mean)}
     return [Tile(title, text, column=column) for (title, column), text in known.items()]
 

@@ -9,7 +9,9 @@ from ...agents.conducts.crash import Crash
 from ...agents.conducts.stubborn import Stubborn
 from ...experiments.user_code.model_types import has_network
 from ...models.agreement import AgreementModel
-from ..labels import join_names, share
+from ...models.society.moves import shorten_conducts
+from ...models.society.run import SocietyRun
+from ..labels import join_names, plural, share
 from ..run_plots.diagrams import is_model
 from ..subjects.mesa_model import is_society
 
@@ -95,6 +97,9 @@ def describe_traitors(model: AgreementModel) -> str:
     if not (acts or is_society(model)):
         return ""
 
+    if is_society(model) and model.has_moves:
+        return _describe_moves(model)
+
     assert has_network(model)
     labels = model.network.node_labels
     # faulty clients come after the nodes, and have another conduct
@@ -112,6 +117,22 @@ def describe_traitors(model: AgreementModel) -> str:
         act = _describe_act(conduct, acts)
     act = _NUMBER_FORMS.sub(r"\1" if len(names) == 1 else r"\2", act)
     return f"{_name_traitors(names)} {act}."
+
+
+def _describe_moves(model: SocietyRun) -> str:
+    """Return the sentences for a society that has changed a conduct."""
+    labels = model.network.node_labels
+    names = [labels[node] for node in model.present_traitors]
+    honest = f"{len(model.honest):,} of {plural(len(labels), 'agent')}"
+    moves = f"The model has changed the conduct of agents, and {honest} stayed honest."
+    if not names:
+        return f"{moves} There is no traitor now."
+
+    choices = [model.mesa_model.at[node].conduct for node in model.present_traitors]
+    kinds = shorten_conducts(str(choice or "honest") for choice in choices)
+    verb = "has" if len(names) == 1 else "have"
+    noun = "conduct" if len(kinds) == 1 else "conducts"
+    return f"{moves} {_name_traitors(names)} now {verb} the {noun} {join_names(kinds)}."
 
 
 def _name_traitors(names: list[str]) -> str:

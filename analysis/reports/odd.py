@@ -45,6 +45,7 @@ from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, parse_enum_members
 from ...models.records import Column
 from ..labels import heading, range_of
+from ..runs.moves import are_all_conducts_changed, describe_moves
 from ..runs.stored_fields import UNKNOWN
 from ..statistics.excerpts import EXCERPT_ROWS
 from .class_descriptions import describe_class
@@ -191,7 +192,7 @@ def _fill_template(subject: _Subject, references: References) -> str:
         "question": question,
         "experiments": "\n".join(subject.experiments),
         **_describe_model(subject.model, references),
-        **_describe_settings(subject.model, parameters, references),
+        **_describe_settings(subject, parameters, references),
     }
 
     text = _TEMPLATE.format(**passages, references="\n".join(references.format_list()))
@@ -280,11 +281,9 @@ def _describe_model(model: type[AgreementModel], references: References) -> dict
     }
 
 
-def _describe_settings(
-    model: type[AgreementModel], parameters: Settings, references: References
-) -> dict[str, str]:
+def _describe_settings(subject: _Subject, parameters: Settings, references: References) -> dict[str, str]:
     """Return the texts of the sections 5 to 7, which depend on the parameters."""
-    fields = model.Scenario.model_fields
+    fields = subject.model.Scenario.model_fields
     rows = (
         (f"`{name}`", _describe_levels(levels), fields[name].description or "")
         for name, levels in parameters.items()
@@ -293,8 +292,13 @@ def _describe_settings(
     # a value is `UNKNOWN` if it needs a user's class that is not loaded
     if any(value is UNKNOWN for levels in parameters.values() for value in levels.values()):
         table += f"\n\n{_UNKNOWN_CLASS_WARNING}"
+    if moves := describe_moves(subject.runs, format_code):
+        table += f"\n\n{moves}"
 
-    submodels = "\n\n".join(_describe_submodels(parameters, references))
+    used = dict(parameters)
+    if are_all_conducts_changed(subject.runs):
+        used.pop("conduct", None)
+    submodels = "\n\n".join(_describe_submodels(used, references))
     return {
         "parameters": table,
         "files": _describe_input_files(parameters),

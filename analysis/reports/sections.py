@@ -141,7 +141,7 @@ def _state_assumptions(result: Result) -> list[str]:
     sentences, _ = fit_note([(rank, text) for rank, text in rank_settings(settings) if rank < Rank.DEFAULT])
     for line in remove_advice(find_choices(result)):
         sentences += split_sentences(line)
-    return sentences
+    return list(dict.fromkeys(sentences))
 
 
 def _write_measure(

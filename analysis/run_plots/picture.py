@@ -23,7 +23,7 @@ from ..styles.fitting import fit, keep_width
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import PAGE, Page, font_size, recolour, style, use_print_settings
 from ..subjects.held_values import Trail
-from ..subjects.mesa_model import agents_in, space_of
+from ..subjects.mesa_model import agents_in, is_society, space_of
 from ..subjects.model_types import has_mesa_model
 from ..vocabulary.text_forms import write_text_form
 from .diagrams import main_diagrams
@@ -140,6 +140,9 @@ def _name_conducts(model: "mesa.Model") -> str:
     """Return a sentence with the conduct of each kind of traitors; empty without traitors."""
     if not isinstance(model, AgreementModel):
         return ""
+    if is_society(model) and model.has_moves:
+        acting = shortened(", ".join(model.list_acting_conducts()) or "no conduct", _MAX_CONDUCT_LENGTH)
+        return f"The model changed the conduct of agents, and {acting} acted."
     built_in = [
         name for field in type(model.scenario).model_fields.values() for name in list_entry_names(field)
     ]

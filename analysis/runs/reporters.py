@@ -7,15 +7,19 @@ reporter's column. The two differ only if the name is taken: the mean of a repor
 A sweep stores these means in the frame of runs. If a folder lacks them, `add_reporter_means` computes them.
 """
 
+import shlex
 from collections.abc import Iterable
 from copy import copy
 
+import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
 from ...core.errors import InputError
 from ...experiments.folders.manifest import has_means
 from ...experiments.frames.honest_means import find_honest_mean
 from ...experiments.result import Result
+from ...models.society.moves import mark_runs_with_moves
 from .reporter_names import find_reporters, is_user_column
 
 __all__ = [
@@ -53,12 +57,23 @@ def find_honest_reporters(result: Result) -> dict[str, str]:
 
 def average_honest_reporters(result: Result) -> pd.DataFrame:
     """Return the honest means of a society by run and step, from its trajectories. Recorded steps have them too."""
-    honest = result.parties[~result.parties["traitor"]]
+    parties = result.parties
+    honest = parties[~parties["traitor"] & ~_mark_counted_traitors(result.runs, parties)]
     columns = find_honest_reporters(result)
     values = pd.DataFrame(
         {name: pd.to_numeric(honest[column], errors="coerce") for name, column in columns.items()}
     )
     return values.astype(float).groupby([honest["run"], honest["step"]]).mean().reset_index()
+
+
+def _mark_counted_traitors(runs: pd.DataFrame, parties: pd.DataFrame) -> NDArray[np.bool_]:
+    """Mark the rows of the agents that were ever traitors, in the runs in which a society has changed conducts."""
+    moved = runs[mark_runs_with_moves(runs)]
+    cells = zip(moved["run"], moved["traitor_nodes"], strict=True)
+    traitors = [(run, label) for run, cell in cells for label in shlex.split(cell)]
+    if not traitors:
+        return np.zeros(len(parties), dtype=np.bool_)
+    return pd.MultiIndex.from_frame(parties[["run", "label"]]).isin(traitors)
 
 
 def _mark_honest_parties(result: Result) -> "pd.Series[bool]":

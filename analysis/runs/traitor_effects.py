@@ -29,6 +29,7 @@ from ...experiments.frames.outcomes import marks
 from ...models.records import has_traitors
 from ...models.shares import SHARE
 from ...models.society.class_gains import list_class_gains
+from ...models.society.moves import mark_runs_with_moves
 from .setting_columns import add_traitor_share
 from .varied_traitors import list_factors_that_move_traitors
 
@@ -98,6 +99,8 @@ def advise_on_missing_change(runs: pd.DataFrame, name: str) -> str:
     count = SHARE if SHARE in list_traitor_factors(list(runs.columns)) else "traitors"
     if marks(runs["traitor_nodes"] == "").any():
         return f"the runs with `{count}=0` must have the same settings, parties and links as the others"
+    if count in runs and marks(runs[count] == 0)[mark_runs_with_moves(runs)].any():
+        return f"the model must not corrupt agents in the runs with `{count}=0`"
     return f"add `{count}=0` to the sweep"
 
 

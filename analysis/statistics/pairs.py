@@ -14,6 +14,7 @@ from numpy.typing import NDArray
 
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...experiments.frames.padding import CHANGE, Padding
+from ...experiments.frames.populations import compute_pair_shifts
 from ...experiments.result import Result
 from ...models.shares import adapt_baseline_to_traitor_factor
 from ..runs.frames import number_groups
@@ -41,6 +42,9 @@ class Pairs(NamedTuple):
         The positions of the treated runs in the frame of runs.
     partners
         For each treated run, the position of its partner, or -1 if it has none.
+    shifts
+        For some columns of gains, what must be added to the differences of runs whose traitors have moved, by the
+        label of the treated run.
     """
 
     factors: list[str]
@@ -48,6 +52,7 @@ class Pairs(NamedTuple):
     is_baseline: NDArray[np.bool_]
     treated: NDArray[np.intp]
     partners: NDArray[np.intp]
+    shifts: Mapping[Any, "pd.Series[float]"] = {}
 
     def drop_unpaired(self) -> "Pairs":
         """Return the pairs without the runs that have no partner."""
@@ -83,11 +88,12 @@ class Pairs(NamedTuple):
             outcome = outcome._replace(values=outcome.values.mask(is_zero, 0.0), gaps=gaps)
 
         least_value, greatest_value = outcome.compute_range()
-        least_change = self._subtract(least_value, greatest_value)
-        greatest_change = self._subtract(greatest_value, least_value)
+        shift = self._find_shift(outcome.values)
+        least_change = self._subtract(least_value, greatest_value) + shift
+        greatest_change = self._subtract(greatest_value, least_value) + shift
 
         change = Outcome(
-            self._subtract(outcome.values, outcome.values),
+            self._subtract(outcome.values, outcome.values) + shift,
             is_share=False,
             gaps=self._combine_gaps(outcome.gaps, is_known=least_change.notna()),
             bounds=_bound_difference(*outcome.bounds),
@@ -96,6 +102,12 @@ class Pairs(NamedTuple):
         )
         case = outcome.special_case
         return change if case is None else change.add_special_case(self._pair_special_case(case))
+
+    def _find_shift(self, values: "pd.Series[float]") -> "NDArray[np.float64] | int":
+        """Return what lets both runs of each pair average a column over the same agents; usually 0."""
+        if values.name not in self.shifts:
+            return 0
+        return self.shifts[values.name].reindex(values.index[self.treated], fill_value=0.0).to_numpy()
 
     def _pair_special_case(self, case: SpecialCase) -> SpecialCase:
         """Return the special case of the differences. A pair belongs to it if both its runs do."""
@@ -206,4 +218,5 @@ def pair_runs(result: Result, factors: list[str], is_baseline: NDArray[np.bool_]
 
     unshared = [factor for factor in others if factor not in shared]
     varied_outside_baseline = [factor for factor in unshared if runs[factor].nunique(dropna=False) > 1]
-    return Pairs([*factors, *varied_outside_baseline], shared, is_baseline, treated, partners)
+    shifts = compute_pair_shifts(result, treated, partners)
+    return Pairs([*factors, *varied_outside_baseline], shared, is_baseline, treated, partners, shifts)

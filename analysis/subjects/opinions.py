@@ -163,8 +163,9 @@ def _compute_decay_rate(matrix: csr_array, captors: tuple[int, ...]) -> float:
 
 
 def traitors_of(model: "AgreementModel") -> NDArray[np.intp]:
-    """Return the nodes of a model's traitors. The result is empty if the model has no traitors."""
-    return np.asarray(getattr(model, "traitors", ()), dtype=np.intp)
+    """Return the nodes of a model's present traitors. The result is empty if the model has no traitors."""
+    name = "present_traitors" if hasattr(type(model), "present_traitors") else "traitors"
+    return np.asarray(getattr(model, name, ()), dtype=np.intp)
 
 
 def shown_opinions(model: "AgreementModel", opinions: Values) -> Values:

@@ -13,6 +13,7 @@ from ...experiments.result import Result
 from ...models.declarations import TRAITOR_COUNTS
 from ...models.records import has_traitors
 from ...models.society.run import SocietyRun
+from ..runs.moves import are_all_conducts_changed
 from ..runs.points import rebuild_points
 from .text_forms import write_text_form
 
@@ -25,8 +26,16 @@ _FURTHER_DEFAULTS = ("valuation", "initial", "clients", "commands")  # reports d
 def read_fixed_values(result: Result, runs: pd.DataFrame, shown: Collection[str]) -> dict[str, list[Any]]:
     """Return the values that each unvaried field has at the points where it matters.
 
-    If the scenarios do not have the field, the list has the one level of its factor.
+    If the scenarios do not have the field, the list has the one level of its factor. A conduct is left out if the
+    model has changed it in all runs.
     """
+    values = _read_fixed_settings(result, runs, shown)
+    if not are_all_conducts_changed(runs):
+        return values
+    return {name: found for name, found in values.items() if name.partition(".")[0] != "conduct"}
+
+
+def _read_fixed_settings(result: Result, runs: pd.DataFrame, shown: Collection[str]) -> dict[str, list[Any]]:
     fixed = [factor for factor in result.factors if runs[factor].nunique(dropna=False) == 1]
     values = {factor: runs[factor].head(1).tolist() for factor in fixed if factor not in shown}
     model = find_model_of_runs(runs)

@@ -60,6 +60,7 @@ def note_inherited_columns(runs: "pd.DataFrame", columns: Mapping[str, Column]) 
 def _is_added_to_outcomes(runs: "pd.DataFrame", name: str) -> bool:
     """Return whether a column is one of those that accord adds to the declared outcomes of a model."""
     from ...models.society.class_gains import is_class_column, list_class_gains  # it loads pandas
+    from ...models.society.moves import MOVES_COLUMN
 
     if name.endswith("_step") and is_property(runs, name.removesuffix("_step")):
         return True
@@ -69,6 +70,8 @@ def _is_added_to_outcomes(runs: "pd.DataFrame", name: str) -> bool:
     added = list_class_gains(runs) if is_class_column(name) else []
     if deal_counts := find_deal_counts(runs.columns):
         added += [*deal_counts, "price"]
+    if "traitor_nodes" in runs.columns:
+        added.append(MOVES_COLUMN)
     if "outcome_count" in runs.columns:
         added += TRADE_NAMES
     if USAGE.keys() <= {*runs.columns}:

@@ -4,26 +4,27 @@ No frame says how many buyers lied in a run, or whether a society had *observers
 notes on means need both facts.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from sys import intern
 from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
 
-from ...models.deals.party_gains import GAINS_COLUMN, count_group_members, read_header
+from ...models.deals.party_gains import GAINS_COLUMN, NODE_GAINS_COLUMN, count_group_members, read_header
 from ...models.records import OBSERVERS_COLUMN
 from ...models.society.class_gains import list_class_gains
 from .gain_changes import list_changes
 from .honest_means import list_honest_means
 from .outcomes import is_ok
+from .regrouping import compute_shifts
 
 if TYPE_CHECKING:
     import pandas as pd
 
     from ..result import Result
 
-__all__ = ["Populations", "describe_observers", "list_gains"]
+__all__ = ["Populations", "compute_pair_shifts", "describe_observers", "list_gains"]
 
 _GAINS_OMIT_OBSERVERS = "Gains and changes cover only the agents on nodes, and omit those without a node."
 _MEANS_INCLUDE_OBSERVERS = (
@@ -37,6 +38,8 @@ class Populations:
     The methods take a frame with any selection of these runs.
     """
 
+    _node_gains: Mapping[int, str] = {}  # by run; old pickles lack it
+
     def __init__(self, numbers: NDArray[np.int64], hidden: "pd.DataFrame", replicates: int) -> None:
         import pandas as pd
 
@@ -47,6 +50,18 @@ class Populations:
         texts = hidden.reindex(columns=[GAINS_COLUMN])[GAINS_COLUMN].set_axis(numbers).dropna()
         headers = [intern(read_header(text)) for text in texts.tolist()]  # many runs share one header
         self._header_by_run = pd.Series(headers, index=texts.index, dtype=object)
+        if NODE_GAINS_COLUMN in hidden:
+            cells = zip(numbers.tolist(), hidden[NODE_GAINS_COLUMN].tolist(), strict=True)
+            self._node_gains = {run: text for run, text in cells if isinstance(text, str)}
+
+    def compute_shifts(
+        self, runs: "pd.DataFrame", treated: NDArray[np.intp], partners: NDArray[np.intp]
+    ) -> "pd.DataFrame | None":
+        """Return what `regrouping.compute_shifts` adds to the differences of some pairs; None without honest controls."""
+        if not self._node_gains:
+            return None
+        headers = dict(zip(self._header_by_run.index.tolist(), self._header_by_run.tolist(), strict=True))
+        return compute_shifts(runs, (treated, partners), headers, self._node_gains)
 
     def describe_observers(self, runs: "pd.DataFrame", names: Collection[str]) -> list[str]:
         """Return sentences on whom some results cover, if a run has recorded observers."""
@@ -84,6 +99,15 @@ def describe_observers(result: "Result", names: Collection[str]) -> list[str]:
     """Return the sentences that say whether some columns of a sweep cover its observers; usually none."""
     populations = result._find_populations()
     return [] if populations is None else populations.describe_observers(result.runs, names)
+
+
+def compute_pair_shifts(
+    result: "Result", treated: NDArray[np.intp], partners: NDArray[np.intp]
+) -> "dict[str, pd.Series[float]]":
+    """Return by column what must be added to some differences, so that both runs of a pair have the same groups."""
+    populations = result._find_populations()
+    shifts = None if populations is None else populations.compute_shifts(result.runs, treated, partners)
+    return {} if shifts is None else {name: shifts[name] for name in shifts.columns}
 
 
 def list_gains(runs: "pd.DataFrame") -> list[str]:

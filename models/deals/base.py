@@ -43,21 +43,28 @@ from .deal import Catch, Deal, Ending
 from .party_gains import GAINS_COLUMN, Parties, describe_parties, encode_gains
 from .same_parties import Choice, choose_nodes_by_loss
 
-__all__ = ["DealingConduct", "DealingModel", "DealingScenario", "summarise_gains", "tabulate_gains"]
+__all__ = [
+    "DealingConduct",
+    "DealingModel",
+    "DealingScenario",
+    "adapt_conduct_to_deals",
+    "summarise_gains",
+    "tabulate_gains",
+]
 
 Values = NDArray[np.float64]
 
 
-def _for_deals(conduct: Any) -> Any:
+def adapt_conduct_to_deals(conduct: Any) -> Any:
     """Return a conduct whose classes of agents are asked about deals, and not for steps."""
     if isinstance(conduct, Joined):
-        return conduct.model_copy(update={"parts": tuple(map(_for_deals, conduct.parts))})
+        return conduct.model_copy(update={"parts": tuple(map(adapt_conduct_to_deals, conduct.parts))})
     if isinstance(conduct, Named):
-        return Named(**{name: _for_deals(own) for name, own in conduct.by_name.items()})
+        return Named(**{name: adapt_conduct_to_deals(own) for name, own in conduct.by_name.items()})
     return conduct.for_deals() if Agents in type(conduct).__mro__ else conduct
 
 
-DealingConduct = Annotated[Conduct, *conducts.choice, AfterValidator(_for_deals)]
+DealingConduct = Annotated[Conduct, *conducts.choice, AfterValidator(adapt_conduct_to_deals)]
 
 
 class DealingScenario(PartyScenario):
@@ -359,6 +366,11 @@ class DealingModel(AgreementModel[_Scenario_co]):
         return self.traitors if self.scenario.conduct.lies else self.traitors[:0]
 
     @property
+    def counted_traitors(self) -> NDArray[np.intp]:
+        """The nodes whose gains count as those of traitors, ascending. Only in a society can they differ."""
+        return self.traitors
+
+    @property
     def honest(self) -> NDArray[np.intp]:
         """The nodes of the honest parties, ascending."""
         return np.delete(np.arange(self.network.n), self.traitors)
@@ -427,7 +439,7 @@ class DealingModel(AgreementModel[_Scenario_co]):
         record = super().recorded()
         if not self._compares_gains:
             return record
-        text = encode_gains(self._describe_parties(), self.gains(), self.traitors)
+        text = encode_gains(self._describe_parties(), self.gains(), self.counted_traitors)
         return replace(record, hidden={GAINS_COLUMN: text})
 
     def cautions_of_run(self) -> tuple[str, ...]:

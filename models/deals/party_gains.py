@@ -28,6 +28,7 @@ __all__ = [
     "CHANGES",
     "GAINS_COLUMN",
     "GROUP_CHANGES",
+    "NODE_GAINS_COLUMN",
     "Parties",
     "StoredGains",
     "compute_checksum",
@@ -40,11 +41,14 @@ __all__ = [
     "find_distinct_groups",
     "read_checksum",
     "read_header",
+    "read_traitors",
     "sum_gains_by_group",
 ]
 
 GAINS_COLUMN = "_gains_of_accord"
 """The stored column with the text of each run. No frame shows it."""
+NODE_GAINS_COLUMN = "_node_gains_of_accord"
+"""The stored column in which a society with honest traitors has the gain of each node, as if it had no traitors."""
 
 _MISSING = "missing without a comparable run with `traitors=0`"
 CHANGES = {
@@ -187,6 +191,12 @@ def decode_gains(text: str) -> StoredGains:
 def read_header(text: str) -> str:
     """Return the part of a run's text that describes its parties and traitors."""
     return text.rpartition(" ")[0]
+
+
+def read_traitors(header: str) -> list[int]:
+    """Return the nodes of the traitors in the header of a run's text."""
+    traitors: list[int] = json.loads(header)[2]
+    return traitors
 
 
 def count_group_members(headers: Iterable[str], group: str) -> dict[str, list[int]]:

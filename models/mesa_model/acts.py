@@ -33,13 +33,22 @@ class Acts:
         The methods of a conduct, such as "quote", that the model would have called if all agents were traitors.
         "spread" stands for the methods by which conducts state prices, "silence" for `silent` and `crash`, and
         "misreport" for this conduct in `hear`.
+    actors : set
+        The `unique_id` of each agent whose present conduct has acted.
+    former_conducts : list
+        The texts of the conducts that have acted, and that an agent has since lost.
     """
 
     def __init__(self) -> None:
         self.occasions: set[str] = set()
+        self.actors: set[int] = set()
+        self.former_conducts: list[str] = []
         self._calls: Counter[type] = Counter()  # by the class of the conduct or of the traitor
         self._has_talked = False
         self._offering: Conduct | None = None  # a conduct whose quotes have become offers
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        vars(self).update({"actors": set(), "former_conducts": [], **state})  # old pickles lack these
 
     def note_talk(self, society: object) -> None:
         """Take note of a call of `hear` or `spread`."""
@@ -69,6 +78,7 @@ class Acts:
             for part in conducts.choose(choice).singles:
                 if not isinstance(part, Agents) and _has_method(part, method):
                     self._calls[type(part)] += 1
+                    self.actors.add(agent.unique_id)
 
     def watch_traitor_only_methods(self, agent: mesa.Agent, traitor: type, honest: type) -> None:
         """Count the first call of a method that the class `traitor` adds to the class `honest`.
@@ -81,13 +91,18 @@ class Acts:
             if not name.startswith("__") and isfunction(getattr_static(agent, name)):
                 vars(agent).setdefault(name, partial(self._make_first_call, agent, traitor, name))
 
+    def stop_watching_methods(self, agent: mesa.Agent) -> None:
+        """Remove the attributes that stand in for the methods of an agent."""
+        for name, value in [*vars(agent).items()]:
+            if isinstance(value, partial) and value.func == self._make_first_call:
+                del vars(agent)[name]
+
     def _make_first_call(
         self, agent: mesa.Agent, traitor: type, method: str, /, *args: Any, **kwargs: Any
     ) -> Any:
         self._calls[traitor] += 1
-        for name, value in [*vars(agent).items()]:
-            if isinstance(value, partial) and value.func == self._make_first_call:
-                del vars(agent)[name]
+        self.actors.add(agent.unique_id)
+        self.stop_watching_methods(agent)
         return getattr(type(agent), method)(agent, *args, **kwargs)
 
     def describe_idle(self, part: Conduct, *, lies_in_talk: bool = False) -> str:

@@ -153,6 +153,10 @@ class Collected:
                 means[name] = totals / np.bincount(moments[is_counted], minlength=len(times))
         return means
 
+    def find_moments(self) -> dict[float, int]:
+        """Return the number of the moment of each time at which the model has collected data, or ended a step."""
+        return self._number_moments()[1]
+
     def list_reporter_columns(self) -> list[str]:
         """Return the columns of all reporters, of the model and of its agents."""
         return [*self._column_of_reporter.values()]

@@ -63,6 +63,8 @@ def _wrap() -> None:
         every = Detail.TRAJECTORIES in _RECORDED.get()
         if every or Detail.PARTIES in _RECORDED.get():
             _keep_agents(self, every=every)
+            if hasattr(model, "_note_present_traitors"):  # it is a society
+                model._note_present_traitors()
 
     @wraps(add_table_row)
     def adding(self: Any, table_name: Any, *values: Any, **named: Any) -> None:

@@ -10,6 +10,8 @@ from typing import Any
 
 import mesa
 
+from .conduct_attribute import store_conduct
+
 __all__ = ["AgentsFirst"]
 
 _OWN_WAYS = ("__reduce__", "__deepcopy__", "__hash__")  # these methods may need the attributes
@@ -38,6 +40,8 @@ class AgentsFirst:
             vars(agent).update(attributes)
             for name, value in slots.items():
                 setattr(agent, name, value)
+        for agent in self.agents:
+            store_conduct(agent)
 
 
 def _is_plain(kind: type) -> bool:

@@ -80,7 +80,13 @@ class GuessedTopic(Topic):
             return
         low, high = self._range.ends
         margin = _ROUNDING * max(abs(low), abs(high))
-        honest = (agent for agent in agents if not (agent.conduct or getattr(agent, "is_traitor", False)))
+        moves = self._society._moves_of_accord
+        former = () if moves is None else moves.ever  # the range did not cover their values
+        honest = (
+            agent
+            for agent in agents
+            if not (agent._conduct_of_accord or agent.is_traitor or agent.node in former)
+        )
         values: Iterable[Any] = (getattr(agent, self._name, None) for agent in honest)
         if any(is_finite(value) and not low - margin <= value <= high + margin for value in values):
             self._has_warned = True

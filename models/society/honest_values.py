@@ -21,6 +21,7 @@ import numpy as np
 from ...core.cautions import issue_caution
 from ...core.notebook_errors import shorten_traceback
 from ..deals.quotes import Values
+from .conduct_attribute import STORED_NAME
 
 __all__ = ["Assignments", "HonestValues"]
 
@@ -71,7 +72,7 @@ class Assignments:
             for method in ("__setattr__", "__getattribute__"):
                 if any(getattr(kind, method) is not getattr(object, method) for kind in new):
                     return False
-            for name in (watcher.name, "conduct"):
+            for name in (watcher.name, STORED_NAME):
                 if any(hasattr(getattr_static(kind, name, None), "__set__") for kind in classes):
                     return False
 
@@ -87,7 +88,7 @@ class Assignments:
         def set_attribute(agent: Any, name: str, value: Any) -> None:
             super(kind, agent).__setattr__(name, value)
             for watcher in tuple(watchers):
-                if name in (watcher.name, "conduct"):
+                if name in (watcher.name, STORED_NAME):
                     watcher.changed.add(id(agent))
 
         return set_attribute
@@ -165,17 +166,19 @@ class HonestValues:
             )
 
     def _read_all(self) -> Values:
-        honest = (agent for agent in self._agents if agent.conduct is None)
+        honest = (agent for agent in self._agents if agent._conduct_of_accord is None)
         if self._encode is not None:
             return np.array([self._encode(getattr(agent, self.name, None)) for agent in honest], dtype=float)
         return np.array([getattr(agent, self.name) for agent in honest], dtype=float)
 
     def _begin_watch(self) -> None:
-        honest = [agent for agent in self._agents if agent.conduct is None]
+        honest = [agent for agent in self._agents if agent._conduct_of_accord is None]
         are_plain = all(isinstance(vars(agent).get(self.name, ...), _IMMUTABLE) for agent in honest)
         self._may_watch = are_plain and self._assignments.add_watcher(self, {*map(type, self._agents)})
         if self._may_watch:
-            self._places = {id(agent): (agent, None) for agent in self._agents if agent.conduct is not None}
+            self._places = {
+                id(agent): (agent, None) for agent in self._agents if agent._conduct_of_accord is not None
+            }
             self._places |= {id(agent): (agent, place) for place, agent in enumerate(honest)}
             self.changed.clear()
 
@@ -183,10 +186,10 @@ class HonestValues:
         """Read the agents that have changed. Return False if all agents must be read."""
         while self.changed and self._places:
             agent, place = self._places.get(self.changed.pop(), (None, None))
-            if agent is None or (place is None and agent.conduct is not None):
+            if agent is None or (place is None and agent._conduct_of_accord is not None):
                 continue
             value = getattr(agent, self.name)
-            if place is not None and agent.conduct is None and isinstance(value, _IMMUTABLE):
+            if place is not None and agent._conduct_of_accord is None and isinstance(value, _IMMUTABLE):
                 self._set_value(place, self._convert_value(value))
             else:
                 self._places = {}

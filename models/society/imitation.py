@@ -32,8 +32,12 @@ def imitate_neighbours(
     rule: ImitationRule,
     strength: float,
     draw: Callable[[], float],
+    assign: Callable[[_Member, str, Any], None],
 ) -> None:
-    """Let agents copy traits, as `Society.imitate` describes. `draw` returns a uniform random number."""
+    """Let agents copy traits, as `Society.imitate` describes.
+
+    `draw` returns a uniform random number, and `assign` takes the place of `setattr`.
+    """
     if rule not in _RULES:
         raise UnknownNameError("rule", rule, _RULES)
     if not (is_finite(strength) and strength >= 0):
@@ -60,7 +64,7 @@ def imitate_neighbours(
         if agent.neighbours and (other := _role_model(agent, payoff, rule, strength, luck)) is not agent:
             changes += [(agent, name, _copy_trait(getattr(other, name))) for name in traits]
     for agent, name, value in changes:
-        setattr(agent, name, value)
+        assign(agent, name, value)
 
 
 def _role_model(

@@ -15,6 +15,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from ...agents.conducts import Conduct, conducts
 from ...core.cautions import Finding
 from ...core.copies import make_field_with_default
 from ...core.errors import InputError, UnknownNameError
@@ -23,8 +24,9 @@ from ...core.side_effects import SideEffectError, forbid_side_effects
 from ...core.signatures import read_signature
 from ..deals.assumptions import DealingAssumptions
 from ..deals.base import DealingModel
-from ..deals.party_gains import Parties, compute_checksum
+from ..deals.party_gains import NODE_GAINS_COLUMN, Parties, compute_checksum, encode_gains_without_traitors
 from ..declarations import Feature
+from ..mesa_bridge.versions import count_steps_begun
 from ..mesa_model.constructor import inspect_constructor
 from ..mesa_model.missing_data import NO_TABLES
 from ..mesa_model.model import MesaModel
@@ -45,6 +47,7 @@ from .constructor import (
     takes_traitor_share,
 )
 from .kinds import find_placement_by_class, is_name_of_agent_class
+from .moves import MOVES_COLUMN, Moves, format_acting_conducts, shorten_conducts
 from .scenario import SETTINGS, ChannelScenario, SocietyScenario, read_node_roles
 from .state import SocietyState
 
@@ -75,16 +78,16 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         ),
         "traitor_nodes": DealingModel.shared_outcomes["traitor_nodes"],
         "honest_gain": Column.of_value(
-            "mean `gain` of the agents that were honest at the start", title="Gain per honest agent"
+            "mean `gain` of the agents that were never traitors", title="Gain per honest agent"
         ),
         "traitor_gain": Column.of_value(
-            "mean `gain` of the agents that were traitors at the start; missing without traitors",
+            "mean `gain` of the agents that were ever traitors; missing without traitors",
             title="Gain per traitor",
         ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = MesaModel.party_outcomes | {
         "label": DealingModel.shared_party_outcomes["label"],
-        "traitor": Column.of_flag("whether the agent was a traitor at the start"),
+        "traitor": Column.of_flag("whether the agent was a traitor at this step"),
         "gain": Column.of_value(
             "`gain` of the agent; before the last step, it needs a reporter", title="Gain"
         ),
@@ -245,8 +248,31 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         return np.full(self._network.n, np.nan)
 
     @property
+    def _moves(self) -> Moves | None:
+        return self.mesa_model._moves_of_accord if "mesa_model" in vars(self) else None
+
+    @property
+    def has_moves(self) -> bool:
+        """Whether the user's model has changed a conduct."""
+        return self._moves is not None
+
+    @property
+    def present_traitors(self) -> NDArray[np.intp]:
+        """The nodes of the agents that are traitors now, ascending. `traitors` has those of the start."""
+        moves = self._moves
+        return self.traitors if moves is None else np.array(sorted(moves.present), dtype=np.intp)
+
+    @property
+    def counted_traitors(self) -> NDArray[np.intp]:
+        """The nodes of the agents that have ever been traitors, ascending."""
+        moves = self._moves
+        if moves is None:
+            return self.traitors
+        return np.array(sorted(moves.ever.union(self.traitors.tolist())), dtype=np.intp)
+
+    @property
     def honest(self) -> NDArray[np.intp]:
-        return np.delete(np.arange(self._network.n), self.traitors)
+        return np.delete(np.arange(self._network.n), self.counted_traitors)
 
     def count_deals(self) -> None:
         """Return None, because a society has no verdict."""
@@ -259,19 +285,35 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         outcome |= {
             "nodes": len(gains),
             "edges": link_ends // 2,
-            "traitor_nodes": self.format_party_names(self.traitors.tolist()),
+            "traitor_nodes": self.format_party_names(self.counted_traitors.tolist()),
             "honest_gain": average_gains(gains[self.honest]),
-            "traitor_gain": average_gains(gains[self.traitors]),
+            "traitor_gain": average_gains(gains[self.counted_traitors]),
         }
+        added: dict[str, float | str] = {}
         if self.mesa_model._has_several_classes:
-            by_class = build_class_columns(gains, self.mesa_model._class_names_of_accord, self.honest)
-            taken = {*outcome, *self.scenario.list_reserved_names()}
-            outcome |= {name: value for name, value in by_class.items() if name not in taken}
-        return outcome
+            added |= build_class_columns(gains, self.mesa_model._class_names_of_accord, self.honest)
+        if self.has_moves:
+            added[MOVES_COLUMN] = format_acting_conducts(self.list_acting_conducts())
+        taken = {*outcome, *self.scenario.list_reserved_names()}
+        return outcome | {name: value for name, value in added.items() if name not in taken}
+
+    def list_acting_conducts(self) -> list[str]:
+        """Return the texts of the conducts that have acted so far."""
+        acts = self.mesa_model._acts_of_accord
+        choices = [agent.conduct for agent in self.mesa_model.at if agent.node in acts.actors]
+        present = {id(choice): choice for choice in choices if choice}
+        return shorten_conducts([*acts.former_conducts, *map(str, map(conducts.choose, present.values()))])
 
     def recorded(self) -> Record:
         """Return the record of the run, with the number of observers and the honest mean of each agent reporter."""
         record = super().recorded()
+        gains = self.gains()
+        if (
+            len(self.traitors) and not len(self.liars) and gains.any()
+        ):  # it can be the honest control of a run with moves
+            text = encode_gains_without_traitors(self._initial_parties, gains[np.newaxis])[0]
+            record = replace(record, hidden={**record.hidden, NODE_GAINS_COLUMN: text})
+
         observer_count = self.mesa_model._last_id + 1 - self._network.n  # including those that have left
         if observer_count:
             record = replace(record, hidden={**record.hidden, OBSERVERS_COLUMN: observer_count})
@@ -286,7 +328,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         if not names:
             return record
 
-        traitors = {*self.traitors.tolist()}
+        traitors = {*self.counted_traitors.tolist()}
         means = self._collected.means(without=traitors) if traitors else all_means
         curves = self._collected.means_by_moment(names, without=traitors) if record.steps else {}
         return replace(
@@ -328,7 +370,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         gains[is_last] = self._read_agent_gains(columns["party"][is_last].tolist())
         own = {
             "label": np.array([*self._network.node_labels, ""], dtype=object)[seat],
-            "traitor": np.isin(seat, self.traitors),
+            "traitor": self._mark_traitors(columns["step"], seat, added_count=len(absent)),
             "gain": gains,
         }
         if self.node_roles and "role" not in columns:
@@ -350,6 +392,21 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
             columns[CLASS_COLUMN] = classes[seat]
         return own | columns
 
+    def _mark_traitors(self, steps: NDArray[Any], seats: NDArray[Any], added_count: int) -> NDArray[np.bool_]:
+        """Mark the rows of the agents that were traitors when they were collected. The last rows were added now."""
+        is_traitor = np.isin(seats, self.traitors)
+        if self._moves is None:
+            return is_traitor
+
+        moments = self._collected.find_moments()
+        rows_by_step = pd.Series(steps).groupby(steps).indices
+        for time, traitors in self._moves.collected.items():
+            rows = rows_by_step.get(moments.get(time), [])
+            is_traitor[rows] = np.isin(seats[rows], traitors)
+        first_added = len(seats) - added_count
+        is_traitor[first_added:] = np.isin(seats[first_added:], self.present_traitors)
+        return is_traitor
+
     def _read_agent_gains(self, ids: Sequence[int]) -> list[float]:
         """Return the gains of the agents with some ids; 0 for an observer that has no gain or has left."""
         gain_by_id = {agent.unique_id: getattr(agent, "gain", None) for agent in self.mesa_model.agents}
@@ -359,11 +416,10 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
     def cautions_of_run(self) -> tuple[str, ...]:
         sentences = [*super().cautions_of_run(), *self._list_placement_cautions()]
         society = self.mesa_model
-        if len(self.liars):
-            describe = partial(
-                society._acts_of_accord.describe_idle, lies_in_talk=bool(read_lies_in_talk(society))
-            )
-            sentences += filter(None, map(describe, self.conduct.singles))
+        describe = partial(
+            society._acts_of_accord.describe_idle, lies_in_talk=bool(read_lies_in_talk(society))
+        )
+        sentences += filter(None, map(describe, self._list_conducts_with_a_chance()))
 
         if society._channel_of_accord != PERFECT and not society._has_used_channel:
             sentences.append(
@@ -385,6 +441,22 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
                 )
             )
         return tuple(sentences)
+
+    def _list_conducts_with_a_chance(self) -> list[Conduct]:
+        """Return the single conducts that should have acted: the initial ones, and those assigned before the last step.
+
+        The summary already says if the model has replaced an initial conduct everywhere.
+        """
+        initial = self.conduct.singles if len(self.liars) else ()
+        if self._moves is None:
+            return [*initial]
+        society = self.mesa_model
+        choices = [agent.conduct for agent in society.at if agent.conduct]
+        held = {type(single) for choice in choices for single in conducts.choose(choice).singles}
+        last_step = count_steps_begun(society)
+        assigned = [single for single, step in self._moves.first_assigned.values() if step < last_step]
+        kept = [single for single in initial if type(single) in held]
+        return [*{type(single): single for single in (*kept, *assigned)}.values()]
 
 
 def _read_own_defaults(kind: type) -> dict[str, Any]:

@@ -7,6 +7,7 @@ import mesa
 import numpy as np
 from pydantic import BeforeValidator, PrivateAttr, model_validator
 
+from ...agents.conducts import Conduct
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.party.parts import Agents
 from ...core.cautions import Finding
@@ -28,9 +29,9 @@ from ..scenario import Scenario
 from ..shares import SHARE, has_traitor_share
 from .channel import PERFECT, check_channel
 from .kinds import find_placement_by_class
-from .says import check_conduct_values_fit_says, find_says_declaration
+from .says import Says, check_conduct_values_fit_says, find_says_declaration
 
-__all__ = ["SETTINGS", "ChannelScenario", "SocietyScenario", "read_node_roles"]
+__all__ = ["SETTINGS", "ChannelScenario", "SocietyScenario", "check_conduct_fits_society", "read_node_roles"]
 
 SETTINGS = ("network", "traitors", "conduct", "placement", "parties")
 
@@ -54,16 +55,8 @@ class SocietyScenario(DealingScenario):
 
     @model_validator(mode="after")
     def _lies_about_deals(self) -> Self:
-        if not self.traitors:
-            return self
-
-        for part in self.conduct.singles:
-            if isinstance(part, Stubborn) and isinstance(part.value, str):
-                says = find_says_declaration(self._society)
-                if says:  # otherwise, the constructor may still declare it
-                    check_conduct_values_fit_says(part, says)
-            elif not isinstance(part, Agents):  # a society also calls `quote` and `step`
-                part.check_dealing()
+        if self.traitors:
+            check_conduct_fits_society(self.conduct, find_says_declaration(self._society))
         return self
 
     @model_validator(mode="after")
@@ -77,13 +70,6 @@ class SocietyScenario(DealingScenario):
         if has_known_size:
             self.check_parties_fit_network(network.undirected())
         check_channel(self._find_channel() or PERFECT, network.n if has_known_size else None)
-
-        if self.traitors:
-            needs_builtin_model = any(part.schemes or part.needs_briefing for part in self.conduct.singles)
-            if needs_builtin_model:
-                raise InputError(
-                    f"conduct={self.conduct} works only in accord's models; use one such as bluff"
-                )
         return self
 
     def check_parties_fit_network(self, network: Network) -> None:
@@ -179,6 +165,18 @@ class SocietyScenario(DealingScenario):
             text = "weights: meetings and imitate ignore them; your code can read given_network.adjacency"
             notes.append(Note(text, is_general=True))
         return notes
+
+
+def check_conduct_fits_society(conduct: Conduct, says: Says | None) -> None:
+    """Raise InputError unless the agents of a society with this declaration can have a conduct."""
+    for part in conduct.singles:
+        if isinstance(part, Stubborn) and isinstance(part.value, str):
+            if says:  # otherwise, the constructor may still declare it
+                check_conduct_values_fit_says(part, says)
+        elif not isinstance(part, Agents):  # a society also calls `quote` and `step`
+            part.check_dealing()
+    if any(part.schemes or part.needs_briefing for part in conduct.singles):
+        raise InputError(f"conduct={conduct} works only in accord's models; use one such as bluff")
 
 
 def _replace_none(channel: object) -> object:

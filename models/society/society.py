@@ -29,7 +29,9 @@ from ..messages.channels import Channel, channels
 from ..networks.network import Network
 from ..seeds import Purpose
 from .channel import PERFECT, Losses, check_channel
+from .conduct_attribute import choose_watched_class
 from .copying import AgentsFirst
+from .corruption import apply_conducts_of_constructors, assign_conduct, list_under_class, replace_conduct
 from .declared_topic import DeclaredTopic
 from .guessed_topic import GuessedTopic
 from .honest_values import Assignments
@@ -72,9 +74,13 @@ class Society(Displayed, SocietyState[_Member]):
     - `node`, from 0, which is also its `unique_id`, its `party` in the results, and the `partner` in deals;
     - `label` and `data`, the name of the node and a dict with its attributes;
     - `neighbours`, a list of agents (a loop over it sees the entries at its start, even if it calls `rewire`);
-    - `is_traitor`, which says whether it was a traitor at the start;
+    - `is_traitor`, which says whether it is a traitor now;
     - `conduct`, which is None while it is honest, and acts in `hear`, `spread`, `accord.bargain` and `accord.clear`;
     - `gain`, which starts at 0 and is changed only by your code.
+
+    To corrupt or cure an agent, assign `conduct`. It takes the same values as the parameter, and None or "honest" for a
+    cure. `is_traitor` follows at once. `traitor_nodes`, the gains and their changes count an agent as a traitor if it
+    ever was one, and the column `acting_conducts` lists the conducts that acted in such a run.
 
     These agents cannot be removed. Any others that you create are observers without a node, so you must set attributes
     such as `gain` yourself. If an observer has one of accord's classes, its `node` merely repeats its `unique_id`.
@@ -153,6 +159,7 @@ class Society(Displayed, SocietyState[_Member]):
     """
 
     _run_class = SocietyRun
+    _is_creating_agents = False
     grid: Any = DefaultGrid()
     _grid_of_accord: "NetworkSpace | None" = None  # until `grid` is asked for
 
@@ -273,7 +280,8 @@ class Society(Displayed, SocietyState[_Member]):
             choose_class_and_keywords(kinds[node], conducts.get(node), node, labels)
             for node in range(network.n)
         ]
-        self.at = [agent_class.__new__(agent_class) for agent_class, _ in constructors]
+        watched = {own: choose_watched_class(own) for own in {own for own, _ in constructors}}
+        self.at = [own.__new__(watched[own]) for own, _ in constructors]
         self._copier_of_accord.agents = self.at
 
         self._classes = []
@@ -293,9 +301,10 @@ class Society(Displayed, SocietyState[_Member]):
             agent.data = node_data[node]
             agent.neighbours = Neighbours(linked[starts[node] : starts[node + 1]].tolist())
             agent.is_traitor = node in traitors
-            agent.conduct = conducts.get(node)
+            agent._conduct_of_accord = conducts.get(node)
             agent.gain = 0.0
 
+        self._is_creating_agents = True
         for node, agent in enumerate(self.at):
             agent_class, keywords = constructors[node]
             agent_class.__init__(agent, self, **keywords)
@@ -306,11 +315,23 @@ class Society(Displayed, SocietyState[_Member]):
                     f"{type(agent).__name__}.__init__ must call super().__init__(model), and must not change node, "
                     "unique_id, is_traitor or a traitor's conduct, because Society sets them"
                 )
+        self._is_creating_agents = False
 
+        for own, derived in watched.items():
+            if derived is not own:
+                list_under_class(self, self.at, derived, own)
         for traitor_class in self._classes:
             for node in conducts:
                 if isinstance(self.at[node], traitor_class):
                     self._acts_of_accord.watch_traitor_only_methods(self.at[node], traitor_class, kinds[node])
+        apply_conducts_of_constructors(self, conducts)
+
+    def _assign_conduct(self, agent: _Member, choice: Any) -> None:
+        """Corrupt or cure an agent. The descriptor `conduct` calls this method."""
+        if self._is_creating_agents or not self._is_agent_on_a_node(agent):  # a copy of a member has no node
+            agent._conduct_of_accord = choice
+        else:
+            assign_conduct(self, agent, choice)
 
     def register_agent(self, agent: mesa.Agent) -> None:
         """Add an agent, and give it its id. Mesa calls this method when an agent is created."""
@@ -422,15 +443,15 @@ class Society(Displayed, SocietyState[_Member]):
             as `stubborn` cannot speak about any other attribute.
         """
         try:
-            if speaker.conduct is None and name in self._direct_topics:
+            if speaker._conduct_of_accord is None and name in self._direct_topics:
                 return getattr(speaker, name)
             topic = self._direct_topics.get(name)
             if topic is not None:
                 known = topic.constant.get(speaker.node)  # a call of the topic would slow down the usual case
-                if known is not None and known[0] is speaker.conduct:
+                if known is not None and known[0] is speaker._conduct_of_accord:
                     return known[1]
         except AttributeError:
-            # an observer may lack `conduct` and `node`, but a test would slow down every call
+            # an observer lacks these attributes, but a test would slow down every call
             if self._is_agent_on_a_node(speaker):
                 raise
         return self._transmit_statement(listener, speaker, name)
@@ -562,7 +583,8 @@ class Society(Displayed, SocietyState[_Member]):
         """Let agents copy attributes from successful neighbours, all at the same time.
 
         Each agent draws two numbers from `random` under every rule, and gets its own copies of containers. If payoffs
-        are sums over links, they favour hubs. This method does not reset `gain`.
+        are sums over links, they favour hubs. This method does not reset `gain`. A copied conduct acts, but it
+        changes neither `is_traitor` nor the agents whose gains count as honest.
 
         Parameters
         ----------
@@ -591,6 +613,11 @@ class Society(Displayed, SocietyState[_Member]):
                 f"the conduct {self._classes[0].__name__} is a class of agents and cannot spread; let its methods "
                 "read an attribute of your own agents, and imitate that"
             )
-        imitate_neighbours(
-            self.at if agents is None else agents, names, by, rule, strength, self.random.random
-        )
+        learners = self.at if agents is None else agents
+        imitate_neighbours(learners, names, by, rule, strength, self.random.random, self._assign_copied_trait)
+
+    def _assign_copied_trait(self, agent: _Member, name: str, value: Any) -> None:
+        if name == "conduct" and self._is_agent_on_a_node(agent):
+            replace_conduct(self, agent, value)
+        else:
+            setattr(agent, name, value)

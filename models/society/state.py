@@ -9,10 +9,12 @@ from typing_extensions import TypeVar
 
 from ...agents.conducts import Conduct
 from ...agents.traitor import Traitor
+from ..mesa_bridge.versions import MODELS_HAVE_TIME, count_steps_begun
 from ..mesa_model.acts import Acts
 from ..messages.channels import Channel
 from ..networks.network import Network
 from .honest_values import Assignments
+from .moves import Moves
 
 __all__ = ["Member", "Neighbours", "SocietyState", "SpreadLedger"]
 
@@ -59,6 +61,7 @@ class Member(mesa.Agent):
     is_traitor: bool
     conduct: Conduct | str | None
     gain: float
+    _conduct_of_accord: Conduct | str | None  # the value of `conduct`, which is faster to read
 
     # only agents with a class of traitors have these
     quote: Callable[..., object]
@@ -72,9 +75,11 @@ class SocietyState(mesa.Model, Generic[_Member_co]):
     """The part of `Society` that its topics, its run and `spread` read."""
 
     _ledger_of_accord: SpreadLedger | None = None  # the latest one
+    _moves_of_accord: Moves | None = None  # until the model changes a conduct
 
     if TYPE_CHECKING:  # `Society` defines these members
         at: list[_Member_co]
+        initial_network: Network
         _kinds_of_accord: list[type[mesa.Agent]]  # the class that `kind` gives each node, even a traitor's
         _class_names_of_accord: list[str]  # the names of these classes
         _has_several_classes: bool
@@ -91,6 +96,13 @@ class SocietyState(mesa.Model, Generic[_Member_co]):
         @property
         def given_network(self) -> Network: ...
         def links(self) -> list[tuple[_Member_co, _Member_co]]: ...
+
+    def _note_present_traitors(self) -> None:
+        """Remember the traitors for the frame of parties. A DataCollector has just collected data."""
+        moves = self._moves_of_accord
+        if moves is not None:
+            time = self.time if MODELS_HAVE_TIME else count_steps_begun(self)
+            moves.collected[time] = np.fromiter(moves.present, dtype=np.intp)
 
     def _has_own_quote(self, agent: Member) -> bool:
         """Return whether an agent has a class of traitors with a method `quote`."""

@@ -54,17 +54,18 @@ class Topic(ABC):
     def make_statement(self, listener: Member, speaker: Member) -> Any:
         """Return what the speaker tells the listener; None for silence."""
         truth = getattr(speaker, self._name)
-        if not speaker.conduct:
+        choice = speaker._conduct_of_accord
+        if not choice:
             return truth
         known = self.constant.get(speaker.node)
-        if known is not None and known[0] is speaker.conduct:
+        if known is not None and known[0] is choice:
             return known[1]
 
         if keeps_silent(speaker):
             return None
 
         society = self._society
-        conduct = conducts.choose(speaker.conduct)
+        conduct = conducts.choose(choice)
         if society._classes:
             if society._has_own_quote(speaker):
                 return self._ask_traitor(listener, speaker, truth)

@@ -8,6 +8,7 @@ import pandas as pd
 from ....models.mesa_model import MesaModel
 from ...labels import heading, shortened
 from ...styles.style import BLUE, GREY, VERMILION
+from ...subjects.mesa_model import is_society
 from ...subjects.model_types import has_mesa_model
 from ...subjects.opinions import traitors_of
 from ...subjects.palette import Palette, text_of
@@ -36,8 +37,9 @@ def agent_reporters(playback: Playback) -> Chart:
     assert has_mesa_model(model)
     most = int(np.clip(_READ // max(len(model.mesa_model.agents), 1), 10, _POINTS))
     steps = thin_out_steps(model.list_report_steps(of_agents=True), most)
+    traitors = model.counted_traitors if is_society(model) else traitors_of(model)
     panels = [
-        _numbers(heading(name), values.astype(float), traitors_of(model))
+        _numbers(heading(name), values.astype(float), traitors)
         if values.dtype.kind in "biuf"
         else _shares(heading(name), values.fillna("none").map(text_of), playback.trail.palette)
         for name, values in model.agent_reports(steps).items()

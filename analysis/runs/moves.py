@@ -1,0 +1,59 @@
+"""The sentences that say that a society has changed conducts, which of them acted, and how many agents stayed honest."""
+
+import re
+import shlex
+from collections.abc import Callable, Iterable
+
+import pandas as pd
+
+from ...experiments.frames.outcomes import marks
+from ...experiments.user_code.file_paths import without_folders
+from ...models.society.moves import list_acting_conducts, mark_runs_with_moves
+from ..labels import join_names, plural
+
+__all__ = ["are_all_conducts_changed", "describe_moves", "revise_stored_line"]
+
+_STORED_CONDUCTS = re.compile(r"^Traitors: (?:`[^`]*`|[^`.])*\. ?")
+
+
+def are_all_conducts_changed(runs: pd.DataFrame) -> bool:
+    """Return whether the model has changed a conduct in each run with traitors, so that the setting describes none."""
+    has_moves = mark_runs_with_moves(runs)
+    return bool(has_moves.any()) and not _mark_runs_with_traitors(runs)[~has_moves].any()
+
+
+def describe_moves(runs: pd.DataFrame, write_conduct: Callable[[str], str] = "`{}`".format) -> str:
+    """Return the sentences for some runs; empty if the model has changed no conduct."""
+    moved = runs[mark_runs_with_moves(runs)]
+    if moved.empty:
+        return ""
+    scope = "" if are_all_conducts_changed(runs) else f" in {len(moved):,} of {plural(len(runs), 'run')}"
+    conducts = [write_conduct(without_folders(conduct)) for conduct in list_acting_conducts(moved)]
+    acting = join_names(conducts) if conducts else "no conduct"
+
+    traitor_counts = moved["traitor_nodes"].map(lambda cell: len(shlex.split(cell)))
+    honest = _write_range(moved["nodes"] - traitor_counts)
+    return (
+        f"The model changed the conduct of agents{scope}, and {acting} acted. "
+        f"Of {_write_range(moved['nodes'])} agents, {honest} stayed honest, and only these count as honest."
+    )
+
+
+def revise_stored_line(line: str, runs: pd.DataFrame) -> str:
+    """Return the line on the conduct and the assumptions that a folder stored before its runs, as it applies to them."""
+    moves = describe_moves(runs)
+    if not moves:
+        return line
+    conducts = _STORED_CONDUCTS.match(line)
+    start = "" if conducts is None else conducts[0]
+    kept = "" if are_all_conducts_changed(runs) else start.strip()
+    return " ".join(filter(None, [kept, moves, line.removeprefix(start)]))
+
+
+def _mark_runs_with_traitors(runs: pd.DataFrame) -> "pd.Series[bool]":
+    return marks(runs["traitor_nodes"].fillna("") != "")
+
+
+def _write_range(counts: Iterable[float]) -> str:
+    distinct = {*map(int, counts)}
+    return " to ".join(f"{end:,}" for end in sorted({min(distinct), max(distinct)}))

@@ -1,0 +1,172 @@
+"""An assignment to `conduct`, which corrupts or cures an agent of a `Society`."""
+
+from collections.abc import Collection, Mapping
+from typing import Any
+
+import mesa
+
+from ...agents.conducts import Conduct, conducts
+from ...agents.conducts.attribute import Attribute
+from ...agents.conducts.named import Named
+from ...agents.party.class_changes import change_class, initialise_traitor
+from ...agents.party.own_traitors import choose_class_and_keywords
+from ...agents.party.parts import Agents
+from ...core.by_party import ByParty
+from ...core.errors import InputError, UnknownNameError
+from ..deals.base import adapt_conduct_to_deals
+from ..mesa_bridge.versions import count_steps_begun
+from .conduct_attribute import choose_watched_class, find_unwatched_class
+from .kinds import check_traitor_fits_node
+from .moves import Moves, shorten_conducts
+from .says import find_says_declaration
+from .scenario import check_conduct_fits_society, read_node_roles
+from .state import Member, SocietyState
+
+__all__ = ["apply_conducts_of_constructors", "assign_conduct", "list_under_class", "replace_conduct"]
+
+
+def assign_conduct(society: SocietyState, agent: Member, choice: Any) -> None:
+    """Give an agent the conduct that a choice stands for, and let `is_traitor` follow.
+
+    Raises
+    ------
+    InputError
+        If the parameter `conduct` would refuse the choice. The agent then stays as it is.
+    """
+    old = conducts.choose(agent.conduct) if agent.conduct else None
+    new = _choose_conduct_of_agent(society, agent, choice)
+    is_traitor = new is not None
+    if _are_equal(old, new) and agent.is_traitor == is_traitor:
+        agent._conduct_of_accord = _keep_text(choice, new)
+        return
+
+    old_part, new_part = _find_class_part(old), _find_class_part(new)
+    changes_class = not _are_equal(old_part, new_part)
+    if changes_class:
+        keywords = _give_class_of_conduct(society, agent, new)
+
+    if society._moves_of_accord is None:
+        society._moves_of_accord = Moves(other.node for other in society.at if other.is_traitor)
+    replace_conduct(society, agent, _keep_text(choice, new))
+    society._moves_of_accord.note_assignment(agent.node, new, count_steps_begun(society))
+    agent.is_traitor = is_traitor
+
+    if changes_class and new_part is not None:
+        _start_traitor(society, agent, new_part, keywords)
+
+
+def apply_conducts_of_constructors(society: SocietyState, initial: Mapping[int, Conduct]) -> None:
+    """Carry out the assignments that the agents' constructors have made. These had to wait until all agents exist."""
+    for agent in society.at:
+        choice, own = agent._conduct_of_accord, initial.get(agent.node)
+        if choice is not own:
+            agent._conduct_of_accord = own
+            assign_conduct(society, agent, choice)
+
+
+def replace_conduct(society: SocietyState, agent: Member, conduct: Conduct | str | None) -> None:
+    """Change only the attribute, as `imitate` does. The old conduct keeps the credit for its acts."""
+    acts = society._acts_of_accord
+    if agent.node in acts.actors and conduct is not agent.conduct:
+        acts.actors.remove(agent.node)
+        if agent.conduct:
+            acts.former_conducts = shorten_conducts(
+                [*acts.former_conducts, str(conducts.choose(agent.conduct))]
+            )
+    agent._conduct_of_accord = conduct
+
+
+def _choose_conduct_of_agent(society: SocietyState, agent: Member, choice: Any) -> Conduct | None:
+    """Return the conduct that a choice gives to one agent; None if it is honest."""
+    if choice is None:
+        return None
+    conduct: Conduct | None = adapt_conduct_to_deals(conducts.choose(choice))
+    if isinstance(conduct, Named):
+        conduct = _look_up_named_conduct(society, agent, conduct)
+    elif isinstance(conduct, Attribute):
+        if conduct.attribute not in agent.data:
+            raise UnknownNameError("attribute of the nodes", conduct.attribute, agent.data)
+        conduct = conduct.value(agent.data[conduct.attribute])
+
+    if conduct is None or not conduct.lies:
+        return None
+    check_conduct_fits_society(conduct, find_says_declaration(society))
+    return conduct
+
+
+def _look_up_named_conduct(society: SocietyState, agent: Member, named: Named) -> Conduct | None:
+    network = society.initial_network
+    roles = read_node_roles(network)
+    ByParty.check(named, [*network.node_labels, *dict.fromkeys(roles)])
+    role = roles[agent.node] if roles else ""
+    conduct: Conduct | None = named.by_name.get(network.node_labels[agent.node], named.by_name.get(role))
+    return conduct
+
+
+def _keep_text(choice: object, conduct: Conduct | None) -> Conduct | str | None:
+    """Return the value of the attribute. The text of a built-in conduct stays, so that the user can compare it."""
+    if conduct is None or not isinstance(choice, str) or _find_class_part(conduct) is not None:
+        return conduct
+    return choice if conducts.choose(choice) == conduct else conduct
+
+
+def _are_equal(one: object, other: object) -> bool:
+    try:
+        return one == other
+    except ValueError:  # a parameter is an array
+        return False
+
+
+def _find_class_part(conduct: Conduct | None) -> Agents | None:
+    """Return the part of a conduct that stands for a class of traitors."""
+    singles = () if conduct is None else conduct.singles
+    parts = [single for single in singles if isinstance(single, Agents)]
+    if len(parts) > 1:
+        raise InputError(f"conduct={conduct} has several classes of agents; join them in one class")
+    return parts[0] if parts else None
+
+
+def _give_class_of_conduct(society: SocietyState, agent: Member, conduct: Conduct | None) -> dict[str, Any]:
+    """Give an agent the class that it would have had from the start, and return the keywords of its ``__init__``."""
+    kind = society._kinds_of_accord[agent.node]
+    labels = society.initial_network.node_labels
+    agent_class, keywords = choose_class_and_keywords(kind, conduct, agent.node, labels)
+    if agent_class is not kind:
+        check_traitor_fits_node(agent_class, kind, dict.fromkeys(society._kinds_of_accord))
+
+    old_class = find_unwatched_class(type(agent))
+    change_class(agent, choose_watched_class(agent_class))
+    society._acts_of_accord.stop_watching_methods(agent)
+    list_under_class(society, [agent], old_class, kind)
+    return keywords
+
+
+def _start_traitor(society: SocietyState, agent: Member, part: Agents, keywords: dict[str, Any]) -> None:
+    kind = society._kinds_of_accord[agent.node]
+    classes: list[Any] = part.classes
+    for traitor_class in classes:
+        if traitor_class not in society._classes:
+            society._classes.append(traitor_class)
+
+    initialise_traitor(agent, kind, keywords)
+    for traitor_class in classes:
+        if isinstance(agent, traitor_class):
+            society._acts_of_accord.watch_traitor_only_methods(agent, traitor_class, kind)
+
+
+def list_under_class(society: SocietyState, agents: Collection[mesa.Agent], old: type, new: type) -> None:
+    """Move some agents within Mesa's `agents_by_type`, if they are listed under the class `old`."""
+    by_type: Any = society.agents_by_type
+    listed = by_type.get(old, ())
+    moved = dict.fromkeys(agent for agent in agents if agent in listed)
+    if old is new or not moved:
+        return
+
+    # the user's loop over the old set may be under way, so this set stays as it is
+    create_set = type(by_type.pop(old))
+    remaining = [agent for agent in listed if agent not in moved]
+    if remaining:
+        by_type[old] = create_set(remaining, random=society.random)
+    joined = by_type.setdefault(new, create_set([], random=society.random))
+    for agent in moved:
+        joined.add(agent)
