@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from functools import cache
 from inspect import getattr_static
-from typing import Any
+from typing import Any, Generic
 
 import mesa
 
@@ -56,7 +56,7 @@ def initialise_traitor(agent: mesa.Agent, honest: type, keywords: Mapping[str, A
 @cache
 def _derive_class_without_honest_init(derived: type, honest: type) -> Any:
     """Return a subclass in which ``super().__init__`` does nothing when it leaves the classes of the traitor."""
-    shared = {*honest.__mro__, *Traitor.__mro__}
+    shared = {*honest.__mro__, *Traitor.__mro__} - {Generic}  # Python refuses `Generic` as a direct base
     bases = tuple(base for base in derived.__mro__ if base in shared)
     metaclass: Any = type(derived)
     barrier = metaclass("Initialised", bases, {"__init__": _skip_initialisation})

@@ -1,4 +1,4 @@
-"""The sentences that say that a society has changed conducts, which of them acted, and how many agents stayed honest."""
+"""The sentences on a society that has changed conducts: which of them acted, and how many agents stayed honest."""
 
 import re
 import shlex
@@ -11,7 +11,7 @@ from ...experiments.user_code.file_paths import without_folders
 from ...models.society.moves import list_acting_conducts, mark_runs_with_moves
 from ..labels import join_names, plural
 
-__all__ = ["are_all_conducts_changed", "describe_moves", "revise_stored_line"]
+__all__ = ["are_all_conducts_changed", "describe_moves", "revise_stored_lines"]
 
 _STORED_CONDUCTS = re.compile(r"^Traitors: (?:`[^`]*`|[^`.])*\. ?")
 
@@ -39,15 +39,17 @@ def describe_moves(runs: pd.DataFrame, write_conduct: Callable[[str], str] = "`{
     )
 
 
-def revise_stored_line(line: str, runs: pd.DataFrame) -> str:
-    """Return the line on the conduct and the assumptions that a folder stored before its runs, as it applies to them."""
+def revise_stored_lines(lines: Iterable[object], runs: pd.DataFrame) -> list[str]:
+    """Bring up to date the line on the conduct and the assumptions, which a folder may store before its runs."""
+    stored = [*map(str, lines)]
     moves = describe_moves(runs)
     if not moves:
-        return line
+        return stored
+    line = " ".join(stored)
     conducts = _STORED_CONDUCTS.match(line)
     start = "" if conducts is None else conducts[0]
     kept = "" if are_all_conducts_changed(runs) else start.strip()
-    return " ".join(filter(None, [kept, moves, line.removeprefix(start)]))
+    return [" ".join(filter(None, [kept, moves, line.removeprefix(start)]))]
 
 
 def _mark_runs_with_traitors(runs: pd.DataFrame) -> "pd.Series[bool]":

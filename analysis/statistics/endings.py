@@ -268,7 +268,7 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
         return outcome
 
     try:
-        values = as_floats(column).where(is_ok(runs))
+        values = as_floats(column).where(is_ok(runs)).rename(name)
     except (TypeError, ValueError):
         kind = "lists" if has_lists(column) else "strings"
         raise InputError(

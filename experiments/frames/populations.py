@@ -57,7 +57,7 @@ class Populations:
     def compute_shifts(
         self, runs: "pd.DataFrame", treated: NDArray[np.intp], partners: NDArray[np.intp]
     ) -> "pd.DataFrame | None":
-        """Return what `regrouping.compute_shifts` adds to the differences of some pairs; None without honest controls."""
+        """Return what must be added to the differences of some pairs; None without honest controls."""
         if not self._node_gains:
             return None
         headers = dict(zip(self._header_by_run.index.tolist(), self._header_by_run.tolist(), strict=True))

@@ -14,6 +14,7 @@ from ...agents.party.parts import Agents
 from ...core.by_party import ByParty
 from ...core.errors import InputError, UnknownNameError
 from ..deals.base import adapt_conduct_to_deals
+from ..dissemination.lies import can_server_follow_conduct
 from ..mesa_bridge.versions import count_steps_begun
 from .conduct_attribute import choose_watched_class, find_unwatched_class
 from .kinds import check_traitor_fits_node
@@ -31,7 +32,7 @@ def assign_conduct(society: SocietyState, agent: Member, choice: Any) -> None:
     Raises
     ------
     InputError
-        If the parameter `conduct` would refuse the choice. The agent then stays as it is.
+        If the choice is no conduct of a society. The agent then stays as it is.
     """
     old = conducts.choose(agent.conduct) if agent.conduct else None
     new = _choose_conduct_of_agent(society, agent, choice)
@@ -90,7 +91,12 @@ def _choose_conduct_of_agent(society: SocietyState, agent: Member, choice: Any) 
 
     if conduct is None or not conduct.lies:
         return None
-    check_conduct_fits_society(conduct, find_says_declaration(society))
+    for single in conduct.singles:
+        acts_only_in_spread = not single.deals and can_server_follow_conduct(
+            type(single)
+        )  # such as `forging`
+        if not acts_only_in_spread:
+            check_conduct_fits_society(single, find_says_declaration(society))
     return conduct
 
 

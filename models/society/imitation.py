@@ -32,11 +32,11 @@ def imitate_neighbours(
     rule: ImitationRule,
     strength: float,
     draw: Callable[[], float],
-    assign: Callable[[_Member, str, Any], None],
+    assign: Callable[[_Member, str, Any], None] = setattr,
 ) -> None:
     """Let agents copy traits, as `Society.imitate` describes.
 
-    `draw` returns a uniform random number, and `assign` takes the place of `setattr`.
+    `draw` returns a uniform random number, and `assign` sets a copied trait.
     """
     if rule not in _RULES:
         raise UnknownNameError("rule", rule, _RULES)

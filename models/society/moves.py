@@ -37,7 +37,7 @@ class Moves:
     present, ever : set
         The nodes of the present traitors, and of all agents that have been one.
     collected : dict
-        The nodes of the traitors at each time at which data was collected since the first move, if parties are recorded.
+        The nodes of the traitors at each time of collection since the first move, if parties are recorded.
     first_assigned : dict
         Maps the name of each single conduct that was assigned to its first example, and to the step of this example.
     """

@@ -308,9 +308,8 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         """Return the record of the run, with the number of observers and the honest mean of each agent reporter."""
         record = super().recorded()
         gains = self.gains()
-        if (
-            len(self.traitors) and not len(self.liars) and gains.any()
-        ):  # it can be the honest control of a run with moves
+        is_honest_control = len(self.traitors) > 0 and not len(self.liars)
+        if is_honest_control and gains.any():  # its partner can have other traitors
             text = encode_gains_without_traitors(self._initial_parties, gains[np.newaxis])[0]
             record = replace(record, hidden={**record.hidden, NODE_GAINS_COLUMN: text})
 

@@ -114,9 +114,8 @@ def test_a_crash_counts_the_steps_of_the_model_in_all_calls(switch):
 
 def test_a_restart_is_refused():
     town = build_town("crash")
-    town.at[1].conduct = "crash(at=1, recover=2)"
     with pytest.raises(InputError, match="recover needs a model with messages"):
-        bargain(town)
+        town.at[1].conduct = "crash(at=1, recover=2)"
 
 
 def test_a_silent_buyer_leaves_the_market_to_the_others():

@@ -298,12 +298,9 @@ def test_foreign_witnesses_are_refused():
             society.spread(30, witnesses, "quorum", prices=(0, 100))
 
 
-@pytest.mark.parametrize(
-    ("conduct", "message"), [("crash(recover=2)", "recover needs"), (Babbler, "not its class")]
-)
-def test_conducts_that_would_be_ignored_are_refused(conduct, message):
-    with pytest.raises(InputError, match=message):
-        list_entries(build_society("path(n=3)", {1: conduct}), "quorum")
+def test_a_conduct_that_would_be_ignored_is_refused():
+    with pytest.raises(InputError, match="recover needs"):
+        list_entries(build_society("path(n=3)", {1: "crash(recover=2)"}), "quorum")
 
 
 @pytest.mark.parametrize(("until", "entry"), [(4, 30), (5, None)])

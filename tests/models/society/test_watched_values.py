@@ -9,11 +9,11 @@ from accord.models.society.honest_values import Assignments, HonestValues
 
 
 class Person:
-    conduct = None
+    _conduct_of_accord = None
 
 
 class Computing(Person):
-    conduct = property(lambda self: None)
+    _conduct_of_accord = property(lambda self: None)
 
 
 class Intercepting(Person):
@@ -32,7 +32,7 @@ def watch_prices(assignments, kind=Person, size=200, encode=None, reads=25, numb
     """Return agents with the prices 10, 11, ..., of which the first two lie, and the values after some reads."""
     agents = [kind() for _ in range(size)]
     for node, agent in enumerate(agents):
-        vars(agent).update(price=number(10 + node), conduct="plausible" if node < 2 else None)
+        vars(agent).update(price=number(10 + node), _conduct_of_accord="plausible" if node < 2 else None)
     values = HonestValues("price", agents, assignments, encode)
     values._read_all = Mock(wraps=values._read_all)
     for _ in range(reads):
@@ -83,8 +83,8 @@ def test_nothing_is_watched_outside_a_step():
         (2, "price", 70, [13, 209], 0),
         (199, "price", 70, [12, 208], 0),
         (0, "price", 300, [12, 209], 0),
-        (1, "conduct", None, [11, 209], 6),
-        (199, "conduct", "silent", [12, 208], 6),
+        (1, "_conduct_of_accord", None, [11, 209], 6),
+        (199, "_conduct_of_accord", "silent", [12, 208], 6),
         (50, "price", np.array(3), [3, 209], 8),
     ],
 )
