@@ -11,7 +11,7 @@ from ...experiments.user_code.file_paths import without_folders
 from ...models.society.moves import list_acting_conducts, mark_runs_with_moves
 from ..labels import join_names, plural
 
-__all__ = ["are_all_conducts_changed", "describe_moves", "revise_stored_lines"]
+__all__ = ["are_all_conducts_changed", "describe_moves", "revise_stored_lines", "was_conduct_replaced"]
 
 _STORED_CONDUCTS = re.compile(r"^Traitors: (?:`[^`]*`|[^`.])*\. ?")
 
@@ -20,6 +20,14 @@ def are_all_conducts_changed(runs: pd.DataFrame) -> bool:
     """Return whether the model has changed a conduct in each run with traitors, so that the setting describes none."""
     has_moves = mark_runs_with_moves(runs)
     return bool(has_moves.any()) and not _mark_runs_with_traitors(runs)[~has_moves].any()
+
+
+def was_conduct_replaced(runs: pd.DataFrame, name: str) -> bool:
+    """Return whether a conduct, such as "bluff", never acted, in runs that all had their conducts changed."""
+    if not are_all_conducts_changed(runs):
+        return False
+    singles = [single for conduct in list_acting_conducts(runs) for single in conduct.split(" + ")]
+    return all(single.partition("(")[0] != name for single in singles)
 
 
 def describe_moves(runs: pd.DataFrame, write_conduct: Callable[[str], str] = "`{}`".format) -> str:

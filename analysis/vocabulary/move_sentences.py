@@ -5,6 +5,7 @@ import pandas as pd
 from ...agents.conducts import conducts
 from ..runs.moves import describe_moves
 from .text_forms import write_text_form
+from .title import lower_first_word
 
 __all__ = ["state_moves"]
 
@@ -15,5 +16,5 @@ def state_moves(runs: pd.DataFrame) -> str:
 
 
 def _write_conduct(conduct: str) -> str:
-    words = write_text_form(conduct.replace("(...)", ""), list(conducts))
+    words = lower_first_word(write_text_form(conduct.replace("(...)", ""), list(conducts)))
     return f"“{words}” with various parameters" if "(...)" in conduct else f"“{words}”"
