@@ -72,7 +72,7 @@ def record_visits(mechanism: str, traitors: int, seeds: range) -> Visits:
             ledgers.append(town.spread(price, witnesses, mechanism, prices=(0, 100)))
 
         for buyer in town.at:
-            if not buyer.is_traitor and buyer not in witnesses:
+            if buyer not in liars and buyer not in witnesses:
                 days.append(day)
                 prices.append(price)
                 entries.append(
