@@ -45,7 +45,7 @@ def _has_opinion_of_party(kind: type) -> bool:
 
 def initialise_traitor(agent: mesa.Agent, honest: type, keywords: Mapping[str, Any]) -> None:
     """Call the ``__init__`` of an agent's class of traitors, but not that of the honest class, which has run before."""
-    derived = type(agent)
+    derived: type = type(agent)
     agent.__class__ = _derive_class_without_honest_init(derived, honest)
     try:
         type(agent).__init__(agent, agent.model, **keywords)

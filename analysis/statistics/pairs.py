@@ -103,7 +103,7 @@ class Pairs(NamedTuple):
         case = outcome.special_case
         return change if case is None else change.add_special_case(self._pair_special_case(case))
 
-    def _find_shift(self, values: "pd.Series[float]") -> "NDArray[np.float64] | int":
+    def _find_shift(self, values: "pd.Series[float]") -> "NDArray[Any] | int":
         """Return what lets both runs of each pair average a column over the same agents; usually 0."""
         if values.name not in self.shifts:
             return 0

@@ -68,7 +68,7 @@ def _find_hidden_attribute(kind: type) -> Any:
     return _MISSING
 
 
-def choose_watched_class(kind: type[Any]) -> type[Any]:
+def choose_watched_class(kind: type) -> type[Any]:
     """Return the class itself, or a subclass if its own attribute `conduct` would hide the descriptor.
 
     Raises
