@@ -126,7 +126,7 @@ def _are_equal(one: object, other: object) -> bool:
 def _find_class_part(conduct: Conduct | None) -> Agents | None:
     """Return the part of a conduct that stands for a class of traitors."""
     singles = () if conduct is None else conduct.singles
-    parts: list[Agents] = [single for single in singles if isinstance(single, Agents)]
+    parts: list[Any] = [single for single in singles if isinstance(single, Agents)]
     if len(parts) > 1:
         raise InputError(f"conduct={conduct} has several classes of agents; join them in one class")
     return parts[0] if parts else None
