@@ -10,6 +10,7 @@ from ...core.errors import escape_control_characters
 from ...experiments.folders.layout import Layout
 from ...experiments.result import Result
 from ..runs.fault_thresholds import describe_fault_threshold
+from ..runs.moves import revise_stored_lines
 from ..runs.setting_columns import find_model_class
 from .assumptions import describe_assumptions
 from .call_settings import describe_call_settings
@@ -60,4 +61,4 @@ def read_stored_choices(result: Result, *, brief: bool) -> list[str]:
     """Return the line that a folder has stored; empty if its manifest has none."""
     lines = result.manifest.get("choices", {}).get("brief" if brief else "full", ())
     scope = "" if result._find_whole() is result else "In the whole sweep: "
-    return [scope + escape_control_characters(str(line)) for line in lines]
+    return [scope + escape_control_characters(line) for line in revise_stored_lines(lines, result.runs)]

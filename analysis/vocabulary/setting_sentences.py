@@ -12,6 +12,7 @@ from ...experiments.result import Result
 from ...models.shares import SHARE
 from ..labels import join_names, number, share
 from ..runs.fault_thresholds import find_fixed_threshold
+from ..runs.moves import was_conduct_replaced
 from ..runs.stored_fields import read_field_values
 from .call_settings import write_call_clauses
 from .clauses import name_part, put_in_singular, write_decisive_clause, write_part_clause, write_value_clause
@@ -19,6 +20,7 @@ from .factor_labels import factor_labels, find_level_label
 from .factors import name_factor
 from .fixed_values import read_fixed_values
 from .levels import name_levels_in_words, write_value
+from .move_sentences import state_moves
 from .results import name_time
 from .size_sentence import count_nodes, count_traitors, state_size
 
@@ -79,7 +81,7 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     deeds = [*clauses.get("placement", ()), *clauses.get("conduct", ())]
     return SettingSentences(
         size=state_size(result, runs, clauses.get("network", []), count_traitors(values_by_field, noun)),
-        traitors=_state_deeds(runs, noun, deeds),
+        traitors=" ".join(filter(None, [_state_deeds(runs, noun, deeds), state_moves(runs)])),
         chosen=chosen,
         defaults=[*defaults, *filter(None, _list_decisive_defaults(result, runs, shown))],
         lists=[field for field in others if not clauses[field] and _is_typed_list(result, runs, field)],
@@ -209,6 +211,8 @@ def _list_decisive_defaults(result: Result, runs: pd.DataFrame, factors: Collect
         for kind in dict.fromkeys(map(type, parts)):
             if issubclass(kind, Parameters) and is_of_accord(kind):
                 name = get_public_name(kind)
+                if factor == "conduct" and was_conduct_replaced(runs, name):
+                    continue
                 typed = re.findall(
                     r"(\w+)=", " ".join(label for label in labels if label.startswith(f"{name}("))
                 )

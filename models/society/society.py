@@ -25,6 +25,7 @@ from ...core.signatures import read_signature
 from ..mesa_bridge.default_grid import DefaultGrid
 from ..mesa_bridge.versions import count_steps_begun
 from ..mesa_model.acts import Acts
+from ..mesa_model.call_settings import HEAD_START, LIES_USE_CHANNEL
 from ..messages.channels import Channel, channels
 from ..networks.network import Network
 from ..seeds import Purpose
@@ -40,6 +41,7 @@ from .kinds import check_traitor_fits_node, choose_kinds
 from .reporters import warn_of_missed_reports
 from .run import SocietyRun, find_or_create_run
 from .says import find_says_declaration
+from .spread_result import SpreadResult
 from .spreading import spread_price
 from .state import Member, Neighbours, SocietyState
 from .topic import Topic
@@ -518,9 +520,9 @@ class Society(Displayed, SocietyState[_Member]):
         *,
         prices: tuple[float, float],
         observations: Mapping[_Member, float] | None = None,
-        head_start: bool = True,
-        lies_use_channel: bool = True,
-    ) -> dict[_Member, float | None]:
+        head_start: bool = HEAD_START,
+        lies_use_channel: bool = LIES_USE_CHANNEL,
+    ) -> SpreadResult[_Member]:
         """Let witnesses announce a price over the present links, and return what each agent records.
 
         The call plays the rounds of the model `price-ledger` for one price, and keeps no state. A liar makes one
@@ -550,7 +552,9 @@ class Society(Displayed, SocietyState[_Member]):
         -------
         dict
             The entry of each agent with a node, or None if it has none. Honest witnesses hold their observations, and
-            liars the true price.
+            liars the true price. The dict also has the attributes `messages` and `rounds`, which are measured as in
+            `price-ledger`, and `statements`, which maps each agent to the statements that it received. A statement has
+            a `sender`, a `value`, a `signer` or None, and `is_valid`, which says whether its signature or proof held.
 
         Raises
         ------

@@ -321,11 +321,6 @@ def _select_price_conducts(
 
     parts = []
     for single in exclude_conduct_played_by_agent(conduct, agent).singles:
-        if isinstance(single, Agents):
-            raise InputError(
-                f"agent {agent.label} has the conduct {single}, but not its class; give a class only as the "
-                "society's setting conduct"
-            )
         if can_fall_silent(single):
             continue  # it crashes in a later step, and not within this call
         if can_affect_price_spreading(single):
