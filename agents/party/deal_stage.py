@@ -49,7 +49,7 @@ class DealStage(Stage[Model_co]):
         self.followers = {}
         for node, part in honest.items():
             if isinstance(part, Agents) and node not in movers:
-                self.followers[node] = self._create_agent(part, node)
+                self.followers[node] = self.create_agent(part, node)
         self.followers.update(movers)
 
         self.everybody = [agent for node in range(model.network.n) for agent in self.at(node)]

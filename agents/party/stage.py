@@ -106,17 +106,17 @@ class Stage(Generic[Model_co]):
         labels = model.network.node_labels
         if isinstance(honest, Agents):
             for node, part in enumerate(honest.assign_parts_to_parties(labels)):
-                self.followers[node] = self._create_agent(part, node)
+                self.followers[node] = self.create_agent(part, node)
         for node in model.traitors.tolist():
             for single in getattr(model, "conduct", model.scenario.conduct).of(node, labels[node]).singles:
                 if isinstance(single, Agents):
-                    liar = self._create_agent(single.find_part_of_party(node, labels), node)
+                    liar = self.create_agent(single.find_part_of_party(node, labels), node)
                     assert isinstance(liar, Traitor)  # only such a class becomes a conduct
                     self.liars[node] = liar
                     if liar.defines("step"):
                         self.followers[node] = liar
 
-    def _create_agent(self, part: Agents, node: int) -> Party:
+    def create_agent(self, part: Agents, node: int) -> Party:
         agent = object.__new__(part.agent_class)
         agent.__dict__ = self.build_initial_attributes(part, node)
         return agent

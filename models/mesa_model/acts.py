@@ -9,6 +9,7 @@ from typing import Any
 import mesa
 
 from ...agents.conducts import Conduct, conducts
+from ...agents.conducts.forging import Forging
 from ...agents.conducts.replaying import Replaying
 from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
@@ -138,6 +139,8 @@ def _name_needed_calls(part: Conduct, lies_in_talk: bool) -> str:
         return "bargain, clear, spread, or hear for a number that allows lies"
     if lies_in_talk and quotes_lies(part):
         return "spread, or of hear for an attribute that allows lies (with lies_in_talk, it trades honestly)"
+    if isinstance(part, Forging):
+        return "spread"
     if part.quotes:
         return "spread, bargain, or hear for an attribute that allows lies"
     return "bargain or clear"

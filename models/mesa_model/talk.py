@@ -4,13 +4,16 @@
 are. Quotes are lies in `hear` and `spread`. They also become offers, unless the switch `lies_in_talk` is on.
 """
 
+from functools import reduce
 from numbers import Real
+from operator import add
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Claims, Conduct, Joined, View
 from ...agents.conducts.crash import Crash
+from ...agents.conducts.forging import Forging
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.silent import Silent
 from ...agents.party.parts import Agents
@@ -19,6 +22,7 @@ from ...core.errors import InputError, quote_value
 __all__ = [
     "Overstating",
     "can_fall_silent",
+    "drop_forging",
     "drop_quotes",
     "is_misreport",
     "is_silent_in_step",
@@ -89,6 +93,14 @@ def drop_quotes(conduct: Conduct) -> Conduct | None:
         return conduct
     kept = tuple(single for single in conduct.singles if not _only_quotes(single))
     return _WithoutQuotes(parts=kept) if kept else None
+
+
+def drop_forging(conduct: Conduct) -> Conduct | None:
+    """Return a conduct without `forging`, which acts only in `spread`; None if nothing remains."""
+    kept = [single for single in conduct.singles if not isinstance(single, Forging)]
+    if len(kept) == len(conduct.singles):
+        return conduct
+    return reduce(add, kept) if kept else None
 
 
 def _only_quotes(single: Conduct) -> bool:

@@ -47,7 +47,7 @@ class LedgerStage(ServerStage):
         if isinstance(scenario.tactic, Agents):
             self.classes += scenario.tactic.classes
             for node in range(model.network.n, self.size):
-                self.negotiators[node] = self._create_agent(scenario.tactic, node)
+                self.negotiators[node] = self.create_agent(scenario.tactic, node)
                 self.negotiators[node].data = {}  # a table of people describes only the servers
 
     def agent(self, node: int) -> Party | None:

@@ -14,7 +14,6 @@ from ...agents.party.parts import Agents
 from ...core.by_party import ByParty
 from ...core.errors import InputError, UnknownNameError
 from ..deals.base import adapt_conduct_to_deals
-from ..dissemination.lies import can_server_follow_conduct
 from ..mesa_bridge.versions import count_steps_begun
 from .conduct_attribute import choose_watched_class, find_unwatched_class
 from .kinds import check_traitor_fits_node
@@ -91,12 +90,7 @@ def _choose_conduct_of_agent(society: SocietyState, agent: Member, choice: Any) 
 
     if conduct is None or not conduct.lies:
         return None
-    for single in conduct.singles:
-        acts_only_in_spread = not single.deals and can_server_follow_conduct(
-            type(single)
-        )  # such as `forging`
-        if not acts_only_in_spread:
-            check_conduct_fits_society(single, find_says_declaration(society))
+    check_conduct_fits_society(conduct, find_says_declaration(society))
     return conduct
 
 

@@ -8,6 +8,7 @@ import numpy as np
 from pydantic import BeforeValidator, PrivateAttr, model_validator
 
 from ...agents.conducts import Conduct
+from ...agents.conducts.forging import Forging
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.party.parts import Agents
 from ...core.cautions import Finding
@@ -84,6 +85,8 @@ class SocietyScenario(DealingScenario):
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
+        if (parameter, entry) == ("conduct", "forging"):
+            return True
         return (parameter, entry) != ("channel", "leader-partition") and super().accepts(parameter, entry)
 
     def list_reserved_names(self) -> set[str]:
@@ -173,7 +176,7 @@ def check_conduct_fits_society(conduct: Conduct, says: Says | None) -> None:
         if isinstance(part, Stubborn) and isinstance(part.value, str):
             if says:  # otherwise, the constructor may still declare it
                 check_conduct_values_fit_says(part, says)
-        elif not isinstance(part, Agents):  # a society also calls `quote` and `step`
+        elif not isinstance(part, Agents | Forging):  # a society also calls `quote`, `step` and `spread`
             part.check_dealing()
     if any(part.schemes or part.needs_briefing for part in conduct.singles):
         raise InputError(f"conduct={conduct} works only in accord's models; use one such as bluff")

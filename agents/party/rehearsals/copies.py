@@ -45,7 +45,7 @@ class Copies:
         return self._copy_agent(node, node.place, Keys((node, *fellows), keys.secret))
 
     def _copy_agent(self, node: int, place: int, keys: Keys) -> Party:
-        agent = self._stage._create_agent(self._real.followers[place]._part_of_accord, node)
+        agent = self._stage.create_agent(self._real.followers[place]._part_of_accord, node)
         vars(agent).update(_opinion_of_accord=self._inputs[place], decision=None)
         give_keys(agent, keys)
         return agent

@@ -92,7 +92,7 @@ class ScriptWriter:
     def _start_solitary_rehearsal(self, claim: Claim, *, has_false_root: bool) -> Rehearsal:
         """Return a rehearsal in which the liar is the only witness, and hears only itself.
 
-        This lets the doubles speak even if their code first checks a signature, an address or, with a false root, a proof.
+        The doubles then speak even if they first check a signature, an address or, with a false root, a proof.
         """
         beliefs = {
             "witnesses": frozenset({self._node}),

@@ -51,7 +51,7 @@ class _ServerDouble:
         )
 
         book = Ledger(role.book)
-        self._server = server = stage._create_agent(real._part_of_accord, node)
+        self._server = server = stage.create_agent(real._part_of_accord, node)
         give_common_knowledge(server, role.witnesses, role.keys)
         vars(server).update(
             model=self._model,

@@ -4,6 +4,7 @@ from ....agents.mechanisms import Mechanism
 from ....agents.messages.keys import Keys
 from ....agents.party.base import Party
 from ....agents.party.groups import NodeSet
+from ....agents.party.machine import give_keys
 from ....agents.party.parts import Agents
 from ...networks.network import Network
 from ..post import list_listeners
@@ -27,5 +28,4 @@ def give_common_knowledge(server: Party, witnesses: frozenset[int], keys: Keys) 
     """Tell a server the witnesses and give it keys, unless its class uses these names for something else."""
     if not hasattr(type(server), "witnesses"):
         vars(server)["witnesses"] = witnesses if isinstance(witnesses, NodeSet) else NodeSet(witnesses)
-    if not hasattr(type(server), "keys"):
-        vars(server)["keys"] = keys
+    give_keys(server, keys)

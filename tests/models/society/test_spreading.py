@@ -187,7 +187,7 @@ def test_society_without_links(both_paths):
 
 def test_present_conducts_count(both_paths):
     society = build_society("path(n=3)")
-    for conduct, entry in [("silent", None), ("bluff", 30), ("extreme", None), ("replaying", 30), (None, 30)]:
+    for conduct, entry in [("silent", None), ("bluff", 30), ("extreme", None), ("forging", None), (None, 30)]:
         society.at[1].conduct = conduct
         assert list_entries(society, "merkle") == [30, 30, entry]
 
@@ -308,3 +308,17 @@ def test_a_slow_link_holds_the_price_until_a_partition_is_over(until, entry):
     path = Network.from_edges(3, [0, 1], [1, 2], [35, 10])
     channel = f"link-delay(per_round=10) + partition(groups=[[2]], at=0, until={until})"
     assert list_entries(build_society(path, channel=channel), "merkle") == [30, 30, entry]
+
+
+@pytest.mark.parametrize(("conduct", "heard"), [("forging", 40), ("misreport(factor=2) + forging", 80)])
+def test_forging_acts_only_in_spread(conduct, heard):
+    town = accord.Society(network="path(n=3)", traitors=1, placement="last", conduct=conduct, rng=1)
+    honest, listener, liar = town.at
+    town.agents.set("price", 40.0)
+    assert town.spread(30, [honest], "quorum(size=1)", prices=(0, 100))[listener] == (
+        45 if heard == 40 else 60
+    )
+    assert town.hear(listener, liar, "price") == heard
+
+    prices = [accord.bargain(listener, seller, value=70, cost=20).price for seller in (honest, liar)]
+    assert (prices[0] == prices[1]) == (heard == 40)
