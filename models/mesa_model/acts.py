@@ -140,7 +140,7 @@ def _name_needed_calls(part: Conduct, lies_in_talk: bool) -> str:
     if lies_in_talk and quotes_lies(part):
         return "spread, or of hear for an attribute that allows lies (with lies_in_talk, it trades honestly)"
     if isinstance(part, Forging):
-        return "spread"
+        return "spread, or of hear for a number that allows lies"
     if part.quotes:
         return "spread, bargain, or hear for an attribute that allows lies"
     return "bargain or clear"

@@ -96,7 +96,7 @@ def drop_quotes(conduct: Conduct) -> Conduct | None:
 
 
 def drop_forging(conduct: Conduct) -> Conduct | None:
-    """Return a conduct without `forging`, which acts only in `spread`; None if nothing remains."""
+    """Return a conduct without `forging`, which acts only in talk; None if nothing remains."""
     kept = [single for single in conduct.singles if not isinstance(single, Forging)]
     if len(kept) == len(conduct.singles):
         return conduct

@@ -310,15 +310,15 @@ def test_a_slow_link_holds_the_price_until_a_partition_is_over(until, entry):
     assert list_entries(build_society(path, channel=channel), "merkle") == [30, 30, entry]
 
 
-@pytest.mark.parametrize(("conduct", "heard"), [("forging", 40), ("misreport(factor=2) + forging", 80)])
-def test_forging_acts_only_in_spread(conduct, heard):
+@pytest.mark.parametrize(
+    ("conduct", "factor", "is_fair"), [("forging", 1.5, True), ("misreport(factor=2) + forging", 2, False)]
+)
+def test_forging_lies_in_talk_and_trades_honestly(conduct, factor, is_fair):
     town = accord.Society(network="path(n=3)", traitors=1, placement="last", conduct=conduct, rng=1)
     honest, listener, liar = town.at
     town.agents.set("price", 40.0)
-    assert town.spread(30, [honest], "quorum(size=1)", prices=(0, 100))[listener] == (
-        45 if heard == 40 else 60
-    )
-    assert town.hear(listener, liar, "price") == heard
+    assert town.spread(30, [honest], "quorum(size=1)", prices=(0, 100))[listener] == 30 * factor
+    assert town.hear(listener, liar, "price") == 40 * factor
 
-    prices = [accord.bargain(listener, seller, value=70, cost=20).price for seller in (honest, liar)]
-    assert (prices[0] == prices[1]) == (heard == 40)
+    fair, other = (accord.bargain(listener, seller, value=70, cost=20).price for seller in (honest, liar))
+    assert (other == fair) == is_fair
