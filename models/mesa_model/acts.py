@@ -166,7 +166,7 @@ def _has_method(part: Conduct, method: str) -> bool:
         case "silence":
             return can_fall_silent(part)
         case "misreport":
-            return is_misreport(part)
+            return is_misreport(part) or isinstance(part, Forging)  # which overstates, too
     return part.defines(method)
 
 

@@ -23,7 +23,7 @@ class Waiting(accord.Server):
     settles = False
 
     def step(self):
-        if self.inbox:  # only the trial run has messages at first
+        if self.inbox:  # only a double of the liar has messages at first
             print("hidden")
             breakpoint()
             self.decide(1)

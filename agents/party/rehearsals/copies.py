@@ -14,11 +14,11 @@ from ...messages.keys import Keys
 from ...messages.machine import Effect, Value
 from ..acting import Mail, Said
 from ..base import Party
+from ..isolation import undo_side_effects
 from ..machine import give_keys
 from ..reserved_names import ReservedNames
 from ..stage import Stage
 from ..transcript import Line, list_lines
-from .isolation import undo_side_effects
 from .signatures import Impostor
 
 __all__ = ["Copies"]

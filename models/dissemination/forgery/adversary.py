@@ -2,12 +2,13 @@
 
 from collections.abc import Mapping
 
-from ....agents.party.rehearsals.isolation import undo_side_effects
+from ....agents.party.isolation import undo_side_effects
 from ..lies import Insight, Lies
 from ..post import Post
 from ..task import Task
 from .doubles import Cast
 from .forger import Forger, Messages
+from .writer import Announcements
 
 __all__ = ["Adversary"]
 
@@ -28,7 +29,10 @@ class Adversary:
         self._cast = cast
         self._post = post
         self._clock = 0  # of the latest messages
-        self.forgers = {node: Forger(task, node, quotes, cast) for node, quotes in lies.items()}
+        self._announcements: Announcements = {}
+        self.forgers = {
+            node: Forger(task, node, quotes, cast, self._announcements) for node, quotes in lies.items()
+        }
         self.error = ""
 
     def compose_messages(self, node: int, insight: Insight) -> Messages:
@@ -49,7 +53,8 @@ class Adversary:
         if not rehearsing:
             return
 
-        with undo_side_effects(self._cast.classes, self._cast):
+        self._announcements.clear()
+        with undo_side_effects(self._cast.classes):
             for node, forger in rehearsing.items():
                 inboxes = [self._post.get_inbox(node, deal) for deal in range(len(task.prices))]
                 forger.rehearse_round(insight.clock, inboxes)

@@ -18,12 +18,11 @@ from operator import itemgetter
 from ....agents.messages.machine import is_value
 from ....agents.messages.mail import Mail
 from ..lies import Insight, Lies
-from ..rest import has_no_plan_for_later_rounds
 from ..task import Task
 from .doubles import Cast, Claim
 from .rehearsal import Rehearsal
 from .script import Script
-from .writer import ScriptWriter
+from .writer import Announcements, ScriptWriter
 
 __all__ = ["Forger", "Messages"]
 
@@ -42,13 +41,12 @@ class Forger:
         An error that has stopped a double in the real rounds; empty if there was none.
     """
 
-    def __init__(self, task: Task, node: int, lies: Lies, cast: Cast) -> None:
+    def __init__(self, task: Task, node: int, lies: Lies, cast: Cast, announcements: Announcements) -> None:
         self._task = task
         self._node = node
         self._lies = lies
         self._cast = cast
-        settles = has_no_plan_for_later_rounds(task.mechanism)
-        self._writer = ScriptWriter(task, node, lies.evidence, cast, settles=settles)
+        self._writer = ScriptWriter(task, node, lies.evidence, cast, announcements)
 
         self._claims: dict[Claim, list[int]] = {}  # with their listeners
         self._scripts: dict[Claim, Script] = {}
@@ -155,6 +153,8 @@ class Forger:
         """Return the messages of a script. Under a topic for which this round has others, these replace them."""
         planned = script.get_messages(listener)
         latest = current.get_messages(listener)
+        if not latest:
+            return [*planned]
         renewed = {mail.topic for mail in latest if not script.has_message(listener, mail)}
         kept = [mail for mail in planned if mail.topic not in renewed]
         return kept + [mail for mail in latest if mail.topic in renewed]
@@ -175,7 +175,9 @@ class Forger:
         """Return whether there is news besides new prices. The round number of an opinion is none."""
         if self._task.mechanism.converges:
             return _count_messages(messages) > _count_messages(self.messages)
-        return repr(messages) != repr(self.messages)  # data can be arrays
+        return _list_identities(messages) != _list_identities(self.messages) and repr(messages) != repr(
+            self.messages
+        )
 
 
 def _states_price(mail: Mail, price: float) -> bool:
@@ -185,6 +187,11 @@ def _states_price(mail: Mail, price: float) -> bool:
 def _sort_by_listener(messages: Messages) -> Messages:
     """Return messages in the order of the built-in lies, so that a channel loses the same ones."""
     return sorted(messages, key=itemgetter(0, 1))
+
+
+def _list_identities(messages: Messages) -> list[tuple[int, int]]:
+    """Return what shows quickly that messages are repeated. Their data can be arrays, which `==` cannot compare."""
+    return [(listener, id(mail)) for listener, _, sent in messages for mail in sent]
 
 
 def _count_messages(messages: Messages) -> int:

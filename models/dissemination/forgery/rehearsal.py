@@ -35,6 +35,8 @@ class Rehearsal:
     announcement : list
         The first messages of the witness.
     has_learner_spoken : bool
+    has_contributed : bool
+        Whether a script has gained a message from it. The writer sets this.
     error : str
         The latest error that has stopped a double; empty if there was none.
     """
@@ -58,6 +60,7 @@ class Rehearsal:
         self._latest: list[Sequence[Sent]] = []  # the messages of each double
         self.announcement: Sequence[Sent] = ()
         self.has_learner_spoken = False
+        self.has_contributed = False
         self.error = ""
 
     @property

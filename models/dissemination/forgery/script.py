@@ -16,6 +16,8 @@ class Script:
 
     Attributes
     ----------
+    size : int
+        The number of its messages, once for each listener.
     topics : set of str
         The topics of its messages.
     has_data : bool
@@ -27,6 +29,7 @@ class Script:
         self._forges = forges
         self._messages: defaultdict[int, list[Mail]] = defaultdict(list)  # by listener
         self._listeners: defaultdict[str, set[int]] = defaultdict(set)  # by the text of a message
+        self.size = 0
         self.topics: set[str] = set()
         self.has_data = False
 
@@ -46,8 +49,9 @@ class Script:
             mail = attribute_message(original, self._node)
             reached = self._listeners[repr(mail)]
             for listener in recipients:
-                if not (skips_repeats and listener in reached):
+                if listener != self._node and not (skips_repeats and listener in reached):
                     self._messages[listener].append(mail)
+                    self.size += 1
             reached.update(recipients)
             self.topics.add(mail.topic)
             self.has_data |= mail.data is not None

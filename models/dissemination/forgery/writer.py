@@ -7,15 +7,19 @@ from ....agents.messages.machine import is_value
 from ....agents.messages.mail import Mail
 from ...seeds import GlobalNumbers
 from ..evidence import WRONG_SECRET, Evidence
+from ..rest import has_no_plan_for_later_rounds
 from ..task import Task
 from .authors import OwnNode, TraitorKeys
 from .doubles import Cast, Claim, Role, Sent
 from .rehearsal import Rehearsal
 from .script import Script
 
-__all__ = ["ScriptWriter"]
+__all__ = ["Announcements", "ScriptWriter"]
 
 _USUAL_ROUNDS = 2  # the witness announces the price, and then the learner passes it on
+
+Announcements = dict[Claim, Sequence[Sent]]
+"""What lying witnesses announce in the present round. All liars share it."""
 
 
 class ScriptWriter:
@@ -25,16 +29,20 @@ class ScriptWriter:
     ----------
     task, node, evidence, cast
         The task, the liar's node, the evidence of its coalition, and the source of its doubles.
-    settles
-        Whether the user's code never acts after a wait.
+    announcements
+        Those of the accomplices that are known already.
     """
 
-    def __init__(self, task: Task, node: int, evidence: Evidence, cast: Cast, *, settles: bool) -> None:
+    def __init__(
+        self, task: Task, node: int, evidence: Evidence, cast: Cast, announcements: Announcements
+    ) -> None:
         self._task = task
         self._node = node
         self._evidence = evidence
         self._cast = cast
-        self._settles = settles
+        self._announcements = announcements
+        self._settles = has_no_plan_for_later_rounds(task.mechanism)
+        self._needs_solitude = True  # whether the solitary rehearsals can add a message
         self._members = next(nodes for conduct, nodes, _ in task.coalitions if conduct is evidence.conduct)
         self._neighbours: list[int] = task.network.neighbours(node).tolist()
         self._max_rounds = _USUAL_ROUNDS + task.patience
@@ -53,13 +61,15 @@ class ScriptWriter:
     def write_script(self, claim: Claim, clock: int) -> Script:
         """Return the messages that claim a price in the round `clock`."""
         script = self._create_script()
-        rehearsals = [
-            self._start_full_rehearsal(claim, clock),
-            self._start_solitary_rehearsal(claim, has_false_root=False),
-            self._start_solitary_rehearsal(claim, has_false_root=True),
-        ]
+        rehearsals = [self._start_full_rehearsal(claim, clock)]
+        if self._needs_solitude:
+            rehearsals += [
+                self._start_solitary_rehearsal(claim, has_false_root=is_false) for is_false in (False, True)
+            ]
         rounds = max(self._play_ahead(script, rehearsals, claim.price, clock), _USUAL_ROUNDS)
-        self._max_rounds = rounds  # other prices need no longer wait
+        if claim.price != self._task.prices[claim.deal]:  # other false prices will behave alike
+            self._max_rounds = rounds
+            self._needs_solitude = any(rehearsal.has_contributed for rehearsal in rehearsals[1:])
         if not script.topics:
             script.add_messages(self._find_reply_to_bare_price(claim, clock))
         self._add_forgeries(script, claim, clock, rounds)
@@ -79,15 +89,19 @@ class ScriptWriter:
         """Return a rehearsal whose doubles also hear all witnesses, and believe the imitations of their signatures."""
         witness_role, learner_role = self._assign_roles(claim)
         trusting = replace(learner_role, keys=self._create_keys(accepts_imitations=True))
-        accomplices = {
-            node: self._find_announcement(self._assign_roles(claim._replace(node=node))[0], clock, 1)
-            for node in self._evidence.keys.owners
-            if node != self._node
-        }
+        signers = [node for node in self._evidence.keys.owners if node != self._node]
+        accomplices = {node: self._ask_accomplice(claim._replace(node=node), clock) for node in signers}
 
         speakers = [*dict.fromkeys([*self._neighbours, *sorted(self._task.witnesses)])]
         witness, learner = map(self._cast.create_double, (witness_role, trusting))
         return Rehearsal(self._node, witness, learner, speakers, is_strict=True, accomplices=accomplices)
+
+    def _ask_accomplice(self, claim: Claim, clock: int) -> Sequence[Sent]:
+        """Return what another lying witness announces."""
+        if claim not in self._announcements:
+            witness, _ = self._assign_roles(claim)
+            self._announcements[claim] = self._find_announcement(witness, clock, 1)
+        return self._announcements[claim]
 
     def _start_solitary_rehearsal(self, claim: Claim, *, has_false_root: bool) -> Rehearsal:
         """Return a rehearsal in which the liar is the only witness, and hears only itself.
@@ -130,7 +144,9 @@ class ScriptWriter:
         for count in range(1, self._max_rounds + 1):
             progress = self._measure_progress(script, rehearsals)
             for rehearsal in rehearsals:
+                size = script.size
                 script.add_messages(rehearsal.play_round(clock + count - 1, price))
+                rehearsal.has_contributed |= script.size > size
             if self._measure_progress(script, rehearsals) > progress:
                 last_news = count
 

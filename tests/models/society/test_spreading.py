@@ -322,3 +322,13 @@ def test_forging_lies_in_talk_and_trades_honestly(conduct, factor, is_fair):
 
     fair, other = (accord.bargain(listener, seller, value=70, cost=20).price for seller in (honest, liar))
     assert (other == fair) == is_fair
+
+
+def test_forging_counts_as_acting_in_hear():
+    class Talking(accord.Society):
+        def step(self):
+            self.agents.set("price", 40.0)
+            self.at[0].gain += self.hear(self.at[0], self.at[-1], "price")
+
+    factors = {"conduct": "forging", "traitors": 1, "placement": "last", "max_steps": 1}
+    assert not [caution for caution in accord.sweep(Talking, factors).cautions if "did not act" in caution]
