@@ -108,12 +108,11 @@ class ScriptWriter:
 
         The doubles then speak even if they first check a signature, an address or, with a false root, a proof.
         """
-        beliefs = {
-            "witnesses": frozenset({self._node}),
-            "is_own_neighbour": True,
-            "has_false_root": has_false_root,
-        }
-        roles = [replace(role, **beliefs) for role in self._assign_roles(claim)]
+        alone = frozenset({self._node})
+        roles = [
+            replace(role, witnesses=alone, is_own_neighbour=True, has_false_root=has_false_root)
+            for role in self._assign_roles(claim)
+        ]
         witness, learner = map(self._cast.create_double, roles)
         return Rehearsal(self._node, witness, learner, [self._node])
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from math import isnan
-from typing import Any
+from typing import TYPE_CHECKING, Any, cast
 
 from ....agents.merkle.ledger import Ledger
 from ....agents.messages.mail import Mail
@@ -14,6 +14,9 @@ from .entries import read_ledger_price
 from .interface import give_common_knowledge, list_server_topics
 from .stage import ServerStage
 from .stand_ins import StandIns
+
+if TYPE_CHECKING:
+    from ....agents.party.model_types import ServerModel
 
 __all__ = ["ServerCast"]
 
@@ -39,15 +42,16 @@ class _ServerDouble:
         node, real = role.claim.node, stage.followers[role.claim.node]
         self._stage = stage
         self._is_initialised = False
-        self._stand_ins = StandIns(stage.model)
-        self._model = self._stand_ins.find_stand_in(stage.model)
+        self._real_model = model = cast("ServerModel", stage.model)
+        self._stand_ins = StandIns(model)
+        self._model = self._stand_ins.find_stand_in(model)
         # copies of what these methods read would take time in proportion to the size of the network
         vars(self._model).update(
-            audience=stage.model.audience,
-            neighbours=stage.model.neighbours,
+            audience=model.audience,
+            neighbours=model.neighbours,
             parties_at=self._find_parties,
             ledger=self._read_ledger,
-            seed=stage.model.seed,
+            seed=model.seed,
         )
 
         book = Ledger(role.book)
@@ -83,7 +87,7 @@ class _ServerDouble:
         return sent
 
     def _find_parties(self, nodes: Iterable[int]) -> list[Party]:
-        return [self._stand_ins.find_stand_in(party) for party in self._stage.model.parties_at(nodes)]
+        return [self._stand_ins.find_stand_in(party) for party in self._real_model.parties_at(nodes)]
 
     def _read_ledger(self, node: int) -> tuple[Any, ...]:
         if node != self._server.node:

@@ -80,7 +80,7 @@ class _StandIn:
         self._original_of_accord = original
 
     @property  # type: ignore[misc]
-    def __class__(self) -> type:  # type: ignore[override]
+    def __class__(self) -> type:
         return type(self._original_of_accord)
 
     def __getattr__(self, name: str) -> Any:
