@@ -6,9 +6,10 @@ from ....agents.party.isolation import undo_side_effects
 from ..lies import Insight, Lies
 from ..post import Post
 from ..task import Task
-from .doubles import Cast
+from .director import Announcements, Director
+from .discretion import Audition, count_supporters
+from .doubles import Cast, Part
 from .forger import Forger, Messages
-from .writer import Announcements
 
 __all__ = ["Adversary"]
 
@@ -30,9 +31,11 @@ class Adversary:
         self._post = post
         self._clock = 0  # of the latest messages
         self._announcements: Announcements = {}
-        self.forgers = {
-            node: Forger(task, node, quotes, cast, self._announcements) for node, quotes in lies.items()
-        }
+        self._discreet_parts: dict[tuple[bool, int], Part | None] = {}  # by what an audition depends on
+        self.forgers: dict[int, Forger] = {}
+        for node, quotes in lies.items():
+            director = Director(task, node, quotes.evidence, cast, self._announcements)
+            self.forgers[node] = Forger(director, quotes, cast.overheard)
         self.error = ""
 
     def compose_messages(self, node: int, insight: Insight) -> Messages:
@@ -56,6 +59,20 @@ class Adversary:
         self._announcements.clear()
         with undo_side_effects(self._cast.classes):
             for node, forger in rehearsing.items():
+                forger.discreet_part = self._choose_discreet_part(forger, insight.clock)
                 inboxes = [self._post.get_inbox(node, deal) for deal in range(len(task.prices))]
                 forger.rehearse_round(insight.clock, inboxes)
                 self.error = self.error or forger.error
+
+    def _choose_discreet_part(self, forger: Forger, clock: int) -> Part | None:
+        """Return the part in which a liar should speak only once; None if it can insist, as opinions do."""
+        task, director = self._task, forger.director
+        if task.mechanism.converges:
+            return None
+
+        key = director.node in task.witnesses, count_supporters(director)
+        if key not in self._discreet_parts:
+            claim = next(iter(forger.claims))
+            audition = Audition(director, claim, forger.writer.find_first_speech(claim, clock))
+            self._discreet_parts[key] = audition.choose_discreet_part()
+        return self._discreet_parts[key]

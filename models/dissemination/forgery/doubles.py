@@ -5,16 +5,24 @@ No double ever runs on an honest node, so it cannot sign for one, even if the us
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from enum import Enum
 from typing import NamedTuple, Protocol
 
 from ....agents.messages.keys import Keys
 from ....agents.messages.mail import Mail
 from ..task import Task
 
-__all__ = ["Cast", "Claim", "Double", "MechanismCast", "Role", "Sent"]
+__all__ = ["Cast", "Claim", "Double", "MechanismCast", "Part", "Role", "Sent"]
 
 Sent = tuple[Sequence[int], Mail]
 """A message after its recipients."""
+
+
+class Part(Enum):
+    """What a double plays."""
+
+    WITNESS = "a witness of the false price"
+    LEARNER = "a server that has just heard it"
 
 
 class Claim(NamedTuple):
@@ -60,6 +68,10 @@ class Role:
 
 class Double(Protocol):
     """A hidden copy of the user's code."""
+
+    @property
+    def has_entry(self) -> bool:
+        """Whether it has recorded a price."""
 
     def take_turn(self, clock: int, price: float, inbox: Sequence[Mail]) -> Sequence[Sent]:
         """Return the messages of a round in which the double holds a price."""
@@ -115,6 +127,10 @@ class _EntryDouble:
             commitment=task.mechanism.commit(role.book) if role.has_false_root else task.commitment,
             book=role.book if role.is_witness else (),
         )
+
+    @property
+    def has_entry(self) -> bool:
+        return self._entry.price is not None
 
     def take_turn(self, clock: int, price: float, inbox: Sequence[Mail]) -> Sequence[Sent]:
         entry = self._entry

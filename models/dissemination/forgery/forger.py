@@ -8,21 +8,23 @@ ways:
 - If messages have data, further doubles keep pace with the real rounds and hear the liar's real inbox. They supply
   what changes over time, such as a round number or the answer to a challenge.
 
-If no double uses a topic, the liar sends its price under it with the data that it has overheard.
+If no double uses a topic, the liar sends its price under it with the data that it has overheard. If the code
+punishes a server for speaking early or often, the liar speaks only once; see `discretion.py`.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from math import isclose, isfinite
 from operator import itemgetter
 
 from ....agents.messages.machine import is_value
 from ....agents.messages.mail import Mail
 from ..lies import Insight, Lies
-from ..task import Task
-from .doubles import Cast, Claim
+from .director import Director
+from .discretion import find_honest_round
+from .doubles import Claim, Part
 from .rehearsal import Rehearsal
 from .script import Script
-from .writer import Announcements, ScriptWriter
+from .writer import ScriptWriter
 
 __all__ = ["Forger", "Messages"]
 
@@ -33,22 +35,32 @@ Messages = list[tuple[int, int, list[Mail]]]
 class Forger:
     """Turns the prices of the liar on a node into messages of the user's code.
 
+    `overheard` has the data of the latest honest message under each topic.
+
     Attributes
     ----------
+    director, writer
+        They create its doubles, and write its scripts.
+    claims : dict
+        The listeners of each claim of the present round.
+    discreet_part : Part or None
+        The part in which it speaks only once; None if it insists. The adversary sets this.
     messages
         Those of the present round.
     error : str
         An error that has stopped a double in the real rounds; empty if there was none.
     """
 
-    def __init__(self, task: Task, node: int, lies: Lies, cast: Cast, announcements: Announcements) -> None:
-        self._task = task
-        self._node = node
+    def __init__(self, director: Director, lies: Lies, overheard: Mapping[str, object]) -> None:
+        self._task = director.task
+        self._node = director.node
         self._lies = lies
-        self._cast = cast
-        self._writer = ScriptWriter(task, node, lies.evidence, cast, announcements)
+        self._overheard = overheard
+        self.director = director
+        self.writer = ScriptWriter(director)
+        self.discreet_part: Part | None = None
 
-        self._claims: dict[Claim, list[int]] = {}  # with their listeners
+        self.claims: dict[Claim, list[int]] = {}
         self._scripts: dict[Claim, Script] = {}
         self._plain_script: Script | None = None  # it serves for all prices
         self._has_written_script = False
@@ -60,7 +72,7 @@ class Forger:
     @property
     def needs_doubles(self) -> bool:
         """Whether the messages of this round must come from `rehearse_round`."""
-        return self._plain_script is None and bool(self._claims)
+        return self._plain_script is None and bool(self.claims)
 
     def revise_claims(self, insight: Insight) -> None:
         """Choose the prices of this round. If these need no doubles, also compose the messages."""
@@ -68,21 +80,25 @@ class Forger:
             return
 
         self._has_claims = True
-        self._claims = self._group_listeners_by_claim()
-        self._scripts = {claim: script for claim, script in self._scripts.items() if claim in self._claims}
+        self.claims = self._group_listeners_by_claim()
+        self._scripts = {claim: script for claim, script in self._scripts.items() if claim in self.claims}
         if not self.needs_doubles:
             self.messages = self._compose_plain_messages()
 
     def rehearse_round(self, clock: int, inboxes: Sequence[Sequence[Mail]]) -> None:
         """Let the doubles compose the messages of this round. `inboxes` has the liar's real messages, by deal."""
+        if self.discreet_part is not None:
+            self.messages = self._compose_discreet_messages(self.discreet_part, clock)
+            return
+
         if not self._has_written_script:
-            self._plain_script = self._writer.write_plain_script(next(iter(self._claims)), clock)
+            self._plain_script = self.writer.write_plain_script(next(iter(self.claims)), clock)
         if self._plain_script is not None:
             self.messages = self._compose_plain_messages()
             return
 
         messages = []
-        for claim, listeners in self._claims.items():
+        for claim, listeners in self.claims.items():
             messages += self._compose_claim(claim, listeners, clock, inboxes[claim.deal])
         messages = _sort_by_listener(messages)
         self._lies.have_changed |= self._have_messages_changed(messages)
@@ -104,10 +120,26 @@ class Forger:
             return []
 
         messages = []
-        for claim, listeners in self._claims.items():
+        for claim, listeners in self.claims.items():
             for listener in listeners:
-                sent = [Mail(self._node, claim.price, mail.topic) for mail in script.get_messages(listener)]
+                sent = [Mail(self._node, claim.price, mail.topic) for mail in script.list_messages(listener)]
                 messages.append((listener, claim.deal, sent))
+        return _sort_by_listener(messages)
+
+    def _compose_discreet_messages(self, part: Part, clock: int) -> Messages:
+        """Return the first messages of a part in the round in which an honest server would send them; else none."""
+        due = find_honest_round(self._task, part)
+        self._lies.have_changed = clock <= due
+        if clock != due:
+            return []
+
+        messages = []
+        for claim, listeners in self.claims.items():
+            script = self.writer.create_empty_script()
+            script.add_messages(
+                part, self.writer.find_first_speech(claim, self._task.first_honest_round)[part]
+            )
+            messages += [(listener, claim.deal, script.list_messages(listener)) for listener in listeners]
         return _sort_by_listener(messages)
 
     def _compose_claim(
@@ -118,53 +150,45 @@ class Forger:
         script = self._find_or_write_script(claim, clock, current)
         guessed = self._guess_messages_of_unused_topics(script, claim.price)
         triples = [
-            (listener, claim.deal, [*self._merge_messages(script, current, listener), *guessed])
+            (listener, claim.deal, [*script.list_renewed_messages(listener, current), *guessed])
             for listener in listeners
         ]
         return [triple for triple in triples if triple[2]]
 
     def _keep_pace(self, claim: Claim, listener: int, clock: int, inbox: Sequence[Mail]) -> Script:
         """Return what doubles that began with the honest servers say about a price in this round."""
-        current = Script(self._node, forges=self._lies.evidence.forges)
+        current = self.writer.create_empty_script()
         if clock < self._task.first_honest_round:
             return current
 
         key = claim.deal, listener
         if key not in self._rehearsals:
-            self._rehearsals[key] = self._writer.start_rehearsal_among_neighbours(claim)
+            self._rehearsals[key] = self.director.start_rehearsal_among_neighbours(claim)
         rehearsal = self._rehearsals[key]
-        sent = rehearsal.play_round(clock, claim.price, inbox)
+        speech = rehearsal.play_round(clock, claim.price, inbox)
         self.error = self.error or rehearsal.error
 
-        # a double may still speak of an earlier price
-        current.add_messages((nodes, mail) for nodes, mail in sent if _states_price(mail, claim.price))
+        for part, sent in speech.items():  # a double may still speak of an earlier price
+            current.add_messages(
+                part, [(nodes, mail) for nodes, mail in sent if _states_price(mail, claim.price)]
+            )
         return current
 
     def _find_or_write_script(self, claim: Claim, clock: int, current: Script) -> Script:
         """Return the script of a claim. Doubles that follow a changing price by themselves need none."""
         if claim not in self._scripts:
-            if self._has_written_script and current.topics.issuperset(self._cast.topics):
+            if self._has_written_script and current.topics.issuperset(self.director.topics):
                 return current
-            self._scripts[claim] = self._writer.write_script(claim, clock)
+            self._scripts[claim] = self.writer.write_script(claim, clock)
             self._has_written_script = True
         return self._scripts[claim]
-
-    def _merge_messages(self, script: Script, current: Script, listener: int) -> list[Mail]:
-        """Return the messages of a script. Under a topic for which this round has others, these replace them."""
-        planned = script.get_messages(listener)
-        latest = current.get_messages(listener)
-        if not latest:
-            return [*planned]
-        renewed = {mail.topic for mail in latest if not script.has_message(listener, mail)}
-        kept = [mail for mail in planned if mail.topic not in renewed]
-        return kept + [mail for mail in latest if mail.topic in renewed]
 
     def _guess_messages_of_unused_topics(self, script: Script, price: float) -> list[Mail]:
         """Return the price under each topic that a script lacks, if the form of its data is known."""
         if not script.topics:  # the code has nothing to say without the key of a witness
             return []
-        known = {} if script.has_data else dict.fromkeys(self._cast.topics)
-        known |= self._cast.overheard
+        known = {} if script.has_data else dict.fromkeys(self.director.topics)
+        known |= self._overheard
         return [
             Mail(self._node, price, topic, data)
             for topic, data in known.items()
@@ -175,9 +199,9 @@ class Forger:
         """Return whether there is news besides new prices. The round number of an opinion is none."""
         if self._task.mechanism.converges:
             return _count_messages(messages) > _count_messages(self.messages)
-        return _list_identities(messages) != _list_identities(self.messages) and repr(messages) != repr(
-            self.messages
-        )
+        if _list_identities(messages) == _list_identities(self.messages):
+            return False
+        return repr(messages) != repr(self.messages)
 
 
 def _states_price(mail: Mail, price: float) -> bool:

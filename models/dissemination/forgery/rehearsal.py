@@ -4,15 +4,18 @@ Whatever they say in one round comes back in the next, as if the other servers h
 its quorum, and a protocol with several stages goes through all of them.
 """
 
-from bdb import BdbQuit
 from collections.abc import Mapping, Sequence
 from operator import attrgetter
 
 from ....agents.messages.mail import Mail
+from ....core.debugging import interrupt_on_quit
 from .authors import attribute_message
-from .doubles import Double, Sent
+from .doubles import Double, Part, Sent
 
-__all__ = ["Rehearsal"]
+__all__ = ["Rehearsal", "Speech", "select_messages"]
+
+Speech = dict[Part, Sequence[Sent]]
+"""Some messages of each part."""
 
 
 class Rehearsal:
@@ -32,11 +35,8 @@ class Rehearsal:
 
     Attributes
     ----------
-    announcement : list
-        The first messages of the witness.
-    has_learner_spoken : bool
-    has_contributed : bool
-        Whether a script has gained a message from it. The writer sets this.
+    first_speech : dict
+        The first messages of each part.
     error : str
         The latest error that has stopped a double; empty if there was none.
     """
@@ -52,75 +52,63 @@ class Rehearsal:
         accomplices: Mapping[int, Sequence[Sent]] | None = None,
     ) -> None:
         self._node = node
-        self._witness: Double | None = witness
-        self._learner: Double | None = learner
+        self._doubles = {Part.WITNESS: witness, Part.LEARNER: learner}  # until they fail
         self._speakers = speakers
         self._is_strict = is_strict
         self._accomplices = accomplices or {}
-        self._latest: list[Sequence[Sent]] = []  # the messages of each double
-        self.announcement: Sequence[Sent] = ()
-        self.has_learner_spoken = False
-        self.has_contributed = False
+        self._latest_speech: Speech = {}
+        self.first_speech: Speech = dict.fromkeys(self._doubles, ())
         self.error = ""
 
     @property
     def is_silent(self) -> bool:
         """Whether the doubles have said nothing in the latest round."""
-        return not any(self._latest)
+        return not self._latest_speech
 
-    def play_round(self, clock: int, price: float, received: Sequence[Mail] = ()) -> list[Sent]:
-        """Return the messages of both doubles. Besides the echo, they hear the `received` messages with their price."""
+    def play_round(self, clock: int, price: float, received: Sequence[Mail] = ()) -> Speech:
+        """Return the messages of the parts that speak. Besides the echo, they hear `received` with their price."""
         inbox = self._compose_echo() + [mail._replace(value=price) for mail in received]
         inbox.sort(key=attrgetter("sender"))
 
-        announced = self._give_turn(self._witness, clock, price, inbox)
-        if announced is None:
-            self._witness = None
-        learned = self._give_turn(self._learner, clock, price, inbox)
-        if learned is None:
-            self._learner = None
+        self._latest_speech = {}
+        for part in [*self._doubles]:
+            if sent := self._give_turn(part, clock, price, inbox):
+                self._latest_speech[part] = sent
+                self.first_speech[part] = self.first_speech[part] or sent
+        return self._latest_speech
 
-        self._latest = [announced or (), learned or ()]
-        self.announcement = self.announcement or self._latest[0]
-        self.has_learner_spoken |= bool(learned)
-        return [*self._latest[0], *self._latest[1]]
-
-    def _give_turn(
-        self, double: Double | None, clock: int, price: float, inbox: Sequence[Mail]
-    ) -> Sequence[Sent] | None:
-        """Return the messages of a double; None if it has failed."""
-        if double is None:
-            return None
+    def _give_turn(self, part: Part, clock: int, price: float, inbox: Sequence[Mail]) -> Sequence[Sent]:
         try:
-            return double.take_turn(clock, price, inbox)
-        except BdbQuit:
-            raise
+            with interrupt_on_quit():
+                return self._doubles[part].take_turn(clock, price, inbox)
         except Exception as error:  # the user's code can raise anything
-            if self._is_strict and double is self._witness and not inbox:
+            if self._is_strict and part is Part.WITNESS and not inbox:
                 raise
             self.error = f"{type(error).__name__}: {error}"
-            return None
+            del self._doubles[part]
+            return ()
 
     def _compose_echo(self) -> list[Mail]:
         """Return the latest messages as the doubles hear them. The first under each topic comes from every speaker."""
         echo = []
-        for sent in filter(None, self._latest):
-            accomplices = self._accomplices if sent is self.announcement else {}
+        for sent in self._latest_speech.values():
+            accomplices = self._accomplices if sent is self.first_speech[Part.WITNESS] else {}
             for node, announced in accomplices.items():
-                echo += [attribute_message(mail, node) for mail in self._select_messages(announced)]
+                echo += [attribute_message(mail, node) for mail in select_messages(announced, self._node)]
 
             speakers = [node for node in self._speakers if node not in accomplices]
             topics = set()
-            for mail in self._select_messages(sent):
+            for mail in select_messages(sent, self._node):
                 authors = speakers[:1] if mail.topic in topics else speakers
                 echo += [attribute_message(mail, author) for author in authors]
                 topics.add(mail.topic)
         return echo
 
-    def _select_messages(self, sent: Sequence[Sent]) -> list[Mail]:
-        """Return the messages for the liar's node. If there are none, return those for some other node."""
-        recipients = [node for nodes, _ in sent for node in nodes]
-        if not recipients:
-            return []
-        chosen = self._node if self._node in recipients else recipients[0]
-        return [mail for nodes, mail in sent if chosen in nodes]
+
+def select_messages(sent: Sequence[Sent], node: int) -> list[Mail]:
+    """Return the messages for a node. If there are none, return those for some other node."""
+    recipients = [recipient for nodes, _ in sent for recipient in nodes]
+    if not recipients:
+        return []
+    chosen = node if node in recipients else recipients[0]
+    return [mail for nodes, mail in sent if chosen in nodes]

@@ -1,14 +1,20 @@
 """A script: the messages with which a liar claims one price."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from typing import Self
 
 from ....agents.messages.mail import Mail
 from .authors import attribute_message, has_imitated_signature
-from .doubles import Sent
+from .doubles import Part, Sent
+from .rehearsal import Speech
 
 __all__ = ["Script"]
+
+_ORDER = (
+    Part.LEARNER,
+    Part.WITNESS,
+)  # a server that keeps the latest message of a neighbour gets the stronger claim
 
 
 class Script:
@@ -27,30 +33,43 @@ class Script:
     def __init__(self, node: int, *, forges: bool) -> None:
         self._node = node
         self._forges = forges
-        self._messages: defaultdict[int, list[Mail]] = defaultdict(list)  # by listener
+        self._messages: dict[tuple[Part, int], list[Mail]] = {}  # by part and listener
         self._listeners: defaultdict[str, set[int]] = defaultdict(set)  # by the text of a message
         self.size = 0
         self.topics: set[str] = set()
         self.has_data = False
 
-    def get_messages(self, listener: int) -> Sequence[Mail]:
+    def list_messages(self, listener: int) -> list[Mail]:
         """Return the messages for a listener."""
-        return self._messages.get(listener, ())
+        return [mail for part in _ORDER for mail in self._messages.get((part, listener), ())]
 
-    def has_message(self, listener: int, mail: Mail) -> bool:
-        """Return whether a listener gets a message."""
-        return listener in self._listeners.get(repr(mail), ())  # data need not be hashable
+    def list_renewed_messages(self, listener: int, current: "Script") -> list[Mail]:
+        """Return the messages for a listener. New ones of `current` replace those of their part and topic."""
+        messages = []
+        for part in _ORDER:
+            latest = current._messages.get((part, listener), ())
+            renewed = {mail.topic for mail in latest if listener not in self._listeners.get(repr(mail), ())}
+            messages += [
+                mail for mail in self._messages.get((part, listener), ()) if mail.topic not in renewed
+            ]
+            messages += [mail for mail in latest if mail.topic in renewed]
+        return messages
 
-    def add_messages(self, sent: Iterable[Sent], *, skips_repeats: bool = True) -> None:
+    def add_speech(self, speech: Speech) -> None:
+        """Add those messages of both doubles that are new to their listeners."""
+        for part, sent in speech.items():
+            self.add_messages(part, sent)
+
+    def add_messages(self, part: Part, sent: Iterable[Sent], *, skips_repeats: bool = True) -> None:
         """Add the messages of a double."""
         for recipients, original in sent:
             if not self._forges and has_imitated_signature(original.data):
                 continue
             mail = attribute_message(original, self._node)
-            reached = self._listeners[repr(mail)]
+            reached = self._listeners[repr(mail)]  # data need not be hashable
             for listener in recipients:
                 if listener != self._node and not (skips_repeats and listener in reached):
-                    self._messages[listener].append(mail)
+                    self._messages.setdefault((part, listener), []).append(mail)
                     self.size += 1
             reached.update(recipients)
             self.topics.add(mail.topic)
@@ -66,7 +85,7 @@ class Script:
     def replace_values(self, price: float) -> Self:
         """Return a script in which every message has this price as its value."""
         script = type(self)(self._node, forges=self._forges)
-        for listener, messages in self._messages.items():
+        for (part, listener), messages in self._messages.items():
             sent = [((listener,), mail._replace(value=price)) for mail in messages]
-            script.add_messages(sent, skips_repeats=False)
+            script.add_messages(part, sent, skips_repeats=False)
         return script

@@ -70,6 +70,10 @@ class _ServerDouble:
         if role.is_own_neighbour and not server.defines("neighbours"):
             vars(server)["neighbours"] = PartyList([server, *server.neighbours])
 
+    @property
+    def has_entry(self) -> bool:
+        return self._server.decision is not None
+
     def take_turn(self, clock: int, price: float, inbox: Sequence[Mail]) -> Sequence[Sent]:
         stage, server = self._stage, self._server
         self._model.steps = self._model.clock = clock

@@ -237,6 +237,89 @@ def test_a_liar_answers_a_challenge():
     assert measure_false_share(Challenger) >= 0.4
 
 
+class Nearest(accord.Server):
+    """Keeps the latest hop count of each neighbour, and believes the nearest source at a deadline."""
+
+    def __init__(self, model):
+        super().__init__(model)
+        self.table, self.best = {}, None
+
+    def step(self):
+        if self.is_witness:
+            if self.decision is None:
+                self.decide(self.opinion)
+                self.say(self.opinion, data=0)
+            return
+        self.table |= {
+            mail.sender: (mail.data, mail.value) for mail in self.inbox if mail.sender != self.node
+        }
+        if self.table and min(self.table.values()) != self.best:
+            self.best = hops, price = min(self.table.values())
+            self.say(price, data=hops + 1)
+        if self.model.steps == 13:
+            self.decide(self.best[1])
+
+
+@pytest.mark.parametrize("conduct", ["misreport(factor=1.5)", "forging"])
+def test_a_liar_keeps_claiming_that_it_is_a_source(conduct):
+    assert measure_false_share(Nearest, conduct=conduct) == 0.4  # the middle prefers the lower price
+
+
+class Blacklist(accord.Server):
+    """Bans a neighbour that votes twice, and then believes a quorum of those that have passed a probation."""
+
+    quorum = 1
+
+    def __init__(self, model):
+        super().__init__(model)
+        self.first, self.banned = {}, set()
+
+    def step(self):
+        for mail in self.inbox:
+            if self.is_suspect(mail):
+                self.banned.add(mail.sender)
+            self.first.setdefault(mail.sender, (mail.value, self.model.steps))
+        passed = {node: price for node, (price, since) in self.first.items() if self.model.steps >= since + 2}
+        votes = accord.Votes({node: price for node, price in passed.items() if node not in self.banned})
+        price = self.opinion if self.is_witness else votes.plurality(self.quorum)
+        if self.decision is None and price is not None:
+            self.decide(price)
+            self.say(price, data=self.is_witness or None)
+
+    def is_suspect(self, mail):
+        return mail.sender in self.first
+
+
+class Curfew(Blacklist):
+    def is_suspect(self, mail):
+        return self.model.steps <= 2
+
+
+class Credentials(Blacklist):
+    def is_suspect(self, mail):
+        return mail.data and mail.sender not in self.witnesses
+
+
+class QuorumWithBlacklist(Blacklist):
+    quorum = 2
+
+
+@pytest.mark.parametrize("conduct", ["misreport(factor=1.5)", "forging", "random"])
+@pytest.mark.parametrize("defence", [Blacklist, Curfew, Credentials])
+def test_a_liar_drops_the_habits_that_would_give_it_away(defence, conduct):
+    assert measure_false_share(defence, conduct=conduct) == 0.4
+
+
+def test_discreet_liars_also_form_a_quorum():
+    settings = {
+        "network": "ring(n=7)",
+        "witnesses": [0, 1],
+        "traitors": 2,
+        "placement": "given(nodes=[3, 5])",
+    }
+    assert measure_false_share(QuorumWithBlacklist, **settings) == pytest.approx(1 / 3)
+
+
 class Forwarder(accord.Server):
     """Forwards the first vote of each witness, and decides by a majority. It believes the name in a vote."""
 
