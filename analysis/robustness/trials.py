@@ -27,6 +27,7 @@ from ..statistics.endings import MAX_CONVERGED_ERROR, Outcome, has_converged, re
 from ..statistics.population_notes import describe_populations
 from .call_variants import describe_call_variant
 from .changes import Variant
+from .moved_gains import compute_comparison_shifts, read_gain_blocks
 from .original import Original
 from .remarks import describe_unusual_endings, list_new_cautions
 from .table import Trial, build_table
@@ -50,6 +51,8 @@ class _Values(NamedTuple):
     """For each setting, whether so many durations had not ended that the mean is only a lower bound."""
     is_special: NDArray[np.bool_] = np.ones((0, 0), dtype=bool)
     """Whether each run belongs to the special case of the outcome, if it has one: (settings, replicates)."""
+    gain_blocks: Sequence[pd.DataFrame] = ()
+    """For each setting, what is needed to regroup the gains of its runs; empty for other results."""
 
 
 def try_alternatives(
@@ -205,7 +208,8 @@ def _read_values(result: Result, column: str, points: Sequence[int], size: int) 
     is_special = np.ones(len(wanted), dtype=bool)
     if outcome.special_case:
         is_special = outcome.special_case.runs.set_axis(places).reindex(wanted, fill_value=True).to_numpy()
-    return _Values(finite_ends, outcome, is_lower_bound, is_special.reshape(len(points), size))
+    gain_blocks = read_gain_blocks(result, column, points, size)
+    return _Values(finite_ends, outcome, is_lower_bound, is_special.reshape(len(points), size), gain_blocks)
 
 
 def _judge_variant(
@@ -239,8 +243,15 @@ def _judge_variant(
     outcome = _join_values(before, new._replace(ends=after, is_special=is_special))
     candidates = _order_settings(original, column, changed)
     is_difference = column in list_changes(original.result.runs)
+    shifts = _compute_shifts(column, comparisons, before, dict(zip(changed, new.gain_blocks, strict=False)))
     finding = judge_alternative(
-        outcome, counts, candidates, comparisons, resolution=resolution, is_difference=is_difference
+        outcome,
+        counts,
+        candidates,
+        comparisons,
+        resolution=resolution,
+        is_difference=is_difference,
+        shifts=shifts,
     )
     if _rests_on_lower_bounds(finding, variant, before, new):
         finding = finding._replace(verdict=Verdict.UNCLEAR, lacks_values=True)
@@ -258,6 +269,20 @@ def _judge_variant(
         identical_runs=len(result.runs) if is_identical else 0,
         population_notes=describe_populations(result, [column]),
     )
+
+
+def _compute_shifts(
+    column: str,
+    comparisons: Sequence[tuple[int, int]],
+    before: _Values,
+    new_blocks: Mapping[int, pd.DataFrame],
+) -> NDArray[np.float64] | None:
+    """Return the shifts of all differences before, and then of those with the alternative."""
+    old_blocks = before.gain_blocks
+    after = [new_blocks.get(position, block) for position, block in enumerate(old_blocks)]
+    count = len(old_blocks)
+    later_comparisons = [(baseline + count, treated + count) for baseline, treated in comparisons]
+    return compute_comparison_shifts([*old_blocks, *after], column, [*comparisons, *later_comparisons])
 
 
 def _order_settings(original: Original, column: str, positions: Sequence[int]) -> list[int]:

@@ -67,6 +67,7 @@ def judge_alternative(
     *,
     resolution: float = 0.0,
     is_difference: bool = False,
+    shifts: NDArray[np.float64] | None = None,
 ) -> Finding:
     """Return the gravest finding. A changed difference comes before a changed mean.
 
@@ -84,6 +85,9 @@ def judge_alternative(
         The size below which values are numerical errors.
     is_difference
         Whether each value is already a difference between two runs.
+    shifts
+        What must be added to the differences if traitors have moved: a block for each comparison, and then the same
+        with the alternative.
     """
     size = max(replicates)
     before, after = _split_halves(_estimate_blocks(outcome, size))
@@ -94,7 +98,7 @@ def judge_alternative(
     confidence = 1 - _RISK / (len(replicates) + len(comparisons))
 
     finding = _judge_differences(
-        outcome, size, comparisons, smallest=smallest, resolution=resolution, confidence=confidence
+        outcome, size, comparisons, shifts, smallest=smallest, resolution=resolution, confidence=confidence
     )
     if finding and finding.verdict == Verdict.REVERSES:
         return finding
@@ -134,6 +138,7 @@ def _judge_differences(
     outcome: Outcome,
     size: int,
     comparisons: Sequence[tuple[int, int]],
+    shifts: NDArray[np.float64] | None,
     *,
     smallest: float,
     resolution: float,
@@ -146,6 +151,10 @@ def _judge_differences(
     setting_count = len(outcome.values) // (2 * size)
     baselines, treated = np.concatenate([comparisons, np.add(comparisons, setting_count)]).T
     differences = _subtract_blocks(outcome, size, treated, baselines)
+    if shifts is not None:
+        least, greatest = differences.compute_range()
+        possible = (least + shifts, greatest + shifts)
+        differences = differences._replace(values=differences.values + shifts, possible=possible)
     changes = _estimate_changes(differences, size, confidence)
     is_significant = _find_signs(changes, resolution) != 0
     if not is_significant.any():

@@ -41,9 +41,10 @@ def describe_moves(runs: pd.DataFrame, write_conduct: Callable[[str], str] = "`{
 
     traitor_counts = moved["traitor_nodes"].map(lambda cell: len(shlex.split(cell)))
     honest = _write_range(moved["nodes"] - traitor_counts)
+    where = " in these runs" if scope else ""
     return (
         f"The model changed the conduct of agents{scope}, and {acting} acted. "
-        f"Of {_write_range(moved['nodes'])} agents, {honest} stayed honest, and only these count as honest."
+        f"Of {_write_range(moved['nodes'])} agents, {honest} stayed honest{where}, and only these count as honest."
     )
 
 

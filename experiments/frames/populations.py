@@ -63,6 +63,10 @@ class Populations:
         headers = dict(zip(self._header_by_run.index.tolist(), self._header_by_run.tolist(), strict=True))
         return compute_shifts(runs, (treated, partners), headers, self._node_gains)
 
+    def read_texts(self, runs: "pd.DataFrame") -> "tuple[pd.Series[str], pd.Series[str]]":
+        """Return the header of each run, and the gains of its nodes if it is an honest control; otherwise NaN."""
+        return runs["run"].map(self._header_by_run), runs["run"].map(self._node_gains)
+
     def describe_observers(self, runs: "pd.DataFrame", names: Collection[str]) -> list[str]:
         """Return sentences on whom some results cover, if a run has recorded observers."""
         if not runs["run"].isin(self._runs_with_observers).any():

@@ -26,11 +26,11 @@ def compute_shifts(
     headers: Mapping[int, str],
     node_gains: Mapping[int, str],
 ) -> "pd.DataFrame":
-    """Return what must be added to the differences of some pairs, so that both runs have the groups of the first.
+    """Return what must be added to the differences of some pairs, so that both runs have the groups of the one with liars.
 
     `pairs` has the positions of the treated runs and of their partners, or -1. The two mappings have the stored texts
     by the number of the run. The result has the labels of the treated runs that need a shift. The shift is NaN if the
-    partner has further traitors.
+    honest run has further traitors.
     """
     import pandas as pd
 
@@ -38,15 +38,19 @@ def compute_shifts(
     numbers = runs["run"].to_numpy()
     shifts = {}
     for treated, partner in zip(*pairs, strict=True):
-        run, control = int(numbers[treated]), int(numbers[partner])
+        is_reversed = int(numbers[treated]) in node_gains  # the liars are in the baseline
+        lying, honest = (partner, treated) if is_reversed else (treated, partner)
+        run, control = int(numbers[lying]), int(numbers[honest])
         is_honest_control = partner >= 0 and control in node_gains and run not in node_gains
-        if not (is_honest_control and has_moves[treated] and run in headers):
+        if not (is_honest_control and has_moves[lying] and run in headers):
             continue
         traitors, of_control = read_traitors(headers[run]), read_traitors(headers[control])
         if traitors != of_control:
             means = _average_by_side(node_gains[control], traitors)
             are_comparable = set(of_control) <= set(traitors)
-            shifts[runs.index[treated]] = _shift_columns(runs, (treated, partner), means, are_comparable)
+            columns = _shift_columns(runs, (lying, honest), means, are_comparable)
+            sign = -1 if is_reversed else 1
+            shifts[runs.index[treated]] = {name: sign * shift for name, shift in columns.items()}
     return pd.DataFrame.from_dict(shifts, orient="index")
 
 

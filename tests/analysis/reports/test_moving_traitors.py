@@ -152,3 +152,47 @@ def test_an_assigned_conduct_that_cannot_act_causes_a_warning():
     with pytest.warns(accord.agents.SettingWarning, match="conduct=bluff did not act"):
         result = accord.sweep(Idle, max_steps=2)
     assert "and no conduct acted" in " ".join(str(result.summary()).split())
+
+
+def test_the_liars_can_be_the_baseline_of_honest_runs():
+    result = accord.sweep(Town, {**SETTINGS, "traitors": 1, "conduct": ["misreport", "honest"]}, replicates=2)
+    row = result.summary(["honest_gain", "traitor_gain"], against={"conduct": "misreport"}).iloc[0]
+    assert (row["honest_gain"], row["traitor_gain"]) == pytest.approx((2, -3))
+
+
+def test_the_count_of_honest_agents_covers_only_the_runs_with_moves():
+    result = accord.sweep(Town, {**SETTINGS, "traitors": 1, "successor": ["nobody", "same"]})
+    assert f"{STAYED} in these runs," in " ".join(str(result.summary()).split())
+
+
+@pytest.mark.parametrize(
+    ("column", "difference"), [("honest_gain", -2), ("traitor_gain", 3), ("honest_gain_Poor", -3)]
+)
+@pytest.mark.parametrize("has_control", [True, False])
+def test_robustness_compares_the_same_agents_as_a_summary(column, difference, has_control):
+    """In twice as many steps, the lies take twice as much. Without a control, the honest runs come second."""
+    conducts = "misreport" if has_control else ["misreport", "honest"]
+    control = {"conduct": "honest"} if has_control else None
+    factors = {**SETTINGS, "traitors": 1, "conduct": conducts}
+    result = accord.sweep(SmallTown, factors, control=control, replicates=3, seed=1)
+    row = result.robustness(column, replicates=3, max_steps=6).iloc[0]
+    expected = difference if has_control else -difference
+    assert row["finding"].startswith("difference")
+    assert (row["before"], row["after"]) == pytest.approx((expected, 2 * expected))
+
+
+def test_moves_alone_make_no_difference_in_robustness():
+    """If the liar stays, its lies take as much as if it moves, although other agents count as honest."""
+    factors = {**SETTINGS, "traitors": 1, "conduct": "misreport"}
+    result = accord.sweep(Town, factors, control={"conduct": "honest"}, replicates=3, seed=1)
+    row = result.robustness("honest_gain", replicates=3, successor="nobody").iloc[0]
+    assert row["finding"] == "mean at conduct=misreport"
+
+
+class SmallTown(Town):
+    """Node k earns only k / 10 in each step, so that the lies are no negligible part of the gains."""
+
+    def step(self):
+        super().step()
+        for agent in self.at:
+            agent.gain += agent.node / 10 - 10**agent.node
