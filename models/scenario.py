@@ -447,7 +447,9 @@ class Scenario(Parameters):
         # a user's model can have parameters with these names that mean something else
         if not any(name in fields and list_entry_names(fields[name]) for name in ("conduct", "placement")):
             return {}
-        return {name: self.__dict__[name] for name in ("traitors", "liars") if name in fields}
+        has_clients = "client_conduct" in fields and list_entry_names(fields["client_conduct"])
+        names = ("traitors", "liars") if has_clients else ("traitors",)
+        return {name: self.__dict__[name] for name in names if name in fields}
 
     def traitors_by_kind(self) -> list[Traitors]:
         """Return each kind of traitors that the runs have, with its conduct; empty without traitors."""

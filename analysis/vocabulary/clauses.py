@@ -66,6 +66,7 @@ _TEMPLATES_OF_PARTS = {
     },
     "placement": {
         "": "have the {name} placement",
+        "among": "are drawn from the group[ “{value}”]",
         "around": "surround one victim",
         "buyer": "are buyers",
         "cut": "occupy a smallest cut, if there is one",

@@ -77,7 +77,8 @@ def explain_heading(result: Result, name: str) -> str:
     if not _find_meaning(result, name):  # the user's own result
         return ""
     if title.words in ("Gain per honest party", "Gain per traitor", "Total gain"):
-        return _GAIN if has_traitors(result.runs) else ""
+        is_booked_by_user = "model_seed" in result.runs  # in a society, only the user's code changes `gain`
+        return _GAIN if has_traitors(result.runs) and not is_booked_by_user else ""
     if title.words in _MARKET_TOTALS and "periods" in result.runs and result.runs["periods"].max() == 1:
         return ""
     if not has_only_its_name(result.runs, name):
