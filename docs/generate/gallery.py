@@ -49,8 +49,13 @@ GROUPS = {
     "Open ledgers": "double-spending selfish-mining stale-blocks sampling shards scaling",
     "Applications of averaging": "optimisers bias gains flocks",
 }
-# These results come from a script, docs/examples/NAME.py, and have the page docs/NAME.md.
-EXAMPLES = {"Averaging, quorum voting and Merkle proofs": ["worth"]}
+# These results come from docs/examples. Each has the page docs/NAME.md, and a command.
+EXAMPLES = {
+    "Averaging, quorum voting and Merkle proofs": {
+        "worth": "python docs/examples/worth.py",
+        "stakes": "accord watch docs/examples/stakes.py:Oracle traitors=5 liars=moving",
+    }
+}
 
 
 def gallery() -> str:
@@ -58,9 +63,7 @@ def gallery() -> str:
     parts = [HEAD]
     for group, names in GROUPS.items():
         cards = [_write_card(f"studies/{name}.md", _read_command(name)) for name in names.split()]
-        cards += [
-            _write_card(f"{name}.md", f"python docs/examples/{name}.py") for name in EXAMPLES.get(group, [])
-        ]
+        cards += [_write_card(f"{name}.md", command) for name, command in EXAMPLES.get(group, {}).items()]
         parts.append(f'## {group}\n\n<table class="gallery">')
         for first in range(0, len(cards), COLUMNS):
             parts += ["<tr>", *cards[first : first + COLUMNS], "</tr>"]

@@ -23,6 +23,7 @@ WITH_OWN_TESTS = (
     "docs/models-compared.md",
     "docs/paper-figures.md",
     "docs/spread.md",
+    "docs/stakes.md",
 )
 # The tutorials are left out on purpose, so that CI runs them.
 HEAVY_PAGES = (
