@@ -26,7 +26,7 @@ def compute_shifts(
     headers: Mapping[int, str],
     node_gains: Mapping[int, str],
 ) -> "pd.DataFrame":
-    """Return what must be added to the differences of some pairs, so that both runs have the groups of the one with liars.
+    """Return what must be added to the differences of some pairs, so that both runs have the liars' groups.
 
     `pairs` has the positions of the treated runs and of their partners, or -1. The two mappings have the stored texts
     by the number of the run. The result has the labels of the treated runs that need a shift. The shift is NaN if the
