@@ -106,6 +106,12 @@ def check_both_prices_spread(command):
     assert outcome["false_share"] > 0.2
 
 
+@register_promise("accord watch docs/examples/stakes.py:Oracle traitors=5 liars=moving")
+def check_captured_oracle(command):
+    oracle = play_run(command, steps=4).model.mesa_model
+    assert oracle.published == pytest.approx(1.2 * oracle.price)
+
+
 @register_promise('accord watch docs/examples/resale.py:Resale traitors=9 "conduct=stubborn(value=100)"')
 def check_liars_deceive_buyers(command):
     ledger = get_ledger(play_run(command, steps=1).model)
