@@ -65,6 +65,7 @@ class GeneralsAssumptions(MessageAssumptions):
             return scenario, unknown
         if scenario.f is None and str(run.get("uncovered")).endswith(AGENTS_WITHOUT_PROOF):
             scenario = scenario.but(f="traitors")
+            scenario.model_fields_set.remove("f")  # the user has not asked for it
         if scenario.f is None:
             unknown = [*unknown, "f"]
         if "initial" not in scenario.model_fields_set:

@@ -379,3 +379,19 @@ def test_a_failure_in_the_runs_of_the_sweep_is_not_hidden():
     assert "too high, because misreport(factor=1.5) caused a failure with 1 traitor; see run 2" in read_text(
         table
     )
+
+
+class Stoic(accord.General):
+    fixed_steps = True
+
+    def step(self):
+        self.say(len(self.inbox))
+        self.decide(0)
+
+
+def test_a_table_of_own_agents_names_the_limit_of_the_lies_and_no_request():
+    settings = {"network": "complete(n=4)", "initial": "bits(p=0)", "traitors": [0, 1], "max_steps": 3}
+    text = read_text(sweep("generals", settings, protocol=Stoic).tolerance())
+    assert "The built-in lies contain only data that your protocol could send" in text
+    assert "Unless set, f follows traitors." in text
+    assert "built-in lies" not in read_text(sweep("generals", traitors=[0, 1]).tolerance())
