@@ -8,7 +8,7 @@ from pathlib import Path
 
 import accord
 import pytest
-from accord.models.old_pickles.moved import MOVED
+from accord.models.old_pickles.moved import MOVED, Padding
 
 
 @pytest.mark.parametrize(("former", "present"), MOVED.items())
@@ -40,3 +40,10 @@ assert not [hook for hook in sys.meta_path if type(hook).__module__.startswith("
 def test_the_first_import_of_accord_can_be_that_of_a_pickle():
     program = r"import pickle; pickle.loads(b'caccord.models.mesa_model.says\nSays\n.')"
     subprocess.run([sys.executable, "-W", "error", "-c", program], check=True)
+
+
+@pytest.mark.parametrize(
+    "name", ["dissemination.own_servers.forging\nForger", "price_ledger.trial\ntry_plain_lies"]
+)
+def test_pickle_finds_what_a_run_of_own_servers_once_contained(name):
+    assert pickle.loads(f"caccord.models.{name}\n.".encode()) is Padding
