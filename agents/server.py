@@ -52,7 +52,8 @@ class Server(Host):
         If the class is a mechanism: the nodes of all witnesses, some of which can be traitors.
     keys : Keys
         ``keys.sign(self.node, content)`` returns a signature, which can be the `data` of a message and names its
-        `signer`. ``keys.verify(signature, content)`` checks one. Traitors with the same conduct share their keys.
+        `signer`. ``keys.verify(signature, content)`` checks one. In `Generals`, all traitors share their keys,
+        and elsewhere those with the same conduct.
     root, proof
         In `PriceLedger`: the trusted Merkle root, and a witness's proof of the price; other servers have the proof
         None. ``Ledger.check(self.root, 0, price, proof)`` verifies a claim.

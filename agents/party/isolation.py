@@ -1,7 +1,8 @@
 """Keep the hidden copies that compose lies from leaving traces that the real agents or the user could see."""
 
 import random
-from collections.abc import Callable, Iterator, Sequence
+from collections import deque
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, redirect_stdout, suppress
 from functools import lru_cache, partial
 from inspect import isfunction
@@ -18,6 +19,9 @@ from ...core.debugging import DebuggerOutput
 __all__ = ["undo_side_effects"]
 
 _MAX_COPIED_ITEMS = 10_000  # a longer list is a log or a data set, so it only loses what was appended
+_MAX_SEARCHED_ITEMS = 1_000
+_MAX_DEPTH = 3
+_ATOMS = {type(None), bool, int, float, str, bytes, tuple, FunctionType}
 _UNSET = object()
 
 
@@ -30,19 +34,18 @@ class _Names(NamedTuple):
 
 
 @contextmanager
-def undo_side_effects(classes: Sequence[type], model: object = None) -> Iterator[None]:
+def undo_side_effects(classes: Sequence[type], shared: Iterable[object]) -> Iterator[None]:
     """Hide the output of a block, and then restore what the code of these classes shares with other code.
 
     These are the global random generators, the class attributes, and the global and enclosed variables that the code
-    names. The contents of their lists, dicts and sets are restored too, and so are the attributes of the user's objects
-    among them, and of the `model`.
+    names. So are the contents of these variables and of the `shared` values, such as the attributes of a model.
     """
     names = _find_names(tuple(classes))
     restorers: list[Callable[[], None]] = [
         partial(random.setstate, random.getstate()),
         partial(np.random.set_state, np.random.get_state()),  # noqa: NPY002
     ]
-    values: list[Any] = [] if model is None else [*vars(model).values()]
+    values: list[Any] = [*shared]
     for kind in names.classes:
         restorers.append(partial(_restore_class, kind, dict(vars(kind))))
         values += [value for name, value in vars(kind).items() if not name.startswith("__")]
@@ -53,7 +56,7 @@ def undo_side_effects(classes: Sequence[type], model: object = None) -> Iterator
         with suppress(ValueError):  # the variable has no value yet
             values.append(cell.cell_contents)
             restorers.append(partial(setattr, cell, "cell_contents", values[-1]))
-    restorers += [_prepare_restoring(container) for value in values for container in _list_containers(value)]
+    restorers += [_prepare_restoring(container) for container in _list_containers(values)]
 
     try:
         with redirect_stdout(DebuggerOutput()):
@@ -85,18 +88,37 @@ def _list_names(code: CodeType) -> list[str]:
     return [*code.co_names, *inner]
 
 
-def _list_containers(value: object) -> list[Any]:
-    """Return a value if it is a container, or else the attributes of a user's object, and the containers in them."""
-    if isinstance(value, dict | list | set):
-        return [value]
-    if isinstance(value, mesa.Model):
-        owners = [value, *value.agents]
-    elif hasattr(value, "__dict__") and is_user_code(str(type(value).__module__)):
-        owners = [value]
-    else:
+def _list_containers(values: list[Any]) -> list[Any]:
+    """Return the containers among some values and inside them. An object counts as the dict of its attributes."""
+    found: dict[int, Any] = {}
+    for _ in range(_MAX_DEPTH):
+        containers = [container for value in values for container in _open_value(value)]
+        values = []
+        for container in containers:
+            if id(container) not in found:
+                found[id(container)] = container
+                values += _list_items(container)
+    return [*found.values()]
+
+
+def _open_value(value: object) -> list[Any]:
+    if type(value) in _ATOMS:
         return []
-    inner = [item for owner in owners for item in vars(owner).values() if isinstance(item, dict | list | set)]
-    return [*map(vars, owners), *inner]
+    if isinstance(value, dict | list | set | deque):
+        return [value]
+    if isinstance(value, np.ndarray):
+        return [value] if value.flags.writeable and value.size <= _MAX_COPIED_ITEMS else []
+    if isinstance(value, mesa.Model):
+        return [vars(value), *map(vars, value.agents)]
+    is_own_object = hasattr(value, "__dict__") and is_user_code(str(type(value).__module__))
+    return [vars(value)] if is_own_object and not isinstance(value, type) else []
+
+
+def _list_items(container: Any) -> Iterable[object]:
+    if isinstance(container, np.ndarray) or len(container) > _MAX_SEARCHED_ITEMS:
+        return ()
+    items: Iterable[object] = container.values() if isinstance(container, dict) else container
+    return items
 
 
 def _restore_variable(variables: dict[str, Any], name: str, value: object) -> None:
@@ -106,10 +128,12 @@ def _restore_variable(variables: dict[str, Any], name: str, value: object) -> No
         variables[name] = value
 
 
-def _prepare_restoring(container: dict[Any, Any] | list[Any] | set[Any]) -> Callable[[], None]:
+def _prepare_restoring(container: Any) -> Callable[[], None]:
     """Return a function that gives a container its present content again."""
     if isinstance(container, dict):
         return partial(_restore_dict, container, dict(container))
+    if isinstance(container, np.ndarray):
+        return partial(np.copyto, container, container.copy())
     if isinstance(container, list) and len(container) > _MAX_COPIED_ITEMS:
         return partial(container.__delitem__, slice(len(container), None))
     return partial(_restore_items, container, list(container))
@@ -123,14 +147,14 @@ def _restore_dict(container: dict[Any, Any], before: dict[Any, Any]) -> None:
             container[key] = value
 
 
-def _restore_items(container: list[Any] | set[Any], before: list[Any]) -> None:
+def _restore_items(container: list[Any] | set[Any] | deque[Any], before: list[Any]) -> None:
     if len(container) == len(before) and all(map(is_, container, before)):
         return
     container.clear()
-    if isinstance(container, list):
-        container.extend(before)
-    else:
+    if isinstance(container, set):
         container.update(before)
+    else:
+        container.extend(before)
 
 
 def _restore_class(kind: type, before: dict[str, Any]) -> None:

@@ -1,7 +1,7 @@
 """Evidence: the signatures and proofs with which a traitor supports a false price.
 
-A traitor announces its price as a witness would, with the keys of all witnesses that share its conduct, and with the
-proof of the true price. Two conducts try other evidence:
+Under a built-in mechanism, a traitor announces its price as a witness would, with the keys of all witnesses that
+share its conduct, and with the proof of the true price. Two conducts try other evidence:
 
 - `forging` also imitates the signatures of all witnesses, and takes its proofs from a ledger of its own false prices.
 - `replaying` passes off the next deal as this one, with the genuine price, signatures and proof of that deal.

@@ -52,7 +52,7 @@ class Copies:
 
     def isolate_steps(self) -> AbstractContextManager[None]:
         """Return the block in which the copies can make steps unnoticed."""
-        return undo_side_effects(self._real.classes, self._real.model)
+        return undo_side_effects(self._real.classes, vars(self._real.model).values())
 
     def play_step(self, agent: Party, step: int, inbox: Sequence[Mail]) -> list[Line]:
         """Return the messages of a copy's step. An error only ends this step, because no real run need have it."""

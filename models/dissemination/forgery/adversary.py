@@ -57,7 +57,8 @@ class Adversary:
             return
 
         self._announcements.clear()
-        with undo_side_effects(self._cast.classes):
+        fields = [*vars(task.mechanism).values(), task.mechanism.__pydantic_private__]
+        with undo_side_effects(self._cast.classes, fields):
             for node, forger in rehearsing.items():
                 forger.discreet_part = self._choose_discreet_part(forger, insight.clock)
                 inboxes = [self._post.get_inbox(node, deal) for deal in range(len(task.prices))]

@@ -11,10 +11,8 @@ from .rehearsal import Speech
 
 __all__ = ["Script"]
 
-_ORDER = (
-    Part.LEARNER,
-    Part.WITNESS,
-)  # a server that keeps the latest message of a neighbour gets the stronger claim
+# a server that keeps the latest message of a neighbour gets the stronger claim
+_ORDER = Part.LEARNER, Part.WITNESS
 
 
 class Script:

@@ -8,6 +8,7 @@ from ....agents.merkle.ledger import Ledger
 from ....agents.messages.mail import Mail
 from ....agents.party.base import Party
 from ....agents.party.groups import PartyList
+from ..forgery.authors import OwnLabel
 from ..forgery.doubles import Double, Role, Sent
 from ..task import Task
 from .entries import read_ledger_price
@@ -65,6 +66,9 @@ class _ServerDouble:
             inbox=(),
             decision=None,
         )
+        if not server.defines("label"):
+            label = vars(server)["label"] = OwnLabel(model.label(node))
+            label.labels = model.network.node_labels
         if "data" in vars(real):
             vars(server)["data"] = self._stand_ins.copy_value(real.data)
         if role.is_own_neighbour and not server.defines("neighbours"):

@@ -8,7 +8,7 @@ import pickle
 from enum import Enum
 from inspect import getattr_static
 from io import BytesIO, IOBase
-from types import FunctionType, MemberDescriptorType, ModuleType
+from types import CellType, FunctionType, MemberDescriptorType, ModuleType
 from typing import Any
 
 import mesa
@@ -46,6 +46,8 @@ class StandIns:
         """Return a deep copy with stand-ins; the value itself if it cannot be copied, such as a lock."""
         if type(value) in _ATOMS:
             return value
+        if isinstance(value, FunctionType) and value.__closure__:
+            return self._copy_closure(value)
         content = BytesIO()
         writer = _Writer(content, self)
         try:
@@ -53,6 +55,18 @@ class StandIns:
             return _Reader(BytesIO(content.getvalue()), writer.kept).load()
         except Exception:  # objects can raise any error if they are pickled
             return value
+
+    def _copy_closure(self, function: FunctionType) -> FunctionType:
+        """Return a function that encloses stand-ins in place of models and agents."""
+        cells = []
+        for cell in function.__closure__ or ():
+            is_real = self.needs_stand_in(cell.cell_contents)
+            cells.append(CellType(self.find_stand_in(cell.cell_contents)) if is_real else cell)
+        twin = FunctionType(
+            function.__code__, function.__globals__, None, function.__defaults__, tuple(cells)
+        )
+        twin.__kwdefaults__ = function.__kwdefaults__
+        return twin
 
 
 class _Identity:

@@ -2,6 +2,8 @@
 
 import hashlib
 import statistics
+from dataclasses import dataclass
+from typing import NamedTuple
 
 import accord
 import pytest
@@ -378,6 +380,44 @@ COMMITTEE = {"network": "complete(n=9)", "witnesses": [0, 1, 2, 3, 4]}
 def test_a_liar_forges_unsigned_votes_but_signs_for_no_honest_node(conduct):
     kinds = Forwarder, Verified, HomeMade
     assert [measure_false_share(kind, **COMMITTEE, conduct=conduct) for kind in kinds] == [1, 0, 0]
+
+
+class Labelled(Forwarder):
+    def sign(self, node, price):
+        return self.label
+
+    def checks(self, author, price, signature):
+        return signature == str(author)
+
+
+class NamedVote(NamedTuple):
+    author: int
+
+
+@dataclass(frozen=True)
+class FrozenVote:
+    author: int
+
+
+class Forwarding(Mechanism):
+    settles = True
+    is_frozen: bool
+
+    def announce(self, entry, price):
+        entry.say(price, FrozenVote(entry.node) if self.is_frozen else NamedVote(entry.node))
+
+    def learn(self, entry, inbox):
+        for _, price, _, vote in inbox:
+            if vote.author in entry.witnesses and vote.author not in entry.votes:
+                entry.votes[vote.author] = price
+                entry.say(price, vote)
+        if entry.price is None:
+            entry.price = entry.votes.plurality(3)
+
+
+@pytest.mark.parametrize("kind", [Labelled, Forwarding(is_frozen=False), Forwarding(is_frozen=True)])
+def test_a_liar_forges_the_name_of_a_witness_in_any_form(kind):
+    assert measure_false_share(kind, **COMMITTEE) == 1
 
 
 def test_forging_finds_a_signature_that_nobody_verifies():
