@@ -41,6 +41,7 @@ from ..messages.channels import Row
 from .arrays.post import ArrayPost
 from .convergence import ROUNDING, estimate_duration_of_movements, has_converged, is_creeping
 from .cost import Calm, Meter
+from .dispatcher import Dispatcher
 from .history import Ending, History
 from .lies import Quotes, list_price_changing_conducts
 from .post import Post
@@ -102,9 +103,9 @@ class Rest:
         return Meter(self._task, self._history)
 
     @cached_property
-    def _own_post(self) -> Post | None:
-        """The post if it carries the messages of a user's mechanism, and otherwise None."""
-        return self._post if isinstance(self._post, Post) and has_own_code(self._task.mechanism) else None
+    def _dispatcher(self) -> Dispatcher | None:
+        """The dispatcher of a user's mechanism; None for a built-in one."""
+        return self._post.dispatcher if isinstance(self._post, Post) else None
 
     def can_silence_leave_entries_missing(self) -> bool:
         """Return whether entries are missing, and a silence in the coming round could end the run without a wait."""
@@ -151,9 +152,9 @@ class Rest:
 
     def _measure_cost(self, *, stands_still: bool) -> None:
         """Tell the meter how far the run has come to rest, whatever it may still be waiting for."""
-        post, clock = self._own_post, self._history.clock
-        if post is not None:
-            has_new_votes = post.last_vote == clock
+        dispatcher, clock = self._dispatcher, self._history.clock
+        if dispatcher is not None:
+            has_new_votes = dispatcher.last_vote == clock
         else:
             has_new_votes = not self._converges and self._post.news_until > clock
         self._meter.forget_broken_calm(has_new_votes=has_new_votes)
@@ -171,7 +172,7 @@ class Rest:
         if post.news_until <= clock:
             return Calm.NEWS
         is_complete = not self._history.audit.is_missing.any()
-        has_delivered = self._own_post is not None and clock >= self._delivered_at
+        has_delivered = self._dispatcher is not None and clock >= self._delivered_at
         return Calm.LEDGERS if is_complete and has_delivered else None
 
     def _find_calm_of_opinions(self) -> Calm | None:
@@ -181,14 +182,17 @@ class Rest:
 
     def _has_all_news_arrived(self) -> bool:
         """Return whether servers whose opinions have converged have heard all that could move them again."""
-        clock, post, own_post = self._history.clock, self._post, self._own_post
+        clock, post, dispatcher = self._history.clock, self._post, self._dispatcher
         if post.channel is None:
-            has_news = own_post is not None and clock in (own_post.last_vote, own_post.last_resent_opinion)
+            has_news = dispatcher is not None and clock in (
+                dispatcher.last_vote,
+                dispatcher.last_resent_opinion,
+            )
             return post.busy_until <= clock + 1 and not has_news
 
-        if own_post is not None and post.busy_until <= clock:  # a lost message has no successor
+        if dispatcher is not None and post.busy_until <= clock:  # a lost message has no successor
             return True
-        if own_post is not None and post.news_until > clock:
+        if dispatcher is not None and post.news_until > clock:
             return False
         # opinions also stand still while the news is lost or late
         has_waited = clock > max(self._changed_at, self._delivered_at)
@@ -197,7 +201,7 @@ class Rest:
     @property
     def _votes_until(self) -> int:
         """The round by which the votes of a user's mechanism have arrived or been lost."""
-        return 0 if self._own_post is None else self._own_post.votes_until
+        return 0 if self._dispatcher is None else self._dispatcher.votes_until
 
     def _postpone_ending_for_lies(self, ending: Ending) -> Ending | None:
         """Return the ending, unless a lie that is under way or lost can still change an entry."""
@@ -252,7 +256,7 @@ class Rest:
                 return self._find_ending_under_changing_lies()
             if self._has_all_news_arrived() and not self._may_opinions_carry_votes():
                 return Ending.AT_REST
-            if self._post.channel is None and self._own_post is None:
+            if self._post.channel is None and self._dispatcher is None:
                 return None
         return self._find_ending_by_patience(max(self._changed_at, self._delivered_at))
 
@@ -261,10 +265,10 @@ class Rest:
 
         Such entries have not converged step by step, and may be waiting for the data of these messages.
         """
-        post, history = self._own_post, self._history
-        if post is None or history.tallies[-1].movement >= ROUNDING:
+        dispatcher, history = self._dispatcher, self._history
+        if dispatcher is None or history.tallies[-1].movement >= ROUNDING:
             return False
-        return post.sorter.have_opinions_changed()
+        return dispatcher.sorter.have_opinions_changed()
 
     def _have_opinions_converged(self) -> bool:
         earlier, latest = (tally.movement for tally in self._history.tallies[-2:])
@@ -286,7 +290,7 @@ class Rest:
         stays_true = not self._history.tallies[-1].false and trims_endless_lies(
             self._task.mechanism, conducts
         )
-        if self._own_post is None and not stays_true:
+        if self._dispatcher is None and not stays_true:
             return None
         return self._find_ending_by_patience(max(self._changed_at, self._delivered_at))
 
