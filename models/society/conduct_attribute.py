@@ -23,47 +23,54 @@ _MISSING: Any = object()
 
 
 class _ConductAttribute:
-    """Passes the assignments to a member on to its society."""
+    """Passes the assignments to a member on to its society.
+
+    It looks only into `__dict__`, because the `__getattr__` of some agents has an answer for every name.
+    """
 
     def __get__(self, agent: Any, owner: type) -> Any:
-        conduct = getattr(agent, STORED_NAME, _MISSING)
-        return _read_ordinary_attribute(agent, owner) if conduct is _MISSING else conduct
+        if agent is not None:
+            own = agent.__dict__
+            if STORED_NAME in own:
+                return own[STORED_NAME]
+            if "conduct" in own:
+                return own["conduct"]
+        hidden = _find_hidden_attribute(owner)
+        if hidden is _MISSING:
+            raise AttributeError(f"{owner.__name__!r} object has no attribute 'conduct'")
+        return hidden.__get__(agent, owner) if hasattr(hidden, "__get__") else hidden
 
     def __set__(self, agent: Any, choice: object) -> None:
-        if hasattr(agent, STORED_NAME):
+        if STORED_NAME in agent.__dict__:
             agent.model._assign_conduct(agent, choice)
             return
         hidden = _find_hidden_attribute(type(agent))
         if hasattr(hidden, "__set__"):
             hidden.__set__(agent, choice)
         else:
-            vars(agent)["conduct"] = choice
+            agent.__dict__["conduct"] = choice
 
     def __delete__(self, agent: Any) -> None:
-        if hasattr(agent, STORED_NAME):
+        if STORED_NAME in agent.__dict__:
             raise InputError("an agent of a Society needs its attribute conduct; to cure it, assign None")
-        if vars(agent).pop("conduct", _MISSING) is _MISSING:
+        hidden = _find_hidden_attribute(type(agent))
+        if hasattr(hidden, "__delete__"):
+            hidden.__delete__(agent)
+        elif agent.__dict__.pop("conduct", _MISSING) is _MISSING:
             raise AttributeError(f"{type(agent).__name__!r} object has no attribute 'conduct'")
 
 
 _ATTRIBUTE = _ConductAttribute()
 
 
-def _read_ordinary_attribute(agent: object, owner: type) -> Any:
-    """Return what Python would find without the descriptor. `agent` is None if the class itself is asked."""
-    if agent is not None and "conduct" in vars(agent):
-        return vars(agent)["conduct"]
-    hidden = _find_hidden_attribute(owner)
-    if hidden is _MISSING:
-        raise AttributeError(f"{owner.__name__!r} object has no attribute 'conduct'")
-    return hidden.__get__(agent, owner) if hasattr(hidden, "__get__") else hidden
-
-
 def _find_hidden_attribute(kind: type) -> Any:
-    """Return the attribute `conduct` that the user has given to a class or to one of its bases."""
+    """Return the user's attribute `conduct` that comes after the descriptor among the bases of a class."""
+    has_passed_descriptor = False
     for owner in kind.__mro__:
-        found = owner.__dict__.get("conduct", _ATTRIBUTE)
-        if found is not _ATTRIBUTE:
+        found = owner.__dict__.get("conduct", _MISSING)
+        if found is _ATTRIBUTE:
+            has_passed_descriptor = True
+        elif has_passed_descriptor and found is not _MISSING:
             return found
     return _MISSING
 
@@ -110,7 +117,7 @@ def find_unwatched_class(kind: type) -> type:
 def store_conduct(agent: Any) -> None:
     """Prepare a member that a copy has restored. Its state may hold `conduct` as an ordinary attribute."""
     watched = choose_watched_class(type(agent))
-    if not hasattr(agent, STORED_NAME):
+    if STORED_NAME not in vars(agent):
         agent._conduct_of_accord = getattr(agent, "conduct", None)
         vars(agent).pop("conduct", None)
         agent.__class__ = watched
