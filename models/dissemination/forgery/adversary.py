@@ -60,20 +60,15 @@ class Adversary:
         fields = [*vars(task.mechanism).values(), task.mechanism.__pydantic_private__]
         with undo_side_effects(self._cast.classes, fields):
             for node, forger in rehearsing.items():
-                forger.discreet_part = self._choose_discreet_part(forger, insight.clock)
+                forger.discreet_part = self._choose_discreet_part(forger)
                 inboxes = [self._post.get_inbox(node, deal) for deal in range(len(task.prices))]
                 forger.rehearse_round(insight.clock, inboxes)
                 self.error = self.error or forger.error
 
-    def _choose_discreet_part(self, forger: Forger, clock: int) -> Part | None:
-        """Return the part in which a liar should speak only once; None if it can insist, as opinions do."""
-        task, director = self._task, forger.director
-        if task.mechanism.converges:
-            return None
-
-        key = director.node in task.witnesses, count_supporters(director)
+    def _choose_discreet_part(self, forger: Forger) -> Part | None:
+        """Return the part in which a liar should behave like one honest server; None if it can insist."""
+        director = forger.director
+        key = director.node in self._task.witnesses, count_supporters(director)
         if key not in self._discreet_parts:
-            claim = next(iter(forger.claims))
-            audition = Audition(director, claim, forger.writer.find_first_speech(claim, clock))
-            self._discreet_parts[key] = audition.choose_discreet_part()
+            self._discreet_parts[key] = Audition(director, next(iter(forger.claims))).choose_discreet_part()
         return self._discreet_parts[key]

@@ -6,7 +6,7 @@ from dataclasses import replace
 from ..evidence import WRONG_SECRET, Evidence
 from ..task import Task
 from .authors import OwnNode, TraitorKeys
-from .doubles import Cast, Claim, Double, Role, Sent
+from .doubles import Cast, Claim, Double, Part, Role, Sent
 from .rehearsal import Rehearsal
 
 __all__ = ["Announcements", "Director"]
@@ -44,15 +44,20 @@ class Director:
         witness, learner = map(self._cast.create_double, self._assign_roles(claim))
         return Rehearsal(self.node, witness, learner, self.neighbours, is_strict=True)
 
+    def start_discreet_rehearsal(self, claim: Claim, part: Part) -> Rehearsal:
+        """Return a rehearsal for a liar that plays one part. Only a learner needs an echo, to hear the price."""
+        witness, learner = map(self._cast.create_double, self._assign_roles(claim))
+        return Rehearsal(self.node, witness, learner, self._list_speakers() if part is Part.LEARNER else [])
+
     def start_full_rehearsal(self, claim: Claim, clock: int) -> Rehearsal:
         """Return a rehearsal whose doubles also hear all witnesses, and believe the imitations of their signatures."""
         signers = [node for node in self._keys.owners if node != self.node]
         accomplices = {node: self._ask_accomplice(claim._replace(node=node), clock) for node in signers}
-        speakers = [*dict.fromkeys([*self.neighbours, *sorted(self.task.witnesses)])]
-
         witness = self._cast.create_double(self._assign_roles(claim)[0])
         learner = self.create_trusting_learner(claim, self.task.witnesses)
-        return Rehearsal(self.node, witness, learner, speakers, is_strict=True, accomplices=accomplices)
+        return Rehearsal(
+            self.node, witness, learner, self._list_speakers(), is_strict=True, accomplices=accomplices
+        )
 
     def start_solitary_rehearsal(self, claim: Claim, *, has_false_root: bool) -> Rehearsal:
         """Return a rehearsal in which the liar is the only witness, and hears only itself.
@@ -83,6 +88,10 @@ class Director:
         witness, _ = self._assign_roles(claim)
         keys = replace(self._keys, owners=tuple(self.task.witnesses), secret=WRONG_SECRET)
         return self._wait_for_first_messages(replace(witness, keys=keys, book=claim.book), clock, rounds)
+
+    def _list_speakers(self) -> list[int]:
+        """Return the neighbours, and then the other witnesses."""
+        return [*dict.fromkeys([*self.neighbours, *sorted(self.task.witnesses)])]
 
     def _ask_accomplice(self, claim: Claim, clock: int) -> Sequence[Sent]:
         if claim not in self._announcements:

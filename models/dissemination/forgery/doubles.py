@@ -6,6 +6,7 @@ No double ever runs on an honest node, so it cannot sign for one, even if the us
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum
+from math import nan
 from typing import NamedTuple, Protocol
 
 from ....agents.messages.keys import Keys
@@ -70,11 +71,11 @@ class Double(Protocol):
     """A hidden copy of the user's code."""
 
     @property
-    def has_entry(self) -> bool:
-        """Whether it has recorded a price."""
+    def entry(self) -> float:
+        """The price that it has recorded; NaN if it has none."""
 
-    def take_turn(self, clock: int, price: float, inbox: Sequence[Mail]) -> Sequence[Sent]:
-        """Return the messages of a round in which the double holds a price."""
+    def take_turn(self, clock: int, price: float | None, inbox: Sequence[Mail]) -> Sequence[Sent]:
+        """Return the messages of a round in which the double holds a price; with None, its own."""
 
 
 class Cast(Protocol):
@@ -129,20 +130,20 @@ class _EntryDouble:
         )
 
     @property
-    def has_entry(self) -> bool:
-        return self._entry.price is not None
+    def entry(self) -> float:
+        return nan if self._entry.price is None else self._entry.price
 
-    def take_turn(self, clock: int, price: float, inbox: Sequence[Mail]) -> Sequence[Sent]:
+    def take_turn(self, clock: int, price: float | None, inbox: Sequence[Mail]) -> Sequence[Sent]:
         entry = self._entry
         entry.outbox = []
-        if entry.price is not None:
+        if price is not None and entry.price is not None:
             entry.price = price
 
         if not self._is_witness:
             self._mechanism.learn(entry, inbox)
         else:
-            if not self._has_announced:
+            if not self._has_announced and entry.price is not None:
                 self._has_announced = True
-                self._mechanism.announce(entry, price)
+                self._mechanism.announce(entry, entry.price)
             self._mechanism.relay(entry, inbox)
         return [(self._listeners, mail) for mail in entry.outbox]

@@ -9,7 +9,8 @@ ways:
   what changes over time, such as a round number or the answer to a challenge.
 
 If no double uses a topic, the liar sends its price under it with the data that it has overheard. If the code
-punishes a server for speaking early or often, the liar speaks only once; see `discretion.py`.
+punishes a server for speaking early or often, the liar says only what one of the latter doubles says; see
+`discretion.py`.
 """
 
 from collections.abc import Mapping, Sequence
@@ -20,7 +21,6 @@ from ....agents.messages.machine import is_value
 from ....agents.messages.mail import Mail
 from ..lies import Insight, Lies
 from .director import Director
-from .discretion import find_honest_round
 from .doubles import Claim, Part
 from .rehearsal import Rehearsal
 from .script import Script
@@ -44,7 +44,7 @@ class Forger:
     claims : dict
         The listeners of each claim of the present round.
     discreet_part : Part or None
-        The part in which it speaks only once; None if it insists. The adversary sets this.
+        The part in which it behaves like one honest server; None if it insists. The adversary sets this.
     messages
         Those of the present round.
     error : str
@@ -87,11 +87,7 @@ class Forger:
 
     def rehearse_round(self, clock: int, inboxes: Sequence[Sequence[Mail]]) -> None:
         """Let the doubles compose the messages of this round. `inboxes` has the liar's real messages, by deal."""
-        if self.discreet_part is not None:
-            self.messages = self._compose_discreet_messages(self.discreet_part, clock)
-            return
-
-        if not self._has_written_script:
+        if self.discreet_part is None and not self._has_written_script:
             self._plain_script = self.writer.write_plain_script(next(iter(self.claims)), clock)
         if self._plain_script is not None:
             self.messages = self._compose_plain_messages()
@@ -126,27 +122,17 @@ class Forger:
                 messages.append((listener, claim.deal, sent))
         return _sort_by_listener(messages)
 
-    def _compose_discreet_messages(self, part: Part, clock: int) -> Messages:
-        """Return the first messages of a part in the round in which an honest server would send them; else none."""
-        due = find_honest_round(self._task, part)
-        self._lies.have_changed = clock <= due
-        if clock != due:
-            return []
-
-        messages = []
-        for claim, listeners in self.claims.items():
-            script = self.writer.create_empty_script()
-            script.add_messages(
-                part, self.writer.find_first_speech(claim, self._task.first_honest_round)[part]
-            )
-            messages += [(listener, claim.deal, script.list_messages(listener)) for listener in listeners]
-        return _sort_by_listener(messages)
-
     def _compose_claim(
         self, claim: Claim, listeners: Sequence[int], clock: int, inbox: Sequence[Mail]
     ) -> Messages:
         """Return the messages that claim one price."""
         current = self._keep_pace(claim, listeners[0], clock, inbox)
+        if self.discreet_part is not None:
+            self._lies.have_changed |= (
+                clock <= self._task.first_honest_round + 1
+            )  # a learner has yet to speak
+            return [(listener, claim.deal, current.list_messages(listener)) for listener in listeners]
+
         script = self._find_or_write_script(claim, clock, current)
         guessed = self._guess_messages_of_unused_topics(script, claim.price)
         triples = [
@@ -163,16 +149,29 @@ class Forger:
 
         key = claim.deal, listener
         if key not in self._rehearsals:
-            self._rehearsals[key] = self.director.start_rehearsal_among_neighbours(claim)
+            self._rehearsals[key] = self._start_rehearsal(claim)
         rehearsal = self._rehearsals[key]
         speech = rehearsal.play_round(clock, claim.price, inbox)
         self.error = self.error or rehearsal.error
 
-        for part, sent in speech.items():  # a double may still speak of an earlier price
+        for part, sent in speech.items():
             current.add_messages(
-                part, [(nodes, mail) for nodes, mail in sent if _states_price(mail, claim.price)]
+                part, [(nodes, mail) for nodes, mail in sent if self._may_send(part, mail, claim)]
             )
         return current
+
+    def _start_rehearsal(self, claim: Claim) -> Rehearsal:
+        if self.discreet_part is None:
+            return self.director.start_rehearsal_among_neighbours(claim)
+        return self.director.start_discreet_rehearsal(claim, self.discreet_part)
+
+    def _may_send(self, part: Part, mail: Mail, claim: Claim) -> bool:
+        """Return whether a message belongs to the lie. A double may also forward the truth, or an earlier price."""
+        if self.discreet_part is None:
+            return _states_price(mail, claim.price)
+        if part is not self.discreet_part:
+            return False
+        return _states_price(mail, claim.price) or not _states_price(mail, self._task.prices[claim.deal])
 
     def _find_or_write_script(self, claim: Claim, clock: int, current: Script) -> Script:
         """Return the script of a claim. Doubles that follow a changing price by themselves need none."""

@@ -66,12 +66,16 @@ class Rehearsal:
         return not self._latest_speech
 
     def play_round(self, clock: int, price: float, received: Sequence[Mail] = ()) -> Speech:
-        """Return the messages of the parts that speak. Besides the echo, they hear `received` with their price."""
-        inbox = self._compose_echo() + [mail._replace(value=price) for mail in received]
-        inbox.sort(key=attrgetter("sender"))
+        """Return the messages of the parts that speak.
+
+        Besides the echo, the witness hears the `received` messages as they are, and the learner with its own price.
+        """
+        echo = self._compose_echo()
+        heard = {Part.WITNESS: received, Part.LEARNER: [mail._replace(value=price) for mail in received]}
 
         self._latest_speech = {}
         for part in [*self._doubles]:
+            inbox = sorted([*echo, *heard[part]], key=attrgetter("sender"))
             if sent := self._give_turn(part, clock, price, inbox):
                 self._latest_speech[part] = sent
                 self.first_speech[part] = self.first_speech[part] or sent

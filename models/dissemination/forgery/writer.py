@@ -63,12 +63,6 @@ class ScriptWriter:
             return script.replace_values(claim.price)
         return script
 
-    def find_first_speech(self, claim: Claim, clock: int) -> Speech:
-        """Return the first messages of each part."""
-        rehearsal = self._director.start_full_rehearsal(claim, clock)
-        self._play_ahead(self.create_empty_script(), [rehearsal], claim.price, clock)
-        return rehearsal.first_speech
-
     def _play_ahead(
         self, script: Script, rehearsals: Sequence[Rehearsal], price: float, clock: int
     ) -> tuple[int, set[Rehearsal]]:

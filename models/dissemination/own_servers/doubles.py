@@ -65,6 +65,7 @@ class _ServerDouble:
             proof=book.proof(0) if role.is_witness else None,
             inbox=(),
             decision=None,
+            _opinion_of_accord=role.claim.price,
         )
         if not server.defines("label"):
             label = vars(server)["label"] = OwnLabel(model.label(node))
@@ -75,13 +76,14 @@ class _ServerDouble:
             vars(server)["neighbours"] = PartyList([server, *server.neighbours])
 
     @property
-    def has_entry(self) -> bool:
-        return self._server.decision is not None
+    def entry(self) -> float:
+        return read_ledger_price(self._server)
 
-    def take_turn(self, clock: int, price: float, inbox: Sequence[Mail]) -> Sequence[Sent]:
+    def take_turn(self, clock: int, price: float | None, inbox: Sequence[Mail]) -> Sequence[Sent]:
         stage, server = self._stage, self._server
         self._model.steps = self._model.clock = clock
-        server._opinion_of_accord = price
+        if price is not None:
+            server._opinion_of_accord = price
         stage.effects = []
         try:
             if not self._is_initialised:
@@ -100,5 +102,4 @@ class _ServerDouble:
     def _read_ledger(self, node: int) -> tuple[Any, ...]:
         if node != self._server.node:
             self._stage.refuse_honest_read_of_true_state()
-        entry = read_ledger_price(self._server)
-        return (None if isnan(entry) else entry,)
+        return (None if isnan(self.entry) else self.entry,)

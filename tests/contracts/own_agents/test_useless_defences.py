@@ -214,6 +214,79 @@ def test_lies_keep_pace_with_the_servers_own_count_of_rounds(conduct):
     assert counted.outcome()["false_share"] > 0
 
 
+class Streaming(accord.Server):
+    """Averages the latest accepted opinion of each neighbour."""
+
+    converges = True
+
+    def __init__(self, model):
+        super().__init__(model)
+        self.opinions, self.latest, self.stated = {}, {}, []
+
+    def step(self):
+        for mail in self.inbox:
+            if mail.sender != self.node:
+                self.read(mail)
+                self.latest[mail.sender] = mail
+        if not self.is_witness:
+            self.opinion = statistics.fmean([self.opinion, *self.opinions.values()])
+        self.speak()
+        self.stated.append(self.opinion)
+
+    def read(self, mail):
+        self.opinions[mail.sender] = mail.value
+
+    def speak(self):
+        self.say(self.opinion)
+
+
+class Acknowledging(Streaming):
+    def read(self, mail):
+        if mail.data in self.stated[-2:]:
+            super().read(mail)
+
+    def speak(self):
+        for other in self.neighbours:
+            self.send(
+                other, self.opinion, data=self.latest[other.node].value if other.node in self.latest else -1
+            )
+
+
+class Sequenced(Streaming):
+    def read(self, mail):
+        earlier = self.latest.get(mail.sender)
+        if (
+            mail.data == 0
+            if earlier is None
+            else mail.sender in self.opinions and mail.data == earlier.data + 1
+        ):
+            super().read(mail)
+        else:
+            self.opinions.pop(mail.sender, None)
+
+    def speak(self):
+        self.say(self.opinion, data=len(self.stated))
+
+
+class Incremental(Streaming):
+    def read(self, mail):
+        if mail.sender in self.opinions or mail.sender not in self.latest:
+            self.opinions[mail.sender] = self.opinions.get(mail.sender, 0) + mail.value
+        self.opinions = {node: total for node, total in self.opinions.items() if total < 200}
+
+    def speak(self):
+        if change := self.opinion - (self.stated[-1] if self.stated else 0):
+            self.say(change)
+
+
+@pytest.mark.parametrize("conduct", ["misreport(factor=1.5)", "forging"])
+@pytest.mark.parametrize("defence", [Acknowledging, Sequenced, Incremental])
+def test_a_liar_keeps_to_the_rules_of_a_stream_of_opinions(defence, conduct):
+    model = PriceLedger(mechanism=defence, **PATH, conduct=conduct, rng=3).run()
+    on_a_line = [model.prices[0] * (1 + node / 12) for node in range(1, 6)]
+    assert model.audit.recorded.ravel() == pytest.approx(on_a_line, rel=1e-3)
+
+
 class Challenger(accord.Server):
     """Believes only the answer to its own challenge."""
 
