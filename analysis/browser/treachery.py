@@ -13,6 +13,7 @@ from ...models.society.moves import shorten_conducts
 from ...models.society.run import SocietyRun
 from ..labels import join_names, plural, share
 from ..run_plots.diagrams import is_model
+from ..runs.moves import write_move_sentence
 from ..subjects.mesa_model import is_society
 
 __all__ = ["describe_traitors"]
@@ -124,7 +125,7 @@ def _describe_moves(model: SocietyRun) -> str:
     labels = model.network.node_labels
     names = [labels[node] for node in model.present_traitors]
     honest = f"{len(model.honest):,} of {plural(len(labels), 'agent')}"
-    moves = f"The model has changed the conduct of agents, and {honest} stayed honest."
+    moves = write_move_sentence(f"{honest} stayed honest", is_running=True)
     if not names:
         return f"{moves} There is no traitor now."
 

@@ -39,9 +39,8 @@ def build_call_variants(result: Result, settings: Sequence[Setting]) -> Iterator
     """Yield a variant for each alternative. It repeats all settings, as further replicates can make further calls."""
     levels = {position: setting.levels for position, setting in enumerate(settings)}
     for name, value in list_call_alternatives(result):
-        label = format_call(
-            name, value
-        )  # also in place of a parameter, since no parameter of the model changes
+        # the label also stands in place of a parameter, since no parameter of the model changes
+        label = format_call(name, value)
         yield Variant(label, label, levels, is_declared=True, call_defaults={name: value})
 
 

@@ -9,12 +9,12 @@ from numpy.typing import NDArray
 from ...experiments.frames.populations import list_gains
 from ...experiments.frames.regrouping import compute_shifts
 from ...experiments.result import Result
+from ...models.deals.party_gains import NODE_GAINS_COLUMN
 from ...models.society.moves import MOVES_COLUMN, mark_runs_with_moves
 
 __all__ = ["compute_comparison_shifts", "read_gain_blocks"]
 
 _HEADER = "_header_of_accord"
-_NODE_GAINS = "_node_gains_of_accord"
 
 
 def read_gain_blocks(result: Result, column: str, points: Sequence[int], size: int) -> list[pd.DataFrame]:
@@ -26,7 +26,7 @@ def read_gain_blocks(result: Result, column: str, points: Sequence[int], size: i
 
     headers, node_gains = populations.read_texts(runs)
     gains = runs.filter([*list_gains(runs), "traitor_nodes", MOVES_COLUMN])
-    gains = gains.assign(**{_HEADER: headers, _NODE_GAINS: node_gains}).set_axis(runs["replicate"])
+    gains = gains.assign(**{_HEADER: headers, NODE_GAINS_COLUMN: node_gains}).set_axis(runs["replicate"])
     point_of_run = runs["run"].to_numpy() // result.replicates
     return [gains[point_of_run == point].reindex(range(size)) for point in points]
 
@@ -45,12 +45,12 @@ def compute_comparison_shifts(
 
 def _compute_block_shifts(treated: pd.DataFrame, baseline: pd.DataFrame, column: str) -> NDArray[np.float64]:
     size = len(treated)
-    if treated[_NODE_GAINS].isna().all() and baseline[_NODE_GAINS].isna().all():
+    if treated[NODE_GAINS_COLUMN].isna().all() and baseline[NODE_GAINS_COLUMN].isna().all():
         return np.zeros(size)
 
     runs = pd.concat([treated, baseline], ignore_index=True).assign(run=range(2 * size))
     runs.attrs = treated.attrs  # they say which columns are changes
-    headers, node_gains = (_number_texts(runs[name]) for name in (_HEADER, _NODE_GAINS))
+    headers, node_gains = (_number_texts(runs[name]) for name in (_HEADER, NODE_GAINS_COLUMN))
     places = np.arange(size)
     shifts = compute_shifts(runs, (places, places + size), headers, node_gains)
     if column not in shifts:

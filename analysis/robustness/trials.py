@@ -243,7 +243,9 @@ def _judge_variant(
     outcome = _join_values(before, new._replace(ends=after, is_special=is_special))
     candidates = _order_settings(original, column, changed)
     is_difference = column in list_changes(original.result.runs)
-    shifts = _compute_shifts(column, comparisons, before, dict(zip(changed, new.gain_blocks, strict=False)))
+    shifts = _compute_shifts_before_and_after(
+        column, comparisons, before, dict(zip(changed, new.gain_blocks, strict=False))
+    )
     finding = judge_alternative(
         outcome,
         counts,
@@ -271,7 +273,7 @@ def _judge_variant(
     )
 
 
-def _compute_shifts(
+def _compute_shifts_before_and_after(
     column: str,
     comparisons: Sequence[tuple[int, int]],
     before: _Values,

@@ -18,7 +18,9 @@ from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
 from ...models.networks.network import Network
 from ...models.society.society import Society
+from ...models.society.traitor_reports import list_conducts_that_acted
 from ..labels import number, plural, shortened
+from ..runs.moves import write_move_sentence
 from ..styles.fitting import fit, keep_width
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import PAGE, Page, font_size, recolour, style, use_print_settings
@@ -141,8 +143,9 @@ def _name_conducts(model: "mesa.Model") -> str:
     if not isinstance(model, AgreementModel):
         return ""
     if is_society(model) and model.has_moves:
-        acting = shortened(", ".join(model.list_acting_conducts()) or "no conduct", _MAX_CONDUCT_LENGTH)
-        return f"The model changed the conduct of agents, and {acting} acted."
+        conducts = list_conducts_that_acted(model.mesa_model)
+        acting = shortened(", ".join(conducts) or "no conduct", _MAX_CONDUCT_LENGTH)
+        return write_move_sentence(f"{acting} acted")
     built_in = [
         name for field in type(model.scenario).model_fields.values() for name in list_entry_names(field)
     ]

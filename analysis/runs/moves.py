@@ -11,7 +11,13 @@ from ...experiments.user_code.file_paths import without_folders
 from ...models.society.moves import list_acting_conducts, mark_runs_with_moves
 from ..labels import join_names, plural
 
-__all__ = ["are_all_conducts_changed", "describe_moves", "revise_stored_lines", "was_conduct_replaced"]
+__all__ = [
+    "are_all_conducts_changed",
+    "describe_moves",
+    "revise_stored_lines",
+    "was_conduct_replaced",
+    "write_move_sentence",
+]
 
 _STORED_CONDUCTS = re.compile(r"^Traitors: (?:`[^`]*`|[^`.])*\. ?")
 
@@ -42,10 +48,15 @@ def describe_moves(runs: pd.DataFrame, write_conduct: Callable[[str], str] = "`{
     traitor_counts = moved["traitor_nodes"].map(lambda cell: len(shlex.split(cell)))
     honest = _write_range(moved["nodes"] - traitor_counts)
     where = " in these runs" if scope else ""
-    return (
-        f"The model changed the conduct of agents{scope}, and {acting} acted. "
-        f"Of {_write_range(moved['nodes'])} agents, {honest} stayed honest{where}, and only these count as honest."
-    )
+    moves = write_move_sentence(f"{acting} acted", scope=scope)
+    agents = _write_range(moved["nodes"])
+    return f"{moves} Of {agents} agents, {honest} stayed honest{where}, and only these count as honest."
+
+
+def write_move_sentence(consequence: str, *, scope: str = "", is_running: bool = False) -> str:
+    """Return the sentence that a model has changed conducts, with a clause on what followed."""
+    verb = "has changed" if is_running else "changed"
+    return f"The model {verb} the conduct of agents{scope}, and {consequence}."
 
 
 def revise_stored_lines(lines: Iterable[object], runs: pd.DataFrame) -> list[str]:

@@ -80,7 +80,8 @@ def write_call_clauses(result: Result) -> tuple[list[str], list[str]]:
     for name, setting in select_stated_settings(result).items():
         if _is_factor(result, name, setting):  # it has its own clause
             continue
-        group = minor if setting.is_default and name.startswith("bargain.") else main
+        is_minor = setting.is_default and name.startswith("bargain.")
+        group = minor if is_minor else main
         group.append(_write_clause(name, setting.values))
     return main, minor
 

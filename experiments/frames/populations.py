@@ -54,10 +54,10 @@ class Populations:
             cells = zip(numbers.tolist(), hidden[NODE_GAINS_COLUMN].tolist(), strict=True)
             self._node_gains = {run: text for run, text in cells if isinstance(text, str)}
 
-    def compute_shifts(
+    def regroup_controls(
         self, runs: "pd.DataFrame", treated: NDArray[np.intp], partners: NDArray[np.intp]
     ) -> "pd.DataFrame | None":
-        """Return what must be added to the differences of some pairs; None without honest controls."""
+        """Return the shifts that give each honest control the groups of its partner; None without such controls."""
         if not self._node_gains:
             return None
         headers = dict(zip(self._header_by_run.index.tolist(), self._header_by_run.tolist(), strict=True))
@@ -110,7 +110,7 @@ def compute_pair_shifts(
 ) -> "dict[str, pd.Series[float]]":
     """Return by column what must be added to some differences, so that both runs of a pair have the same groups."""
     populations = result._find_populations()
-    shifts = None if populations is None else populations.compute_shifts(result.runs, treated, partners)
+    shifts = None if populations is None else populations.regroup_controls(result.runs, treated, partners)
     return {} if shifts is None else {name: shifts[name] for name in shifts.columns}
 
 

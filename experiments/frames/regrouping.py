@@ -41,8 +41,10 @@ def compute_shifts(
         is_reversed = int(numbers[treated]) in node_gains  # the liars are in the baseline
         lying, honest = (partner, treated) if is_reversed else (treated, partner)
         run, control = int(numbers[lying]), int(numbers[honest])
-        is_honest_control = partner >= 0 and control in node_gains and run not in node_gains
-        if not (is_honest_control and has_moves[lying] and run in headers):
+        is_honest_control = control in node_gains and run not in node_gains
+        if partner < 0 or not is_honest_control:
+            continue
+        if not (has_moves[lying] and run in headers):
             continue
         traitors, of_control = read_traitors(headers[run]), read_traitors(headers[control])
         if traitors != of_control:

@@ -22,7 +22,7 @@ from .says import find_says_declaration
 from .scenario import check_conduct_fits_society, read_node_roles
 from .state import Member, SocietyState
 
-__all__ = ["apply_conducts_of_constructors", "assign_conduct", "list_under_class", "replace_conduct"]
+__all__ = ["apply_conducts_of_constructors", "assign_conduct", "assign_copied_trait", "list_under_class"]
 
 
 def assign_conduct(society: SocietyState, agent: Member, choice: Any) -> None:
@@ -47,7 +47,7 @@ def assign_conduct(society: SocietyState, agent: Member, choice: Any) -> None:
 
     if society._moves_of_accord is None:
         society._moves_of_accord = Moves(other.node for other in society.at if other.is_traitor)
-    replace_conduct(society, agent, _keep_text(choice, new))
+    _replace_conduct(society, agent, _keep_text(choice, new))
     society._moves_of_accord.note_assignment(agent.node, new, count_steps_begun(society))
     agent.is_traitor = is_traitor
 
@@ -64,8 +64,16 @@ def apply_conducts_of_constructors(society: SocietyState, initial: Mapping[int, 
             assign_conduct(society, agent, choice)
 
 
-def replace_conduct(society: SocietyState, agent: Member, conduct: Conduct | str | None) -> None:
-    """Change only the attribute, as `imitate` does. The old conduct keeps the credit for its acts."""
+def assign_copied_trait(society: SocietyState, agent: Member, name: str, value: Any) -> None:
+    """Set an attribute for `imitate`. A copied conduct does not change `is_traitor`."""
+    if name == "conduct" and society._is_agent_on_a_node(agent):
+        _replace_conduct(society, agent, value)
+    else:
+        setattr(agent, name, value)
+
+
+def _replace_conduct(society: SocietyState, agent: Member, conduct: Conduct | str | None) -> None:
+    """Change only the attribute. The old conduct keeps the credit for its acts."""
     acts = society._acts_of_accord
     if agent.node in acts.actors and conduct is not agent.conduct:
         acts.actors.remove(agent.node)
@@ -105,7 +113,9 @@ def _look_up_named_conduct(society: SocietyState, agent: Member, named: Named) -
 
 def _keep_text(choice: object, conduct: Conduct | None) -> Conduct | str | None:
     """Return the value of the attribute. The text of a built-in conduct stays, so that the user can compare it."""
-    if conduct is None or not isinstance(choice, str) or _find_class_part(conduct) is not None:
+    if conduct is None or not isinstance(choice, str):
+        return conduct
+    if _find_class_part(conduct) is not None:
         return conduct
     return choice if conducts.choose(choice) == conduct else conduct
 

@@ -17,12 +17,12 @@ from ..dissemination.evidence import WRONG_SECRET
 from ..dissemination.forgery.authors import has_imitated_signature
 from ..dissemination.task import Task
 
-__all__ = ["EvidenceCheck", "Verdict"]
+__all__ = ["EvidenceCheck", "EvidenceFinding"]
 
 _FORGED_KEYS = Keys((), WRONG_SECRET)
 
 
-class Verdict(NamedTuple):
+class EvidenceFinding(NamedTuple):
     """Whether the evidence of a message holds, or None if this is unknown, and the node that has signed its value."""
 
     is_valid: bool | None = None
@@ -47,23 +47,24 @@ class EvidenceCheck:
         announces_as_usual = is_of_accord(mechanism.announce) and is_of_accord(mechanism.relay)
         has_usual_votes = announces_as_usual and isinstance(mechanism, SignedQuorum)
         self._voters = task.witnesses if has_usual_votes else frozenset()  # they sign nothing but their votes
-        self._merkle = mechanism if announces_as_usual and isinstance(mechanism, Merkle) else None
+        merkle = mechanism if isinstance(mechanism, Merkle) else None
+        self._merkle = merkle if announces_as_usual else None
 
-    def judge_message(self, mail: Mail) -> Verdict:
-        """Return the verdict on the evidence of a message. Of several signatures, all must hold."""
+    def judge_message(self, mail: Mail) -> EvidenceFinding:
+        """Return the finding on the evidence of a message. Of several signatures, all must hold."""
         if self._merkle is not None and _has_form_of_proof(mail.data):
             position, proof = mail.data
             leaf = self._merkle.leaf(0, mail.value)
-            return Verdict(Ledger.check(self._commitment, position, leaf, proof))
+            return EvidenceFinding(Ledger.check(self._commitment, position, leaf, proof))
 
-        findings = [
+        checked = [
             (signature, self._judge_signature(signature, mail)) for signature in _find_signatures(mail.data)
         ]
-        signer = next((signature.signer for signature, holds in findings if holds), None)
-        results = {holds for _, holds in findings}
+        signer = next((signature.signer for signature, holds in checked if holds), None)
+        results = {holds for _, holds in checked}
         if False in results:
-            return Verdict(False, signer)
-        return Verdict(True if results == {True} else None, signer)
+            return EvidenceFinding(False, signer)
+        return EvidenceFinding(True if results == {True} else None, signer)
 
     def _judge_signature(self, signature: Signature, mail: Mail) -> bool | None:
         """Return whether a signature is genuine and covers the value of a message; None if this is unknown."""
@@ -81,7 +82,9 @@ class EvidenceCheck:
 
 def _has_form_of_proof(data: Any) -> bool:
     """Return whether some data are the position and the proof of the only deal, as `Merkle` sends them."""
-    return type(data) is tuple and [*map(type, data)] == [int, tuple] and data[0] == 0
+    if type(data) is not tuple:
+        return False
+    return [*map(type, data)] == [int, tuple] and data[0] == 0
 
 
 def _find_signatures(data: Any) -> Iterator[Signature]:

@@ -78,7 +78,8 @@ def shorten_conducts(conducts: Iterable[str]) -> list[str]:
 
     shortened = []
     for pattern, texts in by_pattern.items():
-        is_merged = pattern in texts or (are_many and len(texts) > 1)
+        has_too_many_forms = are_many and len(texts) > 1
+        is_merged = pattern in texts or has_too_many_forms
         shortened += [pattern] if is_merged else texts
     return sorted(shortened)
 

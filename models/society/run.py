@@ -4,29 +4,26 @@ A run builds the network and places the traitors as the models with deals do. On
 the user's class. A placement by class has to wait until this constructor has named the classes.
 """
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import partial
 from inspect import Parameter
 from numbers import Real
-from typing import Annotated, Any, ClassVar, cast
+from typing import Annotated, Any, ClassVar
 
 import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ...agents.conducts import Conduct, conducts
 from ...core.cautions import Finding
 from ...core.copies import make_field_with_default
-from ...core.errors import InputError, UnknownNameError
+from ...core.errors import InputError
 from ...core.nodes import find_parts_with_nodes
 from ...core.side_effects import SideEffectError, forbid_side_effects
-from ...core.signatures import read_signature
 from ..deals.assumptions import DealingAssumptions
 from ..deals.base import DealingModel
 from ..deals.party_gains import NODE_GAINS_COLUMN, Parties, compute_checksum, encode_gains_without_traitors
 from ..declarations import Feature
-from ..mesa_bridge.versions import count_steps_begun
 from ..mesa_model.constructor import inspect_constructor
 from ..mesa_model.missing_data import NO_TABLES
 from ..mesa_model.model import MesaModel
@@ -41,17 +38,17 @@ from .channel import PERFECT
 from .class_gains import CLASS_COLUMN, average_gains, build_class_columns, sum_weighted_gains
 from .constructor import (
     bind_next_society_to_run,
-    check_settings_and_take_run,
     collect_constructor_parameters,
     takes_channel,
     takes_traitor_share,
 )
 from .kinds import find_placement_by_class, is_name_of_agent_class
-from .moves import MOVES_COLUMN, Moves, format_acting_conducts, shorten_conducts
+from .moves import MOVES_COLUMN, Moves, format_acting_conducts
 from .scenario import SETTINGS, ChannelScenario, SocietyScenario, read_node_roles
 from .state import SocietyState
+from .traitor_reports import list_conducts_that_acted, list_conducts_with_a_chance, mark_traitor_rows
 
-__all__ = ["SocietyRun", "find_or_create_run"]
+__all__ = ["SocietyRun"]
 
 
 class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
@@ -293,16 +290,9 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         if self.mesa_model._has_several_classes:
             added |= build_class_columns(gains, self.mesa_model._class_names_of_accord, self.honest)
         if self.has_moves:
-            added[MOVES_COLUMN] = format_acting_conducts(self.list_acting_conducts())
+            added[MOVES_COLUMN] = format_acting_conducts(list_conducts_that_acted(self.mesa_model))
         taken = {*outcome, *self.scenario.list_reserved_names()}
         return outcome | {name: value for name, value in added.items() if name not in taken}
-
-    def list_acting_conducts(self) -> list[str]:
-        """Return the texts of the conducts that have acted so far."""
-        acts = self.mesa_model._acts_of_accord
-        choices = [agent.conduct for agent in self.mesa_model.at if agent.node in acts.actors]
-        present = {id(choice): choice for choice in choices if choice}
-        return shorten_conducts([*acts.former_conducts, *map(str, map(conducts.choose, present.values()))])
 
     def recorded(self) -> Record:
         """Return the record of the run, with the number of observers and the honest mean of each agent reporter."""
@@ -369,7 +359,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         gains[is_last] = self._read_agent_gains(columns["party"][is_last].tolist())
         own = {
             "label": np.array([*self._network.node_labels, ""], dtype=object)[seat],
-            "traitor": self._mark_traitors(columns["step"], seat, added_count=len(absent)),
+            "traitor": mark_traitor_rows(self, columns["step"], seat, added_count=len(absent)),
             "gain": gains,
         }
         if self.node_roles and "role" not in columns:
@@ -391,21 +381,6 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
             columns[CLASS_COLUMN] = classes[seat]
         return own | columns
 
-    def _mark_traitors(self, steps: NDArray[Any], seats: NDArray[Any], added_count: int) -> NDArray[np.bool_]:
-        """Mark the rows of the agents that were traitors when they were collected. The last rows were added now."""
-        is_traitor = np.isin(seats, self.traitors)
-        if self._moves is None:
-            return is_traitor
-
-        moments = self._collected.find_moments()
-        rows_by_step = pd.Series(steps).groupby(steps).indices
-        for time, traitors in self._moves.collected.items():
-            rows = rows_by_step.get(moments.get(time), [])
-            is_traitor[rows] = np.isin(seats[rows], traitors)
-        first_added = len(seats) - added_count
-        is_traitor[first_added:] = np.isin(seats[first_added:], self.present_traitors)
-        return is_traitor
-
     def _read_agent_gains(self, ids: Sequence[int]) -> list[float]:
         """Return the gains of the agents with some ids; 0 for an observer that has no gain or has left."""
         gain_by_id = {agent.unique_id: getattr(agent, "gain", None) for agent in self.mesa_model.agents}
@@ -418,7 +393,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         describe = partial(
             society._acts_of_accord.describe_idle, lies_in_talk=bool(read_lies_in_talk(society))
         )
-        sentences += filter(None, map(describe, self._list_conducts_with_a_chance()))
+        sentences += filter(None, map(describe, list_conducts_with_a_chance(self)))
 
         if society._channel_of_accord != PERFECT and not society._has_used_channel:
             sentences.append(
@@ -441,22 +416,6 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
             )
         return tuple(sentences)
 
-    def _list_conducts_with_a_chance(self) -> list[Conduct]:
-        """Return the single conducts that should have acted: the initial ones, and those assigned before the last step.
-
-        The summary already says if the model has replaced an initial conduct everywhere.
-        """
-        initial = self.conduct.singles if len(self.liars) else ()
-        if self._moves is None:
-            return [*initial]
-        society = self.mesa_model
-        choices = [agent.conduct for agent in society.at if agent.conduct]
-        held = {type(single) for choice in choices for single in conducts.choose(choice).singles}
-        last_step = count_steps_begun(society)
-        assigned = [single for single, step in self._moves.first_assigned.values() if step < last_step]
-        kept = [single for single in initial if type(single) in held]
-        return [*{type(single): single for single in (*kept, *assigned)}.values()]
-
 
 def _read_own_defaults(kind: type) -> dict[str, Any]:
     """Return the settings to which a society gives its own defaults. The default of a required one is `...`."""
@@ -467,33 +426,3 @@ def _read_own_defaults(kind: type) -> dict[str, Any]:
         if default is not None:
             defaults[name] = ... if default is Parameter.empty else default
     return defaults
-
-
-def find_or_create_run(
-    society_class: type, settings: Mapping[str, Any], seed: Callable[[], int]
-) -> SocietyRun:
-    """Return the run that is creating a society with these settings. Outside a run, `seed` places the traitors."""
-    run = check_settings_and_take_run(settings)
-    if run is not None:
-        return cast(SocietyRun, run)
-
-    if "lies_in_talk" in settings:
-        raise InputError("lies_in_talk is not a parameter of Society; set it as an attribute of your class")
-    for name in settings:
-        if name.partition(".")[0] not in (*SETTINGS, SHARE, "channel"):
-            raise UnknownNameError("parameter of Society", name, (*SETTINGS, SHARE, "channel"))
-
-    scenario = ChannelScenario(**settings)
-    if scenario.traitors and scenario.placement.tried > 1:
-        raise InputError(f"placement={scenario.placement} compares whole runs; use it in accord.sweep")
-    scenario.log_notes()
-    scenario.warn_of_missing_traitors(defaults=_list_default_settings(society_class, settings))
-    return SocietyRun(scenario, rng=seed())
-
-
-def _list_default_settings(society_class: type[Any], settings: Mapping[str, Any]) -> list[str]:
-    """Return the settings that have the default of a society's constructor, so that its caller has not chosen them."""
-    parameters = read_signature(society_class.__init__).parameters
-    return [
-        name for name in settings.keys() & parameters.keys() if settings[name] is parameters[name].default
-    ]

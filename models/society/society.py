@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
-from functools import cached_property
+from functools import cached_property, partial
 from inspect import Signature, isfunction
 from itertools import repeat
 from math import floor
@@ -11,12 +11,10 @@ from numbers import Integral
 from typing import TYPE_CHECKING, Any
 
 import mesa
-import numpy as np
 from typing_extensions import TypeVar
 
 from ...agents.merkle.ledger import Ledger
 from ...agents.party.base import Party
-from ...agents.party.own_traitors import choose_class_and_keywords
 from ...core.calls import count_as_one_call
 from ...core.display import Displayed
 from ...core.errors import InputError, quote_value
@@ -30,16 +28,16 @@ from ..messages.channels import Channel, channels
 from ..networks.network import Network
 from ..seeds import Purpose
 from .channel import PERFECT, Losses, check_channel
-from .conduct_attribute import choose_watched_class
 from .copying import AgentsFirst
-from .corruption import apply_conducts_of_constructors, assign_conduct, list_under_class, replace_conduct
+from .corruption import assign_conduct, assign_copied_trait
 from .declared_topic import DeclaredTopic
 from .guessed_topic import GuessedTopic
 from .honest_values import Assignments
 from .imitation import ImitationRule, imitate_neighbours
-from .kinds import check_traitor_fits_node, choose_kinds
+from .members import create_member_agents
 from .reporters import warn_of_missed_reports
-from .run import SocietyRun, find_or_create_run
+from .run import SocietyRun
+from .run_lookup import find_or_create_run
 from .says import find_says_declaration
 from .spread_result import SpreadResult
 from .spreading import spread_price
@@ -216,7 +214,7 @@ class Society(Displayed, SocietyState[_Member]):
         self._topics_of_observers: set[str] = set()
         self._has_checked_reporters = False
         self._last_id = run.network.n - 1
-        self._create_member_agents(kind, run)
+        create_member_agents(self, kind, run)
 
     def __init_subclass__(cls, **keywords: Any) -> None:
         """Show ``**settings`` as ``**kwargs``. With any other name, `SolaraViz` of Mesa 3.3 refuses the model."""
@@ -260,73 +258,6 @@ class Society(Displayed, SocietyState[_Member]):
         if not self._has_checked_reporters:
             self._has_checked_reporters = True
             warn_of_missed_reports(self)
-
-    def _create_member_agents(self, kind: object, run: SocietyRun) -> None:
-        """Create the agents. All of them get their attributes first, because each constructor may read any of them."""
-        network = self.initial_network
-        node_data: list[dict[str, object]] = [{} for _ in range(network.n)]
-        for name, column in (network.attributes or {}).items():
-            for node, data in enumerate(node_data):
-                data[name] = column[node]
-
-        kinds = choose_kinds(kind, node_data)
-        self._kinds_of_accord = kinds
-        self._class_names_of_accord = [kind.__name__ for kind in kinds]
-        self._has_several_classes = len(set(self._class_names_of_accord)) > 1
-        run.place_remaining_traitors(kinds)
-
-        traitors = {*run.traitors.tolist()}
-        labels = network.node_labels
-        conducts = {node: run.conduct.of(node, labels[node]) for node in run.liars.tolist()}
-        constructors: Sequence[tuple[type[_Member], Mapping[str, object]]] = [
-            choose_class_and_keywords(kinds[node], conducts.get(node), node, labels)
-            for node in range(network.n)
-        ]
-        watched = {own: choose_watched_class(own) for own in {own for own, _ in constructors}}
-        self.at = [own.__new__(watched[own]) for own, _ in constructors]
-        self._copier_of_accord.agents = self.at
-
-        self._classes = []
-        if conducts:
-            for part in run.conduct.singles:
-                self._classes += getattr(part, "classes", ())
-            distinct_kinds = dict.fromkeys(kinds)
-            for node in conducts:
-                check_traitor_fits_node(type(self.at[node]), kinds[node], distinct_kinds)
-
-        linked = np.fromiter(self.at, dtype=object, count=network.n)[network.indices]
-        starts = network.indptr.tolist()
-        for node, agent in enumerate(self.at):
-            agent.model = self
-            agent.node = node
-            agent.label = labels[node]
-            agent.data = node_data[node]
-            agent.neighbours = Neighbours(linked[starts[node] : starts[node + 1]].tolist())
-            agent.is_traitor = node in traitors
-            agent._conduct_of_accord = conducts.get(node)
-            agent.gain = 0.0
-
-        self._is_creating_agents = True
-        for node, agent in enumerate(self.at):
-            agent_class, keywords = constructors[node]
-            agent_class.__init__(agent, self, **keywords)
-            identity = agent.node, getattr(agent, "unique_id", None), agent.is_traitor
-            has_lost_conduct = node in conducts and agent.conduct is not conducts[node]
-            if identity != (node, node, node in traitors) or has_lost_conduct:
-                raise InputError(
-                    f"{type(agent).__name__}.__init__ must call super().__init__(model), and must not change node, "
-                    "unique_id, is_traitor or a traitor's conduct, because Society sets them"
-                )
-        self._is_creating_agents = False
-
-        for own, derived in watched.items():
-            if derived is not own:
-                list_under_class(self, self.at, derived, own)
-        for traitor_class in self._classes:
-            for node in conducts:
-                if isinstance(self.at[node], traitor_class):
-                    self._acts_of_accord.watch_traitor_only_methods(self.at[node], traitor_class, kinds[node])
-        apply_conducts_of_constructors(self, conducts)
 
     def _assign_conduct(self, agent: _Member, choice: Any) -> None:
         """Corrupt or cure an agent. The descriptor `conduct` calls this method."""
@@ -618,10 +549,5 @@ class Society(Displayed, SocietyState[_Member]):
                 "read an attribute of your own agents, and imitate that"
             )
         learners = self.at if agents is None else agents
-        imitate_neighbours(learners, names, by, rule, strength, self.random.random, self._assign_copied_trait)
-
-    def _assign_copied_trait(self, agent: _Member, name: str, value: Any) -> None:
-        if name == "conduct" and self._is_agent_on_a_node(agent):
-            replace_conduct(self, agent, value)
-        else:
-            setattr(agent, name, value)
+        assign = partial(assign_copied_trait, self)
+        imitate_neighbours(learners, names, by, rule, strength, self.random.random, assign)

@@ -1,7 +1,8 @@
 """The result of `Society.spread`: the entries, the cost of the call, and the statements that the agents received."""
 
-from collections.abc import Hashable, Sequence
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from functools import cached_property
+from reprlib import recursive_repr
 from typing import Any, NamedTuple, TypeVar
 
 from ...agents.messages.mail import Mail
@@ -9,7 +10,7 @@ from .arrivals import Arrivals, Replay
 from .evidence_check import EvidenceCheck
 from .state import Member
 
-__all__ = ["SpreadResult", "Statement"]
+__all__ = ["SpreadResult", "Statement", "Statements"]
 
 _Member = TypeVar("_Member", bound=Member)
 
@@ -48,6 +49,52 @@ class Statement(NamedTuple):
         )
 
 
+class Statements(Mapping[_Member, tuple[Statement, ...]]):
+    """The statements that each agent received. Their check takes time, so it waits until they are read."""
+
+    def __init__(
+        self, agents: Sequence[_Member], inboxes: Sequence[Sequence[Mail]], check: EvidenceCheck
+    ) -> None:
+        self._agents = agents
+        self._inboxes = dict(zip(agents, inboxes, strict=True))
+        self._check = check
+        self._by_agent: dict[_Member, tuple[Statement, ...]] = {}
+        self._by_mail_id: dict[int, tuple[Hashable, Statement]] = {}  # many listeners share one message
+
+    def __getstate__(self) -> dict[str, Any]:
+        """Leave out the ids, because the messages of a copy have others."""
+        return vars(self) | {"_by_mail_id": {}}
+
+    def __getitem__(self, agent: _Member) -> tuple[Statement, ...]:
+        if agent not in self._by_agent:
+            self._by_agent[agent] = self._read_inbox(agent)
+        return self._by_agent[agent]
+
+    def __iter__(self) -> Iterator[_Member]:
+        return iter(self._inboxes)
+
+    def __len__(self) -> int:
+        return len(self._inboxes)
+
+    @recursive_repr("{...}")  # an agent can keep this mapping, and Mesa prints its attributes
+    def __repr__(self) -> str:
+        return repr(dict(self))
+
+    def _read_inbox(self, agent: _Member) -> tuple[Statement, ...]:
+        known = self._by_mail_id
+        distinct: dict[Hashable, Statement] = {}
+        for mail in self._inboxes[agent]:
+            if id(mail) not in known:
+                known[id(mail)] = _identify_message(mail), self._build_statement(mail)
+            distinct.setdefault(*known[id(mail)])
+        return tuple(each for each in distinct.values() if each.sender is not agent)
+
+    def _build_statement(self, mail: Mail) -> Statement:
+        is_valid, node = self._check.judge_message(mail)
+        signer = None if node is None else self._agents[node]
+        return Statement(self._agents[mail.sender], mail.value, is_valid, signer, mail.topic, mail.data)
+
+
 class SpreadResult(dict[_Member, float | None]):
     """A dict with the entry of each agent. Changes to it do not affect its attributes.
 
@@ -67,28 +114,13 @@ class SpreadResult(dict[_Member, float | None]):
     _check: EvidenceCheck
 
     @cached_property
-    def statements(self) -> dict[_Member, tuple[Statement, ...]]:
+    def statements(self) -> Statements[_Member]:
         """The statements that each agent received from others, in the order of their arrival and without repeats."""
-        inboxes = self._source.read_inboxes()
-        known: dict[int, tuple[Hashable, Statement]] = {}  # by `id`, as many listeners share one message
-        statements = {}
-        for agent, inbox in zip(self._agents, inboxes, strict=True):
-            distinct: dict[Hashable, Statement] = {}
-            for mail in inbox:
-                if id(mail) not in known:
-                    known[id(mail)] = _identify_message(mail), self._build_statement(mail)
-                distinct.setdefault(*known[id(mail)])
-            statements[agent] = tuple(each for each in distinct.values() if each.sender is not agent)
-        return statements
+        return Statements(self._agents, self._source.read_inboxes(), self._check)
 
     def verify(self, signature: Any, content: Any) -> bool:
         """Return whether a signature of some content is genuine, as the `keys` of a server would."""
         return self._check.keys.verify(signature, content)
-
-    def _build_statement(self, mail: Mail) -> Statement:
-        is_valid, node = self._check.judge_message(mail)
-        signer = None if node is None else self._agents[node]
-        return Statement(self._agents[mail.sender], mail.value, is_valid, signer, mail.topic, mail.data)
 
 
 def _identify_message(mail: Mail) -> Hashable:

@@ -177,9 +177,9 @@ def _record_settings(
     do_liars_speak = any(not np.isnan(told).all() for told in task.statements.values())
 
     log.note_setting(MECHANISM, mechanism, format_mechanism_threshold(mechanism) or str(mechanism))
-    if (
-        do_liars_speak or mechanism.converges or has_own_code(mechanism)
-    ):  # the range bounds lies, and sets guesses
+    has_guesses = mechanism.converges or has_own_code(mechanism)
+    # the range bounds lies, and sets guesses
+    if do_liars_speak or has_guesses:
         log.note_setting(RANGE, prices, prices)
     if do_liars_speak:
         log.note_setting(HEAD_START.name, head_start, task.head_start)

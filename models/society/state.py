@@ -16,6 +16,9 @@ from ..networks.network import Network
 from .honest_values import Assignments
 from .moves import Moves
 
+if TYPE_CHECKING:
+    from .copying import AgentsFirst
+
 __all__ = ["Member", "Neighbours", "SocietyState", "SpreadLedger"]
 
 
@@ -83,6 +86,8 @@ class SocietyState(mesa.Model, Generic[_Member_co]):
         _kinds_of_accord: list[type[mesa.Agent]]  # the class that `kind` gives each node, even a traitor's
         _class_names_of_accord: list[str]  # the names of these classes
         _has_several_classes: bool
+        _is_creating_agents: bool
+        _copier_of_accord: "AgentsFirst"
         _last_id: int  # the greatest `unique_id` so far; those of observers follow the nodes
         _classes: list[type[Traitor]]  # the user's classes of traitors
         _luck: np.random.Generator  # for the conducts

@@ -70,7 +70,6 @@ class Fitting(Puppet):
 
         if message.data is None:
             return Occasion(author, recipient, 0, None)
-        earlier_lie = transcript.lies.get(
-            (author, recipient, message.data)
-        )  # of another traitor on the route
+        # another traitor on the route may have lied already
+        earlier_lie = transcript.lies.get((author, recipient, message.data))
         return None if earlier_lie is None else Occasion(author, recipient, *earlier_lie)

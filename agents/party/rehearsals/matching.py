@@ -37,8 +37,10 @@ def fit_data_to_lie(
     truth = occasion.truth
     if truth is not None:
         lie = replace(lie, data=truth.data)
+    if lie == truth:
+        return lie
     keeps_topic = truth is not None and truth.topic == lie.topic
-    if lie == truth or (keeps_topic and _is_data_independent_of_value(rehearsals, lie, occasion)):
+    if keeps_topic and _is_data_independent_of_value(rehearsals, lie, occasion):
         return lie
 
     reference = _match_true_message(rehearsals, occasion)
@@ -160,7 +162,9 @@ def _move_match_to_step(rehearsals: Rehearsals, match: Match, place: _Place, occ
 
     for topic in rehearsals.topics if occasion.truth is None else [occasion.truth.topic]:
         other = _match_message(rehearsals, replace(match.message, topic=topic), place, occasion)
-        if other is None or other.step != place.step or not _have_same_form(match, other):
+        if other is None or other.step != place.step:
+            continue
+        if not _have_same_form(match, other):
             continue
         if shows_time or _differ_in_round_number(match, other):
             return other
@@ -175,7 +179,8 @@ def _have_same_form(one: Match, other: Match) -> bool:
 def _differ_in_round_number(one: Match, other: Match) -> bool:
     rounds = range(max(one.step, other.step) + 2)
     pairs = zip(list_pieces(one.message.data), list_pieces(other.message.data), strict=True)
-    return any(first != second and first in rounds and second in rounds for first, second in pairs)
+    differing = ((first, second) for first, second in pairs if first != second)
+    return any(first in rounds and second in rounds for first, second in differing)
 
 
 def _keep_unrelated_parts(real: Any, true: Any, false: Any) -> Any:

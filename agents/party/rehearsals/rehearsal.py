@@ -10,7 +10,7 @@ from ..acting import Mail, Said
 from ..base import Party
 from ..stage import Stage
 from ..transcript import Line, Transcript
-from .copies import Copies
+from .doubles import Doubles
 from .signatures import Impostor, Secrets, list_pieces
 
 __all__ = ["Mirrored", "Rehearsal", "Script", "Unanimous", "Variant"]
@@ -35,7 +35,7 @@ class Variant(NamedTuple):
 
 
 class Rehearsal(ABC):
-    """Copies of all agents, which make as many steps as a lie needs.
+    """Doubles of all agents, which make as many steps as a lie needs.
 
     Attributes
     ----------
@@ -46,7 +46,7 @@ class Rehearsal(ABC):
     variant = Variant()
 
     def __init__(self, stage: Stage[Any], inputs: Sequence[Value], pace: float) -> None:
-        self._copies = Copies(stage, inputs, pace)
+        self._doubles = Doubles(stage, inputs, pace)
         self._nodes = range(stage.size)
         self.scripts: list[Script] = [[] for _ in self._nodes]
         self._inboxes: dict[tuple[int, int], list[Mail]] = defaultdict(list)  # by node and step
@@ -56,14 +56,15 @@ class Rehearsal(ABC):
 
     @abstractmethod
     def _play_step(self, node: int, step: int) -> list[Line]:
-        """Return the messages of a copy's step, and record the inbox."""
+        """Return the messages of a double's step, and record the inbox."""
 
-    def advance_copies(self, last_step: int, nodes: Iterable[int] | None = None) -> None:
-        """Let all copies, or some, make the steps that they lack."""
-        behind = [node for node in nodes or self._nodes if len(self.scripts[node]) <= last_step]
+    def advance_doubles(self, last_step: int, nodes: Iterable[int] | None = None) -> None:
+        """Let all doubles, or some, make the steps that they lack."""
+        chosen = nodes or self._nodes
+        behind = [node for node in chosen if len(self.scripts[node]) <= last_step]
         if not behind:
             return
-        with self._copies.isolate_steps():
+        with self._doubles.isolate_steps():
             for step in range(min(len(self.scripts[node]) for node in behind), last_step + 1):
                 for node in behind:
                     if len(self.scripts[node]) == step:
@@ -72,19 +73,17 @@ class Rehearsal(ABC):
     def _step_agent(self, agent: Party, place: int, step: int) -> list[Line]:
         if self.variant.forgets:
             agent.decision = None
-        return self._copies.play_step(agent, step, self._inboxes.get((place, step), ()))
+        return self._doubles.play_step(agent, step, self._inboxes.get((place, step), ()))
 
     def impersonate_party(self, place: int, node: int, links: int) -> Script:
         """Return what the party at `node` would send if it had the part and the inboxes of the party at `place`."""
         if (place, node, links) not in self._impostors:
-            self._impostors[place, node, links] = (
-                self._copies.create_impostor(Impostor(node, place, links)),
-                [],
-            )
+            impostor = self._doubles.create_impostor(Impostor(node, place, links))
+            self._impostors[place, node, links] = impostor, []
         agent, script = self._impostors[place, node, links]
 
         if missing_steps := range(len(script), len(self.scripts[place])):
-            with self._copies.isolate_steps():
+            with self._doubles.isolate_steps():
                 script += [self._step_agent(agent, place, step) for step in missing_steps]
         return script
 
@@ -115,7 +114,9 @@ class Rehearsal(ABC):
 def _find_unmatched_pieces(lines: Sequence[Line], imitation: Sequence[Line]) -> set[Any]:
     """Return the pieces of data that an impostor does not reproduce. Nothing follows if it sends other values."""
     values = {line.message.value for line in imitation}
-    comparable = [line for line in lines if line.message.value in values or not values]
+    if not values:
+        return _collect_pieces(lines)
+    comparable = [line for line in lines if line.message.value in values]
     return _collect_pieces(comparable) - _collect_pieces(imitation)
 
 
@@ -135,7 +136,7 @@ class Unanimous(Rehearsal):
         self.variant = variant
 
     def _play_step(self, node: int, step: int) -> list[Line]:
-        lines = self._step_agent(self._copies.agents[node], node, step)
+        lines = self._step_agent(self._doubles.agents[node], node, step)
         arrival = max(step, self.variant.lag) + 1
         for recipients, message in lines:
             for recipient in recipients:
@@ -161,7 +162,7 @@ class Mirrored(Rehearsal):
     def _play_step(self, node: int, step: int) -> list[Line]:
         inbox = self._real.inboxes.get((node, step), ())
         self._inboxes[node, step] = [self._mirror_mail(mail, node, step) for mail in inbox]
-        return self._step_agent(self._copies.agents[node], node, step)
+        return self._step_agent(self._doubles.agents[node], node, step)
 
     def _mirror_mail(self, mail: Mail, recipient: int, step: int) -> Mail:
         """Return the message with the opposite value that the sender has at the same place; else the real one."""

@@ -70,8 +70,8 @@ class Rehearsals:
             self._mirrored[frozenset(values)] = Mirrored(self._stage, values, self.transcript, self._pace)
         rehearsal = self._mirrored[frozenset(values)]
 
-        rehearsal.advance_copies(occasion.step - 1)
-        rehearsal.advance_copies(occasion.step, [occasion.author])  # others may not have made this step yet
+        rehearsal.advance_doubles(occasion.step - 1)
+        rehearsal.advance_doubles(occasion.step, [occasion.author])  # others may not have made this step yet
         return _select_matches(
             rehearsal, rehearsal.scripts[occasion.author], [occasion.step], wanted, occasion
         )
@@ -123,9 +123,8 @@ class Rehearsals:
 
         last_step = occasion.step + self._window
         if len(rehearsal.scripts[occasion.author]) <= last_step:
-            rehearsal.advance_copies(
-                last_step + 3
-            )  # a few more, because the isolation of the copies takes time
+            # a few more steps, because the isolation of the doubles takes time
+            rehearsal.advance_doubles(last_step + 3)
         return rehearsal
 
 

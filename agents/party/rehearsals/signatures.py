@@ -34,6 +34,7 @@ class Impostor(int):
         return other in (self.place, int(self))  # its own number must find its own key in a dict
 
     def __ne__(self, other: object) -> bool:
+        # For its own number, both `==` and `!=` are true. A dict asks only `==`, so `!=` can keep to the part.
         return other != self.place
 
     def __lt__(self, other: int) -> bool:

@@ -47,9 +47,8 @@ class Defended(accord.General):
         pass
 
     def tell(self, value, topic=""):
-        if (
-            not self.defence
-        ):  # one message to all, so that a channel loses the same copies as of a built-in one
+        # one message to all, so that a channel loses the same copies as of a built-in one
+        if not self.defence:
             self.say(value, topic)
             return
         for to in self.model.audience(self.node):

@@ -1,13 +1,21 @@
-"""The built-in mechanisms as a user would write them. The servers check no signatures, so they suit only crashes."""
+"""Variants of the copies of built-in mechanisms. These servers check no signatures, so they suit only crashes."""
 
 import statistics
 
 import accord
 from accord.agents.mechanisms import mechanisms
 
+from ...own_mechanisms import COPIES
+
 
 def vary(kind, **attributes):
     return type(kind.__name__, (kind,), {"__module__": __name__, **attributes})
+
+
+def copy_as_server(name, **attributes):
+    """Return a server that does not declare that it settles, unless the attributes do."""
+    server, _ = COPIES[name]
+    return vary(server, **{"settles": accord.Server.settles} | attributes)
 
 
 def copy_as_mechanism(name, **attributes):
@@ -27,45 +35,15 @@ class Mean(accord.Server):
         self.age += 1
         self.heard.update((mail.sender, mail.value) for mail in self.inbox if mail.sender != self.node)
         if self.age > 1 and not self.is_witness:
-            opinions, total = self.trust(), 0.0
+            opinions, total = self.heard.values(), 0.0
             for opinion in opinions:
                 total += opinion
             self.opinion = (self.opinion + total) / (1 + len(opinions))
         if self.age == 1 or not self.is_witness:
             self.say(self.opinion, data=self.stamp())
 
-    def trust(self):
-        return self.heard.values()
-
     def stamp(self):
         return None
-
-
-class TrimmedMean(Mean):
-    def trust(self):
-        return mechanisms["trimmed-averaging"]().trusted(self.opinion, self.heard.values())
-
-
-class Voter(accord.Server):
-    def __init__(self, model):
-        super().__init__(model)
-        self.votes = accord.Votes()
-
-    def step(self):
-        self.votes.count(self.inbox)
-        price = self.opinion if self.is_witness else self.votes.plurality(2)
-        if self.decision is None and price is not None:
-            self.decide(price)
-            self.say(price)
-
-
-class Checker(accord.Server):
-    def step(self):
-        heard = [(mail.value, mail.data) for mail in self.inbox]
-        for price, proof in [(self.opinion, self.proof)] if self.is_witness else heard:
-            if self.decision is None and accord.Ledger.check(self.root, 0, price, proof):
-                self.decide(price)
-                self.say(price, data=proof)
 
 
 class Forwarder(accord.Server):
@@ -98,13 +76,3 @@ class Median(Forwarder):
 
     def record(self, prices):
         self.opinion = statistics.median(prices) if len(prices) > 2 * len(self.witnesses) // 3 else None
-
-
-SERVERS = {
-    "averaging": Mean,
-    "trimmed-averaging": TrimmedMean,
-    "quorum": Voter,
-    "signed-quorum": Forwarder,
-    "signed-median": Median,
-    "merkle": Checker,
-}

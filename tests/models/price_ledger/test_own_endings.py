@@ -8,7 +8,8 @@ import pytest
 from accord.agents import Mechanism
 from accord.models import PriceLedger
 
-from .copies import SERVERS, Forwarder, Mean, Median, Voter, copy_as_mechanism, vary
+from ...own_mechanisms import COPIES
+from .copies import Forwarder, Mean, Median, copy_as_mechanism, copy_as_server, vary
 
 SETTINGS = [
     {"network": "ring(n=7)", "resends": 2},
@@ -42,19 +43,23 @@ def assert_same_end(own, built_in, **settings):
 
 
 @pytest.mark.parametrize("settings", SETTINGS)
-@pytest.mark.parametrize("name", SERVERS)
+@pytest.mark.parametrize("name", COPIES)
 def test_a_copy_that_settles_ends_like_the_built_in_mechanism(name, settings):
-    for own in (vary(SERVERS[name], settles=True), copy_as_mechanism(name, settles=True)):
+    for own in (copy_as_server(name, settles=True), copy_as_mechanism(name, settles=True)):
         seen, expected = assert_same_end(own, name, **settings)
         assert seen.verdict.violated == expected.verdict.violated
         np.testing.assert_array_equal(seen.audit.recorded, expected.audit.recorded)
 
 
 @pytest.mark.parametrize("settings", SETTINGS[1:])
-@pytest.mark.parametrize("name", SERVERS)
+@pytest.mark.parametrize("name", COPIES)
 def test_a_copy_that_waits_has_the_cost_of_the_built_in_mechanism(name, settings):
-    waiting = SERVERS[name], copy_as_mechanism(name), copy_as_mechanism(name, settles=False, converges=True)
-    for own in (*waiting, vary(SERVERS[name], fixed_steps=True)):
+    waiting = (
+        copy_as_server(name),
+        copy_as_mechanism(name),
+        copy_as_mechanism(name, settles=False, converges=True),
+    )
+    for own in (*waiting, copy_as_server(name, fixed_steps=True)):
         assert_same_end(own, name, max_steps=200, **settings)
 
 
@@ -184,7 +189,7 @@ def test_endless_new_messages_neither_prolong_a_run_for_ever_nor_count(converges
 
 
 def test_a_stalled_server_that_repeats_itself_does_not_pay_for_the_wait():
-    class Nagger(Voter):
+    class Nagger(copy_as_server("quorum")):
         def step(self):
             super().step()
             if self.decision is not None:
@@ -233,7 +238,7 @@ def test_spread_has_the_cost_of_the_built_in_mechanism(name, price):
     society = accord.Society(network="ring(n=8)", rng=1)
     witnesses = [society.at[node] for node in (0, 1, 4)]
     expected = society.spread(price, witnesses, name, prices=(0, 100))
-    for own in (SERVERS[name], vary(SERVERS[name], settles=True), copy_as_mechanism(name)):
+    for own in (copy_as_server(name), copy_as_server(name, settles=True), copy_as_mechanism(name)):
         seen = society.spread(price, witnesses, own, prices=(0, 100))
         assert (seen.messages, seen.rounds) == (expected.messages, expected.rounds)
         assert list(seen.values()) == pytest.approx(list(expected.values()), abs=0.01)

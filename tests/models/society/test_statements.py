@@ -12,6 +12,7 @@ from accord.agents.mechanisms.signed_median import SignedMedian
 from accord.models.dissemination import playing
 from accord.models.messages.channels import Channel
 from accord.models.society import arrivals, spreading
+from accord.models.society.evidence_check import EvidenceCheck
 
 CALLS = []
 
@@ -109,6 +110,36 @@ def test_copy_of_a_society_has_the_statements_of_its_own_agents(mechanism, dupli
     assert list(twin.ledger.statements) == list(twin.ledger) == twin.at
     assert list_statements(twin.ledger) == list_statements(copy.copy(society.ledger))
     assert twin.ledger.messages == society.ledger.messages
+
+
+def test_statements_are_a_read_only_mapping():
+    society = build_society("path(n=3)")
+    statements = spread(society, "merkle").statements
+    plain = {agent: statements[agent] for agent in society.at}
+    assert (statements, len(statements), repr(statements)) == (plain, 3, repr(plain))
+    assert 0 not in statements
+    assert statements.get(build_society("path(n=3)").at[0]) is None
+    with pytest.raises(TypeError):
+        statements[society.at[0]] = ()
+
+
+def test_only_the_statements_that_are_read_are_checked(monkeypatch):
+    society = build_society("path(n=4)")
+    ledger = spread(society, "merkle")
+    senders = []
+    monkeypatch.setattr(EvidenceCheck, "judge_message", lambda _, mail: (senders.append(mail.sender), None))
+    assert ledger.statements[society.at[3]] == ledger.statements[society.at[3]]
+    assert senders == [2]
+
+
+@pytest.mark.parametrize("duplicate", [copy.deepcopy, lambda value: pickle.loads(pickle.dumps(value))])
+def test_copy_of_partly_read_statements_has_all_of_them(duplicate):
+    society = build_society("ring(n=6)", {3: "stubborn(value=70)"})
+    society.ledger = spread(society, "signed-quorum", (0, 3, 4))
+    assert society.ledger.statements[society.at[1]]
+    twin = duplicate(society)
+    assert list_statements(twin.ledger) == list_statements(society.ledger)
+    assert {said.sender for received in twin.ledger.statements.values() for said in received} == {*twin.at}
 
 
 def test_result_of_a_local_class_of_servers_can_be_pickled():

@@ -1,4 +1,4 @@
-"""The copies of all agents that act in a rehearsal, and the model that they see."""
+"""Doubles: the hidden copies of all agents that act in a rehearsal, and the model that they see."""
 
 from collections.abc import Iterable, Sequence
 from contextlib import AbstractContextManager, suppress
@@ -21,11 +21,11 @@ from ..stage import Stage
 from ..transcript import Line, list_lines
 from .signatures import Impostor
 
-__all__ = ["Copies"]
+__all__ = ["Doubles"]
 
 
-class Copies:
-    """Copies of the agents of a stage, with other inputs. `pace` is the length of a step in rounds of the network."""
+class Doubles:
+    """Doubles of the agents of a stage, with other inputs. `pace` is the length of a step in rounds of the network."""
 
     def __init__(self, real: Stage[Any], inputs: Sequence[Value], pace: float) -> None:
         self._real, self._inputs, self._pace = real, inputs, pace
@@ -34,7 +34,7 @@ class Copies:
         stage.names = ReservedNames((), (), warns=False)
         stage.liars = {}
         stage.followers = {
-            node: self._copy_agent(node, node, real.model.create_keys(node)) for node in real.followers
+            node: self._create_double(node, node, real.model.create_keys(node)) for node in real.followers
         }
         self.agents = stage.followers
 
@@ -42,20 +42,20 @@ class Copies:
         """Return an agent with the node and the keys of one party, and with the class and the input of another."""
         keys = self._real.model.create_keys(int(node))
         fellows = [owner for owner in keys.owners if owner != int(node)]
-        return self._copy_agent(node, node.place, Keys((node, *fellows), keys.secret))
+        return self._create_double(node, node.place, Keys((node, *fellows), keys.secret))
 
-    def _copy_agent(self, node: int, place: int, keys: Keys) -> Party:
+    def _create_double(self, node: int, place: int, keys: Keys) -> Party:
         agent = self._stage.create_agent(self._real.followers[place]._part_of_accord, node)
         vars(agent).update(_opinion_of_accord=self._inputs[place], decision=None)
         give_keys(agent, keys)
         return agent
 
     def isolate_steps(self) -> AbstractContextManager[None]:
-        """Return the block in which the copies can make steps unnoticed."""
+        """Return the block in which the doubles can make steps unnoticed."""
         return undo_side_effects(self._real.classes, vars(self._real.model).values())
 
     def play_step(self, agent: Party, step: int, inbox: Sequence[Mail]) -> list[Line]:
-        """Return the messages of a copy's step. An error only ends this step, because no real run need have it."""
+        """Return the messages of a double's step. An error only ends this step, because no real run need have it."""
         stage, model = self._stage, self._stage.model
         model.steps = model.clock = model.time = ceil(round(step * self._pace, 9))
         vars(agent)["inbox"] = tuple(inbox)
@@ -70,7 +70,7 @@ class Copies:
 
 
 class _ShownModel:
-    """The model as the copies see it. It has its own parties, clock and random numbers, and keeps what they assign."""
+    """The model as the doubles see it. It has its own parties, clock and random numbers, and keeps what they assign."""
 
     def __init__(self, real_model: Any, stage: Stage[Any]) -> None:
         self._real_model = real_model
@@ -92,7 +92,7 @@ class _ShownModel:
         return mesa.agent.AgentSet(self.stage.followers.values(), random=self.random)
 
     def register_agent(self, agent: mesa.Agent) -> None:
-        """Ignore an agent that a copy creates."""
+        """Ignore an agent that a double creates."""
 
     def party(self, node: int) -> Party:
         return self.stage.followers[node.place if isinstance(node, Impostor) else node]
