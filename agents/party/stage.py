@@ -117,6 +117,7 @@ class Stage(Generic[Model_co]):
                         self.followers[node] = liar
 
     def create_agent(self, part: Agents, node: int) -> Party:
+        """Return an agent for a node. Its ``__init__`` has not been called yet."""
         agent = object.__new__(part.agent_class)
         agent.__dict__ = self.build_initial_attributes(part, node)
         return agent

@@ -31,6 +31,7 @@ def entries(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, str]:
     (folder / "plain.py").write_text("raise RuntimeError")
     monkeypatch.syspath_prepend(tmp_path)
     monkeypatch.delitem(sys.modules, "rules_of_lookup", raising=False)
+    monkeypatch.setattr("accord.core.catalogue._CATALOGUES", [])  # other tests import the entries of all
     return Catalogue("rules_of_lookup", "rule").modules
 
 

@@ -109,6 +109,7 @@ class MechanismCast:
         self.overheard: dict[str, object] = {}  # all messages have the same topic, so none is needed
 
     def create_double(self, role: Role) -> Double:
+        """Return an entry on which the mechanism has not run yet."""
         return _EntryDouble(self._task, role, self._listeners[role.claim.node])
 
 

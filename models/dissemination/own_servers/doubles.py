@@ -33,6 +33,7 @@ class ServerCast:
         self.overheard: dict[str, object] = {}
 
     def create_double(self, role: Role) -> Double:
+        """Return a server whose code has not run yet."""
         return _ServerDouble(self._stage, role, self._root)
 
 
