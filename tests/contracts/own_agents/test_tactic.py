@@ -4,16 +4,33 @@ from typing import Any
 
 import accord
 import mesa
+import numpy as np
 import pytest
 from accord.agents.bargaining.tactics import Tactic
-from accord.agents.conducts import Conduct, conducts
+from accord.agents.conducts import Conduct, View, conducts
 from accord.models import Negotiation
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
 
 BUILT_IN = "time-dependent(beta=2)"
+
+
+def alters_honest_bid(conduct: Conduct) -> bool:
+    """Return whether a conduct derives its demand from the honest bid, which a `Negotiator` hides when it accepts."""
+    if not conduct.works_on("opinions"):
+        return False
+    low, middle, high = np.zeros(2), np.full(2, 0.3), np.ones(2)
+    bids = np.array([0.4, 0.7])
+    known = {"opening": high, "low": low, "high": high, "honest_low": low, "honest_high": high}
+    demands = conduct.quote(
+        View(step=3, own=bids, listener=middle, honest_mean=middle, turn=low, luck=middle, **known)
+    )
+    return len(np.unique(demands)) > 1 and not np.array_equal(demands, bids)
+
+
+ON_DEALS = [name for name, kind in conducts.items() if kind.works_on("deals")]
 CONDUCTS = [
-    *(name for name, kind in conducts.items() if kind.works_on("deals")),
+    *(name for name in ON_DEALS if not alters_honest_bid(conducts.choose(name))),
     *("stubborn(value=0.8)", "stubborn(value=0.15)", "extreme(side=low)", "drift(rate=-0.02)"),
     *("crash(at=7)", "stubborn(value=0.7) + crash(at=18)", "stubborn(value=0.3) + bluff(share=0.6)"),
 ]
@@ -123,6 +140,12 @@ class Demanding(Conduct):
 
     def quote(self, view: Any) -> Any:
         return view.own + self.more
+
+
+def test_only_a_conduct_that_alters_the_honest_bid_is_left_out_of_the_comparison() -> None:
+    assert alters_honest_bid(Demanding(more=0.1))
+    assert not alters_honest_bid(Demanding())
+    assert {"bluff", "colluding", "drift", "equivocating", "plausible", "random", "silent"} <= set(CONDUCTS)
 
 
 LENIENT = [
