@@ -68,7 +68,8 @@ def undo_side_effects(classes: Sequence[type], shared: Iterable[object]) -> Iter
 
 @lru_cache(maxsize=16)
 def _find_names(classes: tuple[type, ...]) -> _Names:
-    own_classes = [*{base: None for kind in classes for base in kind.__mro__ if is_own_definition(base)}]
+    bases = dict.fromkeys(base for kind in classes for base in kind.__mro__)
+    own_classes = [base for base in bases if is_own_definition(base)]
     members = [getattr(member, "fget", member) for kind in own_classes for member in vars(kind).values()]
     functions: list[FunctionType] = [*filter(isfunction, members)]
 
@@ -79,13 +80,19 @@ def _find_names(classes: tuple[type, ...]) -> _Names:
             value = function.__globals__.get(name)
             if isfunction(value) and value not in functions and is_own_definition(value):
                 functions.append(value)
-    cells = [cell for function in functions for cell in function.__closure__ or ()]
+
+    cells: list[CellType] = []
+    for function in functions:
+        cells += function.__closure__ or ()
     return _Names(own_classes, [*variables.values()], cells)
 
 
 def _list_names(code: CodeType) -> list[str]:
-    inner = [name for part in code.co_consts if isinstance(part, CodeType) for name in _list_names(part)]
-    return [*code.co_names, *inner]
+    names = list(code.co_names)
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            names += _list_names(constant)
+    return names
 
 
 def _list_containers(values: list[Any]) -> list[Any]:

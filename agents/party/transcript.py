@@ -56,5 +56,6 @@ class Transcript:
         """Yield the steps up to `last` in which an agent has sent messages to a recipient, with these messages."""
         for step in range(self._latest_steps.get(node, -1) if last is None else last, -1, -1):
             lines = self._lines.get((node, step), ())
-            if messages := [message for to, message in lines if recipient in to]:
+            messages = [message for to, message in lines if recipient in to]
+            if messages:
                 yield step, messages

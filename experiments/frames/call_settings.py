@@ -28,13 +28,14 @@ def read_call_settings(*results: "Result") -> dict[str, CallSetting]:
         for name, entry in json.loads(text).items():
             entries_by_name[name].append(entry)
 
-    return {
-        name: CallSetting(
-            values=_list_distinct_values(value for entry in entries for value in entry["values"]),
-            is_default=any(entry["is_default"] for entry in entries),
-        )
-        for name, entries in entries_by_name.items()
-    }
+    return {name: _merge_entries(entries) for name, entries in entries_by_name.items()}
+
+
+def _merge_entries(entries: list[dict[str, Any]]) -> CallSetting:
+    """Return one setting for the entries that several runs have recorded."""
+    values = [value for entry in entries for value in entry["values"]]
+    is_default = any(entry["is_default"] for entry in entries)
+    return CallSetting(_list_distinct_values(values), is_default)
 
 
 def _list_distinct_values(values: Iterable[Any]) -> list[Any]:

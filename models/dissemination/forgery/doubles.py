@@ -120,14 +120,18 @@ class _EntryDouble:
         self._listeners = listeners
         self._is_witness = role.is_witness
         self._has_announced = False
+
+        price = claim.price if role.is_witness else None
+        book = role.book if role.is_witness else ()
+        commitment = task.mechanism.commit(role.book) if role.has_false_root else task.commitment
         self._entry = replace(
             task.create_entry(claim.node, claim.deal),
-            price=claim.price if role.is_witness else None,
+            price=price,
             guess=claim.price,
             witnesses=role.witnesses,
             keys=role.keys,
-            commitment=task.mechanism.commit(role.book) if role.has_false_root else task.commitment,
-            book=role.book if role.is_witness else (),
+            commitment=commitment,
+            book=book,
         )
 
     @property

@@ -88,7 +88,9 @@ class ScriptWriter:
 
     def _measure_progress(self, script: Script, rehearsals: Sequence[Rehearsal]) -> int:
         """Count the topics of a script, and the parts that have spoken."""
-        speakers = {part for rehearsal in rehearsals for part, sent in rehearsal.first_speech.items() if sent}
+        speakers: set[Part] = set()
+        for rehearsal in rehearsals:
+            speakers.update(part for part, sent in rehearsal.first_speech.items() if sent)
         return len(script.topics) + len(speakers)
 
     def _is_complete(self, script: Script, rehearsals: Sequence[Rehearsal]) -> bool:
