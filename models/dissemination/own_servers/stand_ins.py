@@ -115,7 +115,7 @@ class _StandIn:
         return _StandIn, (self._original_of_accord,), vars(self)
 
     def __eq__(self, other: object) -> bool:
-        return self._original_of_accord is getattr(other, "_original_of_accord", other)
+        return self._original_of_accord == getattr(other, "_original_of_accord", other)
 
     def __hash__(self) -> int:
         return hash(self._original_of_accord)

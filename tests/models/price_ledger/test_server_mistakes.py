@@ -6,7 +6,7 @@ import accord
 import numpy as np
 import pytest
 from accord.core.errors import InputError, SettingWarning
-from accord.models import PriceLedger
+from accord.models import Generals, PriceLedger
 
 from .test_own_agents import PATH, Averager, Checker, QuickSceptic, Sceptic
 
@@ -139,3 +139,62 @@ def test_a_server_in_spread_cannot_bypass_the_lies():
 
     with pytest.raises(InputError, match="bypass the lies"):
         spread(build_town(), Spy)
+
+
+class Forwarder(accord.Server):
+    """Passes the first price on to all neighbours but its sender."""
+
+    settles = True
+
+    def is_sender(self, neighbour, mail):
+        return neighbour.node == mail.sender
+
+    def step(self):
+        if self.decision is not None:
+            return
+        if self.is_witness:
+            self.decide(self.opinion)
+            self.send(self.neighbours, self.opinion)
+        elif self.inbox:
+            mail = self.inbox[0]
+            self.decide(mail.value)
+            self.send([other for other in self.neighbours if not self.is_sender(other, mail)], mail.value)
+
+
+COMPARISONS = {
+    "equal": lambda self, neighbour, mail: neighbour == mail.sender,
+    "unequal": lambda self, neighbour, mail: not mail.sender != neighbour,  # noqa: SIM202
+    "in a list": lambda self, neighbour, mail: np.int64(mail.sender) in [neighbour],
+}
+
+
+@pytest.mark.parametrize("compare", COMPARISONS.values(), ids=COMPARISONS)
+def test_a_neighbour_equals_the_sender_of_its_messages(compare):
+    comparing = type("Comparing", (Forwarder,), {"is_sender": compare})
+    town = build_town()
+    assert town.spread(30, town.at[:1], comparing, prices=(0, 100)).messages == 4  # one on each link
+
+    settings = {"network": "ring(n=9)", "traitors": 2, "conduct": "forging", "rng": 4}
+    expected = PriceLedger(mechanism=Forwarder, **settings).run().outcome()
+    outcome = PriceLedger(mechanism=comparing, **settings).run().outcome()
+    np.testing.assert_equal(outcome, expected)
+
+
+def test_a_server_equals_no_other_agent_and_no_truth_value():
+    first, second = PriceLedger(network="path(n=5)", mechanism=Forwarder, rng=1).parties_at([0, 1])
+    assert [value for value in (first, second, 0, 1, False, None) if first == value] == [first, 0]
+    assert first != PriceLedger(network="path(n=5)", mechanism=Forwarder, rng=1).party(0)
+
+
+@pytest.mark.parametrize(("model", "part"), [(PriceLedger, "mechanism"), (Generals, "protocol")])
+def test_honest_and_lying_neighbours_equal_their_nodes(model, part):
+    found = []
+
+    class Listing(accord.Server):
+        def step(self):
+            found.append(self.neighbours == [neighbour.node for neighbour in self.neighbours])
+            self.say(self.opinion)
+            self.decide(self.opinion)
+
+    model(network="complete(n=5)", traitors=2, conduct="forging", rng=1, **{part: Listing}).run()
+    assert set(found) == {True}
