@@ -11,14 +11,12 @@ from ..network import Network
 from .columns import Columns, texts
 from .edges import Edges
 from .matrix_names import as_in_r, spelling
-from .numbering import LazyNames
 
 __all__ = ["doubled_names", "explain_unfit_ends", "without_errors"]
 
 _ROWS: Final = 2000  # number of rows that give the evidence
 _COLUMNS: Final = 12  # number of other columns that give the evidence
 _NAMES: Final = 10_000  # largest number of names that are compared
-_ERRORS: Final = ("#REF!", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#NULL!", "#SPILL!", "#BEZUG!", "#WERT!")
 
 
 def explain_unfit_ends(columns: Columns, source: int, target: int) -> str | None:
@@ -50,8 +48,6 @@ def explain_unfit_ends(columns: Columns, source: int, target: int) -> str | None
 def without_errors(network: Network) -> Network:
     """Return the network of a table, or raise an InputError if a node has the error of a formula as its name."""
     told = [note for note in network.notes if "of a formula" in note]
-    if not told and isinstance(network.labels, LazyNames) and not network.labels.has_any(_ERRORS):
-        return network
     for name in network.labels or ():
         if is_error(name) or (told and name == "#N/A"):
             raise InputError(

@@ -29,7 +29,6 @@ from ..laplacian import drop_own_weights
 from ..network import Network
 from ..phrases import MATRIX_WEIGHTS, arcs_as_edges, count
 from .columns import FRAME, Asked
-from .numbering import LazyNames
 
 __all__ = ["WEIGHTS", "Edges", "as_numbers", "has_numbers", "lists_both_ways", "of_ids", "of_matrix"]
 
@@ -300,8 +299,6 @@ def _is_symmetric(matrix: Any) -> bool:
 
 def _drop_labels_if_ids(labels: Sequence[str] | None) -> Sequence[str] | None:
     """Return the names of the nodes, or None if they are equal to the ids."""
-    if isinstance(labels, LazyNames):  # such names never equal the ids
-        return labels
     if not labels or labels[-1] != str(len(labels) - 1):  # the last name settles most cases quickly
         return labels
     return None if all(label == str(node) for node, label in enumerate(labels)) else labels

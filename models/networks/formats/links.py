@@ -21,7 +21,7 @@ from .ends import ends_of, find_traders
 from .further import further, only_ties
 from .header import LIST_OF_NODES, asks_for_names, known_ends, names_friends, names_two_ends
 from .nominations import CODES, nominations, seems_plain
-from .numbering import LazyNames, numbered, renumbered
+from .numbering import numbered, renumbered
 from .scores import refuse_scores
 
 if TYPE_CHECKING:
@@ -114,7 +114,7 @@ def _number_plain_ends(columns: Columns, source: int, targets: Sequence[int]) ->
     ids, labels = _number_ends(columns, source, targets[0])
     # `seems_plain` has seen only the first rows, so a later one can still have a code for nobody. There are fewer names
     # than rows, so it is faster to search the names than the columns.
-    if isinstance(labels, LazyNames) and labels.has_any(CODES):
+    if labels is not None and not CODES.isdisjoint(labels):
         return None
     return ids, labels
 

@@ -21,7 +21,7 @@ from .header import names_friends
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["CODES", "OF_PROGRAMS", "names_in", "nominations", "seems_plain"]
+__all__ = ["CODES", "names_in", "nominations", "seems_plain"]
 
 OF_PROGRAMS: Final = frozenset(("NA", "N/A", "n/a", "#N/A", "NaN", "nan", "<NA>", "NULL"))
 """The codes that programs write for a missing entry."""

@@ -16,12 +16,11 @@ from ....core.compiled import is_worthwhile
 from ....core.loop_cache import Loops
 from ..sorting import sort, stable_order
 from ..threads import in_blocks
-from .lines import names_in_lines
 
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["LazyNames", "numbered", "numbered_lines", "renumbered"]
+__all__ = ["LazyNames", "numbered", "renumbered"]
 
 _PADDING: Final = np.array([2**64 - 2 ** (8 * kept) for kept in range(9)], dtype=np.uint64)
 """For each number of bytes that a name has in a word: the other bytes, which are 255. UTF-8 has no such byte."""
@@ -110,23 +109,6 @@ def numbered(
         return ends, LazyNames(labels)
     places, known = renumbered(numbers)
     return places[ends], known
-
-
-def numbered_lines(text: str, separator: str) -> tuple[NDArray[np.int64], LazyNames] | None:
-    """Return the ids and the names of the nodes in a text with two names in each line, such as "Ada Bob".
-
-    The result is the same as that of `numbered` if some names are no whole numbers. It is None if the text has another
-    form, as `names_in_lines` explains.
-    """
-    words = names_in_lines(text, separator, len(_FACTORS))
-    if words is None:
-        return None
-    ids, first = _distinct(words)
-    names = np.ascontiguousarray(words[:, first].T, dtype="<u8").view(f"S{8 * len(words)}")
-    labels = LazyNames(names.ravel())
-    if not text.isascii() and any(label != label.strip() for label in labels):
-        return None  # there are blanks outside ASCII
-    return ids.reshape(-1, 2).T, labels
 
 
 def renumbered(ends: NDArray[np.int64]) -> tuple[NDArray[np.int64], Sequence[str] | None]:

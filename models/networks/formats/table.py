@@ -15,15 +15,12 @@ from ...spreadsheets.decimals import is_number
 from ...spreadsheets.sheet import Sheet
 from ..network import Network
 from . import neighbours
-from .checks import doubled_names
 from .columns import Asked, Columns
 from .dictionaries import with_dictionaries
-from .edges import Edges, of_ids, of_matrix
+from .edges import of_matrix
 from .header import known_ends, names_of_columns
-from .links import has_arcs, network_of
+from .links import network_of
 from .matrix_gaps import warn_of_ids_as_weights
-from .nominations import OF_PROGRAMS
-from .numbering import numbered_lines
 from .rows import rows_of
 from .text_matrix import matrix_in_text
 
@@ -78,9 +75,6 @@ def of_sheet(sheet: Sheet, weight: str | None, directed: bool | None, asked: Ask
         sheet = replace(
             sheet, notes=(*sheet.notes, "first line read as an edge; as a header, write source,target")
         )
-    is_bare = header is None or (sheet.had_comment_sign and guess == (0, 1))
-    if is_bare and width == 2 and asked == Asked() and (edges := _words(sheet)) and not doubled_names(edges):
-        return edges.network(weight, directed)
     columns = _columns(sheet, header, guess, asked)
     if header and not sheet.had_comment_sign and _is_edge(columns, guess):
         columns, guess = _columns(sheet, None, (0, 1), asked), (0, 1)
@@ -137,22 +131,3 @@ def _is_edge(columns: Columns, guess: tuple[int, int]) -> bool:
     others = [column for _, column in table.items() if column.dtype.kind not in "if"]
     names = [name for name in header if name]
     return len(others) > 2 and sum(bool(column.isin(names).any()) for column in others) > 1
-
-
-def _words(sheet: Sheet) -> Edges | None:
-    """Return the edges of a list with two words in each line; None if the list has another form, or numbers as names.
-
-    The result is the same as without this function, but it is there much sooner.
-    """
-    skipped = int(sheet.had_comment_sign)
-    if sheet.separator not in (None, "\t") or any(map(is_number, sheet.rows[skipped])):
-        return None
-    if any(sign in row[-1] for row in sheet.rows for sign in ",;|"):
-        return None  # a cell can have several names
-    text = sheet.text.lstrip("\n").partition("\n")[2] if skipped else sheet.text
-    found = numbered_lines(text, sheet.separator or " ")
-    if found is None or found[1].has_any(OF_PROGRAMS):
-        return None
-    ids, labels = found
-    edges = of_ids(sheet.file, ids, labels, lambda edge: f"line {sheet.line(edge + skipped, 2)}")
-    return replace(edges, arcs=has_arcs(sheet.comments), notes=sheet.notes)
