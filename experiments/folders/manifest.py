@@ -240,7 +240,7 @@ def migrate_and_build_layout(
 
     A user's model can be loaded after its folder was read. The caller then calls this function again.
     """
-    migrate_manifest(manifest, model)
+    migrate_manifest(manifest, model, get_stored_files(folder, manifest))
     return manifest, _build_layout(folder, manifest)
 
 

@@ -18,6 +18,7 @@ from .refusal import CannotContinueError
 
 __all__ = [
     "OtherRevisionError",
+    "advise_first_version",
     "build_revision_caution",
     "format_resume_advice",
     "get_revision",
@@ -58,6 +59,11 @@ def name_first_version(manifest: Mapping[str, Any]) -> str:
         return f"accord {first['versions']['accord']}{commit}"
     except (LookupError, TypeError, AttributeError):
         return "an unknown version of accord"
+
+
+def advise_first_version(manifest: Mapping[str, Any]) -> str:
+    """Return the advice for a run that today's version cannot repeat."""
+    return f"repeat the sweep in a new folder, or replay the run with {name_first_version(manifest)}"
 
 
 def format_resume_advice(folder: Path) -> str:

@@ -16,6 +16,7 @@ from ...core.parameters import has_own_code, is_of_accord
 from ...core.user_line import warn_at_user_line
 from ...models.networks.built import build
 from ...models.networks.topologies import Topology, find_innermost_topology
+from ...models.networks.topologies.file import File
 from ...models.parties.fitted import FittedScenario
 from ...models.parties.scenario import PartyScenario
 from ...models.scenario import Scenario
@@ -23,7 +24,9 @@ from ...models.seeds import Purpose
 from ...models.society.scenario import SocietyScenario
 from ..folders.layout import Layout
 from ..folders.manifest_keys import Manifest
+from ..folders.network_summaries import has_stored_size, select_summaries
 from ..folders.restored_levels import is_network_known
+from ..folders.revisions import advise_first_version, has_other_revision
 from ..folders.sessions import list_sessions_with_their_runs
 from ..folders.shards import read_run_numbers_and_statuses, read_table
 from ..user_code.provenance import read_package_versions
@@ -68,6 +71,8 @@ class StoredNetworks:
 
     def require_same(self, run: int | None = None) -> None:
         """Raise InputError if a run, or any run, would be repeated on another network. Warn if this is uncertain."""
+        if run is not None and has_other_revision(self.manifest):
+            self._require_same_reading(run)
         difference = self.find_difference(run)
         if difference is None:
             return
@@ -96,6 +101,20 @@ class StoredNetworks:
         first = min(differences, key=lambda number: differences[number][1])
         (place,) = self.layout.design.find_level_indices([first // self.layout.replicates])["network"]
         return Difference(*differences[first], is_network_known(self.manifest, place))
+
+    def _require_same_reading(self, run: int) -> None:
+        """Raise InputError if today's version reads another network from the file of a run."""
+        network = vars(self.build_scenario(run // self.layout.replicates)).get("network")
+        file = find_innermost_topology(network) if isinstance(network, Topology) else None
+        if not isinstance(file, File):
+            return
+        today = build(file, np.random.default_rng(0))
+        summaries = select_summaries(self.manifest["plan"].get("networks", ()), file.path)
+        if not has_stored_size(today, summaries):
+            raise InputError(
+                f"run {run} cannot be repeated: it had the network {summaries[0]!r}, but today's version reads "
+                f"{today.summary!r}; {advise_first_version(self.manifest)}"
+            )
 
     def _sample_sizes(self, run: int | None) -> list[tuple[int, int, int | None, Mapping[str, Any]]]:
         """Return the number, the nodes, the edges and the session of some runs. Failed runs have no sizes."""

@@ -16,7 +16,9 @@ from ..designs.level_forms import walk_content_parts
 from ..folders.layout import read_design
 from ..folders.manifest_keys import Manifest
 from ..frames.columns import build_factor_column
+from ..user_code.stored_files import NO_FILES, StoredFiles
 from .former_values import FormerValues
+from .network_files import FormerReadings
 from .part_texts import PartTexts
 
 __all__ = ["migrate_manifest"]
@@ -32,7 +34,9 @@ _RENAMED = {
 _TYPED_GRID = re.compile(r"(pie|trade)\(.*\bsteps=100[,)]")
 
 
-def migrate_manifest(manifest: Manifest, model: type[AgreementModel] | None) -> None:
+def migrate_manifest(
+    manifest: Manifest, model: type[AgreementModel] | None, files: StoredFiles = NO_FILES
+) -> None:
     """Change a manifest in memory; a second call changes nothing. Without its `model`, today's defaults are unknown."""
     revision = manifest.get("revision", 0)
     study = manifest.get("study") or {}
@@ -46,8 +50,9 @@ def migrate_manifest(manifest: Manifest, model: type[AgreementModel] | None) -> 
     if revision <= 1:
         _name_price_rules(manifest)
         _forget_typed_grids(manifest)
+    readings = FormerReadings(revision, files, manifest["plan"].get("networks", ()))
     for factor in manifest["plan"]["factors"]:
-        _rewrite_levels(manifest, model, factor)
+        _rewrite_levels(manifest, model, factor, readings)
     for name, value_by_point in FormerValues(manifest, model).find_all().items():
         _add_setting(manifest, model, name, value_by_point)
 
@@ -68,14 +73,16 @@ def _forget_typed_grids(manifest: Manifest) -> None:
     forms[:] = [None if _TYPED_GRID.match(str(form)) else form for form in forms]
 
 
-def _rewrite_levels(manifest: Manifest, model: type[AgreementModel], factor: str) -> None:
+def _rewrite_levels(
+    manifest: Manifest, model: type[AgreementModel], factor: str, readings: FormerReadings
+) -> None:
     """State the former defaults of a factor's parts wherever the manifest has their texts."""
     plan = manifest["plan"]
     labels = plan["factors"][factor]
     contents = manifest["identity"]["factors"][factor]
     content_by_label = {label: contents[place] for place, label in enumerate(labels) if type(label) is str}
     stored = plan["settings"]["parts"] if "settings" in plan else {}
-    texts = PartTexts(model.Scenario, factor, plan["factors"], manifest.get("revision", 0), stored)
+    texts = PartTexts(model.Scenario, factor, plan["factors"], manifest.get("revision", 0), stored, readings)
     rewritten = {old: texts.state_defaults(old, content) for old, content in content_by_label.items()}
     for content in contents:
         texts.update_varied_defaults(content)

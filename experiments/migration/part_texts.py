@@ -16,6 +16,7 @@ from ...core.parameters import Parameters
 from ...core.text_form import split_arguments, split_outside_brackets, text_to_value, written
 from ..designs.level_forms import walk_content_parts
 from ..designs.resolved_settings import BASE, PartDefaults, read_plain_defaults
+from .network_files import FormerReadings
 
 __all__ = ["PartTexts"]
 
@@ -26,7 +27,8 @@ class PartTexts:
     """Rewrites the levels of one of the `factors` of a scenario, and drops the parameters that other factors set.
 
     The former default of a parameter comes from the table of former defaults, from the `stored` defaults of the parts,
-    or else from the content of the level, which has the values of all parameters.
+    or else from the content of the level, which has the values of all parameters. A network file also gets the
+    parameters of its former reading, from `readings`.
     """
 
     def __init__(
@@ -36,7 +38,9 @@ class PartTexts:
         factors: Collection[str],
         revision: int,
         stored: PartDefaults,
+        readings: FormerReadings | None = None,
     ) -> None:
+        self._readings = readings
         self._catalogue = find_field_catalogue(owner, factor)
         self._varied = [name.removeprefix(f"{factor}.") for name in factors if name.startswith(f"{factor}.")]
         self._revision = revision
@@ -55,6 +59,7 @@ class PartTexts:
         for part in walk_content_parts(completed):
             added = self._added.get(part["name"], {})
             part.update({field: value for field, value in added.items() if part.get(field) is None})
+            part.update(self._restore_reading(part["name"], part))
         return completed
 
     def update_varied_defaults(self, content: Any) -> None:
@@ -159,7 +164,16 @@ class PartTexts:
         fixed = recorded | typed if is_own else typed
         tabled = find_former_settings(part_class, self._revision, fixed, former)
         self._added.setdefault(name, {}).update(tabled)
-        return former | tabled
+        former = former | tabled
+        return former | self._restore_reading(name, former | typed)
+
+    def _restore_reading(self, name: str, parameters: Mapping[str, Any]) -> dict[str, Any]:
+        """Return the parameters that restore the reading of a network file, unless other factors set them."""
+        is_network_file = name == "file" and "connected" in parameters  # a table of people has the same name
+        if self._readings is None or not is_network_file or "path" in self._varied:
+            return {}
+        reading = self._readings.find_parameters(parameters)
+        return reading if reading.keys().isdisjoint(self._varied) else {}
 
 
 def _read_shared_values(content: Any, name: str) -> dict[str, Any]:

@@ -184,7 +184,7 @@ def read_run(
     # The model may have lost a parameter that the recorded run had. Any other unknown name is an error.
     removed = run.made_by.factors.keys() - keep_known_parameters(model_class, run.made_by.factors)
     run.scenario = {name: value for name, value in run.scenario.items() if name not in removed}
-    migrate_run_settings(model_class.Scenario, run.revision, run.scenario, run.made_by.factors)
+    migrate_run_settings(model_class.Scenario, run.revision, run.scenario, run.made_by.factors, files)
     scenario = _rebuild_scenario(model_class, run, files, path.parent)
     if not _has_scheduler(model_class):
         raise InputError(

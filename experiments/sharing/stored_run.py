@@ -20,6 +20,7 @@ from ..folders.layout import Layout
 from ..folders.manifest import get_stored_files
 from ..folders.manifest_keys import Manifest
 from ..folders.restored_levels import keep_known_parameters, read_former_settings
+from ..folders.revisions import advise_first_version, has_other_revision
 from ..maintenance.stored_networks import StoredNetworks
 from ..user_code.built_parts import find_builders, has_fingerprints
 from ..user_code.class_loading import ClassLoader
@@ -120,10 +121,16 @@ class StoredRun:
         try:
             return Plan.of(model_class, Design(levels), self.layout.replicates, seed, record)
         except InputError as error:
-            advice = describe_unlisted_code(self.manifest) or "use the Result that sweep() returned"
+            advice = describe_unlisted_code(self.manifest) or self._advise_other_way()
             raise InputError(
                 f"run {self.number} cannot be repeated from the settings in its folder: {error}; {advice}"
             ) from None
+
+    def _advise_other_way(self) -> str:
+        """Return what the user can do if the stored settings are refused."""
+        if has_other_revision(self.manifest):
+            return advise_first_version(self.manifest)
+        return "use the Result that sweep() returned"
 
     def _check_network_functions(self, plan: Plan, contents: Mapping[str, Any]) -> None:
         """Raise InputError if a function draws other networks now, as it can after a global variable has changed."""

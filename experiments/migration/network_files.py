@@ -1,0 +1,97 @@
+"""Find the parameters with which today's version reads a network file as the stored runs have read it.
+
+Up to revision 3, a DL list was undirected, the first of several matrices stood for its file, and accord guessed the
+columns of a table from its entries. A candidate counts only if it gives a network of the stored size.
+"""
+
+import re
+import warnings
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any, Final
+
+from ...core.errors import InputError
+from ...models.networks.formats import dl
+from ...models.networks.formats.recognition import suffix_by_content
+from ...models.networks.network import Network
+from ...models.networks.topologies.file import File
+from ..folders.network_summaries import has_stored_size, select_summaries
+from ..user_code.stored_files import StoredFiles
+
+__all__ = ["FormerReadings"]
+
+_LAST_REVISION: Final = 3
+_NAMED_ENDS: Final = re.compile(r"(?:ends of links in |read as column names \()([^,]+), ([^,)]+)")
+# Without a header, the ends were in the first two columns, or behind a column of times.
+_NUMBERED_ENDS: Final = (("1", "2"), ("2", "3"))
+
+
+class FormerReadings:
+    """The network files of some stored runs. `summaries` say how they were read; a run file has none."""
+
+    def __init__(self, revision: int, files: StoredFiles, summaries: Sequence[str] = ()) -> None:
+        self._revision = revision
+        self._files = files
+        self._summaries = summaries
+
+    def find_parameters(self, stored: Mapping[str, Any]) -> dict[str, Any]:
+        """Return what the `stored` parameters of a `File` need today; empty if nothing is needed, or nothing helps."""
+        if self._revision > _LAST_REVISION:
+            return {}
+        path = self._files.find_recorded_path(str(stored.get("path")))
+        file = self._files.intact(path) if path in self._files.checksums else None
+        if file is None:
+            return {}
+        parameters = {name: value for name, value in stored.items() if name in File.model_fields}
+        parameters |= {"path": str(file), "sha256": None}
+        summaries = select_summaries(self._summaries, path)
+
+        today = _read_network(parameters)
+        if suffix_by_content(file) == ".dl":  # the weights of a list can differ although its size is the same
+            candidates = _list_dl_readings(file, parameters)
+        elif today is None or not has_stored_size(today, summaries):
+            candidates = _list_noted_readings(summaries, parameters)
+        else:
+            return {}
+
+        for candidate in candidates:
+            restored = _read_network(parameters | candidate)
+            if restored is not None and has_stored_size(restored, summaries):
+                return {} if restored == today else candidate
+        return {}
+
+
+def _read_network(parameters: Mapping[str, Any]) -> Network | None:
+    """Return the network of a `File` with these parameters; None if it is refused."""
+    try:
+        with warnings.catch_warnings(action="ignore"):  # the sweep has given its advice
+            return File(**parameters).build()
+    except InputError:
+        return None
+
+
+def _list_dl_readings(file: Path, parameters: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
+    """Yield the parameters for an undirected list, or for the first of several full matrices."""
+    try:
+        header = dl.read_header(file)
+    except InputError:
+        return
+    if header.format != "fullmatrix" and parameters.get("directed") is None:
+        yield {"directed": False}
+    if header.format == "fullmatrix" and header.levels > 1 and _has_default_weight(parameters):
+        yield {"weight": "1"}
+
+
+def _list_noted_readings(summaries: Sequence[str], parameters: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
+    """Yield the parameters for the readings that the notes in some summaries allow."""
+    has_typed_end = parameters.get("source") is not None or parameters.get("target") is not None
+    for summary in summaries:
+        if "read the first of" in summary and _has_default_weight(parameters):
+            yield {"weight": "1"}
+        if not has_typed_end:
+            for source, target in (*_NAMED_ENDS.findall(summary), *_NUMBERED_ENDS):
+                yield {"source": source, "target": [target]}
+
+
+def _has_default_weight(parameters: Mapping[str, Any]) -> bool:
+    return bool(parameters.get("weight", "weight") == "weight")
