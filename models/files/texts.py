@@ -17,7 +17,15 @@ from ...core.errors import InputError, quote_value
 from ...core.text_form import written
 from .unpacking import unpack_file
 
-__all__ = ["MOST_UNPACKED", "Encoding", "point_at_byte", "text", "use_encoding"]
+__all__ = [
+    "MOST_UNPACKED",
+    "Encoding",
+    "advise_encoding",
+    "get_named_encoding",
+    "point_at_byte",
+    "text",
+    "use_encoding",
+]
 
 
 _MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}
@@ -57,7 +65,13 @@ def use_encoding(encoding: str | None) -> AbstractContextManager[None]:
     return set_in_block(_CHOSEN, encoding or "")
 
 
-def _advise_encoding(file: Path) -> str:
+def get_named_encoding() -> str | None:
+    """Return the encoding that the user named with `use_encoding`, or None."""
+    return _CHOSEN.get() or None
+
+
+def advise_encoding(file: Path) -> str:
+    """Return the end of a message that says what to do about a file in an unknown encoding."""
     if _CHOSEN.get() is None:
         return "save the file as UTF-8"
     example = f"file(path={written(file.as_posix())}, encoding=cp1251)"
@@ -72,9 +86,9 @@ def point_at_byte(file: Path) -> NoReturn:
                 line.decode()
             except UnicodeDecodeError as error:
                 raise InputError(
-                    f"{file}, line {number}: byte {error.start + 1} is not UTF-8 text; {_advise_encoding(file)}"
+                    f"{file}, line {number}: byte {error.start + 1} is not UTF-8 text; {advise_encoding(file)}"
                 ) from None
-    raise InputError(f"{file}: not UTF-8 text; {_advise_encoding(file)}")
+    raise InputError(f"{file}: not UTF-8 text; {advise_encoding(file)}")
 
 
 def text(file: Path, most: int | None = None) -> str:
@@ -109,7 +123,7 @@ def text(file: Path, most: int | None = None) -> str:
             if encoding == "cp1252":
                 if _is_damaged_utf8(raw):
                     break
-                _note_encoding(file, _find_foreign_word(decoded), _advise_encoding(file))
+                _note_encoding(file, _find_foreign_word(decoded), advise_encoding(file))
             return _normalise_text(decoded)
     point_at_byte(file)
 
