@@ -11,14 +11,17 @@ uses recursion. A file can have at most 16 MiB and 200,000 elements.
 
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass, field
 from html import unescape
 from math import isfinite
 from pathlib import Path
 from typing import NoReturn
+from xml.parsers import expat
 
 from ...core.errors import InputError
 from .. import files
+from ..files import unpacking
 
 __all__ = ["Element", "parsed"]
 
@@ -90,7 +93,7 @@ def parsed(file: Path) -> Element:
     InputError
         If an element is not closed, the file declares entities, or it has no element or too many.
     """
-    content = files.text(file)
+    content = files.text(file, code_page=_read_declared_code_page(file))
     opened: list[Element] = []
     elements, line, position = 0, 1, 0
     for part in _PART.finditer(content):
@@ -122,6 +125,19 @@ def parsed(file: Path) -> Element:
                 f"{file}, line {line}: entities are not allowed; remove <!ENTITY ...> and its uses"
             )
     raise InputError(f"{file}, line {line}: not valid XML; {_missing(opened)}")
+
+
+def _read_declared_code_page(file: Path) -> str | None:
+    """Return the encoding in the XML declaration, unless it is one of Unicode, which needs no declaration."""
+    declaration: dict[str, str] = {}
+    parser = expat.ParserCreate("utf-8")  # expat need not know the declared encoding
+    parser.XmlDeclHandler = lambda _version, name, _standalone: declaration.update(encoding=name or "")
+    # The rest of the file may break the standard, so expat gets only the first tag.
+    first_tag = unpacking.beginning(file, 256).lstrip().partition(b">")[0] + b">"
+    with suppress(expat.ExpatError):
+        parser.Parse(first_tag)
+    encoding = declaration.get("encoding")
+    return encoding if encoding and not encoding.lower().startswith("utf") else None
 
 
 def _missing(opened: list[Element]) -> str:

@@ -12,7 +12,7 @@ from .texts import (
     Encoding,
     advise_encoding,
     get_named_encoding,
-    point_at_byte,
+    read_first_characters,
     text,
     use_encoding,
 )
@@ -31,7 +31,7 @@ __all__ = [
     "line_end_digests",
     "line_end_forms",
     "only_from",
-    "point_at_byte",
+    "read_first_characters",
     "text",
     "toml",
     "use_encoding",

@@ -1,6 +1,5 @@
 """Read the text of a file in any of the usual encodings."""
 
-import codecs
 import re
 import unicodedata
 from contextlib import AbstractContextManager, suppress
@@ -8,32 +7,32 @@ from contextvars import ContextVar
 from functools import lru_cache
 from logging import getLogger
 from pathlib import Path
-from typing import Annotated, Final, NoReturn
+from typing import TYPE_CHECKING, Annotated, Final, NoReturn
 
 from pydantic import AfterValidator, Field
 
 from ...core.context_variables import set_in_block
 from ...core.errors import InputError, quote_value
 from ...core.text_form import written
-from .unpacking import unpack_file
+from .unpacking import beginning, unpack_file
+
+if TYPE_CHECKING:
+    from charset_normalizer import CharsetMatch
 
 __all__ = [
     "MOST_UNPACKED",
     "Encoding",
     "advise_encoding",
     "get_named_encoding",
-    "point_at_byte",
+    "read_first_characters",
     "text",
     "use_encoding",
 ]
 
 
-_MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}
-
 _LOG = getLogger(__name__)
 MOST_UNPACKED: Final = 2 * 2**30
 """Largest size of the content of a compressed file, in bytes."""
-_DECLARED = re.compile(rb"\s*<\?xml[^>]*\sencoding\s*=\s*[\"']([\w.:-]+)[\"']")
 _CHOSEN: ContextVar[str | None] = ContextVar("encoding", default=None)
 """The user's encoding. It is empty if the user chose none, and None if the reader has no such parameter."""
 
@@ -78,54 +77,83 @@ def advise_encoding(file: Path) -> str:
     return f'save the file as UTF-8, or name its encoding, as in "{example}" for Cyrillic'
 
 
-def point_at_byte(file: Path) -> NoReturn:
+def text(file: Path, most: int | None = None, *, code_page: str | None = None) -> str:
+    """Return the text of a file in any of the usual encodings, with composed accents and the line breaks of Python.
+
+    The text is UTF-16 if it begins with a byte-order mark of UTF-16, and UTF-8 if it is valid UTF-8. Otherwise it has
+    the `code_page` that the file declares, or else Windows-1252, which spreadsheets on Windows write. `use_encoding`
+    replaces these rules. A compressed file is unpacked.
+
+    Raises InputError if the text has no such encoding, is UTF-8 with damaged bytes, or contains a NUL byte. Also raises
+    it if the content of a compressed file is damaged or has more than `most` bytes (by default, 2 GiB).
+    """
+    raw = unpack_file(file, most or MOST_UNPACKED)
+    if named := get_named_encoding():
+        return _normalise_text(_decode_as_named(file, raw, named))
+
+    match = _match_encoding(raw, code_page or "cp1252")
+    if match is None:
+        _point_at_byte(file, raw)
+    decoded = str(match)
+    _refuse_nul_byte(file, decoded)
+    if match.encoding == "cp1252" and code_page is None:
+        if _is_damaged_utf8(raw):
+            _point_at_byte(file, raw)
+        _note_encoding(file, _find_foreign_word(decoded), advise_encoding(file))
+    return _normalise_text(decoded)
+
+
+def read_first_characters(file: Path, size: int) -> str:
+    """Return the text in the first `size` bytes of any file. Only the characters of ASCII are sure to be right."""
+    start = beginning(file, size)
+    # The last character may be cut off, so only the place of a byte-order mark is examined.
+    match = _match_encoding(start[:4], "latin_1")
+    assert match is not None  # Latin-1 has a character for every byte
+    return _normalise_text(start.decode(match.encoding, errors="replace").removeprefix("\ufeff"))
+
+
+def _match_encoding(raw: bytes | bytearray, code_page: str) -> "CharsetMatch | None":
+    """Return the text in the first encoding in which the bytes are valid: UTF-16 with a mark, UTF-8, the code page."""
+    from charset_normalizer import from_bytes
+
+    # The library would also judge whether samples of the text look like prose. Tables of names often do not, so it
+    # would refuse or misread valid files. Empty samples switch this off.
+    return from_bytes(
+        raw, cp_isolation=["utf_8", "utf_16", code_page], steps=1, chunk_size=0, preemptive_behaviour=False
+    ).best()
+
+
+def _decode_as_named(file: Path, raw: bytes | bytearray, encoding: str) -> str:
+    with suppress(UnicodeError):
+        decoded = raw.decode(encoding).removeprefix("\ufeff")
+        if "\0" not in decoded:
+            return decoded
+    raise InputError(
+        f"{file}: not a text in the encoding {encoding}; name another one, or leave out encoding"
+    )
+
+
+def _point_at_byte(file: Path, raw: bytes | bytearray) -> NoReturn:
     """Raise an InputError that names the first byte that is not UTF-8, and its line."""
-    with file.open("rb") as stream:
-        for number, line in enumerate(stream, 1):
-            try:
-                line.decode()
-            except UnicodeDecodeError as error:
-                raise InputError(
-                    f"{file}, line {number}: byte {error.start + 1} is not UTF-8 text; {advise_encoding(file)}"
-                ) from None
+    try:
+        raw.decode()
+    except UnicodeDecodeError as error:
+        line = raw.count(b"\n", 0, error.start) + 1
+        byte = error.start - raw.rfind(b"\n", 0, error.start)
+        raise InputError(
+            f"{file}, line {line}: byte {byte} is not UTF-8 text; {advise_encoding(file)}"
+        ) from None
     raise InputError(f"{file}: not UTF-8 text; {advise_encoding(file)}")
 
 
-def text(file: Path, most: int | None = None) -> str:
-    """Return the text of a file in any of the usual encodings, with composed accents and the line breaks of Python.
-
-    A byte-order mark determines the encoding. Without one, the text is UTF-8 if it is valid UTF-8. Otherwise it is
-    Windows-1252, which spreadsheets on Windows write. But if most letters outside ASCII are valid UTF-8, the file is
-    UTF-8 with damaged bytes, and is refused. XML can declare another encoding. A compressed file is unpacked.
-    `use_encoding` replaces these rules.
-
-    Raises InputError if the text has no such encoding, or the content of a compressed file is damaged or has more than
-    `most` bytes (by default, 2 GiB).
-    """
-    raw = unpack_file(file, most or MOST_UNPACKED)
-    if chosen := _CHOSEN.get():
-        with suppress(UnicodeError):
-            decoded = raw.decode(chosen).removeprefix("\ufeff")
-            if "\0" not in decoded:
-                return _normalise_text(decoded)
+def _refuse_nul_byte(file: Path, decoded: str) -> None:
+    place = decoded.find("\0")
+    if place >= 0:
+        line = decoded.count("\n", 0, place) + 1
         raise InputError(
-            f"{file}: not a text in the encoding {chosen}; name another one, or leave out encoding"
+            f"{file}, line {line}: the line has a NUL byte, an invisible sign that no text contains; delete it, or "
+            "save the file as UTF-8 if it is UTF-16"
         )
-
-    marked = next((name for mark, name in _MARKS.items() if raw.startswith(mark)), None)
-    declared = _DECLARED.match(raw[:200])
-    usual = ["utf-8", *([declared[1].decode()] if declared else []), "cp1252"]
-    for encoding in [marked] if marked else usual:
-        with suppress(UnicodeDecodeError, LookupError):
-            decoded = raw.decode(encoding)
-            if "\0" in decoded:
-                continue
-            if encoding == "cp1252":
-                if _is_damaged_utf8(raw):
-                    break
-                _note_encoding(file, _find_foreign_word(decoded), advise_encoding(file))
-            return _normalise_text(decoded)
-    point_at_byte(file)
 
 
 def _normalise_text(decoded: str) -> str:
@@ -152,6 +180,9 @@ def _note_encoding(file: Path, example: str, advice: str) -> None:
 
 
 def _is_damaged_utf8(raw: bytes | bytearray) -> bool:
-    """Return whether more letters outside ASCII are valid UTF-8 than invalid."""
+    """Return whether a text has the byte-order mark of UTF-8, or most of its letters outside ASCII are valid UTF-8.
+
+    Windows-1252 would garble all these letters, and one name would have two spellings.
+    """
     letters = re.findall(r"[^\x00-\x7f]", raw.decode(errors="replace"))
-    return 2 * letters.count("\ufffd") < len(letters)
+    return letters[0] == "\ufeff" or 2 * letters.count("\ufffd") < len(letters)

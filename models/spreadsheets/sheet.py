@@ -34,7 +34,7 @@ from .separators import (
     split,
     stray_separator,
 )
-from .sources import refuse_other_formats, refuse_sheet, text_of
+from .sources import refuse_other_formats, refuse_sheet
 from .workbook import is_workbook, workbook_text
 
 if TYPE_CHECKING:
@@ -107,7 +107,7 @@ class Sheet:
         if is_text_file:
             refuse_sheet(file, sheet)  # only a workbook has sheets
             refuse_other_formats(file)
-            text = text_of(file, most)
+            text = files.text(file, most)
             stated_separator = ""  # not yet known
         else:
             text, notes, n_empty_columns = workbook_text(file, sheet, most or files.MOST_UNPACKED)

@@ -1,7 +1,6 @@
 """The files that can contain a table: texts, compressed texts and workbooks. Their content shows the format."""
 
 import re
-from contextlib import suppress
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -19,7 +18,6 @@ __all__ = [
     "refuse_encoding",
     "refuse_other_formats",
     "refuse_sheet",
-    "text_of",
 ]
 
 SUFFIXES: Final = (".csv", ".tsv", ".tab", ".txt", ".dat", *workbook.SUFFIXES, *unpacking.SUFFIXES)
@@ -65,23 +63,6 @@ def refuse_other_formats(file: Path) -> None:
     for pattern, (name, advice) in _OTHERS.items():
         if re.match(pattern, start):
             raise InputError(f"{file}: this is {name}, which accord does not read; {advice}")
-
-
-def text_of(file: Path, most: int | None) -> str:
-    """Return the text of a table, as `files.text` does. The error for a NUL byte names its line."""
-    try:
-        return files.text(file, most)
-    except InputError:
-        text = ""
-        with suppress(UnicodeDecodeError):
-            text = unpacking.unpack_file(file, most or files.MOST_UNPACKED).decode()
-        if (place := text.find("\0")) < 0:
-            raise
-    line = text.count("\n", 0, place) + 1
-    raise InputError(
-        f"{file}, line {line}: the line has a NUL byte, an invisible sign that no text contains; delete it, or save "
-        "the file as UTF-8 if it is UTF-16"
-    )
 
 
 def refuse_encoding(file: Path, encoding: str | None) -> None:

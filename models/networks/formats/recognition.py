@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Final
 
 from ....core.errors import InputError
-from ...files import unpacking
+from ...files import read_first_characters, unpacking
 from ...spreadsheets import workbook
 from ...spreadsheets.sources import refuse_other_formats
 
@@ -34,7 +34,7 @@ TABLES: Final = {
     **dict.fromkeys((".npy", ".npz"), "matrix"),
 }
 
-_SIZE: Final = 4096  # characters at the beginning of a file that are searched
+_SIZE: Final = 4096  # bytes at the beginning of a file that are searched
 _XML: Final = r"\s*(?:<[?!](?:[^<>]|<[^<>]*>)*>\s*)*<(?:\w+:)?"
 _DL_KEYS: Final = "n|nr|nc|nm|nrows?|ncols?|nmat|format|title"
 _READ: Final = {
@@ -45,11 +45,12 @@ _READ: Final = {
     # Without an equals sign, "dl n 14" could also be an edge, so a heading of labels or of the data must follow.
     ".dl": rf"(?s)\s*dl[\s,]+(?:(?:{_DL_KEYS})\s*=|(?:{_DL_KEYS}|labels)[\s,].*\b(?:labels|data)\s*:)",
     ".mtx": r"%+\s*MatrixMarket\s",
-    ".npy": r"\x93NUMPY",
-    ".npz": r"(?s)PK\x03\x04.{26}[\w.]{1,100}\.npy",
     ".json": r'\s*\{\s*"[^"\n]*"\s*:',
 }
 """The suffixes of formats that accord reads, with the beginnings of such files."""
+
+_ARRAYS: Final = {".npy": rb"\x93NUMPY", ".npz": rb"(?s)PK\x03\x04.{26}[\w.\x80-\xff]{1,100}\.npy"}
+"""The same for the formats that are not text."""
 
 _OTHERS: Final = {
     r"\s*(?:(?:#|//).*\n\s*)*(?:strict\s+)?(?:di)?graph\b[^\[\n]*\{": (
@@ -77,16 +78,13 @@ def suffix_by_content(file: Path) -> str | None:
     if workbook.is_workbook(file):
         return ".xlsx"
     refuse_other_formats(file)
-    text = _beginning(file)
+    first_bytes = unpacking.beginning(file, _SIZE)
+    for suffix, signature in _ARRAYS.items():
+        if re.match(signature, first_bytes):
+            return suffix
+
+    text = read_first_characters(file, _SIZE)
     for pattern, (name, advice) in _OTHERS.items():
         if re.match(pattern, text, re.IGNORECASE):
             raise InputError(f"{file}: this is {name}, which accord does not read; {advice}")
     return next((suffix for suffix, start in _READ.items() if re.match(start, text, re.IGNORECASE)), None)
-
-
-def _beginning(file: Path) -> str:
-    """Return the first characters of a file, decompressed. Each byte is a character, unless the text is in UTF-16."""
-    start = unpacking.beginning(file, _SIZE)
-    if start[:2] in (b"\xff\xfe", b"\xfe\xff"):
-        return start[: len(start) // 2 * 2].decode("utf-16", errors="replace")
-    return start.removeprefix(b"\xef\xbb\xbf").decode("latin-1").replace("\r", "\n")

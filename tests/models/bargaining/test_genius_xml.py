@@ -31,6 +31,32 @@ def test_elements_and_attributes(tmp_path: Path) -> None:
     ]
 
 
+@pytest.mark.parametrize(
+    ("declared", "encoding", "name"),
+    [
+        ("ISO-8859-2", "iso-8859-2", "Łódź"),
+        ("windows-1251", "cp1251", "Иван"),
+        ("windows-1252", "cp1252", "€5"),
+        ("Shift_JIS", "shift_jis", "田中"),
+        ("ISO-8859-1", "utf-8", "Zoë"),
+        ("UTF-16", "utf-16", "Zoë"),
+    ],
+)
+def test_a_declared_encoding_is_no_guess(
+    tmp_path: Path, caplog: pytest.LogCaptureFixture, declared: str, encoding: str, name: str
+) -> None:
+    file = tmp_path / "a.xml"
+    file.write_bytes(f'\n<?xml version="1.0" encoding="{declared}"?><a b="{name} & co"/>'.encode(encoding))
+    assert parsed(file).attributes == {"b": f"{name} & co"}
+    assert not caplog.messages
+
+
+def test_a_western_file_may_claim_to_be_utf8(tmp_path: Path) -> None:
+    file = tmp_path / "a.xml"
+    file.write_bytes('<?xml version="1.0" encoding="UTF-8"?><a b="Zoë"/>'.encode("cp1252"))
+    assert parsed(file).attributes == {"b": "Zoë"}
+
+
 def test_nesting_is_harmless(tmp_path: Path) -> None:
     file = tmp_path / "deep.xml"
     file.write_text("<a>" * 50_000 + "</a>" * 50_000)
@@ -64,7 +90,7 @@ def test_entities_are_refused(tmp_path: Path, text: str, encoding: str) -> None:
         (b"<a " + b"b" * 1_000_000, "line 1: <a> has no end"),
         (b"<a " + b"b='" * 100_000 + b">", "line 1: "),
         (b"<!--" * 100_000, "line 1: not valid XML"),
-        (b"\x00\x01\x02", "not UTF-8 text"),
+        (b"\x00\x01\x02", "line 1: the line has a NUL byte"),
         (b"\xff\xfe<", "line 1: "),
         (b"PK\x03\x04 not XML", "line 1: not valid XML"),
         (b"</a>", "line 1: </a> is not expected; begin the file with an element"),

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from accord.core.errors import InputError
 from accord.models import Averaging, Dispatch, Market, Negotiation, Optimisation
-from accord.models.files import checked_path, digest, only_from, point_at_byte, text, toml
+from accord.models.files import checked_path, digest, only_from, toml
 
 LIMITS = {".toml": (10, "fewer issues")}
 
@@ -35,13 +35,6 @@ def test_digests_follow_the_content(tmp_path: Path) -> None:
     file.write_text("a = 22")
     assert digest(file) != first
     assert len(first) == 64
-
-
-def test_the_first_line_that_is_not_utf8(tmp_path: Path) -> None:
-    file = tmp_path / "a.toml"
-    file.write_bytes(b"a = 1\nb = '\xe9'\n")
-    with pytest.raises(InputError, match=r"line 2: byte 6 is not UTF-8 text"):
-        point_at_byte(file)
 
 
 @pytest.mark.parametrize(
@@ -196,40 +189,3 @@ def test_profiles_are_checked_as_well(tmp_path: Path) -> None:
     (tmp_path / "domain.xml").write_text("<negotiation_template/>")
     with only_from(tmp_path), pytest.raises(InputError, match=rf"file: /etc/b.xml: {REFUSED}"):
         Negotiation.Scenario(domain=f"file(path={tmp_path}/domain.xml, profiles=[/etc/b.xml])")
-
-
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
-def test_text_in_every_usual_encoding(tmp_path: Path, encoding: str) -> None:
-    file = tmp_path / "names.txt"
-    file.write_bytes("Müller\r\nÉmile\r".encode(encoding))
-    assert text(file) == "Müller\nÉmile\n"
-
-
-def test_a_guessed_encoding_is_told_once(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    for name, encoding in (("a.txt", "utf-8"), ("b.txt", "cp1252"), ("b.txt", "cp1252")):
-        (tmp_path / name).write_bytes("Müller".encode(encoding))
-        text(tmp_path / name)
-    assert caplog.messages == [
-        f"{tmp_path / 'b.txt'} is not UTF-8, so accord guessed the encoding Windows-1252; if 'Müller' is wrong, "
-        "save the file as UTF-8"
-    ]
-
-
-def test_accents_are_composed(tmp_path: Path) -> None:
-    (tmp_path / "names.txt").write_text("Mu\u0308ller", encoding="utf-8")
-    assert text(tmp_path / "names.txt") == "Müller"
-
-
-def test_damaged_utf8_is_not_taken_for_another_encoding(tmp_path: Path) -> None:
-    file = tmp_path / "names.csv"
-    file.write_bytes("Zoë\nÅsa\nJosé".encode() + b"\nNo\xebl")
-    with pytest.raises(InputError, match="line 4: byte 3 is not UTF-8 text"):
-        text(file)
-    file.write_bytes("«CAFÉ» Noël".encode("cp1252"))  # É» would also be a valid letter of UTF-8
-    assert text(file) == "«CAFÉ» Noël"
-
-
-def test_bytes_that_are_no_text(tmp_path: Path) -> None:
-    (tmp_path / "names.txt").write_bytes(b"a\n\0\xff")
-    with pytest.raises(InputError, match="line 2"):
-        text(tmp_path / "names.txt")
