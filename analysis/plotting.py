@@ -115,7 +115,7 @@ def _draw_picture(
 
         chosen = columns[0] if columns else options.pop("y", None)
         given_names = [] if chosen is None else list_column_names([chosen])
-        by_step = str(options.get("x")) == "step"
+        by_step = str(options.get("x")) in ("step", "time", "mesa_time")
         names = [find_meant_column(drawn, name, by_step=by_step) for name in given_names]
         with use_interval(options.pop("interval", "auto")):
             return draw(drawn, names, ax=ax, width=width, **options)

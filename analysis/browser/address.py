@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from urllib.parse import parse_qsl, quote
 
 from ...core.errors import InputError, quote_value
+from ...core.misspelt_keys import reject_misspelt_keys_of_run
 from ...core.parameters import Parameters, has_own_code
 from ...core.text_form import text_to_value
 from ...core.typed_text import format_as_typed, format_parameter
@@ -107,7 +108,9 @@ class Address:
         """
         # A Mesa model whose constructor accepts any parameter gets a field for each of these settings.
         scenario_class = add_open_parameters(model, self.settings).Scenario
-        scenario = scenario_class(**{key: text_to_value(text) for key, text in self.settings.items()})
+        settings = {key: text_to_value(text) for key, text in self.settings.items()}
+        reject_misspelt_keys_of_run(scenario_class, settings)
+        scenario = scenario_class(**settings)
         scenario.log_notes()
         return scenario
 

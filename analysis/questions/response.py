@@ -32,6 +32,7 @@ from ...experiments.frames.trade_names import TRADE_NAMES, add_needed_trade_name
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import MesaModel
 from ...models.records import Column
+from ..runs.collection_times import find_event_clock, index_by_time
 from ..runs.quantities import quantities
 from ..statistics.endings import Outcome, judge_properties, read_outcome
 from ..statistics.intervals import compute_padded_interval, mean_interval, share_interval
@@ -279,6 +280,9 @@ def statistic_outcome(result: "Result", name: str) -> Outcome:
         if column not in steps or not is_numeric_dtype(steps[column]):
             numeric = steps.select_dtypes(["number", "bool"]).columns.drop(["run", "step"], errors="ignore")
             raise UnknownNameError("column of the steps", column, numeric)
+        if clock := find_event_clock(result):
+            steps = index_by_time(result, steps, column, clock)
+            column = "value"
         values = read_values_at_steps(steps, runs, column, [int(match["step"])]).iloc[:, 0]
         return Outcome(values, gaps={"missing": values.isna() & is_ok(runs)})
     runs = add_needed_trade_names(runs, [name])

@@ -5,6 +5,7 @@ from typing import Any
 
 from ...core.dotted_parameters import get_default_or_none
 from ...core.errors import InputError, UnknownNameError
+from ...core.misspelt_keys import reject_misspelt_keys
 from ...core.parameters import Parameters
 from ...core.settings_objects import find_entry, flatten_entries, is_settings_object
 from ...core.text_form import text_to_value
@@ -27,7 +28,10 @@ def build_own_variants(original: Original, own: Mapping[str, Any]) -> list[Varia
     """Return a variant for each of the user's values."""
     prepared = prepare_factors(original.model, own)
     factors = grid(expand_attacks(original.model.Scenario, prepared)).levels
-    check_names(add_open_parameters(original.model, factors), factors)
+    model = add_open_parameters(original.model, factors)
+    check_names(model, factors)
+    objects = {name: [value] for name, value in original.settings.items() if "." not in name}
+    reject_misspelt_keys(model.Scenario, {**objects, **factors})
     return [
         _build_own_variant(original, parameter, level)
         for parameter, levels in factors.items()

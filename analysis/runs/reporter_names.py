@@ -16,7 +16,13 @@ from ...experiments.result import Result
 from ...models.records import Column, choose_unused_column_names
 from .quantities import quantities
 
-__all__ = ["find_reporters", "is_user_column", "list_model_reporters"]
+__all__ = [
+    "find_clock_column",
+    "find_reporters",
+    "find_time_column",
+    "is_user_column",
+    "list_model_reporters",
+]
 
 
 def find_reporters(result: Result) -> dict[str, str]:
@@ -48,7 +54,7 @@ def list_model_reporters(result: Result) -> list[str]:
     """Return the user's columns in the frame of steps."""
     columns = result.columns.get("steps", {})
     names = [name for name in columns if is_user_column(columns, name)]
-    clock = _find_clock_column(result, names)
+    clock = find_clock_column(result)
     return [name for name in names if name != clock]
 
 
@@ -57,20 +63,41 @@ def _list_numeric_reporters(result: Result) -> list[str]:
     columns = result.columns.get("parties", {})
     user_columns = [name for name in columns if is_user_column(columns, name)]
     names = [name for name in user_columns if columns[name].dtype in ("bool", "int64", "float64")]
-    clock_column = _find_clock_column(result, names)
+    clock_column = find_clock_column(result)
     return [name for name in names if name != clock_column]
 
 
-def _find_clock_column(result: Result, names: list[str]) -> str | None:
+def find_clock_column(result: Result) -> str | None:
     """Return the name of the column with the time of a Mesa model. It looks like a reporter, but accord adds it."""
     mesa_version = _read_mesa_version(result)
     if not mesa_version:
         return None
+    names = {*result.columns.get("steps", ()), *result.columns.get("parties", ())}
     if "mesa_time" in names:  # the clock gets this name if the user has taken `time`
         return "mesa_time"
-    if mesa_version.startswith("3.3."):  # this version has no clock, so a column `time` is the user's
+    if "time" not in names:
         return None
+    if mesa_version.startswith(
+        "3.3."
+    ):  # only a simulator has a clock, and unlike a reporter it has no final value
+        stores_final_values = "time" in result.columns.get("steps", ()) or has_means(result.manifest)
+        if "time" in result.columns["runs"] or not stores_final_values:
+            return None
     return "time"
+
+
+def find_time_column(result: Result, x: str) -> str | None:
+    """Return the column of a Mesa model that an axis such as `x="time"` stands for; None if it stands for no time.
+
+    A model reporter `time` comes before Mesa's clock. Without both, as in Mesa 3.3, the steps are the time.
+    """
+    is_factor = x in result.design.levels
+    if x not in ("time", "mesa_time") or is_factor or not _read_mesa_version(result):
+        return None
+    column = result.columns.get("steps", {}).get(x)
+    if column is not None and column.dtype in ("int64", "float64"):
+        return x
+    return find_clock_column(result) or "step"
 
 
 def _can_hold_mean(result: Result, name: str, reporters: list[str]) -> bool:

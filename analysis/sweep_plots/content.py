@@ -18,7 +18,7 @@ from ..runs.frames import require_rows_and_columns, select_finished_runs
 from ..runs.headlines import find_headlines, find_stable_headlines
 from ..runs.outcomes import list_numeric_outcomes, list_properties
 from ..runs.quantities import quantities
-from ..runs.reporter_names import find_reporters
+from ..runs.reporter_names import find_clock_column, find_reporters, find_time_column
 from ..runs.reporters import add_reporter_advice, add_reporter_means, find_honest_reporters
 from ..runs.traitor_effects import drop_misleading_gains, order_reporter_means
 from ..statistics.endings import read_outcome
@@ -75,6 +75,9 @@ def plan_picture(
     result = add_reporter_means(original.without_absolute_paths(), given_names)
     baseline = "" if pairs is None else name_setting(result, pairs.factors, int(pairs.partners[0]))
     result, choice = rename_step_factor(result, given_choice)
+    time_column = find_time_column(result, choice.x)
+    if time_column is not None:
+        choice = choice._replace(x=STEP)
     check_factors(result, choice)
     require_rows_and_columns(select_finished_runs(result.runs), (), "plot")
 
@@ -104,7 +107,9 @@ def plan_picture(
     with watch_padding() as padding:
         for name in names:
             separated = [*places, *roles.attacks] if name in worst_ends else places
-            estimates[name] = _estimate_means(result, name, separated, pairs, is_over_time=roles.x == STEP)
+            estimates[name] = _estimate_means(
+                result, name, separated, pairs, time_column, is_over_time=roles.x == STEP
+            )
     for name, end in worst_ends.items():
         estimates[name] = keep_worst_means(estimates[name], shown.runs, roles.attacks, end)
     if not given_names and pairs is None and _hides_changes(result, estimates[names[0]]):
@@ -166,23 +171,32 @@ def _choose_default_curve(result: Result) -> str:
     for name in declared:
         if name in recorded:
             return name
-    others = [name for name in recorded if name not in list_honest_means(runs)]
+    others = [name for name in recorded if name not in (*list_honest_means(runs), find_clock_column(result))]
     return [*others, *declared][0]
 
 
 def _estimate_means(
-    result: Result, name: str, places: Sequence[str], pairs: Pairs | None, *, is_over_time: bool
+    result: Result,
+    name: str,
+    places: Sequence[str],
+    pairs: Pairs | None,
+    time_column: str | None,
+    *,
+    is_over_time: bool,
 ) -> Estimates:
     """Return the means of a result, or of its differences in some pairs."""
-    if pairs is None:
-        return over_time(result, name, places) if is_over_time else by_setting(result.runs, name, places)
     if is_over_time:
-        estimates = over_time(result, name, places, pairs)
+        estimates = over_time(result, name, places, pairs, time_column)
+    elif pairs is None:
+        estimates = by_setting(result.runs, name, places)
     else:
         change = pairs.subtract_partners(read_outcome(result.runs, name))
         estimates = by_setting(
             result.runs.iloc[pairs.treated], name, places, change, compared_runs=result.runs
         )
+    if pairs is None:
+        return estimates
+
     title = estimates.title
     is_change = name in list_changes(result.runs) and not has_traitors(result.runs[pairs.is_baseline])
     # a difference of lower bounds is no lower bound

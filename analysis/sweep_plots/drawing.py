@@ -71,6 +71,8 @@ def _draw_panels(
     note = _join_notes(picture)
     first = next(iter(frames))
     x_label = str(name_time(picture.result.runs) if look.along is None else look.along.heading)
+    if picture.estimates[first].is_by_time:
+        x_label = "Time"
     y_label = str(picture.estimates[first].title) if len(frames) == 1 else ""
     key_title = "" if look.hue is None else str(look.hue.heading)
 
@@ -223,7 +225,7 @@ def _draw_estimates(
     levels = estimates.levels
     numbers = estimates.numbers if look.shows_intervals else estimates.numbers.assign(low=np.nan, high=np.nan)
     if along is None:
-        ax.locator_params(axis="x", integer=True, steps=[1, 2, 5, 10])
+        ax.locator_params(axis="x", integer=not estimates.is_by_time, steps=[1, 2, 5, 10])
         x = levels[STEP].to_numpy(dtype=float)
         is_shown = rows
     else:

@@ -22,6 +22,7 @@ from ...experiments.frames.populations import list_gains
 from ...experiments.frames.trade_names import ROLE_GAINS
 from ...experiments.result import Result
 from ...models.records import Column
+from ..runs.collection_times import find_event_clock, has_time_in_steps
 from ..runs.frames import number_groups
 from ..runs.reporter_names import find_reporters
 from ..runs.reporters import average_honest_reporters, average_reporters, find_honest_reporters
@@ -39,19 +40,16 @@ from ..statistics.endings import (
 from ..statistics.missing_values import describe_missing_values
 from ..statistics.of_result import has_built_in_covered_column
 from ..statistics.pairs import Pairs
-from ..statistics.step_values import read_values_at_steps
 from ..statistics.summary import summarise
 from ..statistics.tallies import count_gaps
 from ..vocabulary.results import name_result, name_share_of_runs, name_step_result
 from ..vocabulary.title import Title
-from .collection_steps import list_collections, mark_skipped_steps
+from .collection_steps import Curves, CurvesByStep, CurvesByTime
 
 __all__ = ["STEP", "Estimates", "by_setting", "over_time"]
 
 STEP = "step"
 
-_MAX_STEPS = 1000  # largest number of steps in a curve
-_MAX_VALUES = 5_000_000  # with many runs, curves get fewer steps, so that runs times steps stays below this
 # For the mean and the ends of its interval, the suffix of the column in the table that `summarise` returns.
 _SUFFIXES = {"mean": "", "low": "_low", "high": "_high"}
 # Temporary names for the column with each run's group, and for the result that is shown. The brackets keep them apart
@@ -88,6 +86,8 @@ class Estimates(NamedTuple):
         Whether the result cannot be negative and has no upper bound, so that a logarithmic axis could suit it.
     remarks
         Sentences on the method, for the caption.
+    is_by_time
+        Whether the column `step` of a curve has the times of a Mesa model.
     """
 
     levels: pd.DataFrame
@@ -99,6 +99,7 @@ class Estimates(NamedTuple):
     span: tuple[float, ...] = ()
     is_magnitude: bool = False
     remarks: tuple[str, ...] = ()
+    is_by_time: bool = False
 
 
 def by_setting(
@@ -191,11 +192,19 @@ def _cut_intervals_at_zero(estimates: Estimates) -> Estimates:
     return estimates._replace(numbers=numbers, remarks=(*estimates.remarks, "Intervals are cut off at 0."))
 
 
-def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | None = None) -> Estimates:
+def over_time(
+    result: Result,
+    name: str,
+    factors: Sequence[str],
+    pairs: Pairs | None = None,
+    time_column: str | None = None,
+) -> Estimates:
     """Return the mean of a column of the frame of steps, for each combination of levels and for up to 1,000 steps.
 
     With `pairs`, the values are the differences between the runs and their partners. Raises InputError if the steps
     were not recorded, if the column has texts, or if no run has a value.
+
+    The curves have times in place of steps if the caller names a `time_column`, or if a run collects data in events.
     """
     runs = result.runs
     steps = _read_steps(result, name)
@@ -205,17 +214,16 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     if steps[name].isna().all():
         raise InputError(f"no run has a value of {name}; draw another result")
 
-    collections = list_collections(result, steps, name)
-    all_steps = np.sort(collections[STEP].unique())
-    max_steps = int(np.clip(_MAX_VALUES // len(runs), 20, _MAX_STEPS))
-    curve_steps = all_steps[_choose_indices(len(all_steps), max_steps)]
-    values = read_values_at_steps(steps, runs, name, curve_steps)
-
     column = _find_step_declaration(result, name)
-    is_skipped = np.zeros(values.shape, dtype=bool)
-    if column is None or column.meaning == name:  # a reporter need not collect data in each step
-        is_skipped = mark_skipped_steps(collections, runs, curve_steps)
-        values = values.mask(is_skipped)
+    clock = time_column or find_event_clock(result)
+    curves: Curves
+    if clock is None or has_time_in_steps(result, clock):
+        is_reporter = column is None or column.meaning == name
+        curves = CurvesByStep(result, steps, name, is_reporter=is_reporter)
+    else:
+        curves = CurvesByTime(result, steps, name, clock)
+    values = curves.values
+    curve_steps = curves.shown_steps
 
     # Each step becomes an outcome of its own, which has the step's index as its name.
     is_share = _reports_truth_values(result, steps, name)
@@ -233,7 +241,6 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     if pairs is not None:  # only the treated runs remain, each minus its partner in the baseline
         runs = runs.iloc[pairs.treated]
         values = values.iloc[pairs.treated] - values.to_numpy()[pairs.partners]
-        is_skipped = is_skipped[pairs.treated] | is_skipped[pairs.partners]
         is_share = False
     groups = number_groups(runs, factors)
     table = summarise(runs.assign(**{_GROUP: groups}), [_GROUP], outcomes=outcomes)
@@ -248,28 +255,36 @@ def over_time(result: Result, name: str, factors: Sequence[str], pairs: Pairs | 
     levels = group_levels.iloc[np.repeat(np.arange(len(group_levels)), len(curve_steps))]
     levels = levels.assign(**{STEP: np.tile(curve_steps, len(table))})
 
-    last_steps = runs["run"].map(steps.groupby("run")[STEP].max())
+    last_steps = runs["run"].map(curves.last_steps)
     curve_ends = _find_curve_ends(runs, groups, last_steps)
     is_shown = (curve_steps[np.newaxis] <= curve_ends[:, np.newaxis]).ravel()
-    has_skipping_run = pd.DataFrame(is_skipped).groupby(groups.to_numpy()).any().to_numpy().ravel()
-    is_shown &= ~has_skipping_run | numbers["mean"].notna().to_numpy()  # the curve joins the collections
+    is_shown &= curves.mark_joined_points(groups.to_numpy(), numbers["mean"].notna().to_numpy(), pairs)
     levels = levels[is_shown].reset_index(drop=True)
     numbers = numbers[is_shown].reset_index(drop=True)
 
     remarks = []
-    if (last_steps[~is_cut(runs)] < all_steps[-1]).any():
+    if (last_steps[~is_cut(runs)] < curves.all_steps[-1]).any():
         remarks.append("A run that has ended keeps its last value.")
-    if (last_steps[is_cut(runs)] < all_steps[-1]).any():
+    if (last_steps[is_cut(runs)] < curves.all_steps[-1]).any():
         remarks.append("A run that hit the step limit has no later values.")
-    if len(curve_steps) < len(all_steps):
-        remarks.append(f"The curves have {len(curve_steps):,} of {len(all_steps):,} steps.")
+    remarks += curves.describe_method()
     title = name_step_result(runs, name)
     if is_share:
         title = name_share_of_runs(title)
 
     span = (0, 1) if is_share else ()
     note = describe_endings(table)
-    estimates = Estimates(levels, numbers, values, title, note, is_share, span, remarks=tuple(remarks))
+    estimates = Estimates(
+        levels,
+        numbers,
+        values,
+        title,
+        note,
+        is_share,
+        span,
+        remarks=tuple(remarks),
+        is_by_time=clock is not None,
+    )
     if pairs is not None or _can_be_negative(runs, name, column, values):
         return estimates
     return _cut_intervals_at_zero(estimates)._replace(is_magnitude=not is_share and case is None)
@@ -339,16 +354,3 @@ def _reports_truth_values(result: Result, steps: pd.DataFrame, name: str) -> boo
     last_values = result.runs.get(name, steps[name])
     is_boolean = last_values.dtype.kind == "b"
     return is_boolean and set(steps[name].dropna().unique()) <= {0, 1}
-
-
-def _choose_indices(count: int, most: int) -> list[int]:
-    """Return up to `most` indices below `count`. Many are at the start, where most curves change fast.
-
-    >>> _choose_indices(3, 20), _choose_indices(1001, 8)
-    ([0, 1, 2], [0, 1, 10, 100, 333, 667, 1000])
-    """
-    if count <= most:
-        return list(range(count))
-    evenly_spaced = np.linspace(0, count - 1, most // 2)
-    dense_at_start = np.geomspace(1, count - 1, most // 2)
-    return sorted({round(index) for index in (*evenly_spaced, *dense_at_start)})

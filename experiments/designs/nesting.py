@@ -15,11 +15,11 @@ import numpy as np
 from ...core.cautions import Caution
 from ...core.dotted_parameters import holds_user_settings
 from ...core.errors import InputError, quote_value
+from ...core.misspelt_keys import reject_misspelt_keys
 from ...core.parameters import Parameters
 from ...core.settings_objects import replace_entries
 from ...models.agreement import AgreementModel
 from .design import Design, grid
-from .doubtful_keys import describe_doubtful_keys
 from .factors import build_part, check_names
 from .labelled_levels import Level, join_levels, list_added_parameters, list_levels, replace_values
 from .level_forms import level_to_label
@@ -71,7 +71,7 @@ def expand_nested_factors(
     for condition, given in inner.items():
         below = grid(given)
         check_names(model, {**whole.levels, **below.levels})
-        reach.warnings += describe_doubtful_keys(model.Scenario, {**whole.levels, **below.levels})
+        reject_misspelt_keys(model.Scenario, {**whole.levels, **below.levels})
         points = _nest_grid(points, _standardise_texts(model, points, condition), below)
         reach.warnings += _describe_lost_nested_levels(model, points, below)
 

@@ -2,10 +2,10 @@
 
 from ...core.cautions import Caution, CautionKind
 from ...core.user_line import warn_at_user_line
-from .doubtful_keys import describe_doubtful_keys, describe_shadowed_parameters
 from .lost_levels import describe_lost_levels
 from .plan import Plan
 from .setting_cautions import describe_unmatched_texts, is_about_network_sizes
+from .shadowed_parameters import describe_shadowed_parameters
 from .shared_seeds import list_sample_cautions
 from .typed_levels import describe_shared_labels
 
@@ -30,9 +30,8 @@ def list_plan_cautions(plan: Plan) -> list[Caution]:
     of_points = collected.of_sweep(plan.design.levels)
     cautions += [collected.name_levels(caution, plan.design) for caution in of_points]
 
-    new_keys = describe_doubtful_keys(plan.model.Scenario, plan.design.levels)
     lost = describe_lost_levels(plan.model.Scenario, plan.design)
-    cautions += [caution for caution in (*new_keys, *lost) if caution not in unreached]
+    cautions += [caution for caution in lost if caution not in unreached]
     cautions += describe_shadowed_parameters(plan.design.levels)
     cautions += list_sample_cautions(plan.design)
     shared = describe_shared_labels(plan.model, plan.design.levels)

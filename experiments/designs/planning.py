@@ -22,6 +22,7 @@ import numpy as np
 
 from ...core.cautions import Caution
 from ...core.errors import InputError, UnknownNameError, quote_value
+from ...core.misspelt_keys import reject_misspelt_keys
 from ...core.parameter_names import add_suffixes
 from ...core.standard_attacks import LATER_ATTACKS, SHORTHANDS
 from ...models.agreement import AgreementModel
@@ -318,6 +319,7 @@ def _complete_plan(
     listed_seeds: tuple[int, ...],
 ) -> Plan:
     """Return the plan with the sizes of its networks, its wording, its precision and its seeds."""
+    reject_misspelt_keys(plan.model.Scenario, plan.design.levels)
     if plan.points.resized:
         plan = _state_network_sizes(plan)
     completed = replace(

@@ -21,7 +21,7 @@ from ...core.signatures import read_members
 from ..scenario import Scenario
 from .versions import agent_records
 
-__all__ = ["HabitChecks", "is_own", "unwatch"]
+__all__ = ["HabitChecks", "is_own", "is_unused_collector", "unwatch"]
 
 _BEHAVIOUR_PARAMETERS = (
     "tactic", "trader", "exchange", "matching", "controller", "algorithm", "behaviour", "lock", "recovery", "rule",
@@ -96,7 +96,7 @@ class HabitChecks(mesa.Model):
                 _warn_of_habit(
                     f"{model_name} does not call {agent_class.__name__}.{name}; {self._advice_on(agent_class, name)}"
                 )
-        if not self.running and _is_unused(self.__dict__.get("datacollector")):
+        if not self.running and is_unused_collector(self.__dict__.get("datacollector")):
             _warn_of_habit(
                 "the run has ended, but your DataCollector has no data; call datacollector.collect(model) after each "
                 "step(), or in the method advance of a subclass"
@@ -192,7 +192,7 @@ def unwatch(agent: Agent, name: str) -> None:
         del vars(agent)[name]
 
 
-def _is_unused(collector: Any) -> bool:
+def is_unused_collector(collector: Any) -> bool:
     """Return whether an object is a `DataCollector` with reporters that has never collected data."""
     if not isinstance(collector, mesa.DataCollector):
         return False

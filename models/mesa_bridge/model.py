@@ -22,6 +22,7 @@ from ...core.errors import InputError, quote_value
 from ...core.parameters import is_of_accord
 from ..records import Record
 from ..seeds import Purpose, Seed
+from .clock import check_next_step_is_due, guard_clock
 from .default_grid import DefaultGrid, MissingGraph
 from .habits import HabitChecks, is_own, unwatch
 from .recorded_data import RecordedData
@@ -64,6 +65,8 @@ class MesaBridge(HabitChecks):
     """The space behind `grid`; None until it is asked for."""
 
     def __init__(self) -> None:
+        if not is_of_accord(type(self)):
+            guard_clock(self)
         super().__init__(rng=_PLACEHOLDER_RNG)
         for name in _RANDOM_ATTRIBUTES:
             self.__dict__.pop(name, None)  # see the properties with these names
@@ -114,6 +117,8 @@ class MesaBridge(HabitChecks):
     def _wrapped_step(self) -> None:
         """Make one step. Mesa calls this method for `step`, to count the steps before it makes them."""
         self._check_running()
+        if self.has_own_code:
+            check_next_step_is_due(self)
         super()._wrapped_step()
         if self._default_grid is not None:
             self._update_default_grid()

@@ -14,6 +14,7 @@ __all__ = [
     "MODELS_HAVE_EVENTS",
     "MODELS_HAVE_STEPS",
     "MODELS_HAVE_TIME",
+    "STEP_COUNT",
     "MesaScenario",
     "Simulator",
     "agent_records",
@@ -21,11 +22,14 @@ __all__ = [
     "count_steps_begun",
     "counts_time_in_steps",
     "devs",
+    "find_next_step_time",
     "remove_agent_id_counter",
     "set_steps_begun",
 ]
 
 _NEXT_ID = "_next_agent_id_of_accord"
+STEP_COUNT = "_steps_of_accord"
+"""The attribute in which `guard_clock` counts the steps of a model."""
 
 
 def _experimental(name: str) -> Any:
@@ -53,6 +57,9 @@ MesaScenario: Any = getattr(_experimental("scenarios"), "Scenario", None)
 
 def count_steps_begun(model: "mesa.Model | mesa._ModelOfAgent") -> int:
     """Return the number of steps that a Mesa model has begun."""
+    counted: int | None = getattr(model, STEP_COUNT, None)
+    if counted is not None:
+        return counted
     if not MODELS_HAVE_STEPS and isinstance(model, mesa.Model):
         return int(model.time)
     return int(model.steps)
@@ -65,9 +72,17 @@ def counts_time_in_steps(model: mesa.Model) -> bool:
     return isinstance(model.time, int | float) and int(model.time) == count_steps_begun(model)
 
 
+def find_next_step_time(model: Any) -> float | None:
+    """Return the time of the next step of a model that runs by events; None if its steps are stopped."""
+    event = model._default_schedule._current_event
+    return None if event is None else float(event.time)
+
+
 def set_steps_begun(model: mesa.Model, steps: int) -> None:
     """Let Mesa count steps that were made without it. The model's only event must be its next step."""
     vars(model)["steps"] = steps
+    if hasattr(model, STEP_COUNT):
+        setattr(model, STEP_COUNT, steps)
     if MODELS_HAVE_TIME:  # `run_for` can stop between two steps, and each later step keeps this fraction
         model.time = steps + model.time % 1.0
     if MODELS_HAVE_EVENTS:  # otherwise, the next call of `step` would make all these steps again

@@ -18,9 +18,9 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ...core.errors import InputError
 from ..mesa_bridge.versions import MODELS_HAVE_TIME, agent_records, collection_times
 from ..records import choose_unused_column_names
+from .collector import find_collector
 from .snapshots import agents_then, column_then
 from .values import make_storable, values_to_column
 
@@ -266,19 +266,7 @@ class Collected:
 
     @property
     def _collector(self) -> Any:
-        """The DataCollector of the model: its attribute `datacollector`, or else the only one; None without one."""
-        usual_collector = getattr(self._model, "datacollector", None)
-        if usual_collector is not None:
-            return usual_collector
-        collectors = {
-            name: value for name, value in vars(self._model).items() if isinstance(value, mesa.DataCollector)
-        }
-        if len({*map(id, collectors.values())}) > 1:  # several attributes may refer to the same collector
-            raise InputError(
-                f"{type(self._model).__name__} has several DataCollectors: {', '.join(collectors)}; assign the one "
-                "that accord reads to self.datacollector"
-            )
-        return next(iter(collectors.values()), None)
+        return find_collector(self._model)
 
     @property
     def _column_of_reporter(self) -> dict[Any, str]:

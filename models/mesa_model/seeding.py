@@ -21,6 +21,7 @@ import numpy as np
 
 from ...core.context_variables import set_in_block
 from ...core.generator_states import reaches_block
+from ..mesa_bridge.clock import guard_clock
 from ..mesa_bridge.versions import MesaScenario
 from .unseeded import UnseededGenerators
 
@@ -130,6 +131,7 @@ def _wrap_mesa() -> None:
         watcher = seeding if seeding is not None and seeding.claim_model(self) else None
         if watcher is not None:
             watcher.note_seed(given)
+            guard_clock(self)
 
         with ExitStack() as afterwards:
             if given is None and _OFFERED in vars(self):

@@ -9,6 +9,7 @@ import sys
 from array import array
 from collections import deque
 from collections.abc import ItemsView, KeysView, Mapping, Sequence, Set, ValuesView
+from enum import Enum
 from itertools import chain
 from math import isfinite
 from numbers import Real
@@ -69,6 +70,8 @@ def make_storable(value: Any) -> Any:
     ("{'a': [0, 1]}", "(1, 'a')")
     """
     value = value.item() if isinstance(value, np.generic) else value
+    if isinstance(value, Enum):
+        return _spell_member(value)
     if isinstance(value, bool | int | float | str | NoneType | Listed):
         return value
     try:
@@ -138,6 +141,8 @@ def _copy_as_builtins(value: Any) -> Any:
     if type(value) in SCALARS:
         # A lone surrogate is not valid UTF-8, so it becomes an escape sequence.
         return value.encode("utf-8", "backslashreplace").decode() if type(value) is str else value
+    if isinstance(value, Enum):
+        return _spell_member(value)
     if isinstance(value, np.ndarray | np.generic):
         return _copy_array(np.asanyarray(value))
     if isinstance(value, list | tuple | deque | array | KeysView | ValuesView | ItemsView):
@@ -154,6 +159,13 @@ def _copy_as_builtins(value: Any) -> Any:
         if isinstance(value, kind):
             return _copy_as_builtins(kind(value))
     return _copy_foreign_object(value)
+
+
+def _spell_member(member: Enum) -> int | float | str:
+    """Return a member of an enum as the level of a factor shows it: as a number if it is one, and else as its `str`."""
+    if isinstance(member, int):
+        return int(member)
+    return float(member) if isinstance(member, float) else str(member)
 
 
 def _copy_array(values: NDArray[Any]) -> Any:

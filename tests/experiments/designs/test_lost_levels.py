@@ -82,9 +82,9 @@ def test_levels_that_arrive_have_no_caution(factors, options):
     assert not list_cautions(factors, **options)
 
 
-def test_a_new_key_with_a_bracket_has_a_caution():
-    (caution,) = list_cautions({"params": {"traders": [{"count": 1}]}, "params.traders[0].count": [5, 6]})
-    assert "brackets in a factor select no item" in caution
+def test_a_new_key_with_a_bracket_is_refused():
+    with pytest.raises(InputError, match="brackets in a factor select no item"):
+        list_cautions({"params": {"traders": [{"count": 1}]}, "params.traders[0].count": [5, 6]})
 
 
 def test_a_float_that_is_sampled_in_whole_numbers_has_a_caution():

@@ -7,8 +7,8 @@ from typing import NamedTuple
 import mesa
 import pytest
 from accord import InputError, Result, sweep
+from accord.analysis.browser.address import Address
 from accord.analysis.vocabulary.factor_labels import factor_labels
-from accord.core.errors import SettingWarning
 from accord.core.settings_objects import replace_entries
 from accord.experiments.designs.design import grid
 from accord.models.mesa_model import MesaModel
@@ -114,11 +114,33 @@ def test_a_factor_that_cannot_arrive_is_refused(default, path, message):
         list_seen(define_town(default), {f"config.{path}": -1})
 
 
-@pytest.mark.parametrize("path", ["bank.rtae", "bnak.rate", "rate"])
-def test_a_new_key_that_resembles_another_has_a_caution(path):
-    with pytest.warns(SettingWarning, match=r"write config\.bank\.rate if"):
-        result = sweep(define_town({"bank": {"rate": 1}}), {f"config.{path}": 2}, max_steps=1)
-    assert [caution.subject for caution in result.cautions] == [f"config.{path}"]
+@pytest.mark.parametrize(
+    ("path", "meant"),
+    [
+        ("bank.rtae", "bank.rate"),
+        ("bnak.rate", "bank.rate"),
+        ("rate", "bank.rate"),
+        ("tex", "tax"),
+        ("td", "dt"),
+    ],
+)
+def test_a_misspelt_key_is_refused(path, meant):
+    settings = {"bank": {"rate": 1}, "tax": 3, "dt": 4}
+    with pytest.raises(InputError, match=rf"config\.{path} does not exist; did you mean config\.{meant}\?"):
+        list_seen(define_town(settings), {f"config.{path}": 2})
+
+
+def test_a_misspelt_key_is_refused_in_nested_factors_and_in_an_address():
+    town = define_town({"rate": 1})
+    with pytest.raises(InputError, match=r"did you mean config\.rate"):
+        list_seen(town, {"model_seed": [1, 2]}, nested={"model_seed > 1": {"config.rtae": 7}})
+    with pytest.raises(InputError, match=r"did you mean config\.rate"):
+        Address(settings={"config.rtae": "7"}).scenario(MesaModel.of(town))
+
+
+def test_a_similar_key_can_be_added_to_the_dict():
+    factors = {"config": {"rate": 1, "rates": 0}, "config.rates": 2}
+    assert list_seen(define_town({"rate": 1}), factors) == ["{'rate': 1, 'rates': 2}"]
 
 
 def test_whole_objects_are_labelled_by_their_differences(tmp_path):

@@ -1,0 +1,58 @@
+"""The clock of a Mesa model, whose attributes `time` and `steps` the code of a user can overwrite.
+
+Since Mesa 3.4, `time` belongs to Mesa. Mesa 3.5 schedules each step one unit after the time at which the previous one
+ended. A model that adds to `time` therefore skips steps, and one that resets it repeats them without end. Such a model
+is refused. `steps` only counts, so a model may change it, and accord keeps its own count.
+"""
+
+from collections.abc import Callable
+from functools import partial
+from numbers import Real
+from typing import Any, NoReturn
+
+import mesa
+
+from ...core.errors import InputError
+from .versions import MODELS_HAVE_EVENTS, MODELS_HAVE_TIME, STEP_COUNT, find_next_step_time
+
+__all__ = ["check_next_step_is_due", "forget_discarded_steps", "guard_clock"]
+
+
+def guard_clock(model: mesa.Model) -> None:
+    """Count the steps of a model, and refuse those that change its time. Call this before Mesa's constructor."""
+    if not hasattr(model, STEP_COUNT):
+        setattr(model, STEP_COUNT, 0)
+        setattr(model, "step", partial(_make_guarded_step, model, model.step))  # noqa: B010  # it is a method
+
+
+def forget_discarded_steps(model: mesa.Model) -> None:
+    """Count from 0 again if the constructor has done so, as it may after a warm-up."""
+    if getattr(model, "steps", None) == 0:
+        setattr(model, STEP_COUNT, 0)
+
+
+def check_next_step_is_due(model: mesa.Model) -> None:
+    """Raise InputError unless the next unit of time contains exactly one step."""
+    if not MODELS_HAVE_EVENTS:
+        return
+    now = model.time
+    if not isinstance(now, float | Real):
+        _refuse_own_time(model)
+    due = find_next_step_time(model)
+    if due is not None and not now < due <= now + 1:
+        _refuse_own_time(model)
+
+
+def _make_guarded_step(model: mesa.Model, step: Callable[..., None], /, *values: Any, **named: Any) -> None:
+    setattr(model, STEP_COUNT, getattr(model, STEP_COUNT) + 1)
+    start = model.time if MODELS_HAVE_TIME else None
+    step(*values, **named)
+    if MODELS_HAVE_TIME and model.time != start:
+        _refuse_own_time(model)
+
+
+def _refuse_own_time(model: mesa.Model) -> NoReturn:
+    raise InputError(
+        f"{type(model).__name__} changes self.time, but Mesa {mesa.__version__} uses this attribute as the clock of "
+        "its steps; rename yours, for example to self.elapsed"
+    )
