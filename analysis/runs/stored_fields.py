@@ -38,14 +38,17 @@ def read_field_values(runs: pd.DataFrame, field: str) -> list[Any]:
     if info is None:
         return [UNKNOWN] * len(runs)
 
-    if field in runs.columns:
-        cells = runs[field].tolist()
-    else:
-        default = info.get_default(call_default_factory=True)
-        cells = [default] * len(runs)
-
     # read each distinct cell once for each results folder, because it can name a file that is stored there
     folders = runs["results_folder"].tolist() if "results_folder" in runs.columns else [None] * len(runs)
+    if field not in runs.columns:
+        default = info.get_default(call_default_factory=True)  # it can be a dict, and thus no key
+        value_by_folder = {
+            folder: read_field(info, field, {field: default, "results_folder": folder})
+            for folder in dict.fromkeys(folders)
+        }
+        return [value_by_folder[folder] for folder in folders]
+
+    cells = runs[field].tolist()
     keys = list(zip(cells, folders, strict=True))
     value_by_key = {
         (cell, folder): read_field(info, field, {field: cell, "results_folder": folder})

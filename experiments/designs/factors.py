@@ -22,6 +22,7 @@ from ...core.text_form import parse_text_form
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import add_open_parameters
 from ...models.mesa_model.constructor import ClassAddress
+from ...models.mesa_model.scenario_names import reject_scenario_prefix
 from .design import Design
 from .labelled_levels import DefaultLevels, join_levels, list_added_parameters, list_levels, replace_values
 from .level_forms import PLAIN, level_to_json
@@ -71,6 +72,7 @@ def check_names(model: type[AgreementModel], levels: Mapping[str, Sequence[Any]]
     noun = f"factor of {get_public_name(model)}"
     for factor in levels:
         if factor.partition(".")[0] not in fields:
+            reject_scenario_prefix(model, factor)
             first = {name: values[0] for name, values in levels.items()}
             several = [name for name, values in levels.items() if len(values) > 1]
             error = UnknownNameError(noun, factor, fields)

@@ -27,6 +27,7 @@ from ...core.parameter_names import add_suffixes
 from ...core.standard_attacks import LATER_ATTACKS, SHORTHANDS
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import add_open_parameters
+from ...models.mesa_model.scenario_names import reject_misspelt_scenario_fields
 from ...models.scenario import Scenario
 from ...models.shares import adapt_baseline_to_traitor_factor, has_traitor_share
 from ..user_code.loading import load_model
@@ -320,6 +321,7 @@ def _complete_plan(
 ) -> Plan:
     """Return the plan with the sizes of its networks, its wording, its precision and its seeds."""
     reject_misspelt_keys(plan.model.Scenario, plan.design.levels)
+    reject_misspelt_scenario_fields(plan.model, plan.design.levels)
     if plan.points.resized:
         plan = _state_network_sizes(plan)
     completed = replace(

@@ -9,8 +9,10 @@ import pytest
 from accord import InputError, Result, sweep
 from accord.analysis.browser.address import Address
 from accord.analysis.vocabulary.factor_labels import factor_labels
+from accord.analysis.vocabulary.factors import name_factor
 from accord.core.settings_objects import replace_entries
 from accord.experiments.designs.design import grid
+from accord.models.mesa_bridge.versions import MesaScenario
 from accord.models.mesa_model import MesaModel
 from pydantic import BaseModel, Field
 
@@ -58,6 +60,12 @@ class Mill(Echo):
     def __init__(self, steps, run=(), wage: int = 10, shifts: dict[str, int] | None = None, rng=None):
         super().__init__(rng=rng)
         self.report(steps, run, wage, shifts)
+
+
+class Mint(Echo):
+    def __init__(self, config={"rate": 1}, rng=None):  # noqa: B006
+        super().__init__(rng=rng)
+        self.report(config)
 
 
 def list_seen(model, factors, **options):
@@ -135,7 +143,27 @@ def test_a_misspelt_key_is_refused_in_nested_factors_and_in_an_address():
     with pytest.raises(InputError, match=r"did you mean config\.rate"):
         list_seen(town, {"model_seed": [1, 2]}, nested={"model_seed > 1": {"config.rtae": 7}})
     with pytest.raises(InputError, match=r"did you mean config\.rate"):
-        Address(settings={"config.rtae": "7"}).scenario(MesaModel.of(town))
+        Address("town", {"config.rtae": "7"}).scenario(MesaModel.of(town))
+
+
+@pytest.mark.skipif(MesaScenario is None, reason="this version of Mesa has no scenarios")
+@pytest.mark.parametrize("factor", ["rtae", "scenario.rtae", "scenario.rate"])
+def test_a_misspelt_field_of_a_mesa_scenario_is_refused(factor):
+    default = MesaScenario(rate=1)
+
+    class Town(Echo):
+        def __init__(self, scenario=default):
+            super().__init__(scenario=scenario)
+            self.report(scenario.rate)
+
+    with pytest.raises(InputError, match=r"did you mean rate\?"):
+        list_seen(Town, {factor: 2})
+    assert list_seen(Town, {"rate": 2}) == ["2"]
+
+
+def test_a_key_of_a_default_dict_has_a_title():
+    runs = sweep(Mint, {"config.rate": [2, 3]}, max_steps=1).runs
+    assert "rate" in name_factor(runs, "config.rate").words
 
 
 def test_a_similar_key_can_be_added_to_the_dict():
