@@ -82,7 +82,7 @@ def threshold(
     \b
     accord threshold traitors --factor traitors --target 0.5
     accord threshold chain attack=double-spend delay=0 share=0.02..0.48..0.02 "confirmations=1,2,4,8" --factor share --response double_spent --target 0.1
-    """
+    """  # noqa: E501 (shells continue a line in different ways)
     from accord.analysis.questions.threshold import threshold as threshold_
     from accord.analysis.questions.threshold_report import first_screen
     from accord.analysis.reports.document import Report

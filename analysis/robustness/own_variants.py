@@ -30,8 +30,9 @@ def build_own_variants(original: Original, own: Mapping[str, Any]) -> list[Varia
     factors = grid(expand_attacks(original.model.Scenario, prepared)).levels
     model = add_open_parameters(original.model, factors)
     check_names(model, factors)
-    objects = {name: [value] for name, value in original.settings.items() if "." not in name}
-    reject_misspelt_keys(model.Scenario, {**objects, **factors})
+    for setting in original.settings:
+        objects = {name: [value] for name, value in setting.levels.items() if "." not in name}
+        reject_misspelt_keys(model.Scenario, {**objects, **factors})
     return [
         _build_own_variant(original, parameter, level)
         for parameter, levels in factors.items()

@@ -161,6 +161,11 @@ def test_a_misspelt_field_of_a_mesa_scenario_is_refused(factor):
     assert list_seen(Town, {"rate": 2}) == ["2"]
 
 
+def test_a_misspelt_key_is_no_alternative():
+    with pytest.raises(InputError, match=r"did you mean config\.rate"):
+        sweep(Mint, max_steps=1).robustness("steps", **{"config.rtae": [3]})
+
+
 def test_a_key_of_a_default_dict_has_a_title():
     runs = sweep(Mint, {"config.rate": [2, 3]}, max_steps=1).runs
     assert "rate" in name_factor(runs, "config.rate").words
