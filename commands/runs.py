@@ -270,6 +270,7 @@ def _run_model(
     where: Path, settings: list[str], seed: int | None, model_option: str | None
 ) -> "AgreementModel":
     """Run the model that `where` names once, and return it. `model_option` is --model, which is refused here."""
+    from accord.core.misspelt_keys import reject_misspelt_keys_of_run
     from accord.experiments.user_code.loading import load_model
     from accord.models import MessageModel
     from accord.models.mesa_model import add_open_parameters
@@ -281,6 +282,7 @@ def _run_model(
     levels = single_levels_of(settings, None)
     # If a Mesa model takes any keyword argument, the user's settings become its parameters.
     model_class = add_open_parameters(load_model(str(where)), levels)
+    reject_misspelt_keys_of_run(model_class.Scenario, levels)
     scenario = model_class.Scenario(**levels)
     if issubclass(model_class, MessageModel):  # the chart needs the trace of the messages
         return model_class(scenario, rng=seed or 0, traced=True).run()

@@ -27,6 +27,7 @@ from ..core.cautions import Caution
 from ..core.copies import copy_mutable_parameters
 from ..core.display import Displayed
 from ..core.errors import InputError, quote_value
+from ..core.misspelt_keys import reject_misspelt_keys_of_run
 from ..core.parameters import get_public_name, has_own_code, is_of_accord
 from ..core.user_line import warn_at_user_line
 from .declarations import (
@@ -199,6 +200,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
             rng = seed if rng is None else rng
 
         if scenario is None:
+            reject_misspelt_keys_of_run(self.Scenario, parameters)
             scenario = self.Scenario(**parameters)
             scenario.log_notes()
             scenario.warn_of_missing_traitors()

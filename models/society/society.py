@@ -20,6 +20,7 @@ from ...core.display import Displayed
 from ...core.errors import InputError, quote_value
 from ...core.nodes import resolve_node_names
 from ...core.signatures import read_signature
+from ..mesa_bridge.clock import guard_clock
 from ..mesa_bridge.default_grid import DefaultGrid
 from ..mesa_bridge.versions import count_steps_begun
 from ..mesa_model.acts import Acts
@@ -183,6 +184,7 @@ class Society(Displayed, SocietyState[_Member]):
         self._assignments_of_accord = Assignments()
         self._unwatched_step: Any = self.step
         self.step: Any = self._make_watched_step  # Mesa's constructor wraps this attribute
+        guard_clock(self)
         super().__init__(rng=rng, **of_mesa)
 
         named = {"network": network, "traitors": traitors, "conduct": conduct, "placement": placement}
