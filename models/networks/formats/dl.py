@@ -10,9 +10,10 @@
 
 The data are a matrix (FULLMATRIX, which is the default), a list of edges (EDGELIST1) or a list of neighbours
 (NODELIST1). EDGELIST2 and NODELIST2 are the same for two-mode networks. The names of the nodes can also be in the data
-(LABELS EMBEDDED). If a file has several matrices, the user can name one as `weight`. By default, the first full matrix
-is read, whereas lists are joined. A list is undirected by default, although UCINET reads each pair as an arc. Notes
-report both, and say how to get the other reading.
+(LABELS EMBEDDED). If a file has several matrices, the user must name one as `weight`.
+
+A list has the entries of a matrix, and gives the same network: each pair is an arc, unless the matrix is symmetric or
+has two modes. With ``directed=False``, each pair is an edge, so the weights of the two directions add up.
 
 References
 ----------
@@ -20,7 +21,6 @@ References
    Analytic Technologies, 2002.
 """
 
-import json
 import re
 from collections.abc import Sequence
 from dataclasses import replace
@@ -29,15 +29,15 @@ from typing import Any, Final, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
-from scipy.sparse import block_array, csr_array
+from scipy.sparse import block_array, coo_array, csr_array
 
 from ....core.errors import InputError
-from ....core.text_form import written
 from ... import files
 from ...spreadsheets.column_use import ColumnUse
 from ..network import Network
 from .dl_header import Header, parse_header, split_entries
-from .edges import Edges, as_numbers, lists_both_ways, of_matrix
+from .edges import Edges, as_numbers, is_symmetric, of_matrix
+from .relations import choose_relation, describe_relation_use, find_relation, select_edges
 
 __all__ = ["read"]
 
@@ -45,7 +45,7 @@ _MATRIX_ENDS: Final = (["!"], ["|"])  # the entries of a line between two matric
 
 
 class _Link(NamedTuple):
-    """A link as a list has it. `matrix` is the number of its matrix, from 0."""
+    """A link as a list has it. `matrix` is the number of its matrix, from 1."""
 
     source: str
     target: str
@@ -68,26 +68,19 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     if header.format == "fullmatrix":
         return _read_matrix(file, header, data, weight, directed)
     first_line = text.count("\n", 0, data_heading.end()) + 1
-    return _read_list(file, header, _split_links(header, data, first_line), weight, directed)
+    return _read_list(file, header, data, first_line, weight, directed)
 
 
-def _name_matrices(header: Header, count: int) -> list[str]:
-    """Return the labels of the matrices, or their numbers from 1 if the header has no label for each."""
+def _name_matrices(header: Header, count: int) -> dict[int, str]:
+    """Return the labels of the matrices by their numbers from 1. If labels are missing, the numbers serve."""
     labels = header.labels.get("level", [])
-    return labels if len(labels) == count else [str(level + 1) for level in range(count)]
+    if len(labels) != count:
+        labels = [str(level + 1) for level in range(count)]
+    return dict(enumerate(labels, 1))
 
 
-def _choose_matrix(file: Path, names: list[str], weight: str | None) -> int | None:
-    """Return the index of the matrix that `weight` names by its label or its number from 1; None if it names none."""
-    # "weight" is the default, even if it is a label
-    if len(names) == 1 or weight is None or weight == "weight":
-        return None
-    if weight in names:
-        return names.index(weight)
-    index = _to_index(weight)
-    if not 0 <= index < len(names):
-        raise InputError(f"{file}: there is no matrix {weight!r:.80}; use one of {', '.join(names):.200}")
-    return index
+def _describe_matrix_use(names: dict[int, str], chosen: int) -> ColumnUse:
+    return describe_relation_use({number: f"matrix {name}" for number, name in names.items()}, chosen)
 
 
 def _read_matrix(file: Path, header: Header, data: str, weight: str | None, directed: bool | None) -> Network:
@@ -98,15 +91,14 @@ def _read_matrix(file: Path, header: Header, data: str, weight: str | None, dire
         **header.labels,
     }
     width = header.columns if header.has_diagonal else header.columns - 1
-    entries = data.replace(",", " ").split()
-
-    if header.embedded:
-        entries = split_entries(data)
-        if "col" in header.embedded:
-            labels["col"], entries = entries[: header.columns], entries[header.columns :]
-        if "row" in header.embedded:  # each row begins with its label
-            labels["row"] = entries[:: width + 1]
-            del entries[:: width + 1]
+    entries = split_entries(data) if header.embedded else data.replace(",", " ").split()
+    if "col" in header.embedded:
+        labels["col"] = entries[: header.columns]
+        entries = _drop_column_labels(header, entries, width)
+    row_labels = []  # of all matrices
+    if "row" in header.embedded:  # each row begins with its label
+        row_labels = entries[:: width + 1]
+        del entries[:: width + 1]
     try:
         matrices = np.array(entries, dtype=np.float64).reshape(header.levels, header.rows, width)
     except ValueError:
@@ -116,12 +108,10 @@ def _read_matrix(file: Path, header: Header, data: str, weight: str | None, dire
         ) from None
 
     names = _name_matrices(header, header.levels)
-    level = _choose_matrix(file, names, weight)
-    notes: tuple[str, ...] = ()
-    if level is None:
-        level = 0
-        if len(names) > 1:
-            notes = (f"read the first of {len(names)} matrices: {', '.join(names):.80}",)
+    chosen = choose_relation(file, names, weight, directed)
+    level = chosen - 1
+    if row_labels:
+        labels["row"] = row_labels[level * header.rows : chosen * header.rows]
     matrix = matrices[level]
     # The user's name has only chosen the matrix. Now ask for the default, which takes the entries as weights.
     if weight:
@@ -130,6 +120,7 @@ def _read_matrix(file: Path, header: Header, data: str, weight: str | None, dire
         matrix = np.zeros((header.rows, header.columns))
         matrix[~np.eye(header.rows, dtype=np.bool_)] = matrices[level].ravel()
 
+    notes: tuple[str, ...] = ()
     adjacency: Any = matrix
     node_labels = tuple(labels["row"])
     if header.has_two_modes:
@@ -137,21 +128,33 @@ def _read_matrix(file: Path, header: Header, data: str, weight: str | None, dire
         links: Any = csr_array(matrix)
         adjacency = block_array([[None, links], [links.T, None]])
         node_labels = (*labels["row"], *labels["col"])
-        notes = (*notes, f"two modes with {header.rows} and {header.columns} nodes")
+        notes = (_describe_modes(header),)
     network = of_matrix(file, adjacency, weight, directed, labels=node_labels, notes=notes)
-    return replace(network, column_use=_describe_matrix_use(names, level))
+    return replace(network, column_use=_describe_matrix_use(names, chosen))
 
 
-def _describe_matrix_use(names: list[str], level: int | None) -> ColumnUse:
-    """Return which matrices are read if the one with the index `level` is chosen. With None, all are joined."""
-    titles = tuple(f"matrix {name}" for name in names)
-    return ColumnUse(unread=titles).add_read(titles if level is None else [titles[level]])
+def _drop_column_labels(header: Header, entries: list[str], width: int) -> list[str]:
+    """Return the entries without the labels of the columns, which precede either the first matrix or every matrix."""
+    row_length = width + 1 if "row" in header.embedded else width
+    matrix_length = header.columns + header.rows * row_length
+    starts = range(0, len(entries), matrix_length)
+    labels = entries[: header.columns]
+    if any(entries[start : start + header.columns] != labels for start in starts):
+        return entries[header.columns :]
+    return [entry for start in starts for entry in entries[start + header.columns : start + matrix_length]]
 
 
-def _split_links(header: Header, data: str, first_line: int) -> list[_Link]:
-    """Return the links of a list of edges or neighbours. A line with a single node has none."""
+def _describe_modes(header: Header) -> str:
+    return f"two modes with {header.rows} and {header.columns} nodes"
+
+
+def _split_links(header: Header, data: str, first_line: int) -> tuple[list[_Link], int]:
+    """Return the links of a list of edges or neighbours, and the number of lines that end a matrix.
+
+    A line with a single node has no links.
+    """
     links = []
-    matrix = 0
+    matrix = 1
     for line, text in enumerate(data.split("\n"), first_line):
         entries = split_entries(text)
         if entries in _MATRIX_ENDS:
@@ -161,69 +164,49 @@ def _split_links(header: Header, data: str, first_line: int) -> list[_Link]:
         elif len(entries) >= 2:  # the source, the target, and perhaps a weight
             weight = entries[2] if len(entries) > 2 else "1"
             links.append(_Link(entries[0], entries[1], weight, line, matrix))
-    return links
+    return links, matrix - 1
 
 
 def _read_list(
-    file: Path, header: Header, links: Sequence[_Link], weight: str | None, directed: bool | None
+    file: Path, header: Header, data: str, first_line: int, weight: str | None, directed: bool | None
 ) -> Network:
-    """Return the network of a list, with notes that say how to keep its matrices apart and its directions."""
-    if weight and weight.lower() == "weight":  # in any spelling, this is the third column of a list
+    """Return the network of a list, which can have more matrices than its header says."""
+    links, n_ends = _split_links(header, data, first_line)
+    names = _name_matrices(header, max(header.levels, links[-1].matrix if links else 1))
+    if len(names) > 1 and not n_ends:
+        raise InputError(
+            f"{file}: this list does not separate its {len(names)} relations ({', '.join(names.values()):.500}); "
+            "write a line with ! between them"
+        )
+    chosen = choose_relation(file, names, weight, directed)
+    if find_relation(names, weight) is not None:  # the user's name has only chosen the matrix
         weight = "weight"
-    is_chosen, notes = _select_links(file, header, links, weight, directed)
-    edges = _build_edges(file, header, links, np.flatnonzero(is_chosen))
+
+    is_chosen = np.array([link.matrix == chosen for link in links], dtype=np.bool_)
+    edges = select_edges(_build_edges(file, header, links), is_chosen)
+    if directed is not False:
+        edges = select_edges(edges, as_numbers(edges.columns["weight"]) != 0)  # as in a matrix, 0 is no link
     if header.has_two_modes:
-        notes.append(f"two modes with {header.rows} and {header.columns} nodes")
-    elif directed is None and _has_directions(edges, is_weighted=weight is not None):
-        notes.append(f"directions dropped ({_write_network(file, weight, directed=True)} keeps them)")
-
-    names = _name_matrices(header, _count_matrices(header, links))
-    column_use = _describe_matrix_use(names, _choose_matrix(file, names, weight))
-    if weight and len(names) > 1:  # the user's name has only chosen the matrix
-        weight = "weight"
-    return replace(edges, notes=tuple(notes), column_use=column_use).network(weight, directed)
+        edges = replace(edges, notes=(_describe_modes(header),))
+    elif directed is None and _is_symmetric_list(edges):
+        edges = select_edges(edges, edges.sources <= edges.targets)
+    elif directed is None:
+        directed = True
+    return replace(edges, column_use=_describe_matrix_use(names, chosen)).network(weight, directed)
 
 
-def _count_matrices(header: Header, links: Sequence[_Link]) -> int:
-    """Return the number of matrices in a list, which can have more than its header says."""
-    return max(header.levels, links[-1].matrix + 1) if links else header.levels
+def _is_symmetric_list(edges: Edges) -> bool:
+    """Return whether a list stands for a symmetric matrix."""
+    weights = as_numbers(edges.columns["weight"])
+    if not (
+        np.isfinite(weights) & (weights > 0)
+    ).all():  # `Edges.network` must see these, unless it ignores them
+        return False
+    return is_symmetric(coo_array((weights, (edges.sources, edges.targets)), shape=(edges.n, edges.n)))
 
 
-def _select_links(
-    file: Path, header: Header, links: Sequence[_Link], weight: str | None, directed: bool | None
-) -> tuple[NDArray[np.bool_], list[str]]:
-    """Return which links belong to the matrix that the user chose. Without a choice, all do, and a note says so."""
-    names = _name_matrices(header, _count_matrices(header, links))
-    matrices = np.array([link.matrix for link in links], dtype=np.int64)
-    all_links = np.ones(len(links), dtype=np.bool_)
-    if len(names) == 1:
-        return all_links, []
-
-    level = _choose_matrix(file, names, weight)
-    are_separated = matrices.any()
-    how_to_separate = "write a line with ! between them"
-    if level is None:
-        advice = f"to choose one, {how_to_separate}"
-        if are_separated:
-            advice = _advise_first_matrix(file, names, weight, directed)
-        return all_links, [f"joined {len(names)} matrices: {', '.join(names):.80} ({advice})"]
-    if not are_separated:
-        raise InputError(f"{file}: this list does not separate its {len(names)} matrices; {how_to_separate}")
-    return matrices == level, []
-
-
-def _advise_first_matrix(file: Path, names: list[str], weight: str | None, directed: bool | None) -> str:
-    """Return the advice on how to read only the first matrix of a list."""
-    # The label "weight" would join the matrices again, and the number 1 could be the label of another matrix.
-    name = "1" if names[0].lower() == "weight" else names[0]
-    if _choose_matrix(file, names, name) != 0:
-        return "to choose the first, give it another label"
-    advice = f"{_write_network(file, name, directed=directed)} reads only the first"
-    return f"{advice}, but with its weights" if weight is None else advice
-
-
-def _build_edges(file: Path, header: Header, links: Sequence[_Link], chosen: NDArray[np.intp]) -> Edges:
-    """Return the links with the `chosen` indices. The nodes have the same numbers for every choice."""
+def _build_edges(file: Path, header: Header, links: Sequence[_Link]) -> Edges:
+    """Return the links of all matrices, so that the nodes have the same numbers in each of them."""
     lines = [link.line for link in links]
     if header.has_two_modes:
         sources, names = _number_ends(file, header, "row", [link.source for link in links], lines)
@@ -239,35 +222,12 @@ def _build_edges(file: Path, header: Header, links: Sequence[_Link], chosen: NDA
     return Edges(
         file=file,
         n=len(names),
-        sources=sources[chosen],
-        targets=targets[chosen],
+        sources=sources,
+        targets=targets,
         labels=tuple(names),
-        columns={"weight": [links[index].weight for index in chosen]},
-        place=lambda edge: f"line {lines[chosen[edge]]}",
+        columns={"weight": np.array([link.weight for link in links], dtype=object)},
+        place=lambda edge: f"line {lines[edge]}",
     )
-
-
-def _has_directions(edges: Edges, *, is_weighted: bool) -> bool:
-    """Return whether a list stands for a matrix that is not symmetric."""
-    if (edges.sources == edges.targets).all():
-        return False
-    weights = as_numbers(edges.columns["weight"]) if is_weighted else np.ones(len(edges.sources))
-    return not lists_both_ways(edges.sources, edges.targets, weights)
-
-
-def _write_network(file: Path, weight: str | None, *, directed: bool | None) -> str:
-    """Return the setting that reads a file with these parameters, as the user types it.
-
-    >>> _write_network(Path("class.dl"), "advice", directed=True)
-    'network="file(path=class.dl, weight=advice, directed=true)"'
-    """
-    parameters = [f"path={written(file.as_posix())}"]
-    if weight != "weight":
-        parameters.append(f"weight={'none' if weight is None else written(weight)}")
-    if directed is not None:
-        parameters.append(f"directed={str(directed).lower()}")
-    text_form = f"file({', '.join(parameters)})"
-    return f"network={json.dumps(text_form, ensure_ascii=False)}"  # this escapes inner quotes and backslashes
 
 
 def _number_ends(
@@ -295,5 +255,5 @@ def _number_ends(
 
 
 def _to_index(text: str) -> int:
-    """Return the index of the node or matrix with a number from 1; -1 if the text is no such number."""
+    """Return the index of the node with a number from 1; -1 if the text is no such number."""
     return int(text) - 1 if text.isdecimal() and len(text) < 18 else -1  # such a number fits into 64 bits

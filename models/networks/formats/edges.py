@@ -30,7 +30,7 @@ from ..network import Network
 from ..phrases import MATRIX_WEIGHTS, arcs_as_edges, count
 from .columns import FRAME, Asked
 
-__all__ = ["WEIGHTS", "Edges", "as_numbers", "has_numbers", "lists_both_ways", "of_ids", "of_matrix"]
+__all__ = ["WEIGHTS", "Edges", "as_numbers", "has_numbers", "is_symmetric", "of_ids", "of_matrix"]
 
 WEIGHTS: Final = ("weight", "weights", "w", "value")
 _NON_FINITE: Final = ("nan", "inf", "-inf")
@@ -136,7 +136,7 @@ class Edges:
 
         # In an undirected network, the weights of repeated edges add up.
         is_undirected_file = follows_file and not directed
-        if is_undirected_file and weights is not None and lists_both_ways(sources, targets, weights):
+        if is_undirected_file and weights is not None and _lists_both_ways(sources, targets, weights):
             notes.append(
                 "weights doubled, because each link is listed both ways (directed=true and link-delay keep them)"
             )
@@ -248,7 +248,7 @@ def of_matrix(
         notes = (*notes, note)
 
     if directed is None:
-        directed = not _is_symmetric(matrix)
+        directed = not is_symmetric(matrix)
     network = Network.from_adjacency(matrix, name=str(file), directed=directed)
     if weight is None:
         network = replace(network if directed else drop_own_weights(network), edge_weights=None)
@@ -276,17 +276,17 @@ def _select_entries(file: Path, matrix: Any, labels: Sequence[str] | None, where
     return selected, note.replace(" rows ", " entries ", 1)
 
 
-def lists_both_ways(
+def _lists_both_ways(
     sources: NDArray[np.int64], targets: NDArray[np.int64], weights: NDArray[np.float64]
 ) -> bool:
     """Return whether each edge also occurs in the other direction, with the same weight."""
     if sources.sum() != targets.sum() or (sources == targets).all():  # this quickly rules out most lists
         return False
     n = int(max(sources.max(), targets.max())) + 1
-    return _is_symmetric(coo_array((weights, (sources, targets)), shape=(n, n)))
+    return is_symmetric(coo_array((weights, (sources, targets)), shape=(n, n)))
 
 
-def _is_symmetric(matrix: Any) -> bool:
+def is_symmetric(matrix: Any) -> bool:
     """Return whether a matrix is symmetric, except for rounding errors. Also true if it is no matrix of numbers."""
     if matrix.ndim != 2 or matrix.shape[0] != matrix.shape[1] or matrix.dtype.kind not in "biuf":
         return True  # `Network.from_adjacency` explains the mistake

@@ -12,8 +12,10 @@
 All formats can be compressed (.gz, .bz2, .xz, .zip). `docs/files.md` explains how they are read.
 
 **Weights.** By default, the column or attribute weight or value has the weights.
-**Directions.** The network is directed if the file says so. The arc u→v means that v hears u. In a drawing of
-yEd, only a line with exactly one arrowhead is one-way.
+**Relations.** If a Pajek or UCINET file has several relations or networks, `weight` must choose one by its name or its
+number.
+**Directions.** The network is directed if the file says so. A matrix or a UCINET list is directed unless it is
+symmetric. The arc u→v means that v hears u. In a drawing of yEd, only a line with exactly one arrowhead is one-way.
 **Repairs.** Self-loops are dropped. Parallel edges are merged, and their weights are added. The notes of the network
 report these changes.
 **Limits.** A table or a matrix can have up to 4 GB, and other files up to 512 MB. A network can have up

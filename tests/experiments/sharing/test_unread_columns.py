@@ -111,8 +111,14 @@ def test_columns_of_parties(factors: dict[str, Any], expected: str) -> None:
         (
             "n.dl",
             "dl n=2 nm=2\nlevel labels:\nlike hate\ndata:\n0 1\n1 0\n0 2\n2 0\n",
-            {},
+            {"network.weight": "like"},
             "n.dl: matrix hate",
+        ),
+        (
+            "n.net",
+            '*Vertices 2\n*Edges :1 "like"\n1 2\n*Edges :2 "hate"\n1 2\n',
+            {"network.weight": "like"},
+            "n.net: relation hate",
         ),
         (
             "n.gml",

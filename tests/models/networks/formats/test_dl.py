@@ -1,15 +1,16 @@
 """DL files as UCINET, Gephi and igraph write them."""
 
-import ast
-import re
 from pathlib import Path
 from typing import Any
 
+import numpy as np
 import pytest
 from accord.core.errors import InputError
-from accord.models import Averaging
 from accord.models.networks.files import read
 from accord.models.networks.network import Network
+from hypothesis import given
+from hypothesis import strategies as st
+from hypothesis.extra.numpy import arrays
 
 
 def dl(folder: Path, text: str, **options: Any) -> Network:
@@ -23,13 +24,6 @@ def edges(network: Network) -> list[tuple[str, str, float]]:
         (names[u], names[v], w)
         for u, v, w in zip(*(each.tolist() for each in network.edge_list), strict=True)
     ]
-
-
-def follow_advice(network: Network, beginning: str) -> Network:
-    """Return the network that the advice in a note gives, typed as shown."""
-    (note,) = [note for note in network.notes if note.startswith(beginning)]
-    (typed,) = re.findall(r'network=(".*")', note)
-    return Averaging(network=ast.literal_eval(typed), rng=1).network
 
 
 NAMED = [("ann", "bob", 2.0), ("bob", "cy", 1.0)]
@@ -51,7 +45,7 @@ NAMED = [("ann", "bob", 2.0), ("bob", "cy", 1.0)]
 def test_all_forms_have_the_same_network(tmp_path: Path, text: str) -> None:
     network = dl(tmp_path, text)
     assert sorted(edges(network)) == NAMED
-    assert (network.directed, network.labels) == (False, ("ann", "bob", "cy"))
+    assert (network.directed, network.labels) == ("edgelist1" in text, ("ann", "bob", "cy"))
 
 
 @pytest.mark.parametrize("suffix", [".dl", ".txt"])
@@ -81,13 +75,13 @@ def test_all_forms_have_the_same_network(tmp_path: Path, text: str) -> None:
 def test_short_headers(tmp_path: Path, header: str, data: str, suffix: str) -> None:
     file = tmp_path / f"a{suffix}"
     file.write_text(f"{header}\ndata:\n{data}\n")
-    assert sorted(edges(read(str(file)))) == NAMED
+    assert sorted(edges(read(str(file), directed=False))) == NAMED
 
 
 @pytest.mark.parametrize("header", ["dl n 3 el1", "dl n=3 edgelist1", "dl el1 n 3", "dl n 3 el1 of wave 2"])
 def test_a_list_with_a_bare_format_is_no_matrix(tmp_path: Path, header: str) -> None:
     network = dl(tmp_path, f"{header}\ndata:\n1 2 4\n2 3 5\n3 1 6\n")
-    assert sorted(edges(network)) == [("1", "2", 4), ("1", "3", 6), ("2", "3", 5)]
+    assert sorted(edges(network)) == [("1", "2", 4), ("2", "3", 5), ("3", "1", 6)]
 
 
 @pytest.mark.parametrize(
@@ -132,37 +126,42 @@ def test_lists_of_neighbours_and_nodes_without_links(tmp_path: Path) -> None:
 def test_directions(tmp_path: Path) -> None:
     assert dl(tmp_path, "DL N=2\nDATA:\n0 1\n0 0\n").directed
     pairs = "DL N=2 FORMAT=EDGELIST1\nDATA:\n2 1\n"
-    assert not dl(tmp_path, pairs).directed
-    assert edges(dl(tmp_path, pairs, directed=True)) == [("2", "1", 1)]
+    assert edges(dl(tmp_path, pairs)) == [("2", "1", 1)]
+    assert edges(dl(tmp_path, pairs, directed=False)) == [("1", "2", 1)]
 
 
-@pytest.mark.parametrize(
-    ("data", "options", "is_noted"),
-    [
-        ("NODELIST1 DATA:\n1 2\n2 1 3\n", {}, True),
-        ("EDGELIST1 DATA:\n1 2\n2 3\n", {}, True),
-        ("EDGELIST1 DATA:\n1 2\n2 3\n", {"directed": False}, False),
-        ("EDGELIST1 DATA:\n1 2 3\n2 1 2\n", {}, True),
-        ("EDGELIST1 DATA:\n1 2 3\n2 1 2\n", {"weight": None}, False),
-        ("EDGELIST1 DATA:\n1 1\n1 2\n2 1 1.0\n", {}, False),
-        ("EDGELIST1 DATA:\n1 1\n", {}, False),
-        ("EDGELIST2 DATA:\n1 2\n2 3\n", {}, False),
-    ],
+def test_a_symmetric_list_has_the_weights_of_its_matrix(tmp_path: Path) -> None:
+    text = "DL N=3 FORMAT=EDGELIST1 DATA:\n1 2 3\n3 2\n2 1 3\n2 3\n"
+    network = dl(tmp_path, text)
+    assert (edges(network), network.directed) == ([("1", "2", 3), ("2", "3", 1)], False)
+    assert network.notes == ("weights from `weight`",)
+    assert edges(dl(tmp_path, text, directed=False)) == [("1", "2", 6), ("2", "3", 2)]
+    assert dl(tmp_path, text, directed=True).m == 4
+
+
+@given(
+    matrix=arrays(np.int64, (4, 4), elements=st.integers(0, 3), fill=st.just(0)),
+    is_symmetric=st.booleans(),
+    form=st.sampled_from(["EDGELIST1", "EDGELIST1 with zeros", "NODELIST1"]),
+    options=st.sampled_from([{}, {"weight": None}, {"directed": True}]),
 )
-def test_a_note_reports_dropped_directions(tmp_path: Path, data: str, options: Any, is_noted: bool) -> None:
-    network = dl(tmp_path, f"DL N=3 FORMAT={data}", **options)
-    assert not network.directed
-    assert ("directions dropped" in network.summary) == is_noted
+def test_a_list_gives_the_network_of_its_matrix(
+    tmp_path_factory, matrix, is_symmetric, form, options
+) -> None:
+    if is_symmetric:
+        matrix = matrix + matrix.T
+    if form == "NODELIST1":
+        matrix = np.sign(matrix)
+        lines = [[node + 1, *(np.flatnonzero(row) + 1)] for node, row in enumerate(matrix)]
+    else:
+        entries = np.ndenumerate(matrix)
+        lines = [[row + 1, column + 1, entry] for (row, column), entry in entries if entry or "zeros" in form]
 
+    def read_rows(data_format: str, rows: Any) -> Network:
+        data = "\n".join(" ".join(map(str, row)) for row in rows)
+        return dl(tmp_path_factory.mktemp("dl"), f"DL N=4 FORMAT={data_format} DATA:\n{data}\n", **options)
 
-@pytest.mark.parametrize("name", ["wave 1, (new)", "a,b's", "Zoë's class"])
-def test_the_advice_on_directions_gives_the_network_of_the_matrix(tmp_path: Path, name: str) -> None:
-    arcs = edges(dl(tmp_path, "DL N=3 DATA:\n0 3 0\n2 0 1\n1 0 0\n"))
-    folder = tmp_path / name
-    folder.mkdir()
-    network = dl(folder, "DL N=3 FORMAT=EDGELIST1 DATA:\n1 2 3\n2 1 2\n2 3\n3 1\n")
-    assert sorted(edges(network)) == [("1", "2", 5), ("1", "3", 1), ("2", "3", 1)]
-    assert edges(follow_advice(network, "directions dropped")) == arcs
+    assert read_rows(form.split()[0], lines) == read_rows("FULLMATRIX", matrix)
 
 
 @pytest.mark.parametrize(
@@ -179,82 +178,34 @@ def test_two_modes(tmp_path: Path, text: str) -> None:
     network = dl(tmp_path, text)
     assert {each[:2] for each in edges(network)} == {("ann", "x"), ("ann", "z"), ("bob", "y"), ("bob", "z")}
     assert "two modes with 2 and 3 nodes" in network.notes
+    assert not network.directed
 
 
-def test_several_matrices(tmp_path: Path) -> None:
-    text = "DL N=2 NM=2 LEVEL LABELS:\nadvice\ntrust\nDATA:\n0 1\n1 0\n0 3\n3 0\n"
-    assert dl(tmp_path, text).notes == ("read the first of 2 matrices: advice, trust",)
-    assert edges(dl(tmp_path, text, weight="trust")) == [("1", "2", 3)]
-    assert dl(tmp_path, text, weight=None).edge_weights is None
-    with pytest.raises(InputError, match=r"a\.dl: there is no matrix 'love'; use one of advice, trust"):
-        dl(tmp_path, text, weight="love")
+@pytest.mark.parametrize("second_header", ["", "a b c"])
+def test_several_matrices_can_have_embedded_labels(tmp_path: Path, second_header: str) -> None:
+    data = f"a b c\na 0 1 0\nb 0 0 1\nc 0 0 0\n{second_header}\na 0 0 3\nb 0 0 0\nc 0 2 0\n"
+    network = dl(tmp_path, f"DL N=3 NM=2 LABELS EMBEDDED DATA:\n{data}", weight="2")
+    assert (network.labels, sorted(edges(network))) == (("a", "b", "c"), [("a", "c", 3), ("c", "b", 2)])
 
 
-@pytest.mark.parametrize(
-    ("header", "end", "names"),
-    [
-        ("NM=2 LEVEL LABELS: advice trust", "!", ("advice", "trust")),
-        ('nm 2 matrix labels: "asks, often" 1990', "|", ("asks, often", "1990")),
-        ("NM=2 LEVEL LABELS: weight trust", "!", ("weight", "trust")),
-        ("NM=2 LEVEL LABELS: WEIGHT trust", "!", ("WEIGHT", "trust")),
-        ('NM=2 LEVEL LABELS: "Ann\'s, old" new', "!", ("Ann's, old", "new")),
-        ("NM=2", "!", ("1", "2")),
-        ("", "!", ("1", "2")),
-    ],
-)
-def test_the_advice_on_joined_matrices_reads_one(tmp_path: Path, header: str, end: str, names: Any) -> None:
-    text = f"DL N=3 FORMAT=EDGELIST1 LABELS EMBEDDED {header} DATA:\na b 2\nb c\n{end}\nc a 3\nb c 4\n{end}\n"
-    joined = dl(tmp_path, text)
-    assert sorted(edges(joined)) == [("a", "b", 2), ("a", "c", 3), ("b", "c", 5)]
-    assert edges(dl(tmp_path, text, weight="Weight")) == edges(joined)
-    assert sorted(edges(dl(tmp_path, text, weight=names[1]))) == [("a", "c", 3), ("b", "c", 4)]
-
-    first = follow_advice(joined, f"joined 2 matrices: {', '.join(names)} (")
-    assert (edges(first), first.directed) == ([("a", "b", 2), ("b", "c", 1)], False)
-    # Each piece of advice keeps the other choice.
-    for network in (
-        follow_advice(first, "directions"),
-        follow_advice(follow_advice(joined, "directions"), "joined"),
-    ):
-        assert (edges(network), network.directed) == (edges(first), True)
-
-
-def test_the_advice_on_joined_matrices_states_its_limits(tmp_path: Path) -> None:
-    text = "DL N=3 NM=2 FORMAT=EDGELIST1 LEVEL LABELS: {} DATA:\n1 2 4\n2 3\n!\n1 3\n"
-    assert dl(tmp_path, text.format("a b")).notes[0].endswith("reads only the first)")
-    assert dl(tmp_path, text.format("a b"), weight=None).notes[0].endswith("first, but with its weights)")
-    assert dl(tmp_path, text.format("weight 1")).notes[0].endswith("give it another label)")
-
-
-@pytest.mark.parametrize("data", ["DATA:\n0 2 2 0\n0 3 3 0", "FORMAT=EL1 DATA:\n1 2 2\n!\n1 2 3"])
-def test_matrices_and_lists_are_chosen_alike(tmp_path: Path, data: str) -> None:
-    def choose(labels: str, weight: str) -> float:
-        return edges(dl(tmp_path, f"DL N=2 NM=2 LEVEL LABELS: {labels} {data}", weight=weight))[0][2]
-
-    assert choose("a weight", "weight") == choose("a b", "weight")
-    assert choose("a b", "b") == choose("a weight", "2") == 3
-    assert choose("2 1", "2") == 2  # a label overrides a number
-
-
-def test_any_spelling_of_weight_joins_the_matrices_of_a_list(tmp_path: Path) -> None:
-    text = "DL N=2 NM=2 LEVEL LABELS: Weight b FORMAT=EL1 DATA:\n1 2 2\n!\n1 2 3"
-    network = dl(tmp_path, text, weight="Weight")
-    assert edges(network)[0][2] == 5
-    assert "weight='1'" in network.notes[0]
-
-
-def test_a_list_must_separate_the_matrix_that_is_chosen(tmp_path: Path) -> None:
+def test_a_list_must_separate_its_matrices(tmp_path: Path) -> None:
     text = "DL N=3 NM=2 FORMAT=EDGELIST1 DATA:\n1 2\n2 3\n"
-    assert (
-        "joined 2 matrices: 1, 2 (to choose one, write a line with ! between them)"
-        in dl(tmp_path, text).notes
-    )
-    with pytest.raises(InputError, match="does not separate its 2 matrices; write a line with ! between"):
-        dl(tmp_path, text, weight="1")
-    with pytest.raises(InputError, match="there is no matrix '3'; use one of 1, 2"):
-        dl(tmp_path, f"{text}!\n1 3\n", weight="3")
+    for weight in ("weight", "1"):
+        with pytest.raises(
+            InputError, match=r"separate its 2 relations \(1, 2\); write a line with ! between"
+        ):
+            dl(tmp_path, text, weight=weight)
+    assert dl(tmp_path, f"{text}!\n", weight="1").m == 2
     with pytest.raises(InputError, match="line 5: the weight is -1"):
         dl(tmp_path, f"{text}!\n1 3 -1\n", weight="2")
+
+
+@pytest.mark.parametrize("end", ["!", "|"])
+def test_a_list_can_have_more_matrices_than_its_header_says(tmp_path: Path, end: str) -> None:
+    text = f"DL N=3 FORMAT=EDGELIST1 DATA:\n1 2\n{end}\n3 1 4\n{end}\n"
+    with pytest.raises(InputError, match=r"2 relations \(1, 2\)"):
+        dl(tmp_path, text)
+    assert edges(dl(tmp_path, text, weight="2")) == [("3", "1", 4)]
 
 
 @pytest.mark.parametrize(

@@ -8,9 +8,9 @@ from accord.models.networks.network import Network
 THREE = '*Vertices 3\n1 "Ada L" 0.1 0.2 ellipse\n2 Bob\n% a comment\n3 "Cy"\n'
 
 
-def pajek(folder: Path, text: str) -> Network:
+def pajek(folder: Path, text: str, weight: str = "weight") -> Network:
     (folder / "a.net").write_text(text)
-    return read(str(folder / "a.net"))
+    return read(str(folder / "a.net"), weight=weight)
 
 
 @pytest.mark.parametrize(
@@ -20,7 +20,7 @@ def pajek(folder: Path, text: str) -> Network:
         ("*Arcslist\n1 2 3\n2\n", [(0, 1, 1), (0, 2, 1)]),
         ("*Matrix\n0 1 0\n0 0 0.5\n0 0 0\n", [(0, 1, 1), (1, 2, 0.5)]),
         ("*Arcs\n1 2\n*Edges\n2 3\n", [(0, 1, 1), (1, 2, 1), (2, 1, 1)]),
-        ('*Arcs :1 "advice"\n1 2 1\n*Arcs :2 "trust"\n2 3 4\n', [(0, 1, 1), (1, 2, 4)]),
+        ('*Arcs :1 "advice"\n1 2 1\n*Edges :1\n2 3 4\n', [(0, 1, 1), (1, 2, 4), (2, 1, 4)]),
     ],
 )
 def test_directed_links(tmp_path: Path, links: str, arcs: list[tuple[int, int, float]]) -> None:
@@ -35,7 +35,8 @@ def test_directed_links(tmp_path: Path, links: str, arcs: list[tuple[int, int, f
         "*Edges\n1 2\n2 3\n",
         "*Edgeslist\n2 1 3\n",
         "*Matrix\n0 1 0\n1 0 1\n0 1 0\n",
-        "*Edges\n1: 1 2\n2: 2 3\n",
+        "*Edges\n2: 1 2\n2: 2 3\n",
+        '*Arcs :1 "unused"\n*Edges :2 "trust"\n1 2\n2 3\n',
     ],
 )
 def test_undirected_links(tmp_path: Path, links: str) -> None:
@@ -53,13 +54,17 @@ def test_two_modes(tmp_path: Path) -> None:
     assert network.notes == ("two modes with 2 and 3 nodes",)
 
 
-def test_the_first_network_of_a_project(tmp_path: Path) -> None:
+def test_a_network_of_a_project_must_be_chosen(tmp_path: Path) -> None:
     text = (
         f"*Network one\n{THREE}*Edges\n1 2\n*Partition p\n*Vertices 3\n1\n2\n1\n*Network two\n*Vertices 2\n"
     )
-    network = pajek(tmp_path, text)
-    assert (network.n, network.m) == (3, 1)
-    assert network.notes == ("read the first of several networks",)
+    text += '*Arcs :3 "likes"\n1 2 5\n*Arcs :7 "avoids"\n2 1 4\n'
+    with pytest.raises(InputError, match=r"3 networks \(one, two/likes, two/avoids\); .* weight=one\)"):
+        pajek(tmp_path, text)
+    network = pajek(tmp_path, text, "one")
+    assert (network.n, network.m, network.notes) == (3, 1, ())
+    for name in ("two/avoids", "3"):
+        assert pajek(tmp_path, text, name).adjacency.toarray().tolist() == [[0, 0], [4, 0]]
 
 
 @pytest.mark.parametrize(
@@ -99,6 +104,7 @@ def test_notes_name_what_is_not_used(tmp_path: Path) -> None:
         (THREE + "*Edges\n1 2 -4\n", "line 7: the weight is -4.0; use positive numbers"),
         (THREE + "*Edges\n1\n", "line 7: '1' is not a link"),
         (THREE + "*Matrix\n0 1\n", "line 7: the matrix must have 3 rows with 3 numbers"),
+        (THREE + "*Matrix\n0 1 0\n*Matrix\n0 0 1\n", "line 9: this relation already has a matrix; number"),
         (THREE + "*Matrix\n0 1 x\n", "line 7: '0 1 x' is not a row of numbers"),
     ],
 )
