@@ -110,7 +110,7 @@ class Scenario(Parameters):
     ignores_weights: ClassVar[bool] = False
     """Whether the note on a weighted network says that the model does not use the weights."""
     keeps_directions: ClassVar[bool | None] = None
-    """Whether the arcs of a directed network are one-way links. With None, the note on the network does not say."""
+    """Whether the arcs of a directed network are one-way links. If not, the note on the network says so."""
     has_witnesses: ClassVar[bool] = False
     """Whether the model accepts ``placement="witnesses"``."""
     has_sender: ClassVar[bool] = False
@@ -339,9 +339,8 @@ class Scenario(Parameters):
         phrases = []
         if network.edge_weights is not None and (weights := self._describe_use_of_link_weights()):
             phrases.append(weights)
-        is_one_way = self._respects_link_directions()
-        if is_one_way is not None and network.directed and not network.is_mutual:
-            phrases.append("links are one-way" if is_one_way else "directions not used")
+        if self._respects_link_directions() is False and network.directed and not network.is_mutual:
+            phrases.append("directions not used")
         return phrases
 
     def _describe_use_of_link_weights(self) -> str:

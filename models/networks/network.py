@@ -141,7 +141,8 @@ class Network:
         Self-loops are dropped. If they have weights, these become the attribute `self_weight` of the nodes, which is
         the weight of a party's own opinion with ``weights=uniform`` or ``weights=trust``. Parallel edges are merged,
         and their weights are added. In an undirected network, the edges u-v and v-u are parallel. Without weights, the
-        merged edge has the weight 1. The notes of the network report these changes.
+        merged edge has the weight 1. The notes of the network report these changes, except that a list without weights
+        may have every edge in both directions.
 
         Raises
         ------
@@ -181,6 +182,12 @@ class Network:
         mean_weights = None
         n_links = len(indices) if directed else len(indices) // 2
         n_merged = len(source_ids) - n_links
+        if not directed and link_weights is None and n_merged >= n_links > 0:
+            _, arcs, _ = merged_links(n, source_ids, target_ids, None, directed=True)
+            if (
+                len(arcs) == 2 * n_links
+            ):  # every edge is listed in both directions, so only repeated arcs count
+                n_merged = len(source_ids) - len(arcs)
         if n_merged:
             notes = (*notes, f"{count(n_merged, 'parallel edge')} merged")
             if link_weights is not None:

@@ -10,17 +10,20 @@ RING = Network.from_edges(4, [0, 1, 2, 3], [1, 2, 3, 0], [1, 2, 3, 4], directed=
 @pytest.mark.parametrize(
     ("model", "settings", "ending"),
     [
-        ("Servers", {}, "weights not used (channel=link-delay reads them as delays), links are one-way"),
-        ("PriceLedger", {"channel": "link-delay"}, "(rounds = weight / per_round), links are one-way"),
+        ("Servers", {}, "weights not used (channel=link-delay reads them as delays)"),
+        ("PriceLedger", {"channel": "link-delay"}, "(rounds = weight / per_round)"),
         ("Negotiation", {}, "weights not used, directions not used"),
         ("Matching", {}, "weighted, directions not used"),
-        ("Averaging", {"weights": "uniform"}, "weighted, links are one-way"),
         ("Averaging", {"weights": "metropolis", "rule": "median"}, "weights not used, directions not used"),
     ],
 )
 def test_the_note_follows_the_model(model, settings, ending):
     scenario = getattr(models, model).Scenario(network=RING, **settings)
     assert scenario.list_notes_on_inputs()[0].endswith(ending)
+
+
+def test_a_model_that_uses_weights_and_directions_needs_no_note():
+    assert models.Averaging.Scenario(network=RING, weights="uniform").list_notes_on_inputs() == []
 
 
 @pytest.mark.parametrize("level", ["WARNING", "INFO"], ids=["python", "shell"])

@@ -237,3 +237,17 @@ def test_reversed_arcs_keep_their_delays():
     cycle = replace(cycle, delays=np.array([1, 2, 3]))  # the nodes 0, 1 and 2 hear 2, 0 and 1
     assert cycle.reversed.indices.tolist() == [1, 2, 0]
     assert cycle.reversed.delays.tolist() == [2, 3, 1]
+
+
+@pytest.mark.parametrize(
+    ("sources", "targets", "weights", "notes"),
+    [
+        ([0, 1, 2, 1], [1, 2, 1, 0], None, ()),
+        ([0, 1, 2, 1, 0], [1, 2, 1, 0, 1], None, ("1 parallel edge merged",)),
+        ([0, 1, 0, 1], [1, 2, 1, 2], None, ("2 parallel edges merged",)),
+        ([0, 1, 1], [1, 2, 0], None, ("1 parallel edge merged",)),  # the list seems to have directions
+        ([0, 1, 2, 1], [1, 2, 1, 0], [3, 2, 2, 3], ("2 parallel edges merged",)),  # the weights add up
+    ],
+)
+def test_an_unweighted_list_with_both_directions_needs_no_note(sources, targets, weights, notes) -> None:
+    assert Network.from_edges(3, sources, targets, weights).notes == notes
