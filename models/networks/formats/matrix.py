@@ -15,6 +15,7 @@ import numpy as np
 from ....core.errors import InputError
 from ..network import Network, require_room
 from .edges import of_matrix
+from .stacks import refuse_stack_in_array
 
 __all__ = ["ARRAY_BYTES", "array_in", "matrix_in", "read"]
 
@@ -29,7 +30,9 @@ def read(file: Path, weight: str | None = "weight", directed: bool | None = None
     """
     with file.open("rb") as stream:
         is_archive = stream.read(2) == b"PK"  # an .npz file is a ZIP archive
-    return of_matrix(file, matrix_in(file) if is_archive else array_in(file), weight, directed)
+    matrix = matrix_in(file) if is_archive else array_in(file)
+    refuse_stack_in_array(file, matrix)
+    return of_matrix(file, matrix, weight, directed)
 
 
 def array_in(file: Path) -> Any:

@@ -7,6 +7,8 @@ the same. This table has either three nodes without names, or the two nodes 4 an
      ,4,7
     4, ,2
     7,2,
+
+Such a table is refused, because both readings fit.
 """
 
 import csv
@@ -19,11 +21,12 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
-from ....core.errors import SettingWarning
+from ....core.errors import InputError, SettingWarning
 from ....core.user_line import warn_at_user_line
 from ...spreadsheets.decimals import is_amount, is_missing
 from ...spreadsheets.separators import split
 from ...spreadsheets.sheet import Sheet
+from .columns import FRAME
 from .edges import as_numbers
 from .matrix_names import numbers_places
 
@@ -34,22 +37,18 @@ if TYPE_CHECKING:
 
 __all__ = [
     "GAPS_AS_ZEROS",
-    "READ_AS_WEIGHTS",
     "are_gaps_or_zeros",
     "clear_diagonal",
-    "describe_first_row",
     "fill_diagonal",
     "is_gap",
     "is_word",
+    "refuse_two_readings",
     "starts_with_entries",
     "warn_of_ids_as_weights",
 ]
 
 GAPS_AS_ZEROS: Final = "gaps on the diagonal read as 0"
 """The note on a matrix with NA or dashes on its diagonal."""
-
-READ_AS_WEIGHTS: Final = "first row read as weights; if this row has names, write 'name' in its first cell"
-"""The note on a matrix without names whose first row has a gap."""
 
 _DASHES: Final = "-\N{EN DASH}\N{EM DASH}\N{MINUS SIGN}"
 
@@ -99,9 +98,7 @@ def fill_diagonal(sheet: Sheet) -> Sheet:
         csv.writer(text, delimiter=sheet.separator, lineterminator="").writerow(cell or "0" for cell in cells)
         lines[index] = text.getvalue()
 
-    notes = [] if names_width else [READ_AS_WEIGHTS]
-    if rows[0][names_width]:
-        notes.append(GAPS_AS_ZEROS)
+    notes = [GAPS_AS_ZEROS] if rows[0][names_width] else []
     return replace(sheet, text="\n".join(lines), notes=(*sheet.notes, *notes))
 
 
@@ -138,7 +135,7 @@ def clear_diagonal(frame: "pd.DataFrame") -> "pd.DataFrame":
 def starts_with_entries(rows: _Rows) -> bool:
     """Return whether the first row and column of a square table are entries of its matrix, rather than names.
 
-    `rows` are the first rows of the table.
+    `rows` are the first rows of the table. The answer is False if both readings fit.
     """
     if all(map(is_amount, rows[0])):
         return True
@@ -148,6 +145,8 @@ def starts_with_entries(rows: _Rows) -> bool:
     if is_word(corner):  # a mark such as x can fill the diagonal
         return set(diagonal) == {corner} and all(map(is_amount, above))
     if any(sum(map(is_word, side)) >= len(side) / 2 for side in (above, left)):
+        return False
+    if _has_two_readings(rows):
         return False
 
     is_hollow = are_gaps_or_zeros([corner, *diagonal])
@@ -163,35 +162,52 @@ def starts_with_entries(rows: _Rows) -> bool:
     return not have_same_names and _has_only_shares(chain(*rows))
 
 
-def describe_first_row(rows: _Rows, *, has_names: bool) -> tuple[str, ...]:
-    """Return a note on how the first row of a square table was read, if its gaps leave room for doubt."""
-    if len({*map(len, rows)}) > 1 or all(map(is_amount, rows[0])):
-        return ()
-    if not has_names:
-        return (READ_AS_WEIGHTS,)
+def refuse_two_readings(sheet: Sheet) -> None:
+    """Raise an InputError if the first row and column of a square table could have either ids or weights."""
+    if not _has_two_readings(sheet.rows):
+        return
+    corner, *above = sheet.rows[0]
+    fix = "write 'name' in the first cell if they are ids, or 0 if they are weights"
+    if sheet.file is FRAME and not corner:
+        fix = "read the file with index_col=0 if they are ids, or with header=None if they are weights"
+    elif any(note.startswith("title") for note in sheet.notes):  # only a gap shows where such a table begins
+        fix = f"delete the title, and {fix}"
+    if not all(above) or not all(row[0] for row in sheet.rows[1:]):
+        fix += "; ids must be complete"
+    raise InputError(
+        f"{sheet.file}: the diagonal of this matrix is empty, so the numbers in its first row "
+        f"({', '.join(filter(None, above)):.40}) could be ids or weights; {fix}"
+    )
+
+
+def _has_two_readings(rows: _Rows) -> bool:
+    """Return whether a square table begins with the gap of its diagonal, and with numbers that are ids or weights."""
+    if len(rows) < 3 or len({*map(len, rows)}) > 1:
+        return False
     corner, above, left, diagonal = _split_square(rows)
-    if all(map(is_gap, [corner, *diagonal])) and all(map(is_amount, [*above, *left])):
-        return ("first row read as names; if this row has weights, write 0 in its first cell",)
-    return ()
+    if not is_gap(corner) or corner not in diagonal or not are_gaps_or_zeros(diagonal):
+        return False
+    if not all(map(is_amount, filter(None, [*above, *left]))):
+        return False
+    if _could_be_names(above) and _could_be_names(left):
+        return _could_be_ids(rows) and not _differs_from_entries(rows)
+    return _could_be_incomplete_ids(rows)
 
 
 def warn_of_ids_as_weights(file: Path, found: "Found") -> None:
     """Warn if the first row of a matrix without names has distinct whole numbers that exceed all inner entries."""
-    matrix, names, notes = found
+    matrix, names, _ = found
     if names is not None:
         return
     numbers = matrix[0, 1:]
-    least_count = 3  # two large weights are often a coincidence, unless a gap already casts doubt on the row
-    if READ_AS_WEIGHTS in notes:
-        numbers = numbers[numbers != 0]
-        least_count = 2
-
     are_whole = not (numbers % 1).any()
-    could_be_ids = are_whole and len(set(numbers)) == len(numbers) >= least_count
+    could_be_ids = (
+        are_whole and len(set(numbers)) == len(numbers) > 2
+    )  # two large weights are often a coincidence
     if could_be_ids and 0 < matrix[1:, 1:].max() < numbers.min():
         warn_at_user_line(
             f"{file}: the first row is read as the weights of a node, but its numbers look like ids; if they are ids, "
-            "write 'name' in the first cell and fill in any missing id, and otherwise add a row of names",
+            "write 'name' in the first cell, and otherwise add a row of names",
             SettingWarning,
         )
 
@@ -220,19 +236,35 @@ def _exceeds_entries(rows: _Rows) -> bool:
     return len(numbers) > 2 and bool((numbers > 1).all()) and _has_only_shares(entries)
 
 
+def _differs_from_entries(rows: _Rows) -> bool:
+    """Return whether the first row has another kind of numbers than the matrix below it, and thus no weights.
+
+    It has four or more whole numbers, whereas at least as many entries are all at most 1, or all have decimals.
+    """
+    _, above, _, _ = _split_square(rows)
+    links = [cell for row in rows[1:] for cell in row[1:] if cell != "0" and not is_gap(cell)]
+    if len(above) < 4 or len(links) < len(rows) - 1 or (as_numbers(above) % 1).any():
+        return False
+    return _has_only_shares(links) or (all(map(str.isdecimal, above)) and not any(map(str.isdecimal, links)))
+
+
 def _resemble_ids(rows: _Rows) -> bool:
-    """Return whether the distinct numbers in the first row and column are more likely to be ids than weights."""
-    corner, above, left, _ = _split_square(rows)
-    have_same_names = set(left) <= set(above)
+    """Return whether the distinct cells of the first row and column can be ids."""
+    _, above, left, _ = _split_square(rows)
     if not all(map(is_amount, [*above, *left])):
-        return have_same_names
+        return set(left) <= set(above)
+    return _could_be_ids(rows)
+
+
+def _could_be_ids(rows: _Rows) -> bool:
+    """Return whether the distinct numbers in the first row and column can be the ids of the same nodes."""
+    _, above, left, _ = _split_square(rows)
     if _has_only_shares(above):
-        return not corner and above == left == ["0", "1"]
+        return above == left == ["0", "1"]
     if _exceeds_entries(rows):
         return True
-    if corner:  # the first cell has the same NA or dash as the diagonal
-        return len(above) > 2 and have_same_names and numbers_places(above)
 
+    have_same_names = set(left) <= set(above)
     numbers_above, numbers_left = as_numbers(above), as_numbers(left)
     are_integers = not (numbers_above % 1).any() and not (numbers_left % 1).any()
     if len(above) < 3:  # the order of two numbers is no evidence
@@ -241,3 +273,18 @@ def _resemble_ids(rows: _Rows) -> bool:
     if not are_integers:  # section numbers such as 1.2 can be ids
         return have_same_names and are_sorted
     return have_same_names or are_sorted or numbers_places(above) or numbers_places(left)
+
+
+def _could_be_incomplete_ids(rows: _Rows) -> bool:
+    """Return whether the first row and column have the same distinct whole numbers, except for some empty cells."""
+    _, above, left, _ = _split_square(rows)
+    sides = [list(filter(None, side)) for side in (above, left)]
+    if not all(len(side) > 2 and _could_be_names(side) and all(map(str.isdecimal, side)) for side in sides):
+        return False
+    if any(column and row and column != row for column, row in zip(above, left, strict=False)):
+        return False
+    if all(above) or all(left):
+        return True
+    # A symmetric matrix has the same empty cells on both sides, so only the size of the numbers suggests ids.
+    entries = as_numbers([*{cell for row in rows[1:] for cell in row[1:]}])
+    return not (entries >= as_numbers(sides[0]).min()).any()

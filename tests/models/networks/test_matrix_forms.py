@@ -6,6 +6,7 @@ import networkx as nx
 import numpy as np
 import pandas as pd
 import pytest
+from accord import InputError
 from accord.agents import SettingWarning
 from accord.models import Averaging
 from accord.models.networks import Network, network, trust_matrix
@@ -81,8 +82,16 @@ def test_a_lost_first_row_can_have_exponents(weight):
         read_frame(text.getvalue())
 
 
-@pytest.mark.parametrize("text", [MISSING_ID, "0" + MISSING_ID.replace("101,,103", "101,102,103")])
-def test_ids_that_are_read_as_weights_cause_a_warning(text, write):
+@pytest.mark.parametrize("text", [MISSING_ID, MISSING_ID.replace("\n102,", "\n,")])
+def test_a_matrix_with_a_missing_id_is_refused(text, write):
+    with pytest.raises(InputError, match=r"could be ids or weights; .* ids must be complete"):
+        network(write(text))
+    with pytest.raises(InputError, match="could be ids or weights"):
+        read_frame(text)
+
+
+def test_ids_that_are_read_as_weights_cause_a_warning(write):
+    text = "0" + MISSING_ID.replace("101,,103", "101,102,103")
     with pytest.warns(SettingWarning, match="look like ids"):
         assert network(write(text)).n == 6
     with pytest.warns(SettingWarning, match="look like ids"):

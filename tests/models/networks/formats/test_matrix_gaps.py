@@ -1,3 +1,5 @@
+from io import StringIO
+
 import numpy as np
 import pandas as pd
 import pytest
@@ -43,7 +45,7 @@ def test_a_diagonal_of_gaps_is_zero(tmp_path, gap, form):
         ("-,2,,|2,-,3,4|,3,-,|,4,,-", "0-1:2 1-2:3 1-3:4"),  # the first row resembles a title
         (",,,|2,,,|0,3,,|0,0,1,", "0-1:2 1-2:3 2-3"),
         (",2,0,0|,,3,0|,,,1|,,,", "0-1:2 1-2:3 2-3"),
-        (",4,7,9,|4,,2,0,|7,2,,3,|9,0,3,,|,,,,", "4-7:2 7-9:3"),  # an empty margin is no node
+        ("id,4,7,9,|4,,2,0,|7,2,,3,|9,0,3,,|,,,,", "4-7:2 7-9:3"),  # an empty margin is no node
     ],
 )
 def test_gaps_in_other_layouts(links, rows, expected):
@@ -69,16 +71,47 @@ def test_other_text_is_refused_with_its_cell(links, diagonal, rows, cell):
 
 
 @pytest.mark.parametrize(
-    ("corner", "expected", "note"),
-    [("", "4-7:2", True), ("name", "4-7:2", False), ("0", "0-1:4 0-2:7 1-2:2", False)],
+    ("rows", "as_ids", "as_weights"),
+    [
+        (",4,7|4,,2|7,2,", "4-7:2", "0-1:4 0-2:7 1-2:2"),
+        (",4,7|4,-,2|7,2,-", "4-7:2", "0-1:4 0-2:7 1-2:2"),
+        (",9,4,7|9,,5,|4,5,,3|7,,3,", "4-7:3 4-9:5", "0-1:9 0-2:4 0-3:7 1-2:5 2-3:3"),
+        (",1,2,3|1,,1,0|2,1,,1|3,0,1,", "1-2 2-3", "0-1 0-2:2 0-3:3 1-2 2-3"),
+    ],
 )
-def test_the_first_cell_decides_between_names_and_weights(links, corner, expected, note):
-    found, notes = links(f"{corner},4,7|4,,2|7,2,")
+def test_the_first_cell_must_decide_between_ids_and_weights(links, rows, as_ids, as_weights):
+    corner = "-" if "-" in rows else ""
+    with pytest.raises(InputError, match=r"could be ids or weights; write 'name' in the first cell .* or 0"):
+        links(corner + rows)
+    assert links(f"name{rows}")[0] == as_ids
+    assert links(f"0{rows}")[0] == as_weights
+
+
+def test_a_title_does_not_decide_between_ids_and_weights(links):
+    with pytest.raises(InputError, match="could be ids or weights; delete the title, and write 'name'"):
+        links("Distances|,9,4,7|9,,5,|4,5,,3|7,,3,")
+
+
+def test_a_data_frame_with_two_readings_is_read_again():
+    text = ",9,4,7\n9,,5,\n4,5,,3\n7,,3,\n"
+    with pytest.raises(InputError, match="index_col=0 if they are ids, or with header=None"):
+        network(pd.read_csv(StringIO(text)))
+    assert list(network(pd.read_csv(StringIO(text), index_col=0)).node_labels) == ["9", "4", "7"]
+    assert network(pd.read_csv(StringIO(text), header=None)).n == 4
+
+
+@pytest.mark.parametrize(
+    ("rows", "expected"),
+    [
+        (",2.5,1.5|2.5,,4|1.5,4,", "0-1:2.5 0-2:1.5 1-2:4"),  # ids are whole numbers
+        (",3,3|3,,4|3,4,", "0-1:3 0-2:3 1-2:4"),  # and distinct
+        (",4,7|4,0,2|7,2,0", "4-7:2"),  # the first cell is not part of the diagonal
+        (",4,7|4,NA,2|7,2,NA", "4-7:2"),
+        (",1,2,3,4|1,,1,0,0|2,1,,1,0|3,0,1,,1|4,0,0,1,", "1-2 2-3 3-4"),  # the weights are only 0 and 1
+        (",1,2,3,4|1,,2.5,,|2,2.5,,1.5,|3,,1.5,,3.5|4,,,3.5,", "1-2:2.5 2-3:1.5 3-4:3.5"),
+    ],
+)
+def test_the_only_reading_that_fits_needs_no_note(links, rows, expected):
+    found, notes = links(rows)
     assert found == expected
-    assert ("first row read as names" in notes) == note
-
-
-def test_fractions_in_the_first_row_are_weights(links):
-    found, notes = links(",2.5,1.5|2.5,,4|1.5,4,")
-    assert found == "0-1:2.5 0-2:1.5 1-2:4"
-    assert "first row read as weights" in notes
+    assert "first row" not in notes
