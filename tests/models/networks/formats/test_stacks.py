@@ -142,3 +142,12 @@ def test_names_for_all_rows_show_two_modes(read):
 
 def test_an_edge_list_in_groups_is_no_stack(read):
     assert read("1 2 1\n2 1 1\n2 3 1\n\n1 3 1\n3 1 1\n3 2 1\n").m == 3
+
+
+def test_a_stack_has_far_fewer_self_loops_than_links_in_a_row():
+    table = np.vstack([np.triu(np.ones((10, 10), dtype=int), 1)] * 2)  # 4.5 links in a row
+    table[0, 0] = 1
+    with pytest.raises(InputError, match="2 square matrices of 10 nodes"):
+        network(pd.DataFrame(table, columns=[*"abcdefghij"]))
+    table[1, 1] = 1
+    assert network(pd.DataFrame(table, columns=[*"abcdefghij"]), connected="any").n == 30
