@@ -109,7 +109,7 @@ class Scenario(Parameters):
     """Whether the model can use networks whose links have delays, or change during a run."""
     ignores_weights: ClassVar[bool] = False
     """Whether the note on a weighted network says that the model does not use the weights."""
-    keeps_directions: ClassVar[bool | None] = None
+    keeps_directions: ClassVar[bool] = True
     """Whether the arcs of a directed network are one-way links. If not, the note on the network says so."""
     has_witnesses: ClassVar[bool] = False
     """Whether the model accepts ``placement="witnesses"``."""
@@ -339,7 +339,7 @@ class Scenario(Parameters):
         phrases = []
         if network.edge_weights is not None and (weights := self._describe_use_of_link_weights()):
             phrases.append(weights)
-        if self._respects_link_directions() is False and network.directed and not network.is_mutual:
+        if not self._respects_link_directions() and network.directed and not network.is_mutual:
             phrases.append("directions not used")
         return phrases
 
@@ -347,7 +347,7 @@ class Scenario(Parameters):
         """Return what the model does with the weights of links; empty if it uses them as weights."""
         return "weights not used" if self.ignores_weights else ""
 
-    def _respects_link_directions(self) -> bool | None:
+    def _respects_link_directions(self) -> bool:
         """Return `keeps_directions`, unless it depends on the parameters."""
         return self.keeps_directions
 

@@ -139,7 +139,7 @@ class NegotiationScenario(TradingScenario, RoleScenario):
     )
 
     ignores_weights: ClassVar[bool] = True
-    keeps_directions: ClassVar[bool | None] = False
+    keeps_directions: ClassVar[bool] = False
     sometimes_idle: ClassVar[tuple[str, ...]] = DeferredAcceptance.unused
     sorts_nodes: ClassVar[bool] = True
     per_party: ClassVar[tuple[str, ...]] = ("conduct", "tactic", "domain.value", "domain.cost", "capacity")

@@ -84,7 +84,7 @@ class BiasedAveragingScenario(PartyScenario):
     max_steps: int = Field(5000, ge=1, le=10_000_000, description="maximal number of steps in a run")
     parties: Parties = declare_parties_field()
 
-    keeps_directions: ClassVar[bool | None] = False
+    keeps_directions: ClassVar[bool] = False
     per_party: ClassVar[tuple[str, ...]] = ()
 
     def limited_sizes(self) -> Sizes:

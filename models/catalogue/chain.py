@@ -108,7 +108,7 @@ class ChainScenario(Scenario):
     max_steps: int = Field(1000, ge=1, le=10_000_000, description="number of blocks that the miners find")
 
     ignores_weights: ClassVar[bool] = True
-    keeps_directions: ClassVar[bool | None] = False
+    keeps_directions: ClassVar[bool] = False
     of_traitors: ClassVar[tuple[str, ...]] = ("attack",)
 
     def traitors_by_kind(self) -> list[Traitors]:

@@ -95,7 +95,7 @@ class LedgersScenario(Scenario):
     max_steps: int = Field(20, ge=1, le=10_000_000, description="number of blocks")
 
     ignores_weights: ClassVar[bool] = True
-    keeps_directions: ClassVar[bool | None] = False
+    keeps_directions: ClassVar[bool] = False
     of_traitors: ClassVar[tuple[str, ...]] = ("liars", "ledger", "network")
 
     def traitors_by_kind(self) -> list[Traitors]:

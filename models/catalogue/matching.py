@@ -74,7 +74,7 @@ class MatchingScenario(DealingScenario):
     max_steps: int = Field(10_000, ge=1, le=10_000_000, description="maximum number of rounds")
     parties: Parties = declare_parties_field()
 
-    keeps_directions: ClassVar[bool | None] = False
+    keeps_directions: ClassVar[bool] = False
 
     @model_validator(mode="after")
     def _fits(self) -> "MatchingScenario":

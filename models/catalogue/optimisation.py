@@ -104,7 +104,7 @@ class OptimisationScenario(PartyScenario):
     max_steps: int = Field(10_000, ge=1, le=10_000_000, description="maximal number of steps in a run")
     parties: Parties = declare_parties_field()
 
-    keeps_directions: ClassVar[bool | None] = False
+    keeps_directions: ClassVar[bool] = False
     conduct_hooks: ClassVar[tuple[str, ...]] = ("check", "quote")
 
     @classmethod

@@ -52,7 +52,7 @@ class ExchangeScenario(DealingScenario):
     parties: Parties = declare_parties_field()
 
     ignores_weights: ClassVar[bool] = True
-    keeps_directions: ClassVar[bool | None] = False
+    keeps_directions: ClassVar[bool] = False
     sometimes_idle: ClassVar[tuple[str, ...]] = ("tolerance",)
 
     @classmethod

@@ -176,7 +176,7 @@ class MarketScenario(TradingScenario, ValuationScenario):
     _has_implied_network: bool = PrivateAttr(False)
 
     ignores_weights: ClassVar[bool] = True
-    keeps_directions: ClassVar[bool | None] = False
+    keeps_directions: ClassVar[bool] = False
     fitted: ClassVar[str] = "valuation"
     sorts_nodes: ClassVar[bool] = True
     has_random_seats: ClassVar[bool] = True

@@ -130,7 +130,6 @@ class MessageScenario(PartyScenario):
     """The smallest number of honest parties for which a run can be judged."""
     standard_attacks: ClassVar[tuple[str, ...]] = ("silent", "colluding", "forging", "random")
     standard_placements: ClassVar[tuple[str, ...]] = ("random", "cut", "around", "first")
-    keeps_directions: ClassVar[bool | None] = True
     setup_class: ClassVar[type[MessageSetup]] = MessageSetup
 
     if TYPE_CHECKING:

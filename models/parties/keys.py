@@ -10,7 +10,6 @@ from ...core.errors import UnknownNameError
 from ...core.permissions import permitted
 from ..files import use_encoding
 from ..networks.built import Same, build
-from ..networks.formats.matrix_gaps import READ_AS_WEIGHTS
 from ..networks.names import spelled_like
 from ..networks.roster import Roster
 from ..networks.topologies import Topology
@@ -108,7 +107,7 @@ def _is_matrix_file(source: Same, n: int) -> bool:
     if any(suffix.lower() in _NUMBERED_FORMATS for suffix in PurePath(path).suffixes):
         return True
     # a matrix with gaps lacks the full rows that are counted below
-    if READ_AS_WEIGHTS in build(topology, UNUSED).notes:
+    if build(topology, UNUSED).is_from_matrix:
         return True
     with use_encoding(getattr(topology, "encoding", None)):
         sheet = Sheet.of(permitted(path), getattr(topology, "sheet", None))

@@ -85,7 +85,7 @@ class LegislatureScenario(PartyScenario):
     parties: Parties = declare_parties_field()
 
     ignores_weights: ClassVar[bool] = True
-    keeps_directions: ClassVar[bool | None] = False
+    keeps_directions: ClassVar[bool] = False
     per_party: ClassVar[tuple[str, ...]] = _PER_MEMBER
 
     def _needed_nodes(self) -> int:

@@ -22,6 +22,7 @@ from .header import known_ends, names_of_columns
 from .links import network_of
 from .matrix_gaps import warn_of_ids_as_weights
 from .rows import rows_of
+from .stacks import refuse_stack_in_sheet
 from .text_matrix import matrix_in_text
 
 __all__ = ["of_sheet", "read"]
@@ -48,6 +49,7 @@ def of_sheet(sheet: Sheet, weight: str | None, directed: bool | None, asked: Ask
     if not asked.ends:
         if neighbours.is_from_networkx(sheet):
             return neighbours.read(file, weight, directed, asked)
+        refuse_stack_in_sheet(sheet, asked)
         if (found := matrix_in_text(sheet, asked)) is not None:
             warn_of_ids_as_weights(file, found)
             entries, labels, notes = found

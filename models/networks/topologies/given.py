@@ -32,9 +32,10 @@ from ....core.errors import InputError
 from ....core.parameters import Parameters
 from ...spreadsheets import Where
 from ..formats.checks import without_errors
-from ..formats.columns import Asked, Nobody, Source, Target, Weight
+from ..formats.columns import FRAME, Asked, Nobody, Source, Target, Weight
 from ..formats.data_frames import of_frame
 from ..formats.numbering import numbered
+from ..formats.stacks import refuse_stack_in_array
 from ..laplacian import drop_own_weights
 from ..network import Network
 from ..stored import find
@@ -86,6 +87,7 @@ def _convert_to_network(value: Any, directed: bool | None = None) -> Network:
         # `without_errors` refuses nodes whose name is the error of a formula, such as #REF!.
         return without_errors(of_frame(value, directed=directed))
     if issparse(value) or isinstance(value, np.ndarray):
+        refuse_stack_in_array(FRAME, value)
         return Network.from_adjacency(value, name="given", directed=bool(directed))
     if all(hasattr(value, name) for name in ("edges", "is_directed", "adj")):  # without importing networkx
         return Network.from_networkx(value, name=str(value.name) or "given", directed=directed)
