@@ -64,9 +64,8 @@ def _find_similar_path(path: str, known: Iterable[str]) -> str:
     similar = get_close_matches(path, originals, n=1, cutoff=_MIN_SIMILARITY)
     similar += find_similar_names(path, originals)
     for other in originals:
-        has_swapped_letters = sorted(other) == sorted(
-            path
-        )  # in a short name, this changes too much for difflib
+        # In a short name, two swapped letters change too much for difflib.
+        has_swapped_letters = sorted(other) == sorted(path)
         has_same_name = other.rpartition(".")[2] == path.rpartition(".")[2]
         if has_swapped_letters or has_same_name or path.startswith(f"{other}."):
             similar.append(other)

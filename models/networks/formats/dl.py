@@ -39,7 +39,7 @@ from .dl_header import Header, parse_header, split_entries
 from .edges import Edges, as_numbers, is_symmetric, of_matrix
 from .relations import choose_relation, describe_relation_use, find_relation, select_edges
 
-__all__ = ["read"]
+__all__ = ["read", "read_header"]
 
 _MATRIX_ENDS: Final = (["!"], ["|"])  # the entries of a line between two matrices of a list
 
@@ -60,15 +60,26 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     Raises InputError if the text is no valid DL file, or its data have another format than the five above.
     """
     text = files.text(file)
-    data_heading = re.search(r"\bdata\s*:", text, re.IGNORECASE)
-    if data_heading is None:
-        raise InputError(f"{file}: this DL file has no data; write them below a line DATA:")
+    data_heading = _find_data_heading(file, text)
     header = parse_header(file, text[: data_heading.start()])
     data = text[data_heading.end() :]
     if header.format == "fullmatrix":
         return _read_matrix(file, header, data, weight, directed)
     first_line = text.count("\n", 0, data_heading.end()) + 1
     return _read_list(file, header, data, first_line, weight, directed)
+
+
+def read_header(file: Path) -> Header:
+    """Return what a DL file says about its data. Raise InputError if this is invalid."""
+    text = files.text(file)
+    return parse_header(file, text[: _find_data_heading(file, text).start()])
+
+
+def _find_data_heading(file: Path, text: str) -> re.Match[str]:
+    heading = re.search(r"\bdata\s*:", text, re.IGNORECASE)
+    if heading is None:
+        raise InputError(f"{file}: this DL file has no data; write them below a line DATA:")
+    return heading
 
 
 def _name_matrices(header: Header, count: int) -> dict[int, str]:
