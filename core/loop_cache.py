@@ -19,7 +19,6 @@ class Loops(Enum):
     BELIEFS = "agents/market/traders/gjerstad_dickhaut.py", 25  # including `MARKETS`, which call them
     BOUNDED_CONFIDENCE = "agents/opinions/rules/hegselmann_krause.py", 1
     CHAINS = "models/chains/mining.py", 3
-    EDGE_LISTS = "models/networks/formats/loops.py", 2
     LEDGER_OPINIONS = "models/dissemination/arrays/opinions.py", 5
     LEDGER_RECORDS = "models/dissemination/arrays/tallies.py", 3
     MARKETS = "models/market/loops.py", 9

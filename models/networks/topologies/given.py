@@ -161,7 +161,7 @@ def _build_from_edges(edges: list[tuple[Any, ...]], *, directed: bool) -> Networ
         ids[0],
         ids[1],
         weights,
-        labels=None if labels is None else tuple(labels),
+        labels=labels,
         name="given",
         directed=directed,
     )

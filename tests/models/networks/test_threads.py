@@ -1,7 +1,6 @@
 import numpy as np
 import pytest
 from accord.models.networks import threads
-from accord.models.networks.formats.numbering import _distinct
 from accord.models.networks.merging import merged_links
 from accord.models.networks.threads import in_blocks, in_threads
 
@@ -18,12 +17,11 @@ def test_errors_reach_the_caller() -> None:
 
 def test_results_do_not_depend_on_the_blocks(monkeypatch: pytest.MonkeyPatch) -> None:
     rng = np.random.default_rng(1)
-    words, weights = rng.integers(9, size=(2, 100), dtype=np.uint64), rng.random(100)
+    ids, weights = rng.integers(9, size=100), rng.random(100)
 
     def computed() -> list[bytes]:
-        ids, first = _distinct(words)
         links = merged_links(90, ids, ids[::-1], weights, directed=False)
-        return [array.tobytes() for array in (ids, first, *links) if array is not None]
+        return [array.tobytes() for array in links if array is not None]
 
     whole = computed()
     monkeypatch.setattr(threads, "_BLOCK", 7)

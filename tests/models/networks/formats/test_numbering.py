@@ -1,16 +1,10 @@
-import pickle
-
 import numpy as np
 import pandas as pd
-import pytest
-from accord.models.networks.formats import numbering
-from accord.models.networks.formats.numbering import LazyNames, numbered, renumbered
+from accord.models.networks.formats.numbering import numbered, renumbered
 from hypothesis import given
 from hypothesis import strategies as st
 
-NAMES = st.sampled_from(
-    ["a", "b", "", "ab", "é", "abcdefgh", "abcdefghi", "abcdefgh\0", "x" * 64, "x" * 63 + "y"]
-)
+NAMES = st.sampled_from(["a", "b", "", "ab", "é", "abcdefgh", "abcdefghi", "x" * 64, "x" * 63 + "y"])
 
 
 def test_names_are_in_the_order_of_edges_or_of_numbers() -> None:
@@ -33,18 +27,9 @@ def by_dictionary(names: list[str]) -> tuple[list[list[int]], list[str]]:
     return [[ids[name] for name in part] for part in (names[:m], names[m:])], list(ids)
 
 
-@given(st.lists(st.tuples(NAMES, NAMES), min_size=1), st.booleans())
-def test_equal_names_are_found(edges: list[tuple[str, str]], has_long_name: bool) -> None:
-    if has_long_name:
-        edges = [*edges, ("a", "long" * 20)]
+@given(st.lists(st.tuples(NAMES, NAMES), min_size=1))
+def test_equal_names_are_found(edges: list[tuple[str, str]]) -> None:
     names = [edge[end] for end in (0, 1) for edge in edges]
-    ids, labels = numbered(pd.Series(names, dtype=str))
-    assert (ids.tolist(), list(labels)) == by_dictionary(names)
-
-
-def test_different_names_with_equal_keys(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(numbering, "_FACTORS", np.zeros((8, 1), dtype=np.uint64))  # all keys are equal
-    names = ["d", "a", "c", "a", "b", "d", "abcdefghijk", "c"]
     ids, labels = numbered(pd.Series(names, dtype=str))
     assert (ids.tolist(), list(labels)) == by_dictionary(names)
 
@@ -61,13 +46,4 @@ def test_whole_numbers_with_gaps() -> None:
         ids, labels = renumbered(np.array([[30, 7], [7, far]]))
         assert (ids.tolist(), labels) == ([[1, 0], [0, 2]], ("7", "30", str(far)))
     assert renumbered(np.array([[0, 1], [1, 2]]))[1] is None
-
-
-def test_lazy_names_are_like_a_tuple() -> None:
-    names = LazyNames(np.array([7, 30, 100]))
-    assert names == ("7", "30", "100")
-    assert names != ("7", "30")
-    assert (names[-1], names[1:], names.index("30"), len(names)) == ("100", ("30", "100"), 1, 3)
-    assert repr(names) == "('7', '30', '100')"
-    assert hash(names) == hash(("7", "30", "100"))
-    assert type(pickle.loads(pickle.dumps(names))) is tuple
+    assert renumbered(np.array([[0, 1], [1, 3]]))[1] == ("0", "1", "3")
