@@ -12,8 +12,9 @@ from scipy.sparse import csr_array, issparse, triu
 
 from ...core.errors import InputError
 from ..spreadsheets.flags import convert_flags
+from . import weights_over_time
 from .frame_axes import align_columns
-from .phrases import arcs_as_edges, count, reason_against
+from .phrases import arcs_as_edges, reason_against
 from .room import require_room
 
 if TYPE_CHECKING:
@@ -28,27 +29,22 @@ def from_networkx(
     """Return the nodes and edges of a networkx graph."""
     name = name or graph.name or "network"
     order = {node: i for i, node in enumerate(graph)}
-    ends = [(order[u], order[v]) for u, v in graph.edges()]
-    edges: Any = () if weight is None else graph.edges(data=weight)
-    found = [value for _, _, value in edges]
-    weights: NDArray[np.float64] | None = None
-    if any(value is not None for value in found):
-        try:
-            weights = np.array([1.0 if value is None else float(value) for value in found])
-        except (TypeError, ValueError, OverflowError):
-            raise InputError(
-                f"{name}: the edge attribute {weight!r:.80} is not always a number; correct it, or use weight=None"
-            ) from None
+    sources, targets = np.array([(order[u], order[v]) for u, v in graph.edges()], np.int64).reshape(-1, 2).T
     labels = tuple(str(label) for _, label in graph.nodes(data="label") if label is not None)
     if len(labels) < len(order):
         labels = tuple(str(node) for node in order)
     if directed is None:
         directed = graph.is_directed()
-    notes = (arcs_as_edges(len(ends)),) if graph.is_directed() and not directed else ()
+    notes: tuple[str, ...] = (arcs_as_edges(len(sources)),) if graph.is_directed() and not directed else ()
+
+    weights: NDArray[np.float64] | None = None
     if weight is not None:
-        notes = (*notes, *_note_unused_attributes(graph, weight), *_note_default_weight(graph, weight, found))
+        weights, repeats = _read_weights(graph, weight, name)
+        sources = np.repeat(sources, repeats)
+        targets = np.repeat(targets, repeats)
+        notes = (*notes, *_note_unused_attributes(graph, weight), *_note_times(graph, weight, repeats))
+
     positions = _positions(graph)
-    sources, targets = np.array(ends, dtype=np.int64).reshape(-1, 2).T
     if directed and not graph.is_directed():
         sources, targets = np.concatenate([[sources, targets], [targets, sources]], axis=1)
         weights = None if weights is None else np.tile(weights, 2)
@@ -66,6 +62,36 @@ def from_networkx(
     }
 
 
+def _read_weights(
+    graph: "nx.Graph[Any]", weight: str, name: str
+) -> tuple[NDArray[np.float64] | None, NDArray[np.int64]]:
+    """Return the weights of all edges, or None if there are none, and how many of them belong to each edge, (m,).
+
+    An edge has several weights if they change over time.
+    """
+    default = _read_edge_defaults(graph).get(weight)
+    values: list[Any] = []
+    repeats = np.ones(graph.number_of_edges(), dtype=np.int64)
+    for edge, (_, _, attribute) in enumerate(graph.edges(data=weight)):
+        if attribute is None:
+            values.append(default)
+        elif weights_over_time.is_timeline(attribute):
+            timeline = weights_over_time.drop_zeros([value for value, _, _ in attribute])
+            values.extend(timeline)
+            repeats[edge] = len(timeline)
+        else:
+            values.append(attribute)
+
+    if all(value is None for value in values):
+        return None, repeats
+    try:
+        return np.array([1.0 if value is None else float(value) for value in values]), repeats
+    except (TypeError, ValueError, OverflowError):
+        raise InputError(
+            f"{name}: the edge attribute {weight!r:.80} is not always a number; correct it, or use weight=None"
+        ) from None
+
+
 def _read_edge_defaults(graph: "nx.Graph[Any]") -> dict[Any, Any]:
     """Return the defaults of edge attributes. networkx reads them from GraphML and GEXF, but does not apply them."""
     defaults = graph.graph.get("edge_default")
@@ -79,17 +105,15 @@ def _note_unused_attributes(graph: "nx.Graph[Any]", weight: str) -> tuple[str, .
     return (f"edge attributes not used: {', '.join(unused):.80}",) if unused else ()
 
 
-def _note_default_weight(graph: "nx.Graph[Any]", weight: str, found: list[Any]) -> tuple[str, ...]:
-    """Return a note if edges get the weight 1 although the graph has another default. `found` has None for them."""
-    try:
-        default = float(_read_edge_defaults(graph).get(weight, 1))
-    except (TypeError, ValueError):  # such a default cannot be a weight
-        return ()
-    missing = sum(value is None for value in found)
-    if default == 1 or not missing:
-        return ()
-    fix = f"for *_, edge in graph.edges(data=True): edge.setdefault({weight!r}, {default})"
-    return (f"weight 1 instead of the default {default:g} on {count(missing, 'edge')} (`{fix}` applies it)",)
+def _note_times(graph: "nx.Graph[Any]", weight: str, repeats: NDArray[np.int64]) -> tuple[str, ...]:
+    """Return a note if weights change over time, or may have done so in the graph's file."""
+    if (repeats > 1).any():
+        return (weights_over_time.NOTE,)
+    # networkx reads the GEXF attribute with the id "weight" as a constant. The graph does not show whether it was one.
+    may_have_lost_values = weight == "weight" and graph.graph.get("mode") == "dynamic"
+    if may_have_lost_values and any(isinstance(value, float) for _, _, value in graph.edges(data=weight)):
+        return ("nx.read_gexf keeps only the last of weights over time (the path of the file gives all)",)
+    return ()
 
 
 def from_adjacency(matrix: Any, name: str, directed: bool) -> dict[str, Any]:

@@ -40,7 +40,7 @@ class GraphData:
             if data.keys() - known and (source, target) not in links:
                 links[source, target] = dict(data)
         names, nodes = zip(*((name, dict(data)) for name, data in graph.nodes(data=True)), strict=True)
-        return cls(names, nodes, links, graph.is_directed(), dict(graph.graph))
+        return cls(names, nodes, links, graph.is_directed(), _drop_default_weight(graph.graph))
 
     def at(self, places: Sequence[int]) -> "GraphData":
         """Return the data of a network with some of the nodes, or with another order of the nodes."""
@@ -70,3 +70,15 @@ class GraphData:
         if data is None and not (directed and self.directed):
             data = self.links.get(ends[::-1])
         return dict(data or {})
+
+
+def _drop_default_weight(graph_attributes: Mapping[Any, Any]) -> dict[Any, Any]:
+    """Return the attributes of a graph without its default weight, which would give weights to an unweighted network.
+
+    A network that uses the default has it in its own weights.
+    """
+    kept = dict(graph_attributes)
+    defaults = kept.get("edge_default")
+    if isinstance(defaults, dict):
+        kept["edge_default"] = {name: value for name, value in defaults.items() if name != "weight"}
+    return kept

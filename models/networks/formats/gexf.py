@@ -1,7 +1,8 @@
 """GEXF files of all versions, as Gephi and networkx write them.
 
-Weights are the attribute `weight` of edges (`cardinal` in version 1.0), or a value with the title `weight`. If a value
-changes over time, the last one counts. Mutual edges are undirected.
+Weights are the attribute `weight` of edges (`cardinal` in version 1.0), or a value with the title `weight`. If a weight
+changes over time, each of its values is one parallel edge. Of a node's values over time, the last one counts. Mutual
+edges are undirected.
 
 References
 ----------
@@ -9,25 +10,18 @@ References
 """
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
 from ..network import Network
 from .graph_records import GraphRecords
 from .markup import parse
-from .series import Series
 
 __all__ = ["read"]
 
-# `Series` is a shortcut that reads many similar nodes or edges at once. It handles only the elements in this table.
-# Each comes with the attributes whose values `_Reader` examines. `_Reader` merely copies the other values.
-_IN_SERIES: Final = {
-    "edge": ("type",),
-    "attvalue": ("for", "id"),
-    **dict.fromkeys(
-        ("node", "attvalues", "spells", "spell", "color", "position", "shape", "size", "thickness"), ()
-    ),
-}
+# The XML attributes that limit a node, an edge or a value to some time.
+_TIMES: Final = frozenset({"start", "end", "startopen", "endopen", "timestamp", "timestamps", "intervals"})
 
 
 def read(file: Path, weight: str | None, directed: bool | None) -> Network:
@@ -36,10 +30,26 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     If the file is not valid GEXF, an InputError names the line.
     """
     reader = _Reader(file)
-    parse(file, reader.start, reader.end, Series(reader, ["graph/nodes", "graph/edges"], _IN_SERIES))
+    parse(file, reader.start, reader.end)
     if reader.has_times:
         reader.records.notes.append("time intervals not used")
-    return reader.records.edges(reader.defaults["edge"]).network(weight, directed)
+    if weight is not None and weight.lower() == reader.dynamic_weight_title.lower():
+        weight = "weight"
+    return reader.records.build_network(weight, directed, reader.defaults["edge"])
+
+
+@dataclass(slots=True)
+class _Element:
+    """A node or an edge that has started but not ended.
+
+    `data` has the latest value of each attribute, and `timelines` has all values of those in <attvalue> elements.
+    """
+
+    name: str
+    attributes: Mapping[str, str]
+    line: int
+    data: dict[str, str]
+    timelines: dict[str, list[str]]
 
 
 class _Reader:
@@ -49,67 +59,92 @@ class _Reader:
         self.records = GraphRecords(file)
         self.defaults: dict[str, dict[str, str]] = {"node": {}, "edge": {}}
         self.has_times = False
+        self.dynamic_weight_title = "weight"  # the file's own title for weights over time
         # A file first declares the attributes of nodes and of edges, each with an id and a title.
         self._titles: dict[str, dict[str, str]] = {"node": {}, "edge": {}}  # by the kind, and then by the id
         self._declared_kind = "node"  # whether attributes are being declared for nodes or for edges
+        self._are_declared_dynamic = False  # whether the values of these attributes can change over time
         self._declared_title = ""  # the title of the attribute that is being declared
         self._is_directed_by_default = False
-        # The nodes and edges that have started but not ended: the tag, its XML attributes, its line, and its data.
-        self._open_elements: list[tuple[str, Mapping[str, str], int, dict[str, str]]] = []
+        self._open_elements: list[_Element] = []  # the innermost one is the last
 
     def start(self, name: str, attributes: Mapping[str, str], line: int) -> None:
         """Handle the start of an element."""
-        # A node or an edge that exists only for some time has a start or an end, or one <spell> for each interval.
-        has_interval = name in ("node", "edge") and ("start" in attributes or "end" in attributes)
-        if has_interval or name == "spell":
+        if name in ("node", "edge"):
+            self._start_node_or_edge(name, attributes, line)
+        elif name == "attvalue" and self._open_elements:
+            self._add_value(attributes)
+        elif name in ("spell", "slice"):  # one interval in which a node or an edge exists
             self.has_times = True
-        if name == "graph":
+        elif name == "graph":
             # In version 1.0, this attribute is called `edges`.
             edge_type = attributes.get("defaultedgetype", attributes.get("edges", ""))
             self._is_directed_by_default = edge_type.lower() == "directed"
         elif name == "attributes":
             self._declared_kind = "edge" if attributes.get("class") == "edge" else "node"
+            self._are_declared_dynamic = attributes.get("mode") == "dynamic"
         elif name == "attribute":
-            self._declared_title = attributes.get("title") or attributes.get("id", "")
-            self._titles[self._declared_kind][attributes.get("id", "")] = self._declared_title
-            if "default" in attributes:
-                self.defaults[self._declared_kind][self._declared_title] = attributes["default"]
-        elif name in ("node", "edge"):
-            self._start_node_or_edge(name, attributes, line)
-        elif name == "attvalue" and self._open_elements:
-            self._add_value(attributes)
+            self._declare_attribute(attributes)
+
+    def _declare_attribute(self, declaration: Mapping[str, str]) -> None:
+        """Keep the title and the default of an <attribute>."""
+        attribute_id = declaration.get("id", "")
+        title = declaration.get("title") or attribute_id
+        # Gephi gives weights over time a title such as "Weight". They belong in one column with the constant weights.
+        is_weight = self._declared_kind == "edge" and "weight" in (attribute_id, title.lower())
+        if is_weight and self._are_declared_dynamic:
+            self.dynamic_weight_title = title
+            title = "weight"
+        self._declared_title = title
+        self._titles[self._declared_kind][attribute_id] = title
+        if "default" in declaration:
+            self.defaults[self._declared_kind][title] = declaration["default"]
 
     def _start_node_or_edge(self, name: str, attributes: Mapping[str, str], line: int) -> None:
         """Open a node or an edge. Its data begin with the label of the node, or the weight of the edge."""
-        needed = ("id",) if name == "node" else ("source", "target")
-        missing = next((key for key in needed if key not in attributes), None)
-        if missing:
-            raise self.records.error(line, f"the {name} has no {missing}; add it")
+        for key in ("id",) if name == "node" else ("source", "target"):
+            if key not in attributes:
+                raise self.records.error(line, f"the {name} has no {key}; add it")
+        if not _TIMES.isdisjoint(attributes):
+            self.has_times = True
         if name == "edge":
             title, value = "weight", attributes.get("weight", attributes.get("cardinal"))
         else:
             title, value = "label", attributes.get("label")
         data = {title: value} if value else {}
-        self._open_elements.append((name, attributes, line, data))
+        self._open_elements.append(_Element(name, attributes, line, data, {}))
 
     def _add_value(self, attvalue: Mapping[str, str]) -> None:
         """Add the value of an <attvalue> element to the data of the innermost open node or edge."""
-        kind, owner_attributes, _, data = self._open_elements[-1]
+        owner = self._open_elements[-1]
         attribute_id = attvalue.get("for", attvalue.get("id", ""))
-        title = self._titles[kind].get(attribute_id, attribute_id)
-        # An XML attribute of the node or edge, such as `weight`, takes precedence over a value with this title.
-        if attvalue.get("value") and title not in owner_attributes:
-            data[title] = attvalue["value"]
+        title = self._titles[owner.name].get(attribute_id, attribute_id)
+        has_time = not _TIMES.isdisjoint(attvalue)
+        if has_time:
+            self.has_times = True
 
-    def end(self, name: str, text: str, line: int) -> None:
+        # An XML attribute of the node or edge takes precedence over a value with this title, except weights over time.
+        is_overridden = title in owner.attributes and not (has_time and title == "weight")
+        value = attvalue.get("value")
+        if value and not is_overridden:
+            owner.data[title] = value
+            owner.timelines.setdefault(title, []).append(value)
+
+    def end(self, name: str, text: str) -> None:
         """Handle the end of an element."""
-        if name == "default" and text:
-            self.defaults[self._declared_kind][self._declared_title] = text
+        if name == "edge":
+            self._record_edge(self._open_elements.pop())
         elif name == "node":
-            _, attributes, start_line, data = self._open_elements.pop()
-            self.records.node(attributes["id"], start_line, {**self.defaults["node"], **data})
-        elif name == "edge":
-            _, attributes, start_line, data = self._open_elements.pop()
-            edge_type = attributes.get("type", "").lower()
-            is_arc = edge_type in ("directed", "dir") if edge_type else self._is_directed_by_default
-            self.records.edge(attributes["source"], attributes["target"], start_line, data, arc=is_arc)
+            node = self._open_elements.pop()
+            self.records.node(node.attributes["id"], node.line, {**self.defaults["node"], **node.data})
+        elif name == "default" and text:
+            self.defaults[self._declared_kind][self._declared_title] = text
+
+    def _record_edge(self, edge: _Element) -> None:
+        edge_type = edge.attributes.get("type", "").lower()
+        is_arc = edge_type in ("directed", "dir") if edge_type else self._is_directed_by_default
+        source, target = edge.attributes["source"], edge.attributes["target"]
+        self.records.edge(source, target, edge.line, edge.data, arc=is_arc)
+        for title, values in edge.timelines.items():
+            if len(values) > 1:
+                self.records.add_timeline(title, values)

@@ -115,4 +115,4 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     records.skipped_attributes.extend(lists)
     if lists:
         records.notes.append(f"lists of data not used: {', '.join(lists):.80}")
-    return records.edges().network(weight, directed)
+    return records.build_network(weight, directed)

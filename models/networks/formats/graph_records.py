@@ -3,7 +3,8 @@
 import re
 from array import array
 from collections.abc import Mapping, Sequence
-from itertools import chain
+from dataclasses import replace
+from itertools import chain, compress
 from pathlib import Path
 from typing import Any, Final
 
@@ -12,8 +13,9 @@ from numpy.typing import NDArray
 
 from ....core.errors import InputError
 from ...spreadsheets.column_use import ColumnUse
+from .. import weights_over_time
+from ..network import Network
 from .edges import Edges
-from .mentions import Mentions
 
 __all__ = ["GraphRecords", "typed"]
 
@@ -39,12 +41,12 @@ class GraphRecords:
         self._unit = unit
         self.notes: list[str] = []
         self.skipped_attributes: list[str] = []  # those whose values are lists or objects
-        # A mention is one occurrence of a node's id. These are all mentions in the order of the file: one for the
-        # declaration of each node, and two for each edge, its source and its target.
-        self._mentions = Mentions()
+        # Nodes are numbered in the order in which a node or an edge of the file first mentions their ids.
+        self._numbers: dict[str, int] = {}
         self._nodes: dict[str, Mapping[str, str]] = {}  # the attributes of each node, by its id
-        self._node_positions = array("q")  # the indices of the mentions that declare a node
-        self._group_positions: list[int] = []  # the indices of the mentions that declare a group of nodes
+        self._groups: list[int] = []  # the numbers of the nodes that are groups of other nodes
+        self._ends = array("q")  # the numbers of the source and the target of each edge in turn
+        self._timelines: dict[str, dict[int, Sequence[str]]] = {}  # values over time, by attribute and edge
         # These have one entry for each edge. A column of attributes is filled up with None only when it gets its next
         # value, so it can be shorter.
         self._arcs = array("b")  # whether the edge has a direction
@@ -55,63 +57,43 @@ class GraphRecords:
         """Add a node with its attributes. A group of nodes is a node only if an edge ends at it."""
         if key in self._nodes:
             raise self.error(line, f"the node id {key!r:.80} occurs twice; give each node its own id")
-        position = len(self._mentions)
-        self._node_positions.append(position)
+        number = self._numbers.setdefault(key, len(self._numbers))
         if group:
-            self._group_positions.append(position)
+            self._groups.append(number)
         self._nodes[key] = dict(data) if data else _NO_ATTRIBUTES
-        self._mentions.extend((key,))
 
     def edge(self, source: str, target: str, line: int, data: Mapping[str, str], *, arc: bool) -> None:
         """Add an edge with its attributes. An arc has a direction."""
         earlier_edge_count = len(self._arcs)
-        self._mentions.extend((source, target))
+        numbers = self._numbers
+        self._ends.append(numbers.setdefault(source, len(numbers)))
+        self._ends.append(numbers.setdefault(target, len(numbers)))
         self._arcs.append(arc)
         self._lines.append(line)
         for name, text in data.items():
             column = self._columns.setdefault(name, [])
-            column.extend([None] * (earlier_edge_count - len(column)))
+            if len(column) < earlier_edge_count:
+                column.extend([None] * (earlier_edge_count - len(column)))
             column.append(text)
 
-    def many_nodes(
-        self,
-        keys: Sequence[str],
-        lines: NDArray[np.int64],
-        data: Sequence[Mapping[str, str]],
-        *,
-        groups: NDArray[np.bool_],
-    ) -> None:
-        """Add several nodes. Their attributes are not copied."""
-        nodes = dict(zip(keys, data, strict=True))
-        has_repeated_id = len(nodes) < len(keys) or not self._nodes.keys().isdisjoint(nodes)
-        if has_repeated_id or groups.any():  # the method `node` deals with both cases
-            for key, line, attributes, group in zip(keys, lines.tolist(), data, groups, strict=True):
-                self.node(key, line, attributes, group=group)
-            return
-        self._node_positions.extend(range(len(self._mentions), len(self._mentions) + len(keys)))
-        self._nodes |= nodes
-        self._mentions.extend(keys)
-
-    def many_edges(
-        self,
-        ends: Sequence[str],
-        lines: NDArray[np.int64],
-        columns: Mapping[str, Sequence[str | None]],
-        *,
-        arcs: NDArray[np.bool_],
-    ) -> None:
-        """Add several edges. `ends` has the source and the target of each in turn. A missing attribute is None."""
-        for name, texts in columns.items():
-            column = self._columns.setdefault(name, [])
-            column.extend([None] * (len(self._arcs) - len(column)))
-            column.extend(texts)
-        self._mentions.extend(ends)
-        self._arcs.frombytes(arcs.tobytes())
-        self._lines.frombytes(lines.tobytes())
+    def add_timeline(self, name: str, values: Sequence[str]) -> None:
+        """Give the latest edge all values that one of its attributes takes over time."""
+        latest_edge = len(self._arcs) - 1
+        self._timelines.setdefault(name, {})[latest_edge] = values
 
     def error(self, line: int, message: str) -> InputError:
         """Return an error that names the file and the line."""
         return InputError(f"{self.file}, {self._unit} {line}: {message}")
+
+    def build_network(
+        self, weight: str | None, directed: bool | None, defaults: Mapping[str, str] | None = None
+    ) -> Network:
+        """Return the network. `edges` and `Edges.network` explain the parameters."""
+        edges = self.edges(defaults)
+        weight_column = None if weight is None else edges.weight_column(weight)
+        if weight_column is not None and weight_column in self._timelines:
+            edges = _repeat_edges(edges, weight_column, self._timelines[weight_column])
+        return edges.network(weight, directed)
 
     def edges(self, defaults: Mapping[str, str] | None = None) -> Edges:
         """Return everything that was added. `defaults` has values for edges without an attribute.
@@ -121,13 +103,13 @@ class GraphRecords:
         if not self._nodes:
             raise InputError(f"{self.file}: the file has no nodes; add at least one")
 
-        declarations, ends = self._number_nodes()
+        ids, ends = self._list_nodes_and_ends()
         sources, targets = ends
         m = len(sources)
         columns = {name: column + [None] * (m - len(column)) for name, column in self._columns.items()}
         for name, default in (defaults or {}).items():
             columns[name] = [default if text is None else text for text in columns.get(name, [None] * m)]
-        labels, attributes = self._collect_labels_and_attributes(declarations.tolist())
+        labels, attributes = self._collect_labels_and_attributes(ids)
         return Edges(
             file=self.file,
             n=len(labels),
@@ -142,44 +124,37 @@ class GraphRecords:
             place=lambda edge: f"{self._unit} {self._lines[edge]}",
         )
 
-    def _number_nodes(self) -> tuple[NDArray[np.int64], NDArray[np.int64]]:
-        """Return for each node the index of its declaration in `_nodes`, (n,), and the nodes of each edge, (2, m).
+    def _list_nodes_and_ends(self) -> tuple[list[str], NDArray[np.int64]]:
+        """Return the ids of the nodes, and the numbers of the ends of the edges, (2, m).
 
-        Nodes are numbered in the order of their first mentions. A group at which no edge ends is left out.
+        A group at which no edge ends is left out.
         """
-        node_of_mention = self._mentions.numbered()
-        declaring_mentions = np.array(self._node_positions, dtype=np.int64)
-        # All other mentions belong to edges, and are a source and a target in turn.
-        ends = np.delete(node_of_mention, declaring_mentions).reshape(-1, 2).T
-
-        declarations = np.full(node_of_mention.max() + 1, -1)  # -1 remains if only edges mention a node
-        declarations[node_of_mention[declaring_mentions]] = np.arange(len(declaring_mentions))
-        if len(declaring_mentions) < len(declarations):
-            undeclared = np.argmin(declarations)  # the first node with -1
-            key = self._mentions[int(np.argmax(node_of_mention == undeclared))]
-            first_edge = int(np.argmax((ends == undeclared).any(axis=0)))
+        ids = list(self._numbers)
+        ends = np.array(self._ends, dtype=np.int64).reshape(-1, 2).T
+        if len(self._nodes) < len(ids):
+            undeclared = next(key for key in ids if key not in self._nodes)
+            first_edge = self._ends.index(self._numbers[undeclared]) // 2
             raise self.error(
                 self._lines[first_edge],
-                f"the edge has the node {key!r:.80}, which the file does not list; add this node",
+                f"the edge has the node {undeclared!r:.80}, which the file does not list; add this node",
             )
 
         # Drop the groups without edges, and number the remaining nodes without gaps.
-        if self._group_positions:
-            is_node = np.ones(len(declarations), dtype=np.bool_)
-            is_node[node_of_mention[self._group_positions]] = False
+        if self._groups:
+            is_node = np.ones(len(ids), dtype=np.bool_)
+            is_node[self._groups] = False
             is_node[ends] = True
             new_numbers = np.cumsum(is_node) - 1
-            declarations = declarations[is_node]
+            ids = list(compress(ids, is_node))
             ends = new_numbers[ends]
-        return declarations, ends
+        return ids, ends
 
     def _collect_labels_and_attributes(
-        self, declarations: list[int]
+        self, ids: list[str]
     ) -> tuple[tuple[str, ...], dict[str, tuple[Any, ...]]]:
-        """Return the names and the other attributes of the nodes with these indices in `_nodes`."""
-        ids, all_records = list(self._nodes), list(self._nodes.values())
-        labels = [ids[index] for index in declarations]
-        records = [all_records[index] for index in declarations]  # the attributes of each node
+        """Return the names and the other attributes of the nodes with these ids."""
+        labels = ids
+        records = [self._nodes[key] for key in ids]  # the attributes of each node
         attribute_names = dict.fromkeys(chain.from_iterable(records))
 
         # A node's `label` takes precedence over its `name`, and this over its id. Capitals do not matter. Of several
@@ -198,6 +173,31 @@ class GraphRecords:
                     typed(record[name]) if name in record else None for record in records
                 )
         return tuple(labels), other_attributes
+
+
+def _repeat_edges(edges: Edges, column: str, timelines: Mapping[int, Sequence[str]]) -> Edges:
+    """Return one parallel edge for each value that a column takes over time. `timelines` has them by edge."""
+    originals: list[int] = []  # for each new edge, the edge that it repeats
+    weights: list[str | None] = []
+    for edge, only_weight in enumerate(edges.columns[column]):
+        values = weights_over_time.drop_zeros(timelines.get(edge, [only_weight]))
+        originals.extend([edge] * len(values))
+        weights.extend(values)
+
+    columns = {name: [entries[edge] for edge in originals] for name, entries in edges.columns.items()}
+    columns[column] = weights
+    notes = edges.notes
+    if len(originals) > len(edges.sources):
+        notes = (*notes, weights_over_time.NOTE)
+    return replace(
+        edges,
+        sources=edges.sources[originals],
+        targets=edges.targets[originals],
+        arcs=np.asarray(edges.arcs)[originals],
+        columns=columns,
+        notes=notes,
+        place=lambda edge: edges.place(originals[edge]),
+    )
 
 
 def typed(text: str) -> Any:

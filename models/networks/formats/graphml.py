@@ -9,20 +9,17 @@ References
 """
 
 from collections.abc import Mapping
+from dataclasses import dataclass
 from pathlib import Path
-from typing import Final, NamedTuple
+from typing import Final
 
 from ..network import Network
 from .arrowheads import Arrowheads
 from .graph_records import GraphRecords
 from .markup import parse
-from .series import Series
 
 __all__ = ["read"]
 
-# `Series` is a shortcut that reads many similar nodes or edges at once. It handles only the elements in this table.
-# Each comes with the attributes whose values `_Reader` examines. `_Reader` merely copies the other values.
-_IN_SERIES: Final = {"node": (), "edge": ("directed",), "data": ("key", "id", "for")}
 _TRUE: Final = ("true", "1")  # the ways in which XML writes this truth value
 _DRAWN_LABEL = "\0label"  # the key for the label that yEd draws; no attribute can have this name
 
@@ -33,12 +30,13 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     If the file is not valid GraphML, an InputError names the line.
     """
     reader = _Reader(file, uses_arrowheads=directed is None)
-    parse(file, reader.start, reader.end, Series(reader, ["graph"], _IN_SERIES))
+    parse(file, reader.start, reader.end)
     reader.records.notes.extend(reader.arrowheads.notes)
-    return reader.records.edges(reader.defaults["edge"]).network(weight, directed)
+    return reader.records.build_network(weight, directed, reader.defaults["edge"])
 
 
-class _Element(NamedTuple):
+@dataclass(slots=True)
+class _Element:
     """A node or an edge that has started but not ended. `data` collects the values of its <data> elements."""
 
     name: str
@@ -71,12 +69,10 @@ class _Reader:
         elif name == "graph":
             self._directed_by_default.append(attributes.get("edgedefault") == "directed")
         elif name in ("node", "edge"):
-            needed = ("id",) if name == "node" else ("source", "target")
-            missing = next((key for key in needed if key not in attributes), None)
-            if missing:
-                raise self.records.error(line, f"the {name} has no {missing}; add it")
-            n_open_graphs = len(self._directed_by_default)
-            if n_open_graphs == 0:
+            for key in ("id",) if name == "node" else ("source", "target"):
+                if key not in attributes:
+                    raise self.records.error(line, f"the {name} has no {key}; add it")
+            if not self._directed_by_default:  # no graph is open
                 raise self.records.error(line, f"the {name} is in no graph; move it")
             self._open_elements.append(_Element(name, attributes, line, {}))
         elif name == "hyperedge":
@@ -93,7 +89,7 @@ class _Reader:
     def _is_inside_edge(self) -> bool:
         return bool(self._open_elements) and self._open_elements[-1].name == "edge"
 
-    def end(self, name: str, text: str, line: int) -> None:
+    def end(self, name: str, text: str) -> None:
         """Handle the end of an element."""
         if name == "graph":
             self._directed_by_default.pop()
@@ -123,9 +119,9 @@ class _Reader:
         self.records.edge(source, target, edge.line, edge.data, arc=is_arc)
 
     def _record_node(self, node: _Element) -> None:
-        _, attributes, line, data = node
+        data = node.data
         drawn_label = data.pop(_DRAWN_LABEL, None)
         if drawn_label and not any(key.lower() in ("label", "name") for key in data):
             data["label"] = drawn_label
-        is_group = "yfiles.foldertype" in attributes
-        self.records.node(attributes["id"], line, {**self.defaults["node"], **data}, group=is_group)
+        is_group = "yfiles.foldertype" in node.attributes
+        self.records.node(node.attributes["id"], node.line, {**self.defaults["node"], **data}, group=is_group)

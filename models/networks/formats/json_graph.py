@@ -7,15 +7,18 @@
      "links": [{"source": "Ada", "target": "Bob", "weight": 2}]}
 
 The links can also have the key `edges`. In old files of D3, nodes have no id, and links name their places in the list.
+As in a graph of networkx, a weight can be a list of [value, start, end], and the graph can have an `edge_default`.
 """
 
 from collections.abc import Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 from ....core.errors import InputError
 from ... import files
 from ..network import Network
+from ..weights_over_time import is_timeline
 from .graph_records import GraphRecords
 
 __all__ = ["read"]
@@ -30,6 +33,7 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     # The file must contain exactly one object. Anything else counts as an empty one, which is refused below.
     graph: Any = values[0] if len(values) == 1 and isinstance(values[0], dict) else {}
     is_directed = graph.get("directed") is True
+    defaults = _read_edge_defaults(graph)
     # Cytoscape puts the graph under the key "elements", and the JSON Graph Format under "graph".
     for wrapper in ("elements", "graph"):
         if "nodes" not in graph and isinstance(graph.get(wrapper), dict):
@@ -49,14 +53,43 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
         key = str(node["id"] if have_ids else index)
         records.node(key, index, _convert_attributes_to_texts(node, without=("id",)))
     for number, link in enumerate(links, 1):
-        ends = [link.get("source"), link.get("target")]
-        if None in ends:
-            raise records.error(number, "the source or the target is missing; add it")
-        source, target = map(_identify_end, ends)
-        attributes = _convert_attributes_to_texts(link, without=("id", "source", "target"))
-        records.edge(source, target, number, attributes, arc=is_directed)
+        _record_link(records, link, number, weight, is_arc=is_directed)
     records.skipped_attributes.extend(_list_nested_attributes([*nodes, *links]))
-    return records.edges().network(weight, directed)
+    return records.build_network(weight, directed, defaults)
+
+
+def _record_link(
+    records: GraphRecords, link: Mapping[str, Any], number: int, weight: str | None, *, is_arc: bool
+) -> None:
+    """Add a link with its attributes, and with all values of those that change over time."""
+    ends = [link.get("source"), link.get("target")]
+    if None in ends:
+        raise records.error(number, "the source or the target is missing; add it")
+    source, target = map(_identify_end, ends)
+
+    attributes = _convert_attributes_to_texts(link, without=("id", "source", "target"))
+    timelines = {}
+    for key, value in link.items():
+        if not isinstance(value, list | dict):
+            continue
+        if is_timeline(value):
+            timelines[key] = [str(entry[0]) for entry in value]
+            attributes[key] = timelines[key][-1]
+        elif key == weight:
+            attributes[key] = str(value)  # it is refused as a weight, and must not count as a missing one
+    records.edge(source, target, number, attributes, arc=is_arc)
+    for key, values in timelines.items():
+        records.add_timeline(key, values)
+
+
+def _read_edge_defaults(graph: Mapping[str, Any]) -> dict[str, str]:
+    """Return the defaults of link attributes. networkx writes them under "graph", or for Cytoscape under "data"."""
+    graph_attributes = graph.get("graph", graph.get("data"))
+    if isinstance(graph_attributes, list):  # pairs of a name and a value
+        with suppress(TypeError, ValueError):
+            graph_attributes = dict(graph_attributes)
+    defaults = graph_attributes.get("edge_default") if isinstance(graph_attributes, dict) else None
+    return _convert_attributes_to_texts(defaults, without=()) if isinstance(defaults, dict) else {}
 
 
 def _identify_end(end: Any) -> str:

@@ -215,26 +215,30 @@ GEXF = """<gexf xmlns="http://www.gexf.net/1.2draft" version="1.2"><graph defaul
 )
 @pytest.mark.parametrize("weight", ["weight", "trust"])
 @pytest.mark.parametrize(
-    ("more", "as_read", "with_default"),
-    [("", [1, 4], [2.5, 4]), ('<edge source="c" target="b"/>', [1, 5], [2.5, 6.5])],
+    ("more", "expected"),
+    [("", [2.5, 4]), ('<edge source="c" target="b"/>', [2.5, 6.5])],
     ids=["simple", "parallel"],
 )
-def test_the_advice_on_a_default_weight_gives_the_weights_of_the_file(
-    tmp_path, text, read_graph, weight, more, as_read, with_default
-) -> None:
+def test_the_default_weight_of_a_graph_applies(tmp_path, text, read_graph, weight, more, expected) -> None:
     file = tmp_path / "ties.xml"
     file.write_text(text.replace("NAME", weight).replace("MORE", more))
-    graph = read_graph(file)
-    network = Network.from_networkx(graph, weight=weight)
-    assert network.edge_list[2].tolist() == as_read
-    (note,) = [note for note in network.notes if note.startswith("weight 1 instead of the default 2.5 on ")]
-
-    exec(note.split("`")[1], {"graph": graph})
-    network = Network.from_networkx(graph, weight=weight)
-    assert (
-        network.edge_list[2].tolist() == read(str(file), weight=weight).edge_list[2].tolist() == with_default
-    )
+    network = Network.from_networkx(read_graph(file), weight=weight)
+    assert network.edge_list[2].tolist() == read(str(file), weight=weight).edge_list[2].tolist() == expected
     assert "default" not in network.summary
+
+
+@pytest.mark.parametrize(("weight", "expected"), [("weight", [2.5, 2.5]), (None, [1, 1]), ("trust", [1, 1])])
+def test_a_default_weight_does_not_change_a_network_that_returns_from_networkx(weight, expected) -> None:
+    graph = nx.Graph([(0, 1), (1, 2)], edge_default={"weight": 2.5})
+    network = Network.from_networkx(graph, weight=weight)
+    assert network.edge_list[2].tolist() == expected
+    assert Network.from_networkx(network.to_networkx()).edge_list[2].tolist() == expected
+    assert graph.graph["edge_default"] == {"weight": 2.5}
+
+
+def test_a_default_weight_must_be_a_number() -> None:
+    with pytest.raises(InputError, match="'weight' is not always a number; correct it, or use weight=None"):
+        Network.from_networkx(nx.Graph([(0, 1)], edge_default={"weight": "strong"}))
 
 
 @pytest.mark.parametrize(
@@ -242,7 +246,6 @@ def test_the_advice_on_a_default_weight_gives_the_weights_of_the_file(
     [
         ({"weight": 2.5}, None, ()),
         ({"weight": "1.0"}, "weight", ()),
-        ({"weight": "strong"}, "weight", ()),
         ("undirected", "weight", ()),
         ({"value": 2.5}, "weight", ("edge attributes not used: value",)),
     ],

@@ -46,7 +46,15 @@ def test_an_edge_without_an_end(tmp_path: Path) -> None:
         gexf(tmp_path, f'>{NODES}<edges><edge source="0"/></edges>')
 
 
-@pytest.mark.parametrize("time", ['start="2001" end="2003"', '><spells><spell start="2001"/></spells'])
+@pytest.mark.parametrize(
+    "time",
+    [
+        'start="2001" end="2003"',
+        'timestamps="&lt;[2001, 2003]&gt;"',
+        '><spells><spell start="2001"/></spells',
+        '><slices><slice start="2001"/></slices',
+    ],
+)
 def test_times_are_noted(tmp_path: Path, time: str) -> None:
     network = gexf(tmp_path, f'>{NODES}<edges><edge source="0" target="1" {time}></edge></edges>')
     assert network.notes == ("time intervals not used",)

@@ -78,3 +78,14 @@ def test_errors_name_the_link(tmp_path: Path, content: Any, told: str) -> None:
     with pytest.raises(InputError) as error:
         graph(tmp_path, content)
     assert told in str(error.value)
+
+
+@pytest.mark.parametrize("write", [nx.node_link_data, nx.cytoscape_data])
+def test_the_default_weight_of_networkx_applies(tmp_path: Path, write: Any) -> None:
+    ties = nx.Graph([("a", "b"), ("b", "c", {"weight": 4})], edge_default={"weight": 2.5})
+    assert graph(tmp_path, write(ties)).edge_list[2].tolist() == [2.5, 4]
+
+
+def test_a_list_is_no_missing_weight(tmp_path: Path) -> None:
+    with pytest.raises(InputError, match=r"link 1: the weight '\[5, 7\]' is not a number"):
+        graph(tmp_path, nx.node_link_data(nx.Graph([("a", "b", {"weight": [5, 7]})])))
