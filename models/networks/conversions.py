@@ -72,7 +72,7 @@ def _read_weights(
     default = _read_edge_defaults(graph).get(weight)
     values: list[Any] = []
     repeats = np.ones(graph.number_of_edges(), dtype=np.int64)
-    for edge, (_, _, attribute) in enumerate(graph.edges(data=weight)):
+    for edge, attribute in enumerate(_list_values(graph, weight)):
         if attribute is None:
             values.append(default)
         elif weights_over_time.is_timeline(attribute):
@@ -90,6 +90,11 @@ def _read_weights(
         raise InputError(
             f"{name}: the edge attribute {weight!r:.80} is not always a number; correct it, or use weight=None"
         ) from None
+
+
+def _list_values(graph: "nx.Graph[Any]", attribute: str) -> list[Any]:
+    """Return an attribute of all edges, with None for those that lack it."""
+    return [data.get(attribute) for _, _, data in graph.edges(data=True)]
 
 
 def _read_edge_defaults(graph: "nx.Graph[Any]") -> dict[Any, Any]:
@@ -111,7 +116,7 @@ def _note_times(graph: "nx.Graph[Any]", weight: str, repeats: NDArray[np.int64])
         return (weights_over_time.NOTE,)
     # networkx reads the GEXF attribute with the id "weight" as a constant. The graph does not show whether it was one.
     may_have_lost_values = weight == "weight" and graph.graph.get("mode") == "dynamic"
-    if may_have_lost_values and any(isinstance(value, float) for _, _, value in graph.edges(data=weight)):
+    if may_have_lost_values and any(isinstance(value, float) for value in _list_values(graph, weight)):
         return ("nx.read_gexf keeps only the last of weights over time (the path of the file gives all)",)
     return ()
 
