@@ -35,7 +35,6 @@ from .graph_data import GraphData
 from .merging import extremes, merged_links, simple_links
 from .phrases import MATRIX_WEIGHTS, arcs_as_edges, count, reason_against
 from .room import MAX_EDGES, MAX_NODES, require_room
-from .threads import in_threads
 
 if TYPE_CHECKING:
     import networkx as nx
@@ -171,10 +170,8 @@ class Network:
                 self_weights = np.bincount(source_ids[loop_indices], link_weights[loop_indices], minlength=n)
                 attributes = {**(attributes or {}), SELF_WEIGHT: tuple(self_weights.tolist())}
                 link_weights = np.delete(link_weights, loop_indices)
-            # `in_threads` is a parallel `map`.
-            source_ids, target_ids = in_threads(
-                lambda ends: np.delete(ends, loop_indices), (source_ids, target_ids)
-            )
+            source_ids = np.delete(source_ids, loop_indices)
+            target_ids = np.delete(target_ids, loop_indices)
 
         indptr, indices, link_weights = merged_links(
             n, source_ids, target_ids, link_weights, directed=directed
@@ -264,8 +261,8 @@ class Network:
         If all nodes have the attribute `label`, it provides the labels. Otherwise, the labels are the names of the
         nodes in the graph. The attribute `pos`, in which networkx stores coordinates, provides the positions. The
         network keeps all other attributes of the nodes. Weights come from the edge attribute named by `weight`. An edge
-        without this attribute has the weight 1, and a note says so if the graph's file had another default. With
-        ``weight=None``, all edges have the weight 1.
+        without this attribute has the weight in ``graph.graph["edge_default"]``, or else 1. In a list of (value, start,
+        end), each value is one parallel edge. With ``weight=None``, all edges have the weight 1.
 
         `to_networkx` restores the nodes and all attributes of the graph. Of parallel edges, only the attributes of the
         first one are kept.
