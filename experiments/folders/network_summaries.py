@@ -5,9 +5,10 @@ from collections.abc import Sequence
 from pathlib import PureWindowsPath
 from typing import Final
 
+from ...models.networks import weights_over_time
 from ...models.networks.network import Network
 
-__all__ = ["has_stored_size", "select_summaries"]
+__all__ = ["fits_summaries", "select_summaries"]
 
 _SIZE: Final = re.compile(r": (\d+) nodes?, (?:directed, )?(\d+) (edge|arc)")
 
@@ -22,7 +23,14 @@ def select_summaries(summaries: Sequence[str], path: str) -> list[str]:
     return [summary for summary in summaries if summary.startswith(beginning) and _SIZE.search(summary)]
 
 
-def has_stored_size(network: Network, summaries: Sequence[str]) -> bool:
-    """Return whether some summary has the nodes, the links and the direction of a network; true if there is none."""
+def fits_summaries(network: Network, summaries: Sequence[str]) -> bool:
+    """Return whether some summary can describe a network; true if there is none.
+
+    Most notes differ between versions, so only the size, the direction and the reading of weights over time count.
+    """
     size = str(network.n), str(network.m), "arc" if network.directed else "edge"
-    return not summaries or any(size in _SIZE.findall(summary) for summary in summaries)
+    has_weights_over_time = weights_over_time.NOTE in network.notes
+    for summary in summaries:
+        if size in _SIZE.findall(summary) and has_weights_over_time == (weights_over_time.NOTE in summary):
+            return True
+    return not summaries

@@ -24,7 +24,7 @@ from ...models.seeds import Purpose
 from ...models.society.scenario import SocietyScenario
 from ..folders.layout import Layout
 from ..folders.manifest_keys import Manifest
-from ..folders.network_summaries import has_stored_size, select_summaries
+from ..folders.network_summaries import fits_summaries, select_summaries
 from ..folders.restored_levels import is_network_known
 from ..folders.revisions import advise_first_version, has_other_revision
 from ..folders.sessions import list_sessions_with_their_runs
@@ -110,7 +110,7 @@ class StoredNetworks:
             return
         today = build(file, np.random.default_rng(0))
         summaries = select_summaries(self.manifest["plan"].get("networks", ()), file.path)
-        if not has_stored_size(today, summaries):
+        if not fits_summaries(today, summaries):
             raise InputError(
                 f"run {run} cannot be repeated: it had the network {summaries[0]!r}, but today's version reads "
                 f"{today.summary!r}; {advise_first_version(self.manifest)}"

@@ -15,7 +15,7 @@ from ...models.networks.formats import dl
 from ...models.networks.formats.recognition import suffix_by_content
 from ...models.networks.network import Network
 from ...models.networks.topologies.file import File
-from ..folders.network_summaries import has_stored_size, select_summaries
+from ..folders.network_summaries import fits_summaries, select_summaries
 from ..user_code.stored_files import StoredFiles
 
 __all__ = ["FormerReadings"]
@@ -49,14 +49,14 @@ class FormerReadings:
         today = _read_network(parameters)
         if suffix_by_content(file) == ".dl":  # the weights of a list can differ although its size is the same
             candidates = _list_dl_readings(file, parameters)
-        elif today is None or not has_stored_size(today, summaries):
+        elif today is None or not fits_summaries(today, summaries):
             candidates = _list_noted_readings(summaries, parameters)
         else:
             return {}
 
         for candidate in candidates:
             restored = _read_network(parameters | candidate)
-            if restored is not None and has_stored_size(restored, summaries):
+            if restored is not None and fits_summaries(restored, summaries):
                 return {} if restored == today else candidate
         return {}
 

@@ -24,13 +24,15 @@ def numbered(
     """
     import pandas as pd
 
-    m = len(names) // 2
-    edge_by_edge = np.arange(2 * m).reshape(2, m).T.ravel()  # source, target, source, target, ...
-    ids, labels = pd.factorize(names.iloc[edge_by_edge])
+    codes, labels = pd.factorize(names)
     if strip and not labels.str.strip().equals(labels):
-        stripped_ids, labels = pd.factorize(labels.str.strip())
-        ids = stripped_ids[ids]
-    ends = ids.reshape(m, 2).T
+        stripped_codes, labels = pd.factorize(labels.str.strip())
+        codes = stripped_codes[codes]
+
+    # Number the codes again in the order source, target, source, target, ... Reordering the texts would be slower.
+    ids, codes_in_order = pd.factorize(codes.reshape(2, -1).T.ravel())
+    labels = labels[codes_in_order]
+    ends = ids.reshape(-1, 2).T
 
     numbers = _whole_numbers(labels)
     if numbers is None:
