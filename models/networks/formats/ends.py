@@ -1,93 +1,77 @@
-"""Choose the columns of a table that have the ends of links.
+"""Choose the columns of a table that have the ends of links, or ask the user.
 
-The user's `source` and `target` come first, and then usual names such as `from` and `to`, or `buyer` and `seller`.
+1. The user's `source` and `target` come first.
+2. Then known names in the header decide, such as `from` and `to`, `buyer` and `seller`, or `friend1` and `friend2`.
+3. Otherwise, the first two columns are the ends if no further column could have ids. An index and a column called
+   `weight` do not count among the first two. `entries.py` says which entries are evidently not ids.
 
-Otherwise, the first guess is the first two columns. The entries can show that it is wrong: the two ends of links
-usually share their names, and a row rarely has the same name twice. A network with two modes shares no names, so
-this alone is no reason for doubt.
+All other tables are refused, and the message offers the likely readings.
 """
 
 import re
-from collections import Counter
-from contextlib import suppress
+from collections.abc import Callable, Sequence
+from functools import cache
 from itertools import combinations
-from math import ceil
 from typing import Final
 
-import numpy as np
-
 from ....core.errors import InputError
-from ...spreadsheets.decimals import is_amount, number_in
-from . import neighbours
+from .column_names import names_attribute, names_party, names_quantity
 from .columns import Columns, texts
 from .edges import WEIGHTS
-from .header import find_trade_columns, is_measure, is_time, known_ends, names_friends, plain
-from .nominations import CODES
+from .entries import YES_OR_NO, Entries, are_no_ids, look_like_ends
+from .further import are_times
+from .header import (
+    INDEX_NAMES,
+    LIST_OF_NODES,
+    find_trade_columns,
+    friend_columns,
+    known_ends,
+    names_two_ends,
+    numbered_columns,
+    plain,
+)
 
-__all__ = ["TRADERS_AS_ENDS", "Ends", "ends_of", "find_traders"]
+__all__ = ["Ends", "ends_of", "find_traders"]
 
 Ends = tuple[int, tuple[int, ...]]
 """The column with the sources, and the columns with the targets."""
 
-TRADERS_AS_ENDS: Final = "links join the trading partners"
-"""The beginning of the note that names such as `buyer` and `seller` have overruled the guess."""
+_EntriesOf = Callable[[int], Entries]
 
-_YES_OR_NO: Final = frozenset(("", "0", "1", "true", "false", "yes", "no"))
-_SAMPLE_ROWS: Final = 2000  # number of rows that give the evidence
-_MAX_COLUMNS: Final = 12  # the ends are looked for only in so many first columns
-_MIN_OVERLAP: Final = 0.25  # share of common names that makes two columns a rival of the first guess
-_MAX_LOOP_SHARE: Final = 0.1  # largest share of rows in which two rival columns are equal
-_DATE: Final = re.compile(
-    r"\d{4}[-/]\d\d?[-/]\d\d?\b.*"  # 2024-03-31
-    r"|\d\d?[./]\d\d?[./]\d{2,4}\b.*"  # 31.3.2024
-    r"|\d\d?:\d\d\b.*"  # 12:30
-)
+_EDGE_OR_NEIGHBOURS: Final = "each row could have an edge, or a node and all its neighbours"
+# The files of KONECT and CAIDA begin with these comments, and have the ends in their first two columns.
+_KNOWN_COLLECTION: Final = re.compile(r"%+\s*(?:a?sym|bip)\b|#\s*source:topology")
+_SAMPLE_ROWS: Final = 2000
+_MAX_COMPARED_COLUMNS: Final = 12
 
 
-def ends_of(columns: Columns, guess: tuple[int, int]) -> tuple[Ends, tuple[str, ...]]:
-    """Return the columns with the ends of links, and notes. `guess` is what the first rows suggest.
+def ends_of(columns: Columns, guess: tuple[int, int]) -> Ends:
+    """Return the columns with the ends of links. `guess` has those with usual names, or else the first two.
 
     Raises InputError if the table has several readings, or the user names a column that does not exist.
     """
     if columns.asked.ends:
-        return _find_named_ends(columns, guess), ()
+        return _find_named_ends(columns, guess)
+    source, target = guess
+    if columns.width == 2 or _KNOWN_COLLECTION.match("".join(columns.comments[:1]).lower()):
+        return source, (target,)
 
-    guessed_source, guessed_target = guess
-    guessed_ends = guessed_source, (guessed_target,)
-    has_usual_names = columns.header is not None and known_ends(columns.header) is not None
-    # A comment such as "# edges from to" looks like a header with usual names, but its words are not above the ends.
-    could_be_sentence = columns.is_in_comment and max(guess) > 1
-    if columns.width == 2 or (has_usual_names and not could_be_sentence):
-        return guessed_ends, ()
+    entries_of = cache(lambda column: Entries(columns.table[column]))
+    if names_two_ends(columns.header or ()):
+        return _check_comment(columns, entries_of, guess) if columns.is_in_comment else (source, (target,))
+    if traders := find_traders(columns):
+        return traders[0], (traders[1],)
+    if survey_ends := _find_survey_ends(columns, entries_of):
+        return survey_ends
 
-    evidence = _Evidence(columns)
-    if has_usual_names:
-        if _is_sentence(columns, evidence, guess):
-            first_two_columns = 0, (1,)
-            return first_two_columns, ()
-        return guessed_ends, ()
-
-    traders = find_traders(columns)
-    if traders is None:
-        return _infer_ends(columns, evidence, guess)
-    # The header names the two sides of a trade, such as `buyer` and `seller`. The columns that the entries suggest are
-    # used only if they give the same links. If the entries are ambiguous, `_infer_ends` raises an InputError.
-    with suppress(InputError):
-        (source, targets), notes = _infer_ends(columns, evidence, guess)
-        if _have_same_links(columns, (source, *targets), traders):
-            return (source, targets), notes
-    left_trader, right_trader = traders
-    return (left_trader, (right_trader,)), (f"{TRADERS_AS_ENDS} in {columns.called(traders)}",)
-
-
-def _is_sentence(columns: Columns, evidence: "_Evidence", guess: tuple[int, int]) -> bool:
-    """Return whether the header is a comment such as "edges from to", whose words do not name the columns."""
-    if columns.name(0).lower() in ("edges", "links", "arcs"):
-        return True
-    if evidence.suggests_other_data(0):
-        return False
-    # It is also a comment if the first two columns look more like the ends of links than the guessed ones.
-    return evidence.measure_overlap(0, 1) > max(evidence.measure_overlap(*guess), _MIN_OVERLAP)
+    # In id,friend,years, the first column has persons and not the numbers of the rows.
+    if guess == (1, 2) and plain(columns.name(0)) == "id" and names_quantity(columns.name(2)):
+        source, target = 0, 1
+    if reason := _explain_doubt(columns, entries_of, (source, target)):
+        raise _build_refusal(
+            columns, entries_of, guess, f"the ends of the links are unclear, because {reason}"
+        )
+    return source, (target,)
 
 
 def find_traders(columns: Columns) -> tuple[int, int] | None:
@@ -98,36 +82,7 @@ def find_traders(columns: Columns) -> tuple[int, int] | None:
     entries = {
         entry.lower() for column in traders for entry in texts(columns.table[column].iloc[:_SAMPLE_ROWS])
     }
-    return None if entries <= _YES_OR_NO else traders
-
-
-def _have_same_links(columns: Columns, ends: tuple[int, ...], traders: tuple[int, int]) -> bool:
-    """Return whether `ends` are the columns of the traders, or two others with their codes, such as PER for Peru."""
-    are_two_other_columns = len(ends) == 2 and set(ends).isdisjoint(traders)
-    if not are_two_other_columns:
-        return ends == traders
-    rows = columns.table.iloc[:_SAMPLE_ROWS]
-    codes = [code for column in ends for code in texts(rows[column])]
-    names = [name for column in traders for name in texts(rows[column])]
-    pairs = set(zip(codes, names, strict=True))
-    is_one_to_one = len({*codes}) == len({*names}) == len(pairs)
-    # If no trader occurs twice, any two columns could match by chance.
-    return is_one_to_one and len(pairs) < len(names)
-
-
-def _infer_ends(
-    columns: Columns, evidence: "_Evidence", guess: tuple[int, int]
-) -> tuple[Ends, tuple[str, ...]]:
-    """Return the columns with the ends of links as the entries suggest them, and notes."""
-    # First check whether each row has a node and a list of its neighbours.
-    skips_first_column = guess == (1, 2)  # then this column may have the numbers of the rows
-    ends_of_neighbour_lists = neighbours.columns_of(columns, has_index=skips_first_column)
-    if ends_of_neighbour_lists is not None:
-        return ends_of_neighbour_lists, ()
-    (source, target), notes = _weigh_evidence(columns, evidence, guess)
-    if (source, target) != guess:
-        notes = (f"ends of links in {columns.called((source, target))}", *notes)
-    return (source, (target,)), notes
+    return None if entries <= {"", "0", "1", *YES_OR_NO} else traders
 
 
 def _find_named_ends(columns: Columns, guess: tuple[int, int]) -> Ends:
@@ -158,207 +113,154 @@ def _find_named_ends(columns: Columns, guess: tuple[int, int]) -> Ends:
     return ends
 
 
-class _Evidence:
-    """The entries of some evenly spaced rows of a table.
+def _check_comment(columns: Columns, entries_of: _EntriesOf, named: tuple[int, int]) -> Ends:
+    """Return the ends that a comment names, unless it is a sentence such as "# edges from to"."""
+    source, target = named
+    first_word = columns.name(0)
+    if 0 in named or plain(first_word) in INDEX_NAMES or names_attribute(first_word):
+        return source, (target,)
+    if first_word.lower() in ("edges", "links", "arcs"):
+        return 0, (1,)
+    if look_like_ends(entries_of(0), entries_of(1)):
+        raise columns.doubt("the comment may not name the columns", (0, [1]), (source, [target]))
+    return source, (target,)
 
-    The *names* of a column are its distinct entries, without the `CODES` that stand for nobody, such as an empty cell.
+
+def _find_survey_ends(columns: Columns, entries_of: _EntriesOf) -> Ends | None:
+    """Return the respondents and their friends, if columns such as friend1 and friend2 show a survey.
+
+    Raises InputError if it is unclear which column has the respondents, or whether the table is a survey.
     """
+    header = columns.header or ()
+    groups = friend_columns(header)
+    if not groups:
+        return None
+    answers = [column for column in groups[0] if not names_quantity(header[column])]
+    numbered_groups = numbered_columns([name if at in answers else "" for at, name in enumerate(header)])
+    if numbered_groups:  # they leave out columns such as friend1_gender
+        answers = numbered_groups[0]
+    friends = tuple(column for column in answers if entries_of(column).kind != "nothing")
+    if len(answers) < 2 or not friends:
+        return None
 
-    def __init__(self, columns: Columns) -> None:
-        self._columns = columns
-        stride = ceil(len(columns.table) / _SAMPLE_ROWS)
-        rows = columns.table.iloc[::stride]
-        self.width = min(columns.width, _MAX_COLUMNS)
-        self._entries = {column: texts(rows[column]).tolist() for column in range(self.width)}
-        self._names = {column: {*entries} - CODES for column, entries in self._entries.items()}
+    # Respondents are written like their friends: both have numbers, or both have words.
+    others = [column for column in _list_possible_ends(columns) if column not in groups[0]]
+    candidates = [column for column in others if entries_of(column).kind == entries_of(friends[0]).kind]
+    respondents = [column for column in candidates if names_party(header[column])] or candidates
+    # Two columns without gaps can also be the two ends of each link.
+    have_gaps = any(len(entries_of(column).cells) < len(columns.table) for column in friends)
+    could_be_ends = len(friends) == 2 and not have_gaps
+    if not respondents:
+        return (friends[0], friends[1:]) if could_be_ends and numbered_groups else None
 
-    def names(self, column: int) -> set[str]:
-        """Return the different entries of a column."""
-        return self._names.get(column, set())
+    source = entries_of(respondents[0])
+    if numbered_groups:
+        named = _pool_entries(columns, friends)
+        # The columns choice1 and choice2 can also have the moves in a game.
+        are_names_clear = not could_be_ends and "choice" not in header[friends[0]].lower()
+        is_survey = look_like_ends(source, named) or (are_names_clear and _have_common_entry(source, named))
+    else:  # the names can be best_friend and second_friend, but also friend and friendship
+        is_survey = all(look_like_ends(source, entries_of(column)) for column in friends)
+    if is_survey and len(respondents) == 1:
+        return respondents[0], friends
 
-    def measure_overlap(self, one: int, other: int) -> float:
-        """Return the number of names that two columns have in common, as a share of all their names."""
-        common_names = self.names(one) & self.names(other)
-        all_names = self.names(one) | self.names(other)
-        return len(common_names) / max(len(all_names), 1)
-
-    def measure_loop_share(self, one: int, other: int) -> float:
-        """Return the share of rows with the same name in two columns. As links, they would join a node to itself."""
-        pairs = zip(self._entries[one], self._entries[other], strict=True)
-        return float(np.mean([first == second and first not in CODES for first, second in pairs]))
-
-    def are_never_equal(self, one: int, other: int) -> bool:
-        """Return whether two columns are never equal, although chance would make them equal in five rows."""
-        counts, other_counts = Counter(self._entries[one]), Counter(self._entries[other])
-        # This is the expected number of rows with equal names if one of the columns were shuffled.
-        expected_equal_rows = (
-            sum(counts[name] * other_counts[name] for name in self.names(one)) / counts.total()
-        )
-        return expected_equal_rows >= 5 and self.measure_loop_share(one, other) == 0
-
-    def has_numbers(self, column: int) -> bool:
-        """Return whether the first entries of a column are numbers."""
-        return all(is_amount(entry) or entry in CODES for entry in self._entries.get(column, ())[:50])
-
-    def looks_unlike_ids(self, column: int) -> bool:
-        """Return whether a column has no numbers, or uses at most a third of their range. Ids have few gaps."""
-        numbers = [number for number in map(number_in, self.names(column)) if number is not None]
-        return not numbers or max(numbers) - min(numbers) >= 3 * len(numbers)
-
-    def counts_rows(self, column: int) -> bool:
-        """Return whether a column has the numbers of the rows."""
-        return neighbours.counts_rows(self._columns.table[column])
-
-    def name_suggests_other_data(self, column: int) -> bool:
-        """Return whether the name of a column says that it has times, measured values or the ids of edges."""
-        name = self._columns.name(column)
-        return is_time(name) or is_measure(name) or (column == 0 and plain(name) in ("t", "edge"))
-
-    def suggests_other_data(self, column: int) -> bool:
-        """Return whether the name or the entries of a column suggest times or measured values."""
-        entries = self._entries.get(column, [""])
-        entries = entries[:: ceil(len(entries) / 200)]  # at most 200 of them
-        if self.name_suggests_other_data(column) or all(map(_DATE.fullmatch, entries)):
-            return True
-
-        are_int64 = all(entry.isascii() and entry.isdecimal() and len(entry) < 19 for entry in entries)
-        if not are_int64:  # numbers with a fractional part are measured values
-            values = [number_in(entry) for entry in entries[:50]]
-            if None in values:
-                return False
-            return any(value % 1 != 0 for value in values if value)
-
-        numbers = np.array(entries, dtype=np.int64)
-        steps = np.diff(numbers)
-        # The readings of a clock never fall, and advance by multiples of a tick. The tick is the greatest common
-        # divisor of the steps, and must be at least 5.
-        is_clock = (steps >= 0).all() and np.gcd.reduce(steps, initial=0) >= 5
-        are_years = numbers.min() >= 1800 and numbers.max() <= 2100
-        return bool(is_clock or are_years)
+    readings = [(column, friends) for column in respondents[:2]]
+    if could_be_ends and numbered_groups:
+        readings.append((friends[0], friends[1:]))
+    first, second, *_ = sorted([*others, *friends])
+    position_of_edge = len(readings) if is_survey else 0
+    if not numbered_groups or second in others:
+        readings.insert(position_of_edge, (first, (second,)))
+    raise columns.doubt(_EDGE_OR_NEIGHBOURS, *readings)
 
 
-def _weigh_evidence(
-    columns: Columns, evidence: _Evidence, guess: tuple[int, int]
-) -> tuple[tuple[int, int], tuple[str, ...]]:
-    """Return the two columns that the evidence supports, and notes."""
-    if max(guess) >= evidence.width:  # there is no evidence about columns so far to the right
-        return guess, ()
-    guess_overlap = evidence.measure_overlap(*guess)
-    if guess == (1, 2) and plain(columns.name(0)) == "id" and evidence.measure_loop_share(0, 1) == 0:
-        # The guess skips the column `id` as the number of a row, but it can also have the respondents of a survey.
-        if names_friends(columns.name(1)) and evidence.measure_overlap(0, 1) > guess_overlap:
-            return (0, 1), ()
-        # The table is ambiguous if the first two columns share at least half of their names, and far more than the
-        # guessed columns.
-        if evidence.measure_overlap(0, 1) >= max(0.5, 3 * guess_overlap):
-            raise _build_ambiguity_error(columns, (0, 1), guess)
+def _explain_doubt(columns: Columns, entries_of: _EntriesOf, ends: tuple[int, int]) -> str | None:
+    """Return why two columns without known names may not be the ends; None if they evidently are."""
+    first = 1 if _has_index(columns) else 0
+    further = [column for column in range(first, columns.width) if column not in ends]
+    if not further:
+        return None
+    for end in ends:
+        if names_attribute(columns.name(end)):
+            return f"{columns.called([end])} is no usual name for nodes"
+    source, target = ends
+    if len(columns.table) > 2 and columns.table[source].equals(columns.table[target]):
+        return "each row links a node to itself"
 
-    # Look for a pair of columns that shares more names than the guess. Suspects are the guessed columns that seem to
-    # have times or measured values.
-    suspects = [column for column in guess if evidence.suggests_other_data(column)]
-    candidates = [column for column in range(evidence.width) if _could_have_ends(evidence, column, guess)]
-    for pair in combinations(candidates, 2):
-        verdict = None if pair == guess else _rate_rival(columns, evidence, guess, pair, suspects)
-        if verdict == "doubtful":
-            raise _build_ambiguity_error(columns, pair, guess)
-        if verdict == "better":
-            return pair, ()
-        if verdict == "possible":
-            note = f"the ends of links could also be in {columns.called(pair)}; source= and target= choose"
-            return guess, (note,)
+    unexplained = [column for column in further if not names_quantity(columns.name(column))]
+    for column in unexplained:
+        name = columns.name(column)
+        has_parties = names_party(name) and plain(name) != "id" and entries_of(column).kind != "nothing"
+        if has_parties or not are_no_ids(entries_of(column), entries_of(source), entries_of(target)):
+            return f"{columns.called([column])} could also have nodes"
 
-    # Without such a pair, the guess is still wrong if one of its columns has times or measured values.
-    candidates = [column for column in candidates if column not in suspects]
-    if not suspects or guess_overlap >= _MIN_OVERLAP or len(candidates) < 2:
-        return guess, ()
-    return _replace_suspect_guess(columns, evidence, guess, suspects, candidates), ()
+    # Two groupings, such as the arm of a trial and the sex, can stand before two columns of ids.
+    whole = [
+        at
+        for at in unexplained
+        if entries_of(at).kind == "whole numbers" and not are_times(entries_of(at).cells)
+    ]
+    are_parties = all(names_party(columns.name(end)) for end in ends)
+    if len(whole) > 1 and not are_parties and not _have_common_entry(entries_of(source), entries_of(target)):
+        return f"({columns.called(whole)}) could also have nodes"
+    return None
 
 
-def _replace_suspect_guess(
-    columns: Columns, evidence: _Evidence, guess: tuple[int, int], suspects: list[int], candidates: list[int]
-) -> tuple[int, int]:
-    """Return the first two `candidates` in place of the guess if they are clearly the ends of the links.
+def _build_refusal(
+    columns: Columns, entries_of: _EntriesOf, guess: tuple[int, int], reason: str
+) -> InputError:
+    """Return an error that offers several readings, the likeliest one first."""
+    possible = [at for at in _list_possible_ends(columns) if entries_of(at).kind not in ("nothing", "values")]
+    parties = [column for column in possible if names_party(columns.name(column))]
+    similar_pair = _find_pair(entries_of, possible)
+    pairs = [similar_pair or (), parties[:2], possible[:2]]
+    if len(parties) != 2 and not (similar_pair and columns.header):
+        pairs += [possible[1:3], possible[:3:2]]
+    readings: list[Ends] = [(pair[0], (pair[1],)) for pair in pairs if len(pair) == 2]
 
-    `suspects` are the guessed columns that seem to have times or measured values. If the evidence against the guess is
-    weak, it stays. In the cases between, the table is ambiguous, and an InputError is raised.
-    """
-    pair = candidates[0], candidates[1]
-    has_suspect_name = any(map(evidence.name_suggests_other_data, suspects))
-    first_has_numbers, second_has_numbers = map(evidence.has_numbers, pair)
-
-    is_only_alternative = len(candidates) == 2
-    is_plausible = first_has_numbers == second_has_numbers or is_measure(columns.name(suspects[0]))
-    if has_suspect_name and is_only_alternative and is_plausible:
-        return pair
-
-    has_words = not first_has_numbers and not second_has_numbers
-    if has_suspect_name or (has_words and evidence.measure_overlap(*guess) == 0):
-        raise _build_ambiguity_error(columns, pair, guess)
-    return guess
+    if len(possible) > 2 and _could_list_neighbours(entries_of, possible):
+        reason = _EDGE_OR_NEIGHBOURS
+        readings = [(possible[0], (*possible[1:],)), *readings[:1]]
+    elif columns.header and not similar_pair and len(parties) < 2 and _could_list_nodes(columns):
+        reason = LIST_OF_NODES
+    return columns.doubt(reason, *dict.fromkeys(readings or [(guess[0], (guess[1],))]))
 
 
-def _could_have_ends(evidence: _Evidence, column: int, guess: tuple[int, int]) -> bool:
-    """Return whether a column has names, and neither its header nor its entries show another meaning."""
-    if not evidence.names(column) or evidence.name_suggests_other_data(column):
+def _could_list_neighbours(entries_of: _EntriesOf, possible: Sequence[int]) -> bool:
+    """Return whether the first column has each node once, and the others have mostly such nodes."""
+    nodes, *neighbours = (entries_of(column).cells for column in possible)
+    return nodes.is_unique and all(cells.isin(nodes).mean() >= 0.5 for cells in neighbours)
+
+
+def _could_list_nodes(columns: Columns) -> bool:
+    return columns.table[0].is_unique and (names_party(columns.name(0)) or not columns.name(0))
+
+
+def _pool_entries(columns: Columns, places: Sequence[int]) -> Entries:
+    import pandas as pd
+
+    return Entries(pd.concat([texts(columns.table[column]) for column in places]))
+
+
+def _have_common_entry(one: Entries, other: Entries) -> bool:
+    return bool(one.cells.isin(other.cells).any())
+
+
+def _find_pair(entries_of: _EntriesOf, candidates: Sequence[int]) -> tuple[int, int] | None:
+    """Return the first two of some columns that look like the ends of links."""
+    pairs = combinations(candidates[:_MAX_COMPARED_COLUMNS], 2)
+    return next((pair for pair in pairs if look_like_ends(*map(entries_of, pair))), None)
+
+
+def _list_possible_ends(columns: Columns) -> list[int]:
+    """Return the columns that are no index, and whose names stand neither for a quantity nor for a grouping."""
+    first = 1 if _has_index(columns) else 0
+    return [column for column in range(first, columns.width) if not names_attribute(columns.name(column))]
+
+
+def _has_index(columns: Columns) -> bool:
+    """Return whether the header says that the first column numbers the rows. A column `id` can also have persons."""
+    name = plain(columns.name(0))
+    if columns.header is None or name not in INDEX_NAMES or name == "id":
         return False
-    return column in guess or not evidence.counts_rows(column)
-
-
-def _rate_rival(
-    columns: Columns, evidence: _Evidence, guess: tuple[int, int], pair: tuple[int, int], suspects: list[int]
-) -> str | None:
-    """Return how a `pair` of columns compares with the guess as the ends of the links.
-
-    A "better" pair replaces the guess. A "doubtful" one makes the table ambiguous, so that the user must choose. A
-    "possible" one only gets a note. None means that the pair is no rival. `suspects` are the guessed columns that seem
-    to have times or measured values.
-    """
-    guess_overlap = evidence.measure_overlap(*guess)
-    overlap = evidence.measure_overlap(*pair)
-    # A rival must share clearly more names than the guess.
-    if overlap <= 1.5 * guess_overlap:
-        return None
-
-    # First look at the guessed columns that the pair would replace. Their header or their kind can settle the question.
-    dropped = [column for column in guess if column not in pair]
-    dropped_without_suspicion = [column for column in dropped if column not in suspects]
-    has_words = not any(map(evidence.has_numbers, pair))
-    left, right = pair
-    is_adjacent = right == left + 1
-    if all(map(evidence.name_suggests_other_data, dropped)):
-        return "better"
-    if has_words and all(map(evidence.has_numbers, dropped_without_suspicion)):
-        # Words beat numbers, except in a row such as "1 2 red blue", where they may only describe the two ends.
-        is_clear = len(dropped) == 1 or (guess_overlap == 0 and bool(suspects))
-        return "better" if is_clear else None
-
-    # Otherwise the pair itself must look like links: many shared names, and few rows that link a node to itself.
-    avoids_loops = evidence.are_never_equal(*pair)
-    is_convincing = avoids_loops or overlap >= 3 * guess_overlap
-    if overlap < _MIN_OVERLAP or evidence.measure_loop_share(*pair) > _MAX_LOOP_SHARE or not is_convincing:
-        return None
-    # Two adjacent columns win if each guessed column that they replace seems to have other data or row numbers.
-    drops_only_indices = avoids_loops and all(map(evidence.counts_rows, dropped_without_suspicion))
-    if is_adjacent and (not dropped_without_suspicion or drops_only_indices):
-        return "better"
-
-    # From here on, the pair can only cast doubt on the guess. For this, it must keep one of the guessed columns.
-    has_sign_of_links = is_adjacent or has_words or avoids_loops
-    if len(dropped) > 1 or not has_sign_of_links:
-        return None
-    if avoids_loops:
-        return "doubtful"
-
-    # The remaining evidence is weak. It counts only if the guess shares no names, and the pair has no loops.
-    if guess_overlap > 0 or evidence.measure_loop_share(*pair) > 0:
-        return None
-    have_several_common_names = len(evidence.names(left) & evidence.names(right)) > 1
-    if has_words or (have_several_common_names and evidence.looks_unlike_ids(dropped[0])):
-        return "doubtful"
-    return "possible" if is_adjacent and have_several_common_names else None
-
-
-def _build_ambiguity_error(columns: Columns, rival: tuple[int, int], guess: tuple[int, int]) -> InputError:
-    reason = f"the ends of the links could be in ({columns.called(rival)}) or in ({columns.called(guess)})"
-    readings = [(source, [target]) for source, target in (rival, guess)]
-    return columns.doubt(reason, *readings)
+    return bool(texts(columns.table[0].iloc[:_SAMPLE_ROWS]).str.isdecimal().all())

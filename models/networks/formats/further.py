@@ -21,12 +21,12 @@ from ...spreadsheets.decimals import is_missing
 from ..phrases import count
 from .columns import Columns, texts
 from .edges import WEIGHTS, Edges, as_numbers, has_numbers
-from .header import TIMES, is_time, names_friends, plain
+from .header import is_time, names_friends, plain
 
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["further", "only_ties"]
+__all__ = ["are_times", "further", "only_ties"]
 
 # These patterns match the names of columns with ids, such as "edgeid", and with ties, such as "isconnected".
 _ID_NAMES: Final = re.compile(r"(?:edge|link|e)?(?:id|index|idx|key|label|no|nr)|edge|link")
@@ -35,6 +35,7 @@ _TIE_NAMES: Final = re.compile(
 )
 _DIGIT_OF_WORD: Final = {"true": "1", "yes": "1", "false": "0", "no": "0"}
 _ZEROS: Final = frozenset({"0", "0.0", "0,0", "false", "no"})
+_UNIX_TIMES: Final = ((1e8, 4e9), (1e11, 4e12))  # from 1973 to 2096, in seconds and in milliseconds
 _MIN_SHARE_OF_PAIRS: Final = 0.75  # a survey of all pairs can lack some, because some people give no answers
 _MIN_ROWS_FOR_IDS: Final = 20  # from this number of rows on, the numbers 1, 2, 3, ... are no weights
 
@@ -60,7 +61,7 @@ def further(columns: Columns, ends: Collection[int]) -> dict[str, Any]:
     # If no header says where the weights are, the entries must show which columns have times and weights.
     header_names_weights = any(plain(name) in WEIGHTS for name in by_name)
     if columns.header is None or (columns.is_in_comment and not header_names_weights):
-        times = frozenset(name for name, column in by_name.items() if is_time(name) or _are_times(column))
+        times = frozenset(name for name, column in by_name.items() if is_time(name) or are_times(column))
         # A column before the ends has times or the numbers of the rows, so it cannot have the weights.
         after_first_end = [name for number, name in name_by_number.items() if int(number) > min(ends)]
         arguments["times"] = times
@@ -296,8 +297,8 @@ def _are_ids(name: str, column: "pd.Series[Any]") -> bool:
     return is_unlike_weights and bool((np.diff(column) == 1).all())
 
 
-def _are_times(column: "pd.Series[Any]") -> bool:
+def are_times(column: "pd.Series[Any]") -> bool:
     """Return whether all numbers are whole and could be Unix times."""
     numbers = as_numbers(column)
-    is_possible = any(low <= numbers.min() and numbers.max() <= high for low, high in TIMES)
+    is_possible = any(low <= numbers.min() and numbers.max() <= high for low, high in _UNIX_TIMES)
     return is_possible and bool((numbers == np.floor(numbers)).all())

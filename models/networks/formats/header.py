@@ -17,8 +17,8 @@ from .columns import Asked, advice
 from .edges import WEIGHTS
 
 __all__ = [
+    "INDEX_NAMES",
     "LIST_OF_NODES",
-    "TIMES",
     "asks_for_names",
     "could_be_link",
     "find_trade_columns",
@@ -38,9 +38,6 @@ __all__ = [
 LIST_OF_NODES: Final = "this table seems to list nodes, not edges (give a table of people as parties=FILE)"
 """The reason to refuse a table with one row for each node."""
 
-TIMES: Final = ((1e8, 4e9), (1e11, 4e12))
-"""Unix times from 1973 to 2096, in seconds and in milliseconds."""
-
 _ENDS: Final = (
     ("source", "target"),
     ("from", "to"),
@@ -57,7 +54,7 @@ _ENDS: Final = (
 
 _TRADERS: Final = (("buyer", "seller"), ("exporter", "importer"), ("lender", "borrower"))
 # These are names of a column that numbers the rows. "unnamed0" is the plain form of "Unnamed: 0" from pandas.
-_INDEX_NAMES: Final = ("", "index", "unnamed0", "id", "edge", "edgeid", "link", "rowid")
+INDEX_NAMES: Final = ("", "index", "unnamed0", "id", "edge", "edgeid", "link", "rowid")
 _TIME: Final = re.compile(
     r"time(?:stamp|step)?|date(?:time)?|year|month|week|day|wave|period|round|season|jahr|datum|zeit(?:stempel)?"
 )
@@ -210,7 +207,7 @@ def names_of_columns(sheet: Sheet, asked: Asked | None = None) -> tuple[list[str
             return None, (0, 1)
         return header, usual_ends
     if sheet.had_comment_sign:
-        ends = first_guess(header, later_rows) if plain(header[0]) in _INDEX_NAMES else (0, 1)
+        ends = first_guess(header, later_rows) if plain(header[0]) in INDEX_NAMES else (0, 1)
         return header, ends
     if has_asked_name:
         return header, (0, 1)
@@ -237,9 +234,7 @@ def names_of_columns(sheet: Sheet, asked: Asked | None = None) -> tuple[list[str
         or usual_names(first_row) > 1
     )
     if any(map(is_amount, first_row)) or not could_be_header or _has_form_of_data(first_row, later_rows):
-        begins_with_times = len(first_row) > 2 and all(_is_unix_time(row[0]) for row in sheet.rows)
-        ends = (1, 2) if begins_with_times else (0, 1)
-        return None, ends
+        return None, (0, 1)
 
     ends = first_guess(header, later_rows)
     if not asked.ends:
@@ -298,7 +293,7 @@ def _has_unnamed_index(sheet: Sheet) -> bool:
 
 def first_guess(header: Sequence[str], rows: Sequence[Sequence[str]]) -> tuple[int, int]:
     """Return the first two columns that have neither weights nor the numbers of the rows."""
-    has_index = plain(header[0]) in _INDEX_NAMES and all(row[0].isdecimal() for row in rows)
+    has_index = plain(header[0]) in INDEX_NAMES and all(row[0].isdecimal() for row in rows)
     candidates = [column for column, name in enumerate(header) if name.lower() not in WEIGHTS]
     if has_index:
         candidates = candidates[1:]
@@ -355,7 +350,3 @@ def _are_names(row: Sequence[str], others: Sequence[Sequence[str]]) -> bool:
 def _read_cell(row: Sequence[str], column: int) -> str:
     """Return an entry of a row; empty if the row is too short."""
     return row[column] if column < len(row) else ""
-
-
-def _is_unix_time(text: str) -> bool:
-    return text.isdecimal() and any(low <= float(text) <= high for low, high in TIMES)

@@ -14,12 +14,14 @@ from ...spreadsheets.decimals import is_number, number_in
 from ..network import Network
 from ..phrases import count
 from . import neighbours
-from .checks import doubled_names, explain_unfit_ends
+from .checks import doubled_names
+from .column_names import names_party
 from .columns import FRAME, Columns, texts
 from .edges import WEIGHTS, Edges, of_ids
 from .ends import ends_of, find_traders
+from .entries import counts_rows
 from .further import further, only_ties
-from .header import LIST_OF_NODES, asks_for_names, known_ends, names_friends, names_two_ends
+from .header import LIST_OF_NODES, asks_for_names, known_ends, names_friends, plain
 from .nominations import CODES, nominations, seems_plain
 from .numbering import numbered, renumbered
 from .scores import refuse_scores
@@ -48,7 +50,7 @@ def network_of(
     # `source` and `targets` are indices of columns. A survey can have several target columns, such as friend1 and
     # friend2. `columns.asked` has the user's settings: `ends` are the columns that the user has named, and `nobody`
     # are the entries that stand for no node.
-    (source, targets), notes_on_ends = ends_of(columns, guess)
+    source, targets = ends_of(columns, guess)
     may_lack_targets = len(targets) > 1 or columns.asked.nobody or names_friends(columns.name(targets[0]))
     _require_names(columns, [source] if may_lack_targets else [source, *targets])
 
@@ -77,12 +79,12 @@ def network_of(
 
     edges = _build_edges(columns, source, targets, numbered_ends, nominees)
     if not columns.asked.ends:
-        _refuse_doubtful_ends(columns, source, targets, edges, are_traders=are_traders)
+        _refuse_doubled_names(columns, source, targets, edges)
 
     # A table with only the columns friend1 and friend2 is no survey, because neither person is the respondent.
     targets_are_answers = any(asks_for_names(columns.name(target)) for target in targets)
     is_survey = targets_are_answers and not names_friends(columns.name(source))
-    edges = replace(edges, are_nominations=is_survey, notes=(*notes, *notes_on_ends, *notes_on_names))
+    edges = replace(edges, are_nominations=is_survey, notes=(*notes, *notes_on_names))
     if len(targets) > 1 and weight == "weight":
         # "weight" is the default. The other columns describe the person and not the links, so none gives weights.
         notes_on_unused_columns = edges.unused(chosen=None)
@@ -94,15 +96,9 @@ def network_of(
     return edges.network(weight, directed)
 
 
-def _refuse_doubtful_ends(
-    columns: Columns, source: int, targets: Sequence[int], edges: Edges, *, are_traders: bool
-) -> None:
-    """Raise an InputError if the entries suggest that the wrong columns were read as the ends of the edges."""
-    is_guess = columns.width > 2 and not are_traders and not names_two_ends(columns.header or ())
-    reason = explain_unfit_ends(columns, source, targets[0]) if is_guess else None
-    if not reason:
-        reason = doubled_names(edges)  # persons have one spelling as a source, and another as a target
-    if reason:
+def _refuse_doubled_names(columns: Columns, source: int, targets: Sequence[int], edges: Edges) -> None:
+    """Raise an InputError if persons have one spelling as a source, and another as a target."""
+    if reason := doubled_names(edges):
         reading = f"read as {count(edges.n, 'node')} from ({columns.called((source, *targets))})"
         raise columns.doubt(f"{reading}, but {reason}", (source, targets))
 
@@ -196,8 +192,12 @@ def _require_links(
         return ()
 
     # A table of nodes has one row for each node, and no name of its first column occurs in the second one.
-    follows_row_numbers = source == 1 and neighbours.counts_rows(columns.table[0])
-    if (sources.is_unique or follows_row_numbers) and not _have_common_name(sources, targets):
+    follows_ids = source == 1 and plain(columns.name(0)) == "id" and counts_rows(columns.table[0])
+    # Two names of parties, such as farmer and trader, show links even then.
+    names = [columns.name(source), columns.name(target)]
+    are_parties = all(names_party(name) and plain(name) not in ("id", "name") for name in names)
+    are_parties = are_parties and plain(names[0]) != plain(names[1])  # unlike firm_id and firm_name
+    if not are_parties and (sources.is_unique or follows_ids) and not _have_common_name(sources, targets):
         # A data frame gets only a note, unless one column has numbers and the other has words.
         have_different_kinds = (sources.dtype.kind in "iuf") != (targets.dtype.kind in "iuf")
         if columns.file is not FRAME or have_different_kinds:

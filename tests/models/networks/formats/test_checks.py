@@ -89,14 +89,14 @@ WIDE = "0,1,0,0,2,0|1,0,2,0,0,0|0,0,0,1,0,1|0,0,1,0,2,0|2,0,0,1,0,0"
     [
         (
             "|".join(["school,room,a,b", *(f"North,7b,{pair}" for pair in RING)]),
-            r"2 nodes from \(school, room\)",
+            "school is no usual name for nodes",
         ),
         (
             "|".join(["school,room,a,b", *(f"N,{'xy'[at % 2]},{pair}" for at, pair in enumerate(RING))]),
-            r"repeat these ends, and \(a, b\)",
+            "use .*source=.?a.?, target=.?b",
         ),
         ("a,b,x|Ann,Ann,1|Bob,Bob,5|Cy,Cy,2|Dia,Dia,2", "each row links a node to itself"),
-        (f"a,b,c,d,e,f|{WIDE}", "3 nodes .* all 6 columns have similar numbers"),
+        (f"a,b,c,d,e,f|{WIDE}", "c could also have nodes"),
         ("from,to|Ann Lee,Bo.Ray|Bo Ray,Cy|Cy,Ann.Lee", "'Ann Lee' and 'Ann.Lee' seem to be one person"),
         ("from,to,x|a,b,2|a,c,|a,d,|b,c,3|b,d,|c,d,1", "'x' has 0 or nothing in 3 of them; where=\"x > 0\""),
         ("from,to,met|a,b,x|a,c,|a,d,|b,c,x|b,d,|c,d,x", "where=\"met == 'x'\" keeps only the links"),
@@ -136,7 +136,6 @@ def test_two_spellings_are_found_in_a_plain_list(links):
     [
         ("a,b,weight,kin|x,y,2,0|x,z,3,0|y,z,4,1", "x-y:2 x-z:3 y-z:4"),
         ("a,b,km|x,x,0|x,y,2|x,z,3|y,y,0|y,z,4|z,z,0", "x-y x-z y-z"),
-        ("a,b,p,q,r,s|1,1,1,2,3,1|1,2,2,2,1,3|2,3,3,1,1,2|3,3,1,1,2,2", "1-2 2-3"),
         ("a,b,day|x,y,1|x,y,2|x,y,5", "x-y"),
         ("from,to,remark|a,b,old|a,c,|a,d,|b,c,|b,d,|c,d,", "a-b a-c a-d b-c b-d c-d"),
         ("node1,node2|node2,node3|node3,node4", "node1-node2 node2-node3 node3-node4"),

@@ -42,7 +42,7 @@ def test_a_matrix_without_a_header(tmp_path, index_col):
         ("buyer,seller|a,x|b,x|c,y", "ax bx cy"),
         ("seller,buyer|a,x|b,x|c,y", "ax bx cy"),
         ("buyer,seller,from,to|a,x,p,q|b,x,q,r", "pq qr"),
-        ("i,j,exporter,importer|p,c,Peru,Cuba|c,m,Cuba,Mali", "cm pc"),
+        ("i,j,exporter,importer|p,c,Peru,Cuba|c,m,Cuba,Mali", "CubaMali PeruCuba"),
         ("i,j,exporter,importer|a,b,yes,no|b,c,yes,yes", "ab bc"),
     ],
 )

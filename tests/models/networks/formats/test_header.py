@@ -25,7 +25,7 @@ def test_the_usual_names_of_ends(names: list[str], ends: tuple[int, int] | None)
         ("5,7\n7,9\n", None, (0, 1)),
         ("id,person,friend\n1,a,b\n2,b,c\n", ["id", "person", "friend"], (1, 2)),
         ('"from" "to"\n"1" "a" "b"\n"2" "b" "c"\n', ["", "from", "to"], (1, 2)),  # R
-        ("1082040961 5 7\n1082155839 7 9\n", None, (1, 2)),  # times
+        ("1082040961 5 7\n1082155839 7 9\n", None, (0, 1)),  # `ends` then refuses the table
     ],
 )
 def test_the_first_row(tmp_path: Path, text: str, header: list[str] | None, ends: tuple[int, int]) -> None:

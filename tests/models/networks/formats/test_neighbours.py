@@ -28,10 +28,7 @@ def edges(network: Network) -> str:
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        ("a;b;c\nb;c;d\nc;a;d\nd;a;e\ne;a;b\n", "ab ac ad ae bc bd be cd de"),
         ("a,b,c\nb,a\nc,a,b,d\nd,c\n", "ab ac bc cd"),  # rows of different lengths
-        ("a,b,c,\nb,a,,\nc,a,b,d\nd,,,\n", "ab ac bc cd"),  # as spreadsheets save them
-        ("a b c\nb c a\nc a b\nd a c\n", "ab ac ad bc cd"),
         ("name;friend1;friend2\na;b;c\nb;a;\nc;a;\n", "ab ac"),
         ("id,friend_1,friend_2,friend_3\n1,2,3,4\n2,1,,\n3,1,4,\n4,,,\n", "12 13 14 34"),
         (
@@ -49,10 +46,7 @@ def test_tables_with_all_neighbours(tmp_path: Path, text: str, expected: str) ->
 @pytest.mark.parametrize(
     ("text", "expected", "note"),
     [
-        ("a,b,friend\nb,c,colleague\n", "ab bc", "columns not used: column 3"),
-        ("a,b,b\nb,c,b\nc,a,a\n", "ab ac bc", "columns not used: column 3"),  # who won
         ("source,target,via\na,b,c\nb,c,a\nc,a,b\n", "ab ac bc", "columns not used: via"),
-        ("id,person1,person2\n1,2,3\n2,1,3\n3,1,2\n", "12 13 23", "first line read as column names"),
         ("5 7 1\n7 9 3\n9 5 4\n", "57 59 79", "weights from `column 3`"),
     ],
 )
@@ -66,7 +60,8 @@ def test_tables_with_one_edge_in_each_row(tmp_path: Path, text: str, expected: s
     "text",
     [
         "person,friend,colleague\na,b,c\nb,c,a\nc,a,b\n",
-        "a,b,c,checked\nb,a,d,checked\nc,d,a,checked\nd,a,b,checked\n",
+        "a b c\nb c a\nc a b\nd a c\n",
+        "id,person1,person2\n1,2,3\n2,1,3\n3,1,2\n",
         "5 7 9 8\n7 5 8 9\n8 9 5 7\n9 8 7 5\n6 5 7 8\n",  # the last two columns could also be weights
     ],
 )

@@ -17,7 +17,7 @@ def test_a_code_is_no_friend_and_hides_none(links, code, as_frame):
         ("from,to|Ann,Bob|Dia,NA|Eli,NA", "Ann-Bob Dia Eli", "NA read as nobody in 2 cells"),
         ("Ann Bob|Dia NA|Eli NA", "Ann-Bob Dia Eli", "NA read as nobody in 2 cells"),
         ("from,to,weight|1,2,3|4,-99,NA", "1-2:3 4", "-99 read as nobody in 1 cell"),
-        ("Ann,Bob,NA|Bob,Cy,Ann|Cy,Ann,NA", "Ann-Bob Ann-Cy Bob-Cy", "NA read as nobody"),
+        ("Ann,Bob,NA|Bob,Cy|Cy,Ann,Bob", "Ann-Bob Ann-Cy Bob-Cy", "NA read as nobody"),
         ("from,to|ZA,NA|ZA,BW", "BW-ZA NA-ZA", "NA read as the name of a node; nobody=NA leaves it out"),
         ("from,to|Peru,NA|NA,Cuba", "Cuba-NA NA-Peru", "NA read as the name of a node"),
         ("from,to|1,2|2,1|4,0|5,0", "0-4 0-5 1-2", "nobody=0 leaves it out"),

@@ -103,7 +103,7 @@ def test_fragments_of_names_get_no_advice_to_keep_the_largest(end):
     with pytest.raises(InputError, match="quotation marks") as caught:
         network(write_file(text))
     assert "giant" not in str(caught.value)
-    assert network(write_file(re.sub(r"(\w+,\w+)", r'"\1"', text))).m == 4
+    assert network(write_file(re.sub(r"(\w+,\w+)", r'"\1"', text)), source=1, target=2).m == 4
     with pytest.raises(InputError, match="giant"):
         network(write_file("sep=,\n" + text))
 

@@ -79,7 +79,6 @@ def test_tables_with_separators(tmp_path: Path, text: str, edges: str) -> None:
         ("% bip unweighted\n1 1\n2 1\n2 2\n", "1-3 1, 2-3 1, 2-4 1"),
         ("# Directed graph: x.txt\n# FromNodeId\tToNodeId\n5\t7\n", "5>7 1"),  # SNAP
         ("5 7 1082040961\n7 5 1082155839\n", "5-7 1"),
-        ("1082040961 5 7\n1082155839 7 9\n", "5-7 1, 7-9 1"),
         ("a b {}\nb c {}\n", "a-b 1, b-c 1"),  # networkx
         ("a b {'weight': 2, 'colour': '#ff0000'}\nb c {'weight': np.float64(0.5)}\n", "a-b 2, b-c 0.5"),
         ("(0, 1) (0, 2) {'weight': 2}\n", "(0, 1)-(0, 2) 2"),
@@ -106,9 +105,9 @@ def test_a_title_can_have_a_row_of_empty_cells_below_it(tmp_path: Path) -> None:
 
 
 def test_a_column_by_its_number(tmp_path: Path) -> None:
-    times = "5 7 1082040961\n"
+    times = "5 7 1082040961\n7 9 1082040962\n"
     assert table(tmp_path, times, "a.txt").notes == ("columns not used: column 3 (times)",)
-    assert described(table(tmp_path, times, "a.txt", weight="3")) == "5-7 1.08204e+09"
+    assert described(table(tmp_path, times, "a.txt", weight="3")) == "5-7 1.08204e+09, 7-9 1.08204e+09"
 
 
 @pytest.mark.parametrize(
@@ -121,7 +120,7 @@ def test_a_column_by_its_number(tmp_path: Path) -> None:
             ("weights from `weight`", "columns not used: weight (column 4)"),
         ),
         (",source,target\n0,a,b\n1,b,c\n", ()),  # the numbers of the rows
-        ("a,b,,x\nb,c,,y\n", ("columns not used: column 4",)),
+        ("a,b,,yes\nb,c,,no\n", ("columns not used: column 4",)),
         ("source,target,type\na,b,friend\n", ("columns not used: type",)),
         ("source,target,type\na,b,directed\nb,c,\n", ("1 undirected edge read as two arcs each",)),
     ],
@@ -188,7 +187,8 @@ def test_lists_of_nodes_are_refused(tmp_path: Path, text: str) -> None:
             "source,target,type\na,b,directed\nb,c,both\n",
             "a.csv: type is 'both'; write directed or und",
         ),
-        ("turned.csv", "a,b,c,\n0,1.5,0,a\n1.5,0,2,b\n0,2,0,c\n", "'1.5' is not the name of a node"),
+        ("turned.csv", "a,b,c,\n0,1.5,0,a\n1.5,0,2,b\n0,2,0,c\n", "the ends of the links are unclear"),
+        ("a.csv", "a,b\n0,1.5\n1.5,0\n0,2\n", "'1.5' is not the name of a node"),
         ("half.csv", "source,weight\nA,2\nA,3\n", "source, weight have only one end"),
     ],
 )
