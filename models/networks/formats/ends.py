@@ -233,7 +233,9 @@ def _could_list_neighbours(entries_of: _EntriesOf, possible: Sequence[int]) -> b
 
 
 def _could_list_nodes(columns: Columns) -> bool:
-    return columns.table[0].is_unique and (names_party(columns.name(0)) or not columns.name(0))
+    """Return whether the first column names each row, as in a table of people."""
+    could_have_names = names_party(columns.name(0)) or not columns.name(0)
+    return could_have_names and not _has_index(columns) and columns.table[0].is_unique
 
 
 def _pool_entries(columns: Columns, places: Sequence[int]) -> Entries:
