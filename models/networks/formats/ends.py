@@ -56,7 +56,10 @@ def ends_of(columns: Columns, guess: tuple[int, int]) -> Ends:
     if columns.width == 2 or _KNOWN_COLLECTION.match("".join(columns.comments[:1]).lower()):
         return source, (target,)
 
-    entries_of = cache(lambda column: Entries(columns.table[column]))
+    @cache
+    def entries_of(column: int) -> Entries:
+        return Entries(columns.table[column])
+
     if names_two_ends(columns.header or ()):
         return _check_comment(columns, entries_of, guess) if columns.is_in_comment else (source, (target,))
     if traders := find_traders(columns):

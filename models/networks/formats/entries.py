@@ -9,6 +9,7 @@ and subjects from 1 to 40 do not use the same ids. Rounds and subjects from 1 to
 """
 
 import re
+from functools import cached_property
 from typing import TYPE_CHECKING, Any, Final, Literal
 
 import numpy as np
@@ -26,6 +27,9 @@ __all__ = ["YES_OR_NO", "Entries", "are_no_ids", "counts_rows", "look_like_ends"
 
 YES_OR_NO: Final = frozenset(("true", "false", "yes", "no"))
 
+_Kind = Literal["nothing", "words", "mixed", "values", "whole numbers"]
+
+_NUMERIC_CODES: Final = frozenset(int(code) for code in CODES if is_amount(code))
 _SAMPLE: Final = 500  # number of entries that show the kind of a column
 _DATE: Final = re.compile(
     r"(?:\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[./]\d\d?[./]\d{2,4})(?:[ T].*)?"  # 2024-03-31 or 31.3.2024, with any time
@@ -34,29 +38,42 @@ _DATE: Final = re.compile(
 
 
 class Entries:
-    """The entries of a column, without empty cells and the usual codes for nobody.
-
-    `kind` says what they are; "values" are fractions, money, dates, or yes and no. `cells` has the rows as its index.
-    """
+    """The entries of a column, without empty cells and the usual codes for nobody."""
 
     def __init__(self, column: "pd.Series[Any]") -> None:
+        self._column = column
+
+    @cached_property
+    def kind(self) -> _Kind:
+        """What the entries are. "values" are fractions, money, dates, or yes and no."""
+        sample = _drop_codes(_take_sample(self._column))
+        if len(sample) < _SAMPLE / 10:  # the column is short, or has many gaps
+            sample = _take_sample(_drop_codes(self._column))
+        return _find_kind(texts(sample).drop_duplicates())
+
+    @cached_property
+    def cells(self) -> "pd.Series[Any]":
+        """The entries, with their rows as the index. Whole numbers are numbers, even if the column has texts."""
         import pandas as pd
 
-        is_numeric = column.dtype.kind in "iuf"
-        if is_numeric:
-            negative_codes = [int(code) for code in CODES if re.fullmatch(r"-\d+", code)]
-            self.cells = column[column.notna() & ~column.isin(negative_codes)]
-        else:
-            self.cells = column[column.notna() & ~column.isin(CODES)]
-        self.kind = _find_kind(self.cells)
-        if self.kind == "whole numbers" and not is_numeric:
-            self.cells = pd.Series(as_numbers(texts(self.cells)), index=self.cells.index).dropna()
+        cells = _drop_codes(self._column)
+        if self.kind != "whole numbers" or cells.dtype.kind in "iuf":
+            return cells
+        return pd.Series(as_numbers(texts(cells)), index=cells.index).dropna()
 
 
-def _find_kind(cells: "pd.Series[Any]") -> Literal["nothing", "words", "mixed", "values", "whole numbers"]:
-    if cells.empty:
+def _take_sample(column: "pd.Series[Any]") -> "pd.Series[Any]":
+    return column.iloc[:: len(column) // _SAMPLE + 1]
+
+
+def _drop_codes(column: "pd.Series[Any]") -> "pd.Series[Any]":
+    codes = _NUMERIC_CODES if column.dtype.kind in "iuf" else CODES
+    return column[column.notna() & ~column.isin(codes)]
+
+
+def _find_kind(sample: "pd.Series[Any]") -> _Kind:
+    if sample.empty:
         return "nothing"
-    sample = texts(cells.iloc[:: len(cells) // _SAMPLE + 1]).drop_duplicates()
     if all(_DATE.fullmatch(entry) or entry.lower() in YES_OR_NO for entry in sample):
         return "values"
     # A few words among numbers are mistakes or remarks, and a few numbers among words are names.
@@ -121,7 +138,7 @@ def _share_range(one: Entries, other: Entries) -> bool:
 
 def _count_loops(one: Entries, other: Entries) -> int:
     cells, other_cells = one.cells.align(other.cells, join="inner")
-    return np.count_nonzero(cells.to_numpy() == other_cells.to_numpy())
+    return int(np.count_nonzero(cells.to_numpy() == other_cells.to_numpy()))
 
 
 def counts_rows(column: "pd.Series[Any]") -> bool:
