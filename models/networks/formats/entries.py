@@ -67,6 +67,8 @@ def _take_sample(column: "pd.Series[Any]") -> "pd.Series[Any]":
 
 
 def _drop_codes(column: "pd.Series[Any]") -> "pd.Series[Any]":
+    if column.dtype == np.int64 and column.min() >= 0:  # all numeric codes are negative
+        return column
     codes = _NUMERIC_CODES if column.dtype.kind in "iuf" else CODES
     return column[column.notna() & ~column.isin(codes)]
 
@@ -95,10 +97,11 @@ def are_no_ids(further: Entries, sources: Entries, targets: Entries) -> bool:
     # A first column that counts the rows is an end only in a path or a ring, where no target is repeated.
     if counts_rows(sources.cells) and not targets.cells.is_unique:
         return False
-    # Lists of events and of all pairs often link nodes to themselves. Their Unix times, or 0 and 1, mark them.
-    may_have_loops = further.cells.between(0, 1).all() or are_times(further.cells)
-    if not look_like_ends(sources, targets) and not (may_have_loops and _share_range(sources, targets)):
-        return False
+    if not look_like_ends(sources, targets):
+        # Lists of events and of all pairs often link nodes to themselves. Their Unix times, or 0 and 1, mark them.
+        may_have_loops = further.cells.between(0, 1).all() or are_times(further.cells)
+        if not may_have_loops or not _share_range(sources, targets):
+            return False
 
     # Weights can have the range of the ids. Then they equal an end in some rows, whereas the two ends never do.
     rivalled_ends = [end for end in (sources, targets) if _use_same_ids(further, end)]
