@@ -18,7 +18,8 @@ _NAMES: Final = 10_000  # largest number of names that are compared
 def without_errors(network: Network) -> Network:
     """Return the network of a table, or raise an InputError if a node has the error of a formula as its name."""
     told = [note for note in network.notes if "of a formula" in note]
-    for name in network.labels or ():
+    suspects = [name for name in network.labels or () if "#" in name]
+    for name in suspects:
         if is_error(name) or (told and name == "#N/A"):
             raise InputError(
                 f"{network.name}: {name} is not a node name; {told[0] if told else 'correct it'}"

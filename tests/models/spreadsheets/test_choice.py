@@ -97,7 +97,7 @@ def test_networks(part, text, where, expected):
 
 
 def test_the_advice_for_negative_ratings_keeps_only_trust(tmp_path):
-    (file := tmp_path / "a.csv").write_text("7,8,2\n8,9,-3\n9,7,4\n7,5,1\n5,9,-1\n8,5,-1\n")
+    (file := tmp_path / "a.csv").write_text("7,8,2\n8,9,-3\n9,7,4\n8,5,1\n5,9,-1\n7,5,-1\n")
     with pytest.raises(InputError, match=r"line 2: .* where='`column 3` > 0' keeps only the positive ones$"):
         topologies.choose(str(file)).build()
     assert topologies.choose(f"file(path={file}, where='`column 3` > 0')").build().m == 3

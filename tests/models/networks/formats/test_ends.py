@@ -79,6 +79,12 @@ def test_further_columns_are_evidently_not_ids(links, rows, expected):
     assert links(rows)[0] == expected
 
 
+@pytest.mark.parametrize("header", ["session,subject,partner,offer", ",sitzung,wer,wen"])
+def test_a_square_list_is_no_matrix(links, header):
+    with pytest.raises(InputError, match="unclear"):
+        links(f"{header}|0,3,27,15|1,3,17,83|2,4,32,91|3,3,20,78")
+
+
 def test_the_weighted_karate_club(tmp_path):
     nx.write_weighted_edgelist(nx.karate_club_graph(), tmp_path / "karate.txt")
     found = network(tmp_path / "karate.txt")
