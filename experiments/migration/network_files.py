@@ -24,6 +24,7 @@ _LAST_REVISION: Final = 3
 _NAMED_ENDS: Final = re.compile(r"(?:ends of links in |read as column names \()([^,]+), ([^,)]+)")
 # Without a header, the ends were in the first two columns, or behind a column of times.
 _NUMBERED_ENDS: Final = (("1", "2"), ("2", "3"))
+_MAX_NEIGHBOUR_COLUMNS: Final = 20
 
 
 class FormerReadings:
@@ -88,7 +89,12 @@ def _list_noted_readings(summaries: Sequence[str], parameters: Mapping[str, Any]
     for summary in summaries:
         if "read the first of" in summary and _has_default_weight(parameters):
             yield {"weight": "1"}
-        if not has_typed_end:
+        if has_typed_end:
+            continue
+        if "a node and its neighbours" in summary:
+            for width in range(3, _MAX_NEIGHBOUR_COLUMNS + 2):
+                yield {"source": "1", "target": [str(column) for column in range(2, width + 1)]}
+        else:
             for source, target in (*_NAMED_ENDS.findall(summary), *_NUMBERED_ENDS):
                 yield {"source": source, "target": [target]}
 
