@@ -1,4 +1,4 @@
-"""Check that the names of the nodes in a table are neither errors nor two spellings of one name."""
+"""Check that the names of the nodes in a table are no errors, no counts, and not two spellings of one name."""
 
 from typing import Final
 
@@ -10,9 +10,10 @@ from ..network import Network
 from .edges import Edges
 from .matrix_names import as_in_r, spelling
 
-__all__ = ["doubled_names", "without_errors"]
+__all__ = ["doubled_names", "explain_counts_as_edge", "without_errors"]
 
 _NAMES: Final = 10_000  # largest number of names that are compared
+_MIN_COUNTED_EDGES: Final = 6  # a shorter list can begin with its counts by chance
 
 
 def without_errors(network: Network) -> Network:
@@ -25,6 +26,18 @@ def without_errors(network: Network) -> Network:
                 f"{network.name}: {name} is not a node name; {told[0] if told else 'correct it'}"
             )
     return network
+
+
+def explain_counts_as_edge(edges: Edges) -> str | None:
+    """Return a reason for doubt if the first edge has the numbers of the nodes and of the other edges; else None."""
+    other_edges = len(edges.sources) - 1
+    if other_edges < _MIN_COUNTED_EDGES:
+        return None
+    names = edges.labels or range(edges.n)
+    first, second = (str(names[ends[0]]) for ends in (edges.sources, edges.targets))
+    if second != str(other_edges) or first != str(len(np.union1d(edges.sources[1:], edges.targets[1:]))):
+        return None
+    return f"the first line seems to count {first} nodes and {second} edges"
 
 
 def doubled_names(edges: Edges) -> str | None:

@@ -18,7 +18,7 @@ from ....core.errors import InputError
 from .column_names import names_attribute, names_party, names_quantity
 from .columns import Columns, texts
 from .edges import WEIGHTS
-from .entries import YES_OR_NO, Entries, are_no_ids, look_like_ends
+from .entries import YES_OR_NO, Entries, are_no_ids, counts_rows, look_like_ends
 from .further import are_times
 from .header import (
     INDEX_NAMES,
@@ -61,7 +61,10 @@ def ends_of(columns: Columns, guess: tuple[int, int]) -> Ends:
         return Entries(columns.table[column])
 
     if names_two_ends(columns.header or ()):
-        return _check_comment(columns, entries_of, guess) if columns.is_in_comment else (source, (target,))
+        if columns.is_in_comment:
+            return _read_ends_in_comment(columns, entries_of, guess)
+        _refuse_other_meanings(columns, entries_of, guess)
+        return source, (target,)
     if traders := find_traders(columns):
         return traders[0], (traders[1],)
     if survey_ends := _find_survey_ends(columns, entries_of):
@@ -116,7 +119,7 @@ def _find_named_ends(columns: Columns, guess: tuple[int, int]) -> Ends:
     return ends
 
 
-def _check_comment(columns: Columns, entries_of: _EntriesOf, named: tuple[int, int]) -> Ends:
+def _read_ends_in_comment(columns: Columns, entries_of: _EntriesOf, named: tuple[int, int]) -> Ends:
     """Return the ends that a comment names, unless it is a sentence such as "# edges from to"."""
     source, target = named
     first_word = columns.name(0)
@@ -129,6 +132,24 @@ def _check_comment(columns: Columns, entries_of: _EntriesOf, named: tuple[int, i
     return source, (target,)
 
 
+def _refuse_other_meanings(columns: Columns, entries_of: _EntriesOf, named: tuple[int, int]) -> None:
+    """Raise an InputError if `from` and `to` can be a period, or `source` can say where the data come from."""
+    source, target = named
+    others = [column for column in _list_possible_ends(columns) if column not in named]
+    is_from = plain(columns.name(source)) == "from"
+    if is_from and len(others) > 1 and all(entries_of(end).could_be_dates for end in named):
+        first, second = find_traders(columns) or others[:2]
+        reason = f"({columns.called(named)}) could be the beginning and the end of a period"
+        raise columns.doubt(reason, (first, [second]), (source, [target]))
+
+    if source == target - 1 or look_like_ends(entries_of(source), entries_of(target)):
+        return
+    for column in others[:_MAX_COMPARED_COLUMNS]:
+        if look_like_ends(entries_of(column), entries_of(target)):
+            reason = f"{columns.called([column])} has the same nodes as {columns.called([target])}"
+            raise columns.doubt(reason, (column, [target]), (source, [target]))
+
+
 def _find_survey_ends(columns: Columns, entries_of: _EntriesOf) -> Ends | None:
     """Return the respondents and their friends, if columns such as friend1 and friend2 show a survey.
 
@@ -139,7 +160,7 @@ def _find_survey_ends(columns: Columns, entries_of: _EntriesOf) -> Ends | None:
     if not groups:
         return None
     answers = [column for column in groups[0] if not names_quantity(header[column])]
-    numbered_groups = numbered_columns([name if at in answers else "" for at, name in enumerate(header)])
+    numbered_groups = numbered_columns([name if column in answers else "" for column, name in enumerate(header)])
     if numbered_groups:  # they leave out columns such as friend1_gender
         answers = numbered_groups[0]
     friends = tuple(column for column in answers if entries_of(column).kind != "nothing")
@@ -179,8 +200,7 @@ def _find_survey_ends(columns: Columns, entries_of: _EntriesOf) -> Ends | None:
 
 def _explain_doubt(columns: Columns, entries_of: _EntriesOf, ends: tuple[int, int]) -> str | None:
     """Return why two columns without known names may not be the ends; None if they evidently are."""
-    first = 1 if _has_index(columns) else 0
-    further = [column for column in range(first, columns.width) if column not in ends]
+    further = [column for column in _list_columns_without_index(columns) if column not in ends]
     if not further:
         return None
     for end in ends:
@@ -199,9 +219,9 @@ def _explain_doubt(columns: Columns, entries_of: _EntriesOf, ends: tuple[int, in
 
     # Two groupings, such as the arm of a trial and the sex, can stand before two columns of ids.
     whole = [
-        at
-        for at in unexplained
-        if entries_of(at).kind == "whole numbers" and not are_times(entries_of(at).cells)
+        column
+        for column in unexplained
+        if entries_of(column).kind == "whole numbers" and not are_times(entries_of(column).cells)
     ]
     are_parties = all(names_party(columns.name(end)) for end in ends)
     if len(whole) > 1 and not are_parties and not _have_common_entry(entries_of(source), entries_of(target)):
@@ -213,12 +233,18 @@ def _build_refusal(
     columns: Columns, entries_of: _EntriesOf, guess: tuple[int, int], reason: str
 ) -> InputError:
     """Return an error that offers several readings, the likeliest one first."""
-    possible = [at for at in _list_possible_ends(columns) if entries_of(at).kind not in ("nothing", "values")]
+    possible = [column for column in _list_possible_ends(columns) if entries_of(column).kind not in ("nothing", "values")]
+    if len(possible) > 2 and _counts_links(entries_of, possible):
+        possible = possible[1:]
     parties = [column for column in possible if names_party(columns.name(column))]
     similar_pair = _find_pair(entries_of, possible)
-    pairs = [similar_pair or (), parties[:2], possible[:2]]
+    pairs: list[Sequence[int]] = [similar_pair or (), parties[:2], possible[:2]]
     if len(parties) != 2 and not (similar_pair and columns.header):
-        pairs += [possible[1:3], possible[:3:2]]
+        pairs += [possible[1:3], [*possible[:1], *possible[2:3]]]
+    if (
+        len(possible) == 2 and len(parties) < 2
+    ):  # a name such as Kind can mislead, so offer the next columns too
+        pairs.append(range(columns.width)[1:3])
     readings: list[Ends] = [(pair[0], (pair[1],)) for pair in pairs if len(pair) == 2]
 
     if len(possible) > 2 and _could_list_neighbours(entries_of, possible):
@@ -227,6 +253,13 @@ def _build_refusal(
     elif columns.header and not similar_pair and len(parties) < 2 and _could_list_nodes(columns):
         reason = LIST_OF_NODES
     return columns.doubt(reason, *dict.fromkeys(readings or [(guess[0], (guess[1],))]))
+
+
+def _counts_links(entries_of: _EntriesOf, possible: Sequence[int]) -> bool:
+    """Return whether the first column numbers the rows, and so goes beyond the ids in the next two."""
+    first, *ends = map(entries_of, possible[:3])
+    have_ids = all(end.kind == "whole numbers" for end in ends)
+    return have_ids and counts_rows(first.cells) and all(end.cells.max() < first.cells.max() for end in ends)
 
 
 def _could_list_neighbours(entries_of: _EntriesOf, possible: Sequence[int]) -> bool:
@@ -259,8 +292,11 @@ def _find_pair(entries_of: _EntriesOf, candidates: Sequence[int]) -> tuple[int, 
 
 def _list_possible_ends(columns: Columns) -> list[int]:
     """Return the columns that are no index, and whose names stand neither for a quantity nor for a grouping."""
-    first = 1 if _has_index(columns) else 0
-    return [column for column in range(first, columns.width) if not names_attribute(columns.name(column))]
+    return [column for column in _list_columns_without_index(columns) if not names_attribute(columns.name(column))]
+
+
+def _list_columns_without_index(columns: Columns) -> range:
+    return range(1 if _has_index(columns) else 0, columns.width)
 
 
 def _has_index(columns: Columns) -> bool:

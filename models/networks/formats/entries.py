@@ -1,4 +1,4 @@
-"""What the entries of a table say about the ends of its links. They confirm a reading, but never choose one.
+"""Whether the entries of a table confirm the ends of links that its header or the order of its columns suggests.
 
 Fractions, money, dates and the answers yes and no are not ids. Other words can be ids. Whole numbers are not the ids of
 two columns of words. Beside two columns of whole numbers, they are evidently no ids only if these two look like the
@@ -35,6 +35,7 @@ _DATE: Final = re.compile(
     r"(?:\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[./]\d\d?[./]\d{2,4})(?:[ T].*)?"  # 2024-03-31 or 31.3.2024, with any time
     r"|\d\d?:\d\d(?::\d\d)?"  # 12:30
 )
+_YEAR: Final = re.compile(r"(?:1[5-9]|20)\d\d(?:-\d\d)?")  # 2024, or a month such as 2024-03
 
 
 class Entries:
@@ -60,6 +61,12 @@ class Entries:
         if self.kind != "whole numbers" or cells.dtype.kind in "iuf":
             return cells
         return pd.Series(as_numbers(texts(cells)), index=cells.index).dropna()
+
+    @property
+    def could_be_dates(self) -> bool:
+        """Whether the entries are dates, times of the day, or years."""
+        sample = texts(_drop_codes(_take_sample(self._column)))
+        return not sample.empty and all(_DATE.fullmatch(entry) or _YEAR.fullmatch(entry) for entry in sample)
 
 
 def _take_sample(column: "pd.Series[Any]") -> "pd.Series[Any]":

@@ -14,9 +14,9 @@ from ...spreadsheets.decimals import is_number, number_in
 from ..network import Network
 from ..phrases import count
 from . import neighbours
-from .checks import doubled_names
+from .checks import doubled_names, explain_counts_as_edge
 from .column_names import names_party
-from .columns import FRAME, Columns, texts
+from .columns import FRAME, Columns, advice, texts
 from .edges import WEIGHTS, Edges, of_ids
 from .ends import ends_of, find_traders
 from .entries import counts_rows
@@ -80,6 +80,9 @@ def network_of(
     edges = _build_edges(columns, source, targets, numbered_ends, nominees)
     if not columns.asked.ends:
         _refuse_doubled_names(columns, source, targets, edges)
+        if header is None and (reason := explain_counts_as_edge(edges)):
+            as_edge = advice(columns.file, columns.asked, source + columns.first, [targets[0] + columns.first])
+            raise InputError(f"{columns.file}: {reason}; delete it, or use {as_edge} if it is an edge")
 
     # A table with only the columns friend1 and friend2 is no survey, because neither person is the respondent.
     targets_are_answers = any(asks_for_names(columns.name(target)) for target in targets)

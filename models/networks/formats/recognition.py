@@ -75,6 +75,8 @@ def suffix_by_content(file: Path) -> str | None:
         raise InputError(
             f"{file}: accord does not read LGL files; write the graph with igraph as NCOL or GraphML"
         )
+    if file.suffix.lower() == ".tgf":  # its list of nodes looks like a list of edges
+        raise InputError(f"{file}: accord does not read TGF files; open it in yEd and save it as GraphML")
     if workbook.is_workbook(file):
         return ".xlsx"
     refuse_other_formats(file)

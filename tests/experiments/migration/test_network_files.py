@@ -1,6 +1,5 @@
 """Folders and run files of 0.14.0 keep the reading of their network files, or say that they cannot."""
 
-import random
 import shutil
 
 import accord
@@ -15,8 +14,8 @@ pytestmark = [
     pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning"),
 ]
 
-DRAW = random.Random(1)
-PAIRS = [DRAW.sample(range(1, 41), 2) for _ in range(120)]
+DRAW = np.random.default_rng(1)
+PAIRS = [DRAW.choice(range(1, 41), 2, replace=False) for _ in range(120)]
 DL_LIST = "dl n=4 format=edgelist1\nlabels embedded\ndata:\n"
 GEXF_EDGES = "".join(
     f'<edge source="{source}" target="{target}"><attvalues><attvalue for="weight" value="{first}" start="0"/>'
@@ -28,7 +27,7 @@ FILES = {
     "both.txt": DL_LIST + "a b 2\nb a 2\nb c 1\nc b 1\nc d 3\nd c 3\n",
     "full.dl": "dl n=3\ndata:\n0 1 0\n0 0 1\n1 0 0\n",
     "two.dl": "dl n=3 nm=2\ndata:\n0 1 0\n0 0 1\n1 0 0\n0 1 1\n1 0 1\n1 1 0\n",
-    "calls.csv": "caller,callee,minutes\n" + "".join(f"{a},{b},{DRAW.randint(1, 60)}\n" for a, b in PAIRS),
+    "calls.csv": "caller,callee,minutes\n" + "".join(f"{a},{b},{DRAW.integers(1, 61)}\n" for a, b in PAIRS),
     "trade.csv": "year,reporter,partner\n" + "".join(f"{2001 + a % 3},p{a},p{b}\n" for a, b in PAIRS),
     "kinds.txt": "".join(f"p{a} p{b} {DRAW.choice(['kin', 'work'])}\n" for a, b in PAIRS),
     "lists.csv": "a,b,c\nb,c,d\nc,d,e\nd,e,a\ne,a,b\n",
@@ -36,7 +35,8 @@ FILES = {
     "office.txt": "0 1 1 1\n1 0 0 0\n1 0 0 1\n1 0 1 0\n0 1 0 1\n1 0 1 0\n0 1 0 1\n1 0 1 0\n",
     "contacts.gexf": (
         '<gexf><graph mode="dynamic"><attributes class="edge" mode="dynamic"><attribute id="weight" title="Weight"/>'
-        f'</attributes><nodes><node id="a"/><node id="b"/><node id="c"/></nodes><edges>{GEXF_EDGES}</edges></graph></gexf>'
+        '</attributes><nodes><node id="a"/><node id="b"/><node id="c"/></nodes>'
+        f'<edges>{GEXF_EDGES}</edges></graph></gexf>'
     ),
 }
 ADDED_PARAMETERS = {

@@ -162,3 +162,39 @@ def test_the_user_names_the_ends(links, parameters, expected, as_frame):
 def test_wrong_columns_are_refused(links, parameters, told):
     with pytest.raises(InputError, match=told):
         links("first,b,c|p,x,z|q,y,z", **parameters)
+
+
+@pytest.mark.parametrize("as_frame", [False, True])
+@pytest.mark.parametrize(
+    ("rows", "first_offer"),
+    [
+        ("value,exporter,importer,from,to|1,a,b,1990,1995|1,b,c,1995,2003", ("exporter", "importer")),
+        ("director,colleague,from,to|a,b,2020-01-05,2021-03-01|b,c,2019-11-30,", ("director", "colleague")),
+        ("acquirer,target,source|a,b,SDC|b,c,SDC|c,a,Zephyr", ("acquirer", "target")),
+        ("loan_no,bank,obligor|1,2,3|2,3,1|3,1,2|4,3,2|5,2,1", ("bank", "obligor")),
+    ],
+)
+def test_a_name_with_another_meaning_is_refused(links, rows, first_offer, as_frame):
+    with pytest.raises(InputError, match="source=") as error:
+        links(rows, as_frame=as_frame)
+    assert re.search(r"source='?(\w+)'?, target='?(\w+)", str(error.value)).groups() == first_offer
+
+
+@pytest.mark.parametrize(
+    ("rows", "expected"),
+    [
+        ("from,to,line|1990,1995,red|1995,2003,blue", "1990-1995 1995-2003"),
+        ("target,source,remark|a,b,old|b,c,new", "a-b b-c"),
+        ("source,target,parent|x,a,b|y,b,a", "a-x b-y"),
+    ],
+)
+def test_known_names_without_a_rival_are_the_ends(links, rows, expected):
+    assert links(rows)[0] == expected
+
+
+def test_a_first_line_with_counts_is_no_edge(links):
+    edges = "1 2|2 3|3 4|4 5|5 1|1 3|2 4"
+    with pytest.raises(InputError, match="count 5 nodes and 7 edges"):
+        links(f"5 7|{edges}")
+    assert "5-7" in links(f"5 7|{edges}", source=1, target=2)[0]
+    assert "4-7" in links(f"4 7|{edges}")[0]

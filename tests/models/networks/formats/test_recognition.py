@@ -79,3 +79,9 @@ def test_the_suffix_of_lgl_files_is_enough(tmp_path: Path) -> None:
         InputError, match="does not read LGL files; write the graph with igraph as NCOL or GraphML"
     ):
         checked_path(str(tmp_path / "a.lgl"))
+
+
+def test_the_nodes_of_a_tgf_file_are_not_read_as_edges(tmp_path: Path) -> None:
+    (tmp_path / "a.tgf").write_text("1 Ann\n2 Bob\n#\n1 2\n")
+    with pytest.raises(InputError, match="does not read TGF files"):
+        checked_path(str(tmp_path / "a.tgf"))
