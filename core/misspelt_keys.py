@@ -28,7 +28,8 @@ def reject_misspelt_keys(scenario_class: type[Parameters], levels: Mapping[str, 
             continue
         for level in levels.get(name) or [get_default_or_none(fields[name])]:
             if holds_user_settings(scenario_class, name, level):
-                _check_path(name, text_to_value(level) if isinstance(level, str) else level, path)
+                settings = text_to_value(level) if isinstance(level, str) else level
+                _check_path(name, settings, path)
 
 
 def reject_misspelt_keys_of_run(scenario_class: type[Parameters], settings: Mapping[str, Any]) -> None:
@@ -37,6 +38,7 @@ def reject_misspelt_keys_of_run(scenario_class: type[Parameters], settings: Mapp
 
 
 def _check_path(name: str, settings: Any, path: str) -> None:
+    """Raise InputError if a dotted `path` adds a misspelt key to the settings with this name."""
     if not is_settings_object(settings):
         return
     entries = read_entries(settings)

@@ -35,9 +35,11 @@ def find_event_clock(result: Result) -> str | None:
     if clock is None:
         return None
     times = _read_times(result, clock)
-    lead = times["time"] - times["step"]  # of a model with a warm-up in its constructor, this is not 0
-    has_events = (times["time"] % 1 > 0).any() or (lead.groupby(times["run"]).nunique() > 1).any()
-    return clock if has_events else None
+    has_fractions = (times["time"] % 1 > 0).any()
+    # After a warm-up in the constructor, the time is ahead of the steps. Without events, this lead is constant.
+    lead = times["time"] - times["step"]
+    has_changing_lead = (lead.groupby(times["run"]).nunique() > 1).any()
+    return clock if has_fractions or has_changing_lead else None
 
 
 def has_time_in_steps(result: Result, clock: str) -> bool:
@@ -68,10 +70,18 @@ def index_by_time(result: Result, steps: pd.DataFrame, name: str, clock: str) ->
     values = values.merge(times)
     collections = values.assign(step=values["time"], collected_at=values["time"]).drop(columns="time")
 
-    runs = result.runs.set_index("run")
     end_times = times.groupby("run")["time"].max()
     if clock == find_clock_column(result):  # the frame of parties ends with the last collection
-        end_times = end_times.clip(lower=runs["steps"].astype(float).reindex(end_times.index))
+        step_counts = result.runs.set_index("run")["steps"].astype(float)
+        end_times = end_times.clip(lower=step_counts.reindex(end_times.index))
+    return _add_end_rows(result, collections, name, end_times)
+
+
+def _add_end_rows(
+    result: Result, collections: pd.DataFrame, name: str, end_times: "pd.Series[float]"
+) -> pd.DataFrame:
+    """Return the collections with rows that carry the last value of each run to its end."""
+    runs = result.runs.set_index("run")
     last_rows = collections.drop_duplicates("run", keep="last")
     rows = [collections]
     if name in runs and name not in result.columns.get("steps", ()):

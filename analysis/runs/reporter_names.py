@@ -77,9 +77,8 @@ def find_clock_column(result: Result) -> str | None:
         return "mesa_time"
     if "time" not in names:
         return None
-    if mesa_version.startswith(
-        "3.3."
-    ):  # only a simulator has a clock, and unlike a reporter it has no final value
+    # In Mesa 3.3, only a simulator has a clock. Unlike a reporter `time`, it has no final value in the frame of runs.
+    if mesa_version.startswith("3.3."):
         stores_final_values = "time" in result.columns.get("steps", ()) or has_means(result.manifest)
         if "time" in result.columns["runs"] or not stores_final_values:
             return None

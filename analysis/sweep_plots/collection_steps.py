@@ -43,6 +43,12 @@ class Curves(ABC):
     def describe_method(self) -> list[str]:
         """Return sentences for the caption."""
 
+    def _describe_thinning(self, unit: str) -> list[str]:
+        """Return a sentence if the curves leave out some steps or times."""
+        if len(self.shown_steps) == len(self.all_steps):
+            return []
+        return [f"The curves have {len(self.shown_steps):,} of {len(self.all_steps):,} {unit}."]
+
 
 class CurvesByStep(Curves):
     """The curves of runs that record data only in their steps. A reporter need not collect data in each of them."""
@@ -65,9 +71,7 @@ class CurvesByStep(Curves):
         return ~has_skipping_run | has_mean
 
     def describe_method(self) -> list[str]:
-        if len(self.shown_steps) == len(self.all_steps):
-            return []
-        return [f"The curves have {len(self.shown_steps):,} of {len(self.all_steps):,} steps."]
+        return self._describe_thinning("steps")
 
 
 class CurvesByTime(Curves):
@@ -87,10 +91,7 @@ class CurvesByTime(Curves):
         return _mark_shown_times(pd.DataFrame(collected_at), groups).ravel()
 
     def describe_method(self) -> list[str]:
-        sentences = ["Each run keeps its value until it collects data again."]
-        if len(self.shown_steps) < len(self.all_steps):
-            sentences.append(f"The curves have {len(self.shown_steps):,} of {len(self.all_steps):,} times.")
-        return sentences
+        return ["Each run keeps its value until it collects data again.", *self._describe_thinning("times")]
 
 
 def _mark_skipped_steps(

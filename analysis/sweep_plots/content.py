@@ -171,7 +171,8 @@ def _choose_default_curve(result: Result) -> str:
     for name in declared:
         if name in recorded:
             return name
-    others = [name for name in recorded if name not in (*list_honest_means(runs), find_clock_column(result))]
+    excluded = (*list_honest_means(runs), find_clock_column(result))
+    others = [name for name in recorded if name not in excluded]
     return [*others, *declared][0]
 
 

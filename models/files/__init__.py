@@ -7,20 +7,11 @@ from ...core.permissions import only_from
 from .checksums import as_recorded, digest, has_checksum, line_end_digests, line_end_forms
 from .paths import at, checked_path
 from .structured import json_values, toml
-from .texts import (
-    MOST_UNPACKED,
-    Encoding,
-    advise_encoding,
-    get_named_encoding,
-    read_first_characters,
-    text,
-    use_encoding,
-)
+from .texts import MOST_UNPACKED, Encoding, get_named_encoding, read_first_characters, text, use_encoding
 
 __all__ = [
     "MOST_UNPACKED",
     "Encoding",
-    "advise_encoding",
     "as_recorded",
     "at",
     "checked_path",

@@ -19,16 +19,7 @@ from .unpacking import beginning, unpack_file
 if TYPE_CHECKING:
     from charset_normalizer import CharsetMatch
 
-__all__ = [
-    "MOST_UNPACKED",
-    "Encoding",
-    "advise_encoding",
-    "get_named_encoding",
-    "read_first_characters",
-    "text",
-    "use_encoding",
-]
-
+__all__ = ["MOST_UNPACKED", "Encoding", "get_named_encoding", "read_first_characters", "text", "use_encoding"]
 
 _LOG = getLogger(__name__)
 MOST_UNPACKED: Final = 2 * 2**30
@@ -69,7 +60,7 @@ def get_named_encoding() -> str | None:
     return _CHOSEN.get() or None
 
 
-def advise_encoding(file: Path) -> str:
+def _advise_encoding(file: Path) -> str:
     """Return the end of a message that says what to do about a file in an unknown encoding."""
     if _CHOSEN.get() is None:
         return "save the file as UTF-8"
@@ -99,7 +90,7 @@ def text(file: Path, most: int | None = None, *, code_page: str | None = None) -
     if match.encoding == "cp1252" and code_page is None:
         if _is_damaged_utf8(raw):
             _point_at_byte(file, raw)
-        _note_encoding(file, _find_foreign_word(decoded), advise_encoding(file))
+        _note_encoding(file, _find_foreign_word(decoded), _advise_encoding(file))
     return _normalise_text(decoded)
 
 
@@ -141,9 +132,9 @@ def _point_at_byte(file: Path, raw: bytes | bytearray) -> NoReturn:
         line = raw.count(b"\n", 0, error.start) + 1
         byte = error.start - raw.rfind(b"\n", 0, error.start)
         raise InputError(
-            f"{file}, line {line}: byte {byte} is not UTF-8 text; {advise_encoding(file)}"
+            f"{file}, line {line}: byte {byte} is not UTF-8 text; {_advise_encoding(file)}"
         ) from None
-    raise InputError(f"{file}: not UTF-8 text; {advise_encoding(file)}")
+    raise InputError(f"{file}: not UTF-8 text; {_advise_encoding(file)}")
 
 
 def _refuse_nul_byte(file: Path, decoded: str) -> None:

@@ -43,4 +43,5 @@ def _list_scenario_fields(model: type[AgreementModel]) -> list[str]:
     declared = [name for name in constructor.settings if name not in constructor.own]
     default = constructor.own["scenario"].default
     given = vars(default) if isinstance(default, constructor.scenario) else {}
-    return [*declared, *(name for name in given if name not in ("model", "rng") and not name.startswith("_"))]
+    added = [name for name in given if name not in ("model", "rng") and not name.startswith("_")]
+    return [*declared, *added]

@@ -29,7 +29,8 @@ def from_networkx(
     """Return the nodes and edges of a networkx graph."""
     name = name or graph.name or "network"
     order = {node: i for i, node in enumerate(graph)}
-    sources, targets = np.array([(order[u], order[v]) for u, v in graph.edges()], np.int64).reshape(-1, 2).T
+    ends = [(order[u], order[v]) for u, v in graph.edges()]
+    sources, targets = np.array(ends, dtype=np.int64).reshape(-1, 2).T
     labels = tuple(str(label) for _, label in graph.nodes(data="label") if label is not None)
     if len(labels) < len(order):
         labels = tuple(str(node) for node in order)

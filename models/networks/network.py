@@ -181,9 +181,8 @@ class Network:
         n_merged = len(source_ids) - n_links
         if not directed and link_weights is None and n_merged >= n_links > 0:
             _, arcs, _ = merged_links(n, source_ids, target_ids, None, directed=True)
-            if (
-                len(arcs) == 2 * n_links
-            ):  # every edge is listed in both directions, so only repeated arcs count
+            is_listed_both_ways = len(arcs) == 2 * n_links
+            if is_listed_both_ways:  # only repeated arcs then count as parallel
                 n_merged = len(source_ids) - len(arcs)
         if n_merged:
             notes = (*notes, f"{count(n_merged, 'parallel edge')} merged")

@@ -182,9 +182,10 @@ def _read_list(
     file: Path, header: Header, data: str, first_line: int, weight: str | None, directed: bool | None
 ) -> Network:
     """Return the network of a list, which can have more matrices than its header says."""
-    links, n_ends = _split_links(header, data, first_line)
-    names = _name_matrices(header, max(header.levels, links[-1].matrix if links else 1))
-    if len(names) > 1 and not n_ends:
+    links, n_separators = _split_links(header, data, first_line)
+    last_matrix = links[-1].matrix if links else 1
+    names = _name_matrices(header, max(header.levels, last_matrix))
+    if len(names) > 1 and not n_separators:
         raise InputError(
             f"{file}: this list does not separate its {len(names)} relations ({', '.join(names.values()):.500}); "
             "write a line with ! between them"
@@ -209,9 +210,8 @@ def _read_list(
 def _is_symmetric_list(edges: Edges) -> bool:
     """Return whether a list stands for a symmetric matrix."""
     weights = as_numbers(edges.columns["weight"])
-    if not (
-        np.isfinite(weights) & (weights > 0)
-    ).all():  # `Edges.network` must see these, unless it ignores them
+    is_valid = np.isfinite(weights) & (weights > 0)
+    if not is_valid.all():  # all arcs must then stay, so that `Edges.network` can refuse the invalid weight
         return False
     return is_symmetric(coo_array((weights, (edges.sources, edges.targets)), shape=(edges.n, edges.n)))
 

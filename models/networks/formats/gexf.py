@@ -102,9 +102,7 @@ class _Reader:
 
     def _start_node_or_edge(self, name: str, attributes: Mapping[str, str], line: int) -> None:
         """Open a node or an edge. Its data begin with the label of the node, or the weight of the edge."""
-        for key in ("id",) if name == "node" else ("source", "target"):
-            if key not in attributes:
-                raise self.records.error(line, f"the {name} has no {key}; add it")
+        self.records.require_ids(name, attributes, line)
         if not _TIMES.isdisjoint(attributes):
             self.has_times = True
         if name == "edge":

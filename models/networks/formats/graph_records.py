@@ -81,6 +81,13 @@ class GraphRecords:
         latest_edge = len(self._arcs) - 1
         self._timelines.setdefault(name, {})[latest_edge] = values
 
+    def require_ids(self, kind: str, attributes: Mapping[str, str], line: int) -> None:
+        """Raise InputError if a "node" lacks its id, or an "edge" lacks one of its ends."""
+        needed = ("id",) if kind == "node" else ("source", "target")
+        for key in needed:
+            if key not in attributes:
+                raise self.error(line, f"the {kind} has no {key}; add it")
+
     def error(self, line: int, message: str) -> InputError:
         """Return an error that names the file and the line."""
         return InputError(f"{self.file}, {self._unit} {line}: {message}")

@@ -69,9 +69,7 @@ class _Reader:
         elif name == "graph":
             self._directed_by_default.append(attributes.get("edgedefault") == "directed")
         elif name in ("node", "edge"):
-            for key in ("id",) if name == "node" else ("source", "target"):
-                if key not in attributes:
-                    raise self.records.error(line, f"the {name} has no {key}; add it")
+            self.records.require_ids(name, attributes, line)
             if not self._directed_by_default:  # no graph is open
                 raise self.records.error(line, f"the {name} is in no graph; move it")
             self._open_elements.append(_Element(name, attributes, line, {}))

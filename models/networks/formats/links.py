@@ -29,7 +29,7 @@ from .scores import refuse_scores
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["has_arcs", "network_of"]
+__all__ = ["network_of"]
 
 _NumberedEnds = tuple[NDArray[np.int64], Sequence[str] | None]
 """The ids of the sources and the targets, (2, m), and the names of the nodes; None if these equal the ids."""
@@ -128,7 +128,7 @@ def _build_edges(
     """Return the edges of a table with the data of its other columns: one for each nominee, or else for each row."""
     # `further` reads weights, times and directions from the other columns, as keyword arguments of `Edges`.
     edge_data = further(columns, (source, *targets))
-    if has_arcs(columns.comments):
+    if _has_arcs(columns.comments):
         edge_data["arcs"] = True
     edge_data["column_use"] = _describe_use_of_ends(columns, (source, *targets), edge_data["columns"])
 
@@ -152,7 +152,7 @@ def _describe_use_of_ends(columns: Columns, ends: Sequence[int], further_names: 
     return ColumnUse(read=tuple(name for name in names if name and name not in further_names))
 
 
-def has_arcs(comments: Sequence[str]) -> bool:
+def _has_arcs(comments: Sequence[str]) -> bool:
     """Return whether the comments of KONECT or SNAP say that the edges have a direction."""
     # These collections of networks write "% asym" and "# Directed".
     return any(re.match(r"%+\s*asym\b|#\s*directed\b", line.lower()) for line in comments)
@@ -198,8 +198,8 @@ def _require_links(
     follows_ids = source == 1 and plain(columns.name(0)) == "id" and counts_rows(columns.table[0])
     # Two names of parties, such as farmer and trader, show links even then.
     names = [columns.name(source), columns.name(target)]
-    are_parties = all(names_party(name) and plain(name) not in ("id", "name") for name in names)
-    are_parties = are_parties and plain(names[0]) != plain(names[1])  # unlike firm_id and firm_name
+    have_party_names = all(names_party(name) and plain(name) not in ("id", "name") for name in names)
+    are_parties = have_party_names and plain(names[0]) != plain(names[1])  # unlike firm_id and firm_name
     if not are_parties and (sources.is_unique or follows_ids) and not _have_common_name(sources, targets):
         # A data frame gets only a note, unless one column has numbers and the other has words.
         have_different_kinds = (sources.dtype.kind in "iuf") != (targets.dtype.kind in "iuf")

@@ -201,9 +201,8 @@ def warn_of_ids_as_weights(file: Path, found: "Found") -> None:
         return
     numbers = matrix[0, 1:]
     are_whole = not (numbers % 1).any()
-    could_be_ids = (
-        are_whole and len(set(numbers)) == len(numbers) > 2
-    )  # two large weights are often a coincidence
+    are_distinct = len(set(numbers)) == len(numbers)
+    could_be_ids = are_whole and are_distinct and len(numbers) > 2  # two large weights can be a coincidence
     if could_be_ids and 0 < matrix[1:, 1:].max() < numbers.min():
         warn_at_user_line(
             f"{file}: the first row is read as the weights of a node, but its numbers look like ids; if they are ids, "
@@ -245,7 +244,8 @@ def _differs_from_entries(rows: _Rows) -> bool:
     links = [cell for row in rows[1:] for cell in row[1:] if cell != "0" and not is_gap(cell)]
     if len(above) < 4 or len(links) < len(rows) - 1 or (as_numbers(above) % 1).any():
         return False
-    return _has_only_shares(links) or (all(map(str.isdecimal, above)) and not any(map(str.isdecimal, links)))
+    only_links_have_decimals = all(map(str.isdecimal, above)) and not any(map(str.isdecimal, links))
+    return _has_only_shares(links) or only_links_have_decimals
 
 
 def _resemble_ids(rows: _Rows) -> bool:
@@ -286,5 +286,6 @@ def _could_be_incomplete_ids(rows: _Rows) -> bool:
     if all(above) or all(left):
         return True
     # A symmetric matrix has the same empty cells on both sides, so only the size of the numbers suggests ids.
-    entries = as_numbers([*{cell for row in rows[1:] for cell in row[1:]}])
-    return not (entries >= as_numbers(sides[0]).min()).any()
+    distinct_entries = {cell for row in rows[1:] for cell in row[1:]}
+    least_id = as_numbers(sides[0]).min()
+    return not (as_numbers(list(distinct_entries)) >= least_id).any()

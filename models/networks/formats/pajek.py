@@ -50,6 +50,7 @@ _SECTION: Final = re.compile(r"\*\s*(\w+)\s*(.*)")  # a star, the keyword, and t
 # a number, and perhaps a label with or without quotation marks
 _VERTEX: Final = re.compile(r'(\d+)(?:\s+(?:"([^"]*)"|(\S+)))?')
 _RELATION: Final = re.compile(r':\s*(\d{1,18})\s*"?([^"]*)')  # the number and the name, as in :2 "trust"
+_RELATION_OF_LINK: Final = re.compile(r"(\d{1,18}):")  # the first field of a line such as "2: 1 3"
 # the times at which a vertex or a link exists, such as [1-5,7]
 _INTERVAL: Final = re.compile(r"\s\[\d+[-,]?[\d*,-]*\]")
 _LINK_SECTIONS: Final = ("arcs", "edges", "arcslist", "edgeslist", "matrix")
@@ -220,9 +221,7 @@ class _Links:
         for line_number, line in body:
             fields = line.split()
             relation = section_relation
-            if fields[0].endswith(":") and (
-                match := re.fullmatch(r"(\d{1,18}):", fields[0])
-            ):  # as in "2: 1 3"
+            if match := _RELATION_OF_LINK.fullmatch(fields[0]):
                 relation = int(match[1])
                 del fields[0]
             if len(fields) < 2:

@@ -81,7 +81,8 @@ def _write_choice(file: Path, names: Mapping[int, str], directed: bool | None) -
     """
     number, name = next(iter(names.items()))
     is_name_usable = name != str(number) and find_relation(names, name) == number
-    parameters = [f"path={written(file.as_posix())}", f"weight={written(name) if is_name_usable else number}"]
+    choice = written(name) if is_name_usable else number
+    parameters = [f"path={written(file.as_posix())}", f"weight={choice}"]
     if directed is not None:
         parameters.append(f"directed={str(directed).lower()}")
     text_form = f"file({', '.join(parameters)})"

@@ -35,6 +35,7 @@ if TYPE_CHECKING:
 __all__ = ["refuse_stack_in_array", "refuse_stack_in_frame", "refuse_stack_in_sheet"]
 
 _MIN_NODES: Final = 3
+_MAX_GROUP_SIZE: Final = 4  # an edge list can have so many rows between blank lines, and as many columns
 _MAX_LEFT_COLUMNS: Final = 2
 _MAX_ROWS_BETWEEN: Final = 5  # titles and headers between two matrices
 _TWO_MODES: Final = (
@@ -98,11 +99,13 @@ def refuse_stack_in_frame(frame: "pd.DataFrame", asked: Asked) -> None:
     if index.nlevels > 1:
         entries = ((*labels, *row) for labels, *row in entries)
     rows = ([*map(_write_cell, row)] for row in entries)
-    blocks = _find_blocks(_Rows(enumerate(chain([header], rows), -1)), asked)
+    numbered_rows = enumerate(chain([header], rows), -1)  # the header precedes the position 0
+    blocks = _find_blocks(_Rows(numbered_rows), asked)
     if not blocks:
         return
 
-    start, end = blocks[0][0].line, blocks[0][-1].line + 1
+    start = blocks[0][0].line
+    end = blocks[0][-1].line + 1
     choice = f"frame.iloc[{start}:{end}]"
     if start < 0:  # pandas has taken the first row of the matrix for a header
         choice = f"pd.read_csv(path, header=None).iloc[:{end + 1}]"
@@ -221,7 +224,11 @@ def _is_title_or_header(rows: _Rows, index: int, n_left: int) -> bool:
     if len(set(ids)) < len(ids):
         return False
     lacks_corner = n_left > 0 and not row.cells[0]
-    return row.cells == rows.take(0, 1)[0].cells or _is_title(rows.take(index - 1, 1)[0]) or lacks_corner
+    (first_row,) = rows.take(0, 1)
+    if row.cells == first_row.cells or lacks_corner:
+        return True
+    (previous_row,) = rows.take(index - 1, 1)
+    return _is_title(previous_row)
 
 
 def _is_title(row: _Row) -> bool:
@@ -249,7 +256,8 @@ def _is_matrix(rows: _Rows, start: int, size: int, n_left: int) -> bool:
         return True
     if size == _MIN_NODES:  # a short edge list can have the following signs by chance
         return False
-    if len(set(diagonal)) == 1 or entries == [*map(list, zip(*entries, strict=True))]:
+    transposed = [list(column) for column in zip(*entries, strict=True)]
+    if len(set(diagonal)) == 1 or entries == transposed:
         return True
     # In a two-mode table, the diagonal has as many links as an average row.
     n_links = sum(1 for row in entries for cell in row if not _is_zero(cell))
@@ -262,9 +270,10 @@ def _is_zero(cell: str) -> bool:
 
 
 def _is_set_off(rows: _Rows, start: int, size: int) -> bool:
-    """Return whether blank lines, titles or headers enclose exactly these rows. Edge lists can have small groups."""
+    """Return whether blank lines, titles or headers enclose exactly these rows."""
     block = rows.take(start, size)
-    if size <= 4 or block[-1].line - block[0].line >= size:
+    has_blank_line = block[-1].line - block[0].line >= size
+    if size <= _MAX_GROUP_SIZE or has_blank_line:
         return False
     before = rows.take(start - 1, 1) if start else []
     after = rows.take(start + size, 1)
