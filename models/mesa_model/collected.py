@@ -100,6 +100,15 @@ class Collected:
             for reporter, values in _read_model_values(self._collector).items()
         }
 
+    @property
+    def is_stale(self) -> bool:
+        """Whether the last values are older than one step, and than a tenth of the run."""
+        times = self.model_report_times or self._list_agent_report_times()
+        if not times:
+            return False
+        steps = len(self._step_end_times) - 1
+        return steps - self._find_step(max(times)) > max(1, steps / 10)
+
     def means(self, without: Collection[int] = ()) -> dict[str, float]:
         """Return the mean of each agent reporter with numbers, over the agents at the last moment with data.
 

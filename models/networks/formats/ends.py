@@ -160,7 +160,9 @@ def _find_survey_ends(columns: Columns, entries_of: _EntriesOf) -> Ends | None:
     if not groups:
         return None
     answers = [column for column in groups[0] if not names_quantity(header[column])]
-    numbered_groups = numbered_columns([name if column in answers else "" for column, name in enumerate(header)])
+    numbered_groups = numbered_columns(
+        [name if column in answers else "" for column, name in enumerate(header)]
+    )
     if numbered_groups:  # they leave out columns such as friend1_gender
         answers = numbered_groups[0]
     friends = tuple(column for column in answers if entries_of(column).kind != "nothing")
@@ -233,7 +235,11 @@ def _build_refusal(
     columns: Columns, entries_of: _EntriesOf, guess: tuple[int, int], reason: str
 ) -> InputError:
     """Return an error that offers several readings, the likeliest one first."""
-    possible = [column for column in _list_possible_ends(columns) if entries_of(column).kind not in ("nothing", "values")]
+    possible = [
+        column
+        for column in _list_possible_ends(columns)
+        if entries_of(column).kind not in ("nothing", "values")
+    ]
     if len(possible) > 2 and _counts_links(entries_of, possible):
         possible = possible[1:]
     parties = [column for column in possible if names_party(columns.name(column))]
@@ -292,7 +298,9 @@ def _find_pair(entries_of: _EntriesOf, candidates: Sequence[int]) -> tuple[int, 
 
 def _list_possible_ends(columns: Columns) -> list[int]:
     """Return the columns that are no index, and whose names stand neither for a quantity nor for a grouping."""
-    return [column for column in _list_columns_without_index(columns) if not names_attribute(columns.name(column))]
+    return [
+        column for column in _list_columns_without_index(columns) if not names_attribute(columns.name(column))
+    ]
 
 
 def _list_columns_without_index(columns: Columns) -> range:

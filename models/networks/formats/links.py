@@ -81,7 +81,9 @@ def network_of(
     if not columns.asked.ends:
         _refuse_doubled_names(columns, source, targets, edges)
         if header is None and (reason := explain_counts_as_edge(edges)):
-            as_edge = advice(columns.file, columns.asked, source + columns.first, [targets[0] + columns.first])
+            as_edge = advice(
+                columns.file, columns.asked, source + columns.first, [targets[0] + columns.first]
+            )
             raise InputError(f"{columns.file}: {reason}; delete it, or use {as_edge} if it is an edge")
 
     # A table with only the columns friend1 and friend2 is no survey, because neither person is the respondent.

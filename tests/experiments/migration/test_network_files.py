@@ -36,7 +36,7 @@ FILES = {
     "contacts.gexf": (
         '<gexf><graph mode="dynamic"><attributes class="edge" mode="dynamic"><attribute id="weight" title="Weight"/>'
         '</attributes><nodes><node id="a"/><node id="b"/><node id="c"/></nodes>'
-        f'<edges>{GEXF_EDGES}</edges></graph></gexf>'
+        f"<edges>{GEXF_EDGES}</edges></graph></gexf>"
     ),
 }
 ADDED_PARAMETERS = {

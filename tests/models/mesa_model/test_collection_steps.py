@@ -55,6 +55,7 @@ HABITS = [
 
 
 @pytest.mark.parametrize(("settings", "points"), HABITS)
+@pytest.mark.filterwarnings("ignore:Town stopped collecting data")
 def test_the_picture_of_a_replay_has_the_steps_of_the_sweep(settings: Any, points: Any) -> None:
     result = accord.sweep(Town, {**settings, "max_steps": 11}, seed=1)
     assert [*result.steps.dropna(subset="work")[["step", "work"]].itertuples(index=False)] == points
@@ -93,6 +94,7 @@ def test_a_clock_of_the_model_is_not_called_step(times: Any, label: str, positio
     assert read_curve(town) == (label, [(position, 0) for position in positions])
 
 
+@pytest.mark.filterwarnings("ignore:Town stopped collecting data")
 def test_a_model_lists_the_steps_with_data() -> None:
     model = MesaModel.of(Town)(when="both", first=2, max_steps=9, rng=1).run()
     assert model.list_report_steps() == [2, 7]

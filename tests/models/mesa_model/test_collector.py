@@ -59,3 +59,29 @@ def test_an_enum_keeps_its_spelling_in_a_collection(member, spelling):
 def test_a_model_that_never_collects_is_told_what_to_add():
     with pytest.warns(SettingWarning, match=r"Ward never collected .* add self\.notes\.collect\(self\)"):
         accord.sweep(Ward, {"collects": False, "max_steps": 2}, record=("steps", "tables"), workers=1)
+
+
+class Audit(mesa.Model):
+    def __init__(self, every=2, rng=None):
+        super().__init__(rng=rng)
+        self.every = every
+        self.stock = 0
+        self.datacollector = mesa.DataCollector({"stock": "stock"})
+
+    def step(self):
+        self.stock += 1
+        if self.stock % self.every == 0:
+            self.datacollector.collect(self)
+
+
+def test_last_values_from_long_before_the_end_get_a_caution():
+    with pytest.warns(
+        SettingWarning, match=r"Audit stopped collecting .* self.datacollector.collect\(self\)"
+    ):
+        result = accord.sweep(Audit, {"every": [2, 7]}, max_steps=40, workers=1)
+    assert result.runs["stock"].tolist() == [40, 35]
+
+
+@pytest.mark.parametrize(("every", "steps"), [(6, 40), (2, 3)])
+def test_recent_last_values_get_no_caution(every, steps):
+    assert not accord.sweep(Audit, {"every": every}, max_steps=steps, workers=1).cautions
