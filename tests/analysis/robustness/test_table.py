@@ -32,15 +32,34 @@ def banks() -> dict[Any, Any]:
     return {7: sweep(Bank, {"params.bank.rate": 7}), (7, 8): sweep(Bank, {"params.bank.rate": [7, 8]})}
 
 
-def test_a_misspelt_key_is_identical_and_only_its_caution_is_new() -> None:
-    result = sweep(Bank, {"params.size": [1, 2], "params.sise": 1})
-    table = result.robustness(replicates=3, **{"params.bank.rates": 5, "params.bank.rate": 2.001})
+def test_a_misspelt_alternative_is_refused(banks: Any) -> None:
+    with pytest.raises(InputError, match=r"did you mean params\.bank\.fee\?"):
+        banks[7].robustness(**{"params.bank.fees": 5})
+
+
+def test_an_unused_key_is_identical() -> None:
+    result = sweep(Bank, {"params.size": [1, 2]})
+    table = result.robustness(replicates=3, **{"params.bank.unused": 5, "params.bank.rate": 2.001})
     assert table["finding"].tolist() == ["identical in all 6 runs", "mean at params.size=2"]
     text = read_text(table)
-    assert "Caution: with params.bank.rates=5, " in text
-    assert text.count("Caution") == 1
     assert "may never have acted" in text
     assert text.endswith("Not varied: all other settings.")
+
+
+def test_only_the_new_caution_of_an_alternative_is_shown() -> None:
+    class Audit(Bank):
+        def __init__(self, last: int = 20, rng: Any = None) -> None:
+            super().__init__(rng=rng)
+            self.last = last
+
+        def step(self) -> None:
+            if self.steps <= self.last:
+                self.datacollector.collect(self)
+
+    recent = sweep(Audit, last=20, max_steps=20, workers=1)
+    assert read_text(recent.robustness(replicates=3, last=5)).count("Caution: with last=5, ") == 1
+    stale = sweep(Audit, last=10, max_steps=20, workers=1)
+    assert "Caution: with" not in read_text(stale.robustness(replicates=3, last=5))
 
 
 @pytest.mark.parametrize("rates", [7, (7, 8)])
