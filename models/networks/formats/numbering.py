@@ -29,10 +29,13 @@ def numbered(
         stripped_codes, labels = pd.factorize(labels.str.strip())
         codes = stripped_codes[codes]
 
-    # Number the codes again in the order source, target, source, target, ... Reordering the texts would be slower.
-    ids, codes_in_order = pd.factorize(codes.reshape(2, -1).T.ravel())
-    labels = labels[codes_in_order]
-    ends = ids.reshape(-1, 2).T
+    # The nodes follow the order source, target, source, target, ... Reordering the texts beforehand would be slower.
+    positions = np.arange(len(codes)).reshape(-1, 2).T.ravel()
+    first_positions = np.full(len(labels), len(codes))
+    np.minimum.at(first_positions, codes, positions)
+    order = np.argsort(first_positions)
+    labels = labels[order]
+    ends = np.argsort(order)[codes].reshape(2, -1)
 
     numbers = _whole_numbers(labels)
     if numbers is None:
