@@ -126,6 +126,7 @@ def test_the_files_of_commands(name: str, home: Path, monkeypatch: pytest.Monkey
 
 @pytest.mark.heavy_except("own model")
 @pytest.mark.parametrize("name", ["own model", "averaging"])
+@pytest.mark.filterwarnings("ignore:Town stopped collecting data")
 def test_the_tables_and_figures_of_a_result(name: str, home: Path) -> None:
     paths = [str(home / "links.csv"), home / "ring.csv"]
     model, factor, column = (name, "network", "steps")

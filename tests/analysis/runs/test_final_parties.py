@@ -42,6 +42,7 @@ def test_trajectories_keep_all_steps(record):
     assert result.to_pandas("agents")["age"].tolist() == [0, 0, 1, 1, 2, 2, 3, 3]
 
 
+@pytest.mark.filterwarnings("ignore:Herd stopped collecting data")
 def test_a_mesa_model_has_the_last_data_that_it_collected():
     result = accord.sweep(Herd, last=[0, 2, 9], max_steps=5, record="parties")
     assert result.to_pandas("agents")["age"].tolist() == [0, 0, 2, 2, 5, 5]
@@ -53,6 +54,7 @@ def test_initial_agents_do_not_stand_in_for_a_population_that_died_out():
     assert result.select(death=2).to_pandas("agents").empty
 
 
+@pytest.mark.filterwarnings("ignore:Herd stopped collecting data")
 def test_a_selection_has_the_columns_of_the_sweep():
     result = accord.sweep(Herd, last=[2, 9], max_steps=5, record="parties")
     assert "pedigree" not in result.to_pandas("agents")

@@ -67,6 +67,7 @@ class Sampler(Counter):
 
 
 @pytest.mark.parametrize("name", ["square", "wealth"])
+@pytest.mark.filterwarnings("ignore:Sampler stopped collecting data")
 def test_no_run_repeats_an_older_value_between_its_collections(name):
     record = ["steps", "trajectories"]
     result = accord.sweep(

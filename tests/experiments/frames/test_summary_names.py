@@ -112,6 +112,7 @@ def test_estimates_keep_their_factors() -> None:
     assert table[["x_untested_level", "x", "x_low_mean"]].iloc[0].tolist() == [7, 10, 11]
 
 
+@pytest.mark.filterwarnings("ignore:Named stopped collecting data")
 def test_a_comparison_keeps_its_factors() -> None:
     table = compare(*(sweep(Named, {"runs": [3, 4], "low": [5, 6], "max_steps": steps}) for steps in (1, 2)))
     assert table[["runs_level", "low_level", "runs"]].iloc[0].tolist() == [3, 5, 1]
