@@ -38,6 +38,7 @@ Ends = tuple[int, tuple[int, ...]]
 
 _EntriesOf = Callable[[int], Entries]
 
+_MAX_READINGS: Final = 3  # in one message
 _EDGE_OR_NEIGHBOURS: Final = "each row could have an edge, or a node and all its neighbours"
 # The files of KONECT and CAIDA begin with these comments, and have the ends in their first two columns.
 _KNOWN_COLLECTION: Final = re.compile(r"%+\s*(?:a?sym|bip)\b|#\s*source:topology")
@@ -258,7 +259,8 @@ def _build_refusal(
         readings = [(possible[0], (*possible[1:],)), *readings[:1]]
     elif columns.header and not similar_pair and len(parties) < 2 and _could_list_nodes(columns):
         reason = LIST_OF_NODES
-    return columns.doubt(reason, *dict.fromkeys(readings or [(guess[0], (guess[1],))]))
+    distinct_readings = [*dict.fromkeys(readings or [(guess[0], (guess[1],))])]
+    return columns.doubt(reason, *distinct_readings[:_MAX_READINGS])
 
 
 def _counts_links(entries_of: _EntriesOf, possible: Sequence[int]) -> bool:

@@ -12,6 +12,11 @@ from .archives import unpack_archive
 ARCHIVES = sorted(Path(__file__).parents[2].rglob("*.tar.xz"))
 FRAMES = ("runs", "steps", "parties", "deals", "offers", "operations", "leaders")
 DERIVED = {("played-rivals", "runs"): ["rivals"]}  # the frame names the rival that played
+# The migration names the columns that these runs have read, because today's version reads the files differently.
+FORMER_READINGS = {
+    "file(path=water.csv, source=seller, target=[acre_feet])": "file(path=water.csv)",
+    "file(path=na.csv, source=V1, target=[V2])": "file(path=na.csv)",
+}
 
 
 def read_shards(folder, frame):
@@ -29,6 +34,8 @@ def drop_former_defaults(cell):
     """Return a label without the former defaults that the migration has written into it."""
     if not isinstance(cell, str):
         return cell
+    if cell in FORMER_READINGS:
+        return FORMER_READINGS[cell]
     if cell.startswith("raft("):
         return cell.replace("(initial_election=True)", "").replace(", initial_election=True", "")
     if "highest-degree" in cell:

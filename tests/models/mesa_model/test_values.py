@@ -169,6 +169,7 @@ def test_runs_with_different_values_share_a_column(
 
 @pytest.mark.heavy
 @pytest.mark.usefixtures("blank_figures")
+@pytest.mark.filterwarnings("ignore:Growing stopped collecting data")
 def test_lists_are_compared_and_have_no_mean(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     one, other = (sweep(Shop, {"kind": "gaps", "max_steps": steps}, replicates=2) for steps in (1, 2))
     assert compare(one, Result.open(one.folder)).empty
