@@ -35,7 +35,14 @@ __all__ = [
 ]
 
 EXTRAS = {
-    "browser": ("solara>=1.50", "ipyvuetify<3", "ipyvue<3", "solara-assets", "altair>=5", "pypower>=5.1"),
+    "browser": (
+        "solara>=1.50,<1.65",
+        "ipyvuetify<3",
+        "ipyvue<3",
+        "solara-assets",
+        "altair>=5",
+        "pypower>=5.1",
+    ),
     "cluster": ("dask>=2025.1", "distributed>=2025.1"),
     "grid": ("pypower>=5.1",),
     "learning": ("pettingzoo>=1.25",),

@@ -39,7 +39,8 @@ def test_an_invalid_host_is_reported() -> None:
 
 def test_a_missing_extra_is_reported_with_its_installation(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(sys.modules, "uvicorn", None)
-    assert "pip install 'solara>=1.50' 'ipyvuetify<3' 'ipyvue<3' solara-assets 'altair>=5'" in told(port=0)
+    command = "pip install 'solara>=1.50,<1.65' 'ipyvuetify<3' 'ipyvue<3' solara-assets 'altair>=5'"
+    assert command in told(port=0)
 
 
 @pytest.mark.parametrize(("platform", "is_reused"), [("win32", False), ("linux", True)])
