@@ -6,7 +6,7 @@ repos:
         name: ruff check
         entry: ruff check --fix --force-exclude
         language: python
-        additional_dependencies: &ruff [ruff==0.17.6]
+        additional_dependencies: &ruff [ruff==0.17.9]
         types_or: [python, pyi, jupyter]
       - id: ruff-format
         name: ruff format

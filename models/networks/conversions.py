@@ -31,7 +31,7 @@ def from_networkx(
     order = {node: i for i, node in enumerate(graph)}
     ends = [(order[u], order[v]) for u, v in graph.edges()]
     sources, targets = np.array(ends, dtype=np.int64).reshape(-1, 2).T
-    labels = tuple(str(label) for _, label in graph.nodes(data="label") if label is not None)
+    labels = tuple(str(label) for label in _list_node_values(graph, "label") if label is not None)
     if len(labels) < len(order):
         labels = tuple(str(node) for node in order)
     if directed is None:
@@ -173,18 +173,21 @@ def _drop_default_labels(labels: tuple[str, ...]) -> tuple[str, ...] | None:
     return None if labels == tuple(map(str, range(len(labels)))) else labels
 
 
+def _list_node_values(graph: "nx.Graph[Any]", attribute: str) -> list[Any]:
+    """Return each node's value of an attribute, with None where it is missing."""
+    return [data.get(attribute) for data in graph.nodes.values()]
+
+
 def _attributes(graph: "nx.Graph[Any]", without: Collection[str]) -> dict[str, tuple[Any, ...]] | None:
     """Return the attributes of the nodes, except those in `without`; None if there are no others."""
     names = dict.fromkeys(name for _, data in graph.nodes(data=True) for name in data if name not in without)
-    return {
-        str(name): convert_flags([value for _, value in graph.nodes(data=name)]) for name in names
-    } or None
+    return {str(name): convert_flags(_list_node_values(graph, name)) for name in names} or None
 
 
 def _positions(graph: "nx.Graph[Any]") -> NDArray[np.float64] | None:
     """Return the attribute `pos` of the nodes, (n, 2); None if it is not a pair of numbers for each node."""
     try:
-        positions = np.array([place for _, place in graph.nodes(data="pos")], dtype=np.float64)
+        positions = np.array(_list_node_values(graph, "pos"), dtype=np.float64)
     except (TypeError, ValueError):
         return None
     return positions if positions.shape == (len(graph), 2) and np.isfinite(positions).all() else None
