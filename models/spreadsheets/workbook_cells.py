@@ -48,7 +48,7 @@ def _cells(path: str, wanted_sheet: str, max_cells: int) -> dict[str, Any]:
         names = [name for name in visible_names if _contains_pattern(path, sheet_files[name], content)]
         candidates = names
     else:
-        names = [name for name in visible_names if book.get_sheet_by_name(name).start is not None]
+        names = [name for name in visible_names if _load_sheet(book, name)[0].start is not None]
         candidates = names
     if not candidates:
         return {"names": names}
@@ -57,20 +57,30 @@ def _cells(path: str, wanted_sheet: str, max_cells: int) -> dict[str, Any]:
     for name in candidates:
         answer: dict[str, Any] = {"names": names, "name": name, "rows": None}
         print(json.dumps(answer), flush=True)  # noqa: T201
-        sheet = book.get_sheet_by_name(name)
+        sheet, merged_ranges = _load_sheet(book, name)
         if sheet.height * sheet.width > max_cells:
             return answer
         errors = [*_find_errors(path, sheet_files[name])] if sheet_files else []
         if wanted_sheet or errors or sheet.start is not None:
             break
 
-    # `sheet`, `errors` and `answer` now belong to the sheet at which the loop stopped.
+    # `sheet`, `merged_ranges`, `errors` and `answer` now belong to the sheet at which the loop stopped.
     rows = sheet.to_python()
     start = sheet.start or (0, 0)
-    merged_ranges = sheet.merged_cell_ranges or []
     top, left = start
     notes = _add_errors(rows, top, left, errors) + _fill_merged_cells(rows, top, left, merged_ranges)
     return answer | {"start": start, "rows": rows, "notes": notes}
+
+
+def _load_sheet(book: Any, name: str) -> tuple[Any, list[Any]]:
+    """Return a sheet, and the ranges of its merged cells. calamine cannot read these ranges in an .ods file."""
+    from python_calamine import MergedCellsNotSupported
+
+    try:
+        sheet = book.get_sheet_by_name(name, load_merged_cells=True)
+    except MergedCellsNotSupported:
+        return book.get_sheet_by_name(name, load_merged_cells=False), []
+    return sheet, sheet.merged_cell_ranges
 
 
 def _is_empty(row: list[Any]) -> bool:
