@@ -5,7 +5,7 @@ from contextlib import suppress
 from functools import cache, cached_property, lru_cache
 from io import BytesIO
 from operator import getitem
-from types import FunctionType
+from types import CodeType, FunctionType
 from typing import Any, ForwardRef
 
 import cloudpickle
@@ -55,6 +55,9 @@ class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
             return getitem, ([value.resolve()], 0)
         if type(value) is ForwardRef:  # as in the field of a dataclass; it can hold all globals of its module
             return ForwardRef, (value.__forward_arg__,)
+        if type(value) is CodeType:  # cloudpickle 3.1.3 drops the name of the file, which tracebacks need
+            create, arguments = self.dispatch_table[CodeType](value)
+            return _create_code, (create, arguments, value.co_filename)
         if type(value) is FunctionType and getattr(value, "__annotate__", None):
             return self._reduce_with_lazy_hints(value)
         return super().reducer_override(value)
@@ -86,6 +89,10 @@ def _once(key: int, create: Any, arguments: tuple[Any, ...]) -> Any:
     if key not in _named:
         _named[key] = create(*arguments)
     return _named[key]
+
+
+def _create_code(create: type[CodeType], arguments: tuple[Any, ...], file: str) -> CodeType:
+    return create(*arguments).replace(co_filename=file)
 
 
 def _wrap_in_cache(function: Any, parameters: dict[str, Any]) -> Any:

@@ -38,3 +38,11 @@ def test_a_class_can_have_a_cached_property() -> None:
 def test_a_level_keeps_the_global_generator() -> None:
     generator = vars(random)["_inst"]
     assert pickle.loads(Pickler().dumps([generator]))[0] is generator
+
+
+def test_copied_functions_keep_the_name_of_their_file():
+    def make_inner():
+        return lambda: 1
+
+    copy = pickle.loads(Pickler().dumps(make_inner))
+    assert copy.__code__.co_filename == copy().__code__.co_filename == __file__
