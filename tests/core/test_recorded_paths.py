@@ -4,10 +4,12 @@ import tarfile
 from functools import partial
 from pathlib import Path
 
+import mesa
 import pytest
 from accord import Result, Says, Society, compare, sweep
 from accord.core.parameters import get_public_name
 from accord.models import Averaging
+from packaging.version import Version
 
 LEVELS = {
     "says": [Says(price=(0, 7)), Says(price=(1, 3), vote=["yes", "no"])],
@@ -16,6 +18,19 @@ LEVELS = {
 }
 
 
+@pytest.fixture
+def recorded_draws(monkeypatch):
+    """Call a reporter twice in the first collection, as Mesa did up to 3.5.4. The stored one draws a random number."""
+
+    def call_twice(collector, name, reporter, model):
+        reporter(model)
+        return reporter(model)
+
+    if Version(mesa.__version__) >= Version("3.5.5"):
+        monkeypatch.setattr(mesa.DataCollector, "_validate_model_reporter", call_twice)
+
+
+@pytest.mark.usefixtures("recorded_draws")
 @pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
 @pytest.mark.parametrize("name", LEVELS)
 def test_a_released_folder_equals_a_new_one(name, tmp_path, monkeypatch):
