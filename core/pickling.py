@@ -21,11 +21,23 @@ CACHED = type(cache(len))
 _named: dict[int, Any] = {}  # the named objects of a worker, by their ids in the main process
 
 
+def _reduce_code(code: CodeType) -> Any:
+    """Return how to rebuild code with the name of its file. Tracebacks need it, but cloudpickle 3.1.3 drops it."""
+    create, arguments = cloudpickle.Pickler.dispatch_table[CodeType](code)
+    return _create_code, (create, arguments, code.co_filename)
+
+
+def _create_code(create: type[CodeType], arguments: tuple[Any, ...], file: str) -> CodeType:
+    return create(*arguments).replace(co_filename=file)
+
+
 class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
     """A pickler of cloudpickle that also accepts cached functions and properties. Their copies have empty caches.
 
     `named` has the ids of objects that a worker creates only once, even if several pickles contain them.
     """
+
+    dispatch_table = cloudpickle.Pickler.dispatch_table.new_child({CodeType: _reduce_code})
 
     def __init__(self, named: Collection[int] = ()) -> None:
         self.has_named = False
@@ -55,9 +67,6 @@ class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
             return getitem, ([value.resolve()], 0)
         if type(value) is ForwardRef:  # as in the field of a dataclass; it can hold all globals of its module
             return ForwardRef, (value.__forward_arg__,)
-        if type(value) is CodeType:  # cloudpickle 3.1.3 drops the name of the file, which tracebacks need
-            create, arguments = self.dispatch_table[CodeType](value)
-            return _create_code, (create, arguments, value.co_filename)
         if type(value) is FunctionType and getattr(value, "__annotate__", None):
             return self._reduce_with_lazy_hints(value)
         return super().reducer_override(value)
@@ -89,10 +98,6 @@ def _once(key: int, create: Any, arguments: tuple[Any, ...]) -> Any:
     if key not in _named:
         _named[key] = create(*arguments)
     return _named[key]
-
-
-def _create_code(create: type[CodeType], arguments: tuple[Any, ...], file: str) -> CodeType:
-    return create(*arguments).replace(co_filename=file)
 
 
 def _wrap_in_cache(function: Any, parameters: dict[str, Any]) -> Any:
