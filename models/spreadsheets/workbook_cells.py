@@ -48,7 +48,8 @@ def _cells(path: str, wanted_sheet: str, max_cells: int) -> dict[str, Any]:
         names = [name for name in visible_names if _contains_pattern(path, sheet_files[name], content)]
         candidates = names
     else:
-        names = [name for name in visible_names if _load_sheet(book, name)[0].start is not None]
+        starts = {name: book.get_sheet_by_name(name, load_merged_cells=False).start for name in visible_names}
+        names = [name for name, start in starts.items() if start is not None]
         candidates = names
     if not candidates:
         return {"names": names}
