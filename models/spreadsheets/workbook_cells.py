@@ -19,6 +19,7 @@ __all__: list[str] = []
 
 _Rows = list[list[Any]]
 
+_ODS = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"  # the namespace of tables in an .ods file
 _UNSAVED = "#UNSAVED!"  # our error for a formula whose result is not in the file
 
 
@@ -58,7 +59,7 @@ def _cells(path: str, wanted_sheet: str, max_cells: int) -> dict[str, Any]:
     for name in candidates:
         answer: dict[str, Any] = {"names": names, "name": name, "rows": None}
         print(json.dumps(answer), flush=True)  # noqa: T201
-        sheet, merged_ranges = _load_sheet(book, name)
+        sheet, merged_ranges = _load_sheet(book, path, name)
         if sheet.height * sheet.width > max_cells:
             return answer
         errors = [*_find_errors(path, sheet_files[name])] if sheet_files else []
@@ -73,15 +74,35 @@ def _cells(path: str, wanted_sheet: str, max_cells: int) -> dict[str, Any]:
     return answer | {"start": start, "rows": rows, "notes": notes}
 
 
-def _load_sheet(book: Any, name: str) -> tuple[Any, list[Any]]:
+def _load_sheet(book: Any, path: str, name: str) -> tuple[Any, list[Any]]:
     """Return a sheet, and the ranges of its merged cells. calamine cannot read these ranges in an .ods file."""
     from python_calamine import MergedCellsNotSupported
 
     try:
         sheet = book.get_sheet_by_name(name, load_merged_cells=True)
     except MergedCellsNotSupported:
-        return book.get_sheet_by_name(name, load_merged_cells=False), []
+        return book.get_sheet_by_name(name, load_merged_cells=False), [*_find_ods_merges(path, name)]
     return sheet, sheet.merged_cell_ranges
+
+
+def _find_ods_merges(path: str, name: str) -> Iterator[tuple[tuple[int, int], tuple[int, int]]]:
+    """Yield the first and the last corner of each merged cell in a sheet of an .ods file."""
+    if not _contains_pattern(path, "content.xml", rb"-spanned="):
+        return
+    with ZipFile(path) as archive:
+        tables = fromstring(archive.read("content.xml")).iter(f"{_ODS}table")
+    table = next(table for table in tables if table.get(f"{_ODS}name") == name)
+
+    top = 0
+    for row in table.iter(f"{_ODS}table-row"):
+        left = 0
+        for cell in row:  # the cells that a merged cell covers are listed too
+            height = int(cell.get(f"{_ODS}number-rows-spanned", 1))
+            width = int(cell.get(f"{_ODS}number-columns-spanned", 1))
+            if height > 1 or width > 1:
+                yield (top, left), (top + height - 1, left + width - 1)
+            left += int(cell.get(f"{_ODS}number-columns-repeated", 1))
+        top += int(row.get(f"{_ODS}number-rows-repeated", 1))
 
 
 def _is_empty(row: list[Any]) -> bool:

@@ -112,6 +112,35 @@ def test_a_merged_cell_counts_for_all_its_rows(tmp_path):
     assert Spreadsheet.of(tmp_path / "a.xlsx").rows == frame.astype(str).to_numpy().tolist()
 
 
+def test_a_merged_cell_of_libreoffice_counts_for_all_its_rows(tmp_path):
+    def make_cell(text, span=""):
+        return (
+            f'<table:table-cell office:value-type="string" {span}><text:p>{text}</text:p></table:table-cell>'
+        )
+
+    margin = '<table:table-cell table:number-columns-repeated="2"/>'
+    lines = [
+        make_cell("name") + make_cell("side"),
+        make_cell("x") + make_cell("b", 'table:number-rows-spanned="2"'),
+        make_cell("y") + "<table:covered-table-cell/>",
+        make_cell("z") + make_cell("s"),
+    ]
+    rows = '<table:table-row table:number-rows-repeated="3"><table:table-cell/></table:table-row>'
+    rows += "".join(f"<table:table-row>{margin}{line}</table:table-row>" for line in lines)
+    tables = f'<table:table table:name="Empty"></table:table><table:table table:name="A">{rows}</table:table>'
+    spaces = " ".join(
+        f'xmlns:{name}="urn:oasis:names:tc:opendocument:xmlns:{name}:1.0"'
+        for name in ("office", "table", "text")
+    )
+    with ZipFile(tmp_path / "a.ods", "w") as archive:
+        archive.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
+        archive.writestr("META-INF/manifest.xml", "<manifest/>")
+        archive.writestr(
+            "content.xml", f"<office:document-content {spaces}>{tables}</office:document-content>"
+        )
+    assert Spreadsheet.of(tmp_path / "a.ods").rows == [["x", "b"], ["y", "b"], ["z", "s"]]
+
+
 def test_columns_have_the_numbers_of_the_sheet(tmp_path):
     rows = [["year", "p", "q", "m", "n"], [2020, "a", "b", 3, 5], [2020, "b", "c", 1, 7]]
     file = write(tmp_path / "a.xlsx", A=grid(rows, 1))
