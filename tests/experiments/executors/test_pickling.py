@@ -1,10 +1,12 @@
 """Pickles for workers contain cached functions and properties that a worker cannot import."""
 
+import os
 import pickle
 import random
 from functools import cached_property, lru_cache
 
 from accord.core.pickling import Pickler
+from accord.experiments.executors.module_state import ModuleState
 from accord.experiments.user_code.provenance import fingerprint_accord_code
 
 
@@ -46,3 +48,8 @@ def test_copied_functions_keep_the_name_of_their_file():
 
     copy = pickle.loads(Pickler().dumps(make_inner))
     assert copy.__code__.co_filename == copy().__code__.co_filename == __file__
+
+
+def test_the_environment_variables_of_copied_code_are_found(monkeypatch):
+    monkeypatch.setenv("PAUSE", "3")
+    assert "PAUSE" in ModuleState.of([lambda: os.getenv("PAUSE")], 1000).variables
