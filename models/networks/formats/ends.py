@@ -150,6 +150,13 @@ def _refuse_other_meanings(columns: Columns, entries_of: _EntriesOf, named: tupl
             reason = f"{columns.called([column])} has the same nodes as {columns.called([target])}"
             raise columns.doubt(reason, (column, [target]), (source, [target]))
 
+    # In acquirer,target,source, the order suggests other ends, even if no acquirer is also a target.
+    before = target - 1
+    could_be_source = before in others and plain(columns.name(before)) != "id"
+    if source > target and could_be_source and entries_of(before).kind == entries_of(target).kind:
+        reason = f"{columns.called([source])} could say where the data come from"
+        raise columns.doubt(reason, (before, [target]), (source, [target]))
+
 
 def _find_survey_ends(columns: Columns, entries_of: _EntriesOf) -> Ends | None:
     """Return the respondents and their friends, if columns such as friend1 and friend2 show a survey.

@@ -171,6 +171,7 @@ def test_wrong_columns_are_refused(links, parameters, told):
         ("value,exporter,importer,from,to|1,a,b,1990,1995|1,b,c,1995,2003", ("exporter", "importer")),
         ("director,colleague,from,to|a,b,2020-01-05,2021-03-01|b,c,2019-11-30,", ("director", "colleague")),
         ("acquirer,target,source|a,b,SDC|b,c,SDC|c,a,Zephyr", ("acquirer", "target")),
+        ("acquirer,target,source|a,v,SDC|b,w,FT|c,x,SDC|d,y,WSJ|a,z,FT", ("acquirer", "target")),
         ("loan_no,bank,obligor|1,2,3|2,3,1|3,1,2|4,3,2|5,2,1", ("bank", "obligor")),
     ],
 )
