@@ -178,9 +178,16 @@ def _in_process(root: Path, task: Callable[[], int], seconds: int | None = None)
 def _pytest(paths: list[str], plugin: object, *options: str) -> int:
     from hypothesis import Phase, settings
 
-    settings.register_profile("mutations", derandomize=True, phases=[Phase.explicit, Phase.generate])
+    settings.register_profile("mutations", phases=[Phase.explicit, Phase.generate])
     settings.load_profile("mutations")
-    fixed = ["-qx", "--assert=plain", "-pno:randomly", "-pno:cacheprovider", "--tier=quick"]
+    fixed = [
+        "-qx",
+        "--assert=plain",
+        "-pno:randomly",
+        "-pno:cacheprovider",
+        "--tier=quick",
+        "--hypothesis-seed=0",
+    ]
     return pytest.main([*fixed, "--basetemp=../temporary", *options, *paths], [plugin])
 
 

@@ -41,7 +41,11 @@ gc.disable()  # until all tests are collected: modules and tests stay, so that t
 
 # Neither the speed of the machine nor the examples of earlier runs may decide whether a test passes.
 hypothesis.settings.register_profile(
-    "accord", deadline=None, database=None, suppress_health_check=[hypothesis.HealthCheck.too_slow]
+    "accord",
+    deadline=None,
+    database=None,
+    suppress_health_check=[hypothesis.HealthCheck.too_slow],
+    derandomize=False,  # if the variable CI is set, Hypothesis would otherwise ignore --hypothesis-seed
 )
 hypothesis.settings.load_profile("accord")
 # Hypothesis also draws constants from the modules that happen to be imported, so that a seed alone would not repeat its

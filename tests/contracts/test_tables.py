@@ -299,7 +299,6 @@ WORDS = st.text("abcXYZéŁ中 ,;|\"'#%-.()", min_size=1, max_size=8).map(lambda
 @pytest.mark.heavy
 @settings(
     max_examples=300,
-    derandomize=True,
     deadline=None,
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )

@@ -140,7 +140,7 @@ PIECES = [*"()[]{},=:+'\" \n", "ring", "n", "1e999", "-1", "None", "\x1b[1m", "x
 
 
 @pytest.mark.heavy
-@settings(derandomize=True, deadline=None, max_examples=300)
+@settings(deadline=None, max_examples=300)
 @given(st.lists(st.sampled_from(PIECES)).map("".join))
 def test_any_text_is_read_or_refused(text: str) -> None:
     try:

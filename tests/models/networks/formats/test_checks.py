@@ -42,7 +42,7 @@ def written(rows, file):
 
 
 @pytest.mark.heavy
-@settings(max_examples=20, derandomize=True, deadline=None)
+@settings(max_examples=20, deadline=None)
 @given(seed=st.integers(0, 10**6), style=st.sampled_from([*STYLES]), most=st.sampled_from([1, 4]))
 @example(seed=1, style="names in R", most=1)
 @example(seed=2, style="nodes", most=4)
