@@ -159,7 +159,9 @@ class Common:
 
     def _estimate(self, lowest: Values, highest: Values) -> Values:
         """Return the expected value, given the lowest and the highest signal."""
-        return (np.maximum(highest - self.error, self.low) + np.minimum(lowest + self.error, self.high)) / 2
+        least: Values = np.maximum(highest - self.error, self.low)
+        most: Values = np.minimum(lowest + self.error, self.high)
+        return (least + most) / 2
 
     def _tied(self, signals: Values) -> Values:
         """Return the expected value, given that the best signal of the others equals the bidder's own signal."""
@@ -186,7 +188,7 @@ class Common:
 
 def _mean_chance(least: Values, n: int) -> Values:
     """Return the mean of u on [least, 1], if the density of u is proportional to u ** (n - 2)."""
-    ratio = np.divide(
+    ratio: Values = np.divide(
         1 - least**n, 1 - least ** (n - 1), out=np.full_like(least, n / (n - 1)), where=least < 1
     )
     return ratio * (n - 1) / n

@@ -84,7 +84,7 @@ def consensus_rounds(runs: DataFrame, *, ax: Axes) -> None:
         values = [getattr(point, name) for point in points]
         if values[0] == values[0]:
             reach = [fs[0] - 0.3, *fs, fs[-1] + 0.3] if len(fs) == 1 else fs
-            labelled = look | {"label": label_complete_network_theory(look["label"], runs)}
+            labelled: dict[str, Any] = look | {"label": label_complete_network_theory(look["label"], runs)}
             ax.plot(reach, values * 3 if len(fs) == 1 else values, linewidth=0.9, zorder=1, **labelled)
     ax.set_yscale("log")
     ax.yaxis.set_major_formatter("{x:g}")

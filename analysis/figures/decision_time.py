@@ -2,7 +2,7 @@
 
 import numpy as np
 from matplotlib.axes import Axes
-from pandas import DataFrame
+from pandas import DataFrame, Series
 
 from ...core.errors import InputError
 from ...experiments.result import Result
@@ -38,7 +38,7 @@ def _select_stabilising_runs(runs: DataFrame) -> DataFrame:
     last_decision = runs["last_decision"].astype(float).mask(waits)
     runs = runs.assign(waits=waits, last_decision=last_decision)
 
-    stabilises = np.isfinite(runs["stable"])
+    stabilises: Series[bool] = np.isfinite(runs["stable"])
     has_decided_or_waits = runs["last_decision"].notna() | runs["waits"]
     runs = runs[stabilises & has_decided_or_waits]
     if runs.empty:

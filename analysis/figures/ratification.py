@@ -40,8 +40,8 @@ def _cases(result: Result) -> DataFrame:
     runs = runs.assign(approval=[domain if isnan(p) else f"{share(p)} approve" for domain, p in approvals])
     lying, honest = runs[runs["traitors"] > 0], runs[runs["traitors"] == 0]
     honest = honest.drop_duplicates(["protocol", "domain", "replicate", "seed"])
-    everywhere = [honest.assign(liars=liars) for liars in lying["liars"].unique()] or [honest]
-    return concat([*everywhere, lying], ignore_index=True)
+    everywhere: list[DataFrame] = [honest.assign(liars=liars) for liars in lying["liars"].unique()]
+    return concat([*(everywhere or [honest]), lying], ignore_index=True)
 
 
 @figure(

@@ -37,4 +37,5 @@ def _list_extinct_runs(result: Result, last: pd.DataFrame) -> list[int]:
     without_means = runs[runs[[*columns]].isna().all(axis=1)]
     with_values = last.dropna(subset=[*columns.values()], how="all")
     is_early = with_values["step"] < with_values["run"].map(without_means["steps"].astype(float))
-    return with_values.loc[is_early, "run"].unique().tolist()
+    early_runs: list[int] = with_values.loc[is_early, "run"].unique().tolist()
+    return early_runs

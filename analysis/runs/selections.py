@@ -36,7 +36,8 @@ def select_typical_runs(runs: pd.DataFrame) -> pd.DataFrame:
     """
     require_rows_and_columns(runs, ("replicate",), "picking examples")
     runs = described(select_finished_runs(runs))
-    runs = runs[runs["replicate"] == runs["replicate"].min()]
+    first_replicate: int = runs["replicate"].min()
+    runs = runs[runs["replicate"] == first_replicate]
     if "traitors" not in runs.columns:
         return runs
     counts = runs["traitors"].astype(float)

@@ -68,7 +68,8 @@ class CurvesByStep(Curves):
         if pairs is not None:
             is_skipped = is_skipped[pairs.treated] | is_skipped[pairs.partners]
         has_skipping_run = pd.DataFrame(is_skipped).groupby(groups).any().to_numpy(dtype=bool).ravel()
-        return ~has_skipping_run | has_mean
+        is_joined: NDArray[np.bool_] = ~has_skipping_run | has_mean
+        return is_joined
 
     def describe_method(self) -> list[str]:
         return self._describe_thinning("steps")

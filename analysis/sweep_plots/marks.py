@@ -194,7 +194,7 @@ def _has_overlap(texts: Iterable[Text]) -> bool:
 
 def curve(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Line2D:
     """Draw means with their intervals as a band. The marks of long curves alternate, so that equal ones show."""
-    look = group.line_look | {"marker": "o" if len(x) == 1 else "", "markersize": 3}
+    look: dict[str, Any] = group.line_look | {"marker": "o" if len(x) == 1 else "", "markersize": 3}
     if group.places > 1 and len(x) <= _FEW_POINTS:
         look |= {"marker": marker_of(group.place), "markersize": 3 * (1 + 0.6 * group.depth)}
     elif group.places > 1 and numbers["mean"].count() > 1:

@@ -11,6 +11,8 @@ References
        on Automatic Control 61 (2016) 509-514, doi:10.1109/TAC.2015.2444191.
 """
 
+from typing import Any
+
 import numpy as np
 from numpy.typing import ArrayLike
 from scipy.sparse import csr_array
@@ -47,7 +49,7 @@ def captured_rate(W: csr_array, stubborn: ArrayLike) -> float:  # noqa: N803
     if not others.size:
         return 0.0
     # to select rows of a small matrix, numpy is much faster than scipy
-    block = (W.toarray() if W.shape[0] <= DENSE_LIMIT else W)[others][:, others]
+    block: Any = (W.toarray() if W.shape[0] <= DENSE_LIMIT else W)[others][:, others]
     symmetric = abs(block - block.T).max() <= 1e-12
     if len(others) <= DENSE_LIMIT:
         dense = block if isinstance(block, np.ndarray) else block.toarray()

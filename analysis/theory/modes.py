@@ -66,7 +66,8 @@ def _powers(sizes: NDArray[np.float64], steps: NDArray[Any]) -> NDArray[np.float
     The powers take most of the time. All runs with the same matrix share them, if they ask for the steps 0, 1, 2, ....
     """
     if not steps.size or not np.array_equal(steps, np.arange(steps.size)):
-        return np.power.outer(sizes, 2.0 * steps)
+        factors: NDArray[np.float64] = np.power.outer(sizes, 2.0 * steps)
+        return factors
     key = sizes.tobytes()
     return np.hstack([_block(key, first)[:, : steps.size - first] for first in range(0, steps.size, _BLOCK)])
 

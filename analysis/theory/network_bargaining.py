@@ -43,7 +43,8 @@ def replacement_payoffs(choice: Any, discount: float = 1.0) -> Floats:
     links = Links.of(network(choice))
     if discount != 1:
         return equilibrium(links, discount)
-    return np.array([float(share) for share in limit_shares(links)]) * links.top
+    shares = np.array([float(share) for share in limit_shares(links)], dtype=np.float64)
+    return shares * links.top
 
 
 def balanced_outcome(choice: Any) -> Floats:

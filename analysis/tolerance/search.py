@@ -1,6 +1,7 @@
 """The search for failures: try the standard attacks with one number of traitors after another."""
 
 from collections.abc import Sequence
+from typing import Any
 
 import pandas as pd
 
@@ -45,7 +46,8 @@ def search_for_failures(
 def _list_undecided_runs(result: Result, rows: Sequence[Row]) -> "pd.Series[int]":
     """Return the numbers of the runs whose rows more traitors could still change."""
     undecided = filter(_can_row_change, rows)
-    return result.runs["run"].loc[[index for row in undecided for index in (*row.runs.index, *row.untried)]]
+    indices: list[Any] = [index for row in undecided for index in (*row.runs.index, *row.untried)]
+    return result.runs["run"].loc[indices]
 
 
 def _can_row_change(row: Row) -> bool:

@@ -145,7 +145,9 @@ def _freeze_content(value: Any, known: dict[int, tuple[Hashable, Any]]) -> Hasha
         }
         entries = {**slots, **getattr(value, "__dict__", {}), **private, **read_entries(value)}
         # the order counts, because a model can loop over a dict
-        content = type(value), tuple((key, _freeze_content(entry, known)) for key, entry in entries.items())
+        frozen_entries = tuple((key, _freeze_content(entry, known)) for key, entry in entries.items())
+        value_type: type = type(value)
+        content = value_type, frozen_entries
     else:
         content = take_fingerprint(value)
     known[id(value)] = content, value

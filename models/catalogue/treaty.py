@@ -311,7 +311,7 @@ class Treaty(MessageModel[TreatyScenario]):
 
     def dues(self) -> NDArray[np.float64]:
         """Return each party's gain if all parties are honest, (n,)."""
-        gains = self.party_setup.surplus[_FIRST_DRAFT]
+        gains: NDArray[np.float64] = self.party_setup.surplus[_FIRST_DRAFT]
         would_pass = self.party_setup.approving(_FIRST_DRAFT) >= self.party_setup.needed
         return gains if would_pass else np.zeros_like(gains)
 

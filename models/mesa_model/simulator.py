@@ -40,7 +40,7 @@ def new_simulator(parameter: inspect.Parameter, kind: type[mesa.Model]) -> Any:
             in_code += [init.__globals__.get(name) or getattr(devs, name, None) for name in names]
 
     candidates = (type(parameter.default), annotation, *get_args(annotation), *in_annotation, *in_code)
-    simulator_class = next(filter(_is_simulator, candidates), devs.ABMSimulator)
+    simulator_class: Any = next(filter(_is_simulator, candidates), devs.ABMSimulator)
     with warnings.catch_warnings():
         # Mesa 3.5 discourages simulators, but this model needs one
         warnings.simplefilter("ignore", FutureWarning)

@@ -64,7 +64,7 @@ def with_diagonal(network: Network, entries: NDArray[np.float64], diagonal: NDAr
     """
     n = network.n
     rows = network.rows
-    indptr = network.indptr + np.arange(n + 1, dtype=np.int32)
+    indptr = np.add(network.indptr, np.arange(n + 1, dtype=np.int32))
     # the diagonal entry follows the neighbours with smaller ids
     places = indptr[:-1] + np.bincount(rows[network.indices < rows], minlength=n)
     is_link = np.ones(indptr[-1], dtype=np.bool_)

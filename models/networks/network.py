@@ -573,7 +573,7 @@ class Network:
         rows = self.rows.astype(np.int64)
         # Both directions of an edge get the same code. The codes of the entries with row < column are ascending, and in
         # the order of `edge_list`.
-        codes = np.minimum(rows, self.indices) * self.n + np.maximum(rows, self.indices)
+        codes: NDArray[np.int64] = np.minimum(rows, self.indices) * self.n + np.maximum(rows, self.indices)
         codes_of_edge_list = codes[rows < self.indices]
         return np.searchsorted(codes_of_edge_list, codes)
 

@@ -521,7 +521,8 @@ class Opinions:
             return self._contacts.sent
         if not self.is_changing:
             return np.zeros(self._layout.runs, dtype=np.int64)
-        return np.array([setting.links_of_honest for setting in self._settings]) - self._silent
+        links = np.array([setting.links_of_honest for setting in self._settings], dtype=np.int64)
+        return links - self._silent
 
     @property
     def mass(self) -> Values | None:

@@ -79,7 +79,8 @@ class PrivateLosses:
         features, targets, owners = self.samples
         predicted = np.einsum("ij,ij->i", features, points[owners])
         slopes = self.loss.slope(predicted, targets)[:, None] * features
-        return np.asarray(self._sums @ slopes) + self.ridge * points
+        gradients: Values = np.asarray(self._sums @ slopes) + self.ridge * points
+        return gradients
 
     def scale_gradients(self, point: Values) -> tuple[Values, float]:
         """Return each party's gradient at a common point, (n, coefficients), and the greatest curvature.
@@ -98,7 +99,8 @@ class PrivateLosses:
         features, targets, owners = self.samples
         losses = self.loss.value(np.einsum("ij,ij->i", features, points[owners]), targets)
         penalties: Values = self.ridge / 2 * np.einsum("ij,ij->i", points, points)
-        return np.asarray(self._sums @ losses) + penalties
+        totals: Values = np.asarray(self._sums @ losses)
+        return totals + penalties
 
     def mean(self, point: Values) -> float:
         """Return the mean loss of all parties at a common point."""
@@ -163,11 +165,13 @@ class PrivateLosses:
 
         def slope(point: Values) -> Values:
             slopes = weights * self.loss.slope(features @ point, targets)
-            return slopes @ features + self.ridge * point
+            gradient: Values = slopes @ features + self.ridge * point
+            return gradient
 
         def curvature(point: Values) -> Values:
             curvatures = weights * self.loss.curvature(features @ point, targets)
-            return (curvatures[:, None] * features).T @ features + self.ridge * np.eye(width)
+            hessian: Values = (curvatures[:, None] * features).T @ features + self.ridge * np.eye(width)
+            return hessian
 
         middle = np.linalg.lstsq(features, targets, rcond=None)[0]
         reach = 1 + float(np.linalg.norm(middle))

@@ -105,4 +105,5 @@ class QuasiLinear(Utility):
             good, money = good * np.minimum(units, self.needed or np.inf), money * units
         for other, worth in zip(others, self.values, strict=False):
             good = good + along(other, levels_worth(worth, other, space), space)
-        return good - money if self.side == "buyer" else money - good
+        surplus: NDArray[np.float64] = good - money if self.side == "buyer" else money - good
+        return surplus

@@ -117,7 +117,7 @@ class Barter(ExchangeRule):
         moved = np.array((-bought, np.rint(bought * price)))
         both = self.better(first, pairs.first_odds, moved)
         both &= self.better(second, pairs.second_odds, -moved)
-        return (moved * both).astype(np.int64)
+        return np.asarray(moved * both, dtype=np.int64)
 
     def _wanted(self, held: Held, odds: Values, price: Values) -> Values:
         """Return how much of the first good a party wants to buy at the price; negative if it wants to sell."""

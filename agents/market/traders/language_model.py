@@ -99,4 +99,5 @@ class _Listener:
         }
         with asking_for(party):
             named = self._speaker.decide_on("trade", facts, numbers.schema, numbers.read, luck=luck)
-        return np.round(np.array(named) / tick)
+        ticks: Values = np.array(named) / tick
+        return np.round(ticks)

@@ -109,7 +109,8 @@ def _compute_bin_edges(span: Range, bins: int = _BINS) -> NDArray[np.float64]:
         count = len(span.values)
         values_per_bin = ceil(count / bins)
         bin_starts = np.arange(0, count, values_per_bin)
-        return np.append(bin_starts, count) - 0.5
+        edges: NDArray[np.float64] = np.append(bin_starts, count) - 0.5
+        return edges
     low, high = span.values
     if not span.numbers.is_log:
         return np.linspace(low, high, bins + 1)

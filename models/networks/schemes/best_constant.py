@@ -45,4 +45,5 @@ class BestConstant(Scheme):
             If the network is disconnected.
         """
         self._require_connected(network)
-        return spectrum(network).best_step * network.adjacency.data
+        weights: NDArray[np.float64] = spectrum(network).best_step * network.adjacency.data
+        return weights

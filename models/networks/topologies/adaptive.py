@@ -123,4 +123,5 @@ class Adaptive(ChangingTopology):
         """Return a number that identifies each link."""
         if network.directed:
             return sources * network.n + targets
-        return np.minimum(sources, targets) * network.n + np.maximum(sources, targets)
+        codes: NDArray[np.int64] = np.minimum(sources, targets) * network.n + np.maximum(sources, targets)
+        return codes
