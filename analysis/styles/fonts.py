@@ -1,4 +1,4 @@
-"""Fonts for letters that the font of a figure lacks, such as Chinese ones.
+"""The fonts of a figure: the kind of their outlines, and further fonts for letters that they lack, such as Chinese.
 
 matplotlib takes a missing letter from the next font in a list, but it does not search for such a font.
 """
@@ -10,15 +10,45 @@ from functools import cache
 from logging import getLogger
 from mmap import mmap
 
+import matplotlib as mpl
+from matplotlib.figure import Figure
 from matplotlib.font_manager import FontProperties, findfont, findSystemFonts, fontManager, get_font
 from matplotlib.ft2font import FaceFlags
+from matplotlib.text import Text
 
-__all__ = ["font_for"]
+__all__ = ["font_for", "has_only_true_type_fonts"]
 
 _LOG = getLogger(__name__)
 # This byte is 1 after the warning of a missing font. It is shared memory, so that the processes that draw a report
 # warn only once together.
 _told = mmap(-1, 1)
+_FORMULA_STYLES = ("rm", "it", "bf", "bfit", "sf", "tt", "cal")  # each has a setting, such as `mathtext.rm`
+
+
+def has_only_true_type_fonts(figure: Figure) -> bool:
+    """Return whether all fonts that matplotlib may embed for a figure have TrueType outlines.
+
+    Many OpenType fonts, such as Latin Modern, have PostScript outlines instead.
+    """
+    texts = [text for text in figure.findobj(Text) if not text.get_usetex()]  # LaTeX has its own fonts
+    fonts = {text.get_fontproperties() for text in texts}
+    if any(font.get_math_fontfamily() == "custom" for font in fonts):
+        settings = mpl.rcParams.find_all("^mathtext")
+        fonts |= {FontProperties(settings[f"mathtext.{style}"]) for style in _FORMULA_STYLES}
+    return not any(_has_postscript_outlines(font, family) for font in fonts for family in font.get_family())
+
+
+def _has_postscript_outlines(font: FontProperties, family: str) -> bool:
+    """Return whether one of a font's families is installed, and has no TrueType outlines in the font's style."""
+    candidate = font.copy()
+    candidate.set_family([family])
+    try:
+        path = findfont(candidate, fallback_to_default=False)
+    except ValueError:
+        return False
+    # The OpenType standard gives this table the version 1.0 for TrueType outlines, and 0.5 for PostScript outlines.
+    profile = get_font(path).get_sfnt_table("maxp")
+    return profile is None or profile["version"] != (1, 0)
 
 
 def font_for(text: str, font: FontProperties) -> FontProperties:

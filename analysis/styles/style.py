@@ -28,6 +28,7 @@ from matplotlib.text import Text
 from matplotlib.typing import ColorType
 
 from ...core.files_in_use import retry_while_in_use
+from .fonts import has_only_true_type_fonts
 
 __all__ = [
     "BLACK",
@@ -101,8 +102,9 @@ _SETTINGS: dict[str, Any] = {
     "grid.color": "#dddddd",
     "figure.dpi": 100,
 }
-# matplotlib reads these when it saves a figure. Publishers ask for TrueType fonts (42) and 300 dots per inch.
-_PRINT_SETTINGS: dict[str, Any] = {"pdf.fonttype": 42, "ps.fonttype": 42, "savefig.dpi": 300}
+# matplotlib reads these when it saves a figure. Publishers ask for 300 dots per inch, and for TrueType fonts (42).
+_PRINT_RESOLUTION: dict[str, Any] = {"savefig.dpi": 300}
+_TRUE_TYPE_EMBEDDING: dict[str, Any] = {"pdf.fonttype": 42, "ps.fonttype": 42}
 # for each class of artists, the properties that hold colours
 _COLOUR_PROPERTIES = {
     Line2D: ("color", "markerfacecolor", "markeredgecolor"),
@@ -123,7 +125,7 @@ class Page(Figure):
 
     def savefig(self, *args: Any, **options: Any) -> None:
         """Save the figure with fonts and a resolution that publishers accept."""
-        _save_for_print(super().savefig, False, *args, **options)
+        _save_for_print(self, super().savefig, False, *args, **options)
 
     def _ipython_display_(self) -> None:
         """Display nothing at the end of a cell that has displayed the figure already, for example as its value."""
@@ -150,16 +152,20 @@ class Page(Figure):
 def use_print_settings(figure: Figure) -> None:
     """Let a figure of the user save its files with the fonts of a `Page`. It keeps its resolution."""
     if "savefig" not in vars(figure):
-        figure.savefig = partial(_save_for_print, figure.savefig, True)  # type: ignore[method-assign]
+        figure.savefig = partial(_save_for_print, figure, figure.savefig, True)  # type: ignore[method-assign]
 
 
 def _save_for_print(
-    savefig: Callable[..., None], keeps_resolution: bool, /, fname: Any, **options: Any
+    figure: Figure, savefig: Callable[..., None], keeps_resolution: bool, /, fname: Any, **options: Any
 ) -> None:
     """Call a figure's `savefig` with the settings for print, except where the user has chosen otherwise."""
     from matplotlib.backends.backend_pdf import PdfPages
 
-    applied = {name: value for name, value in _PRINT_SETTINGS.items() if not _is_set_by_user(name)}
+    settings = dict(_PRINT_RESOLUTION)
+    # matplotlib embeds all fonts of a file in the same way, and would declare PostScript outlines as TrueType
+    if has_only_true_type_fonts(figure):
+        settings |= _TRUE_TYPE_EMBEDDING
+    applied = {name: value for name, value in settings.items() if not _is_set_by_user(name)}
     if keeps_resolution or _is_set_by_user("figure.dpi"):
         applied.pop("savefig.dpi", None)  # by default, a file has the resolution of its figure
     # `PdfPages` embeds the fonts when it closes, and their type must match that of the pages
@@ -175,7 +181,7 @@ def style() -> Iterator[None]:
 
     Settings that the user has made in matplotlib or seaborn stay as they are.
     """
-    settings = _SETTINGS | _PRINT_SETTINGS | {name: font_size(points) for name, points in _SIZES.items()}
+    settings = _SETTINGS | _PRINT_RESOLUTION | {name: font_size(points) for name, points in _SIZES.items()}
     applied = {name: value for name, value in settings.items() if not _is_set_by_user(name)}
     with mpl.rc_context(cast(Any, applied)):
         yield
@@ -299,6 +305,7 @@ def save(drawn: Figure | Axes, path: str | os.PathLike[str]) -> tuple[Path, Path
     stem.parent.mkdir(parents=True, exist_ok=True)
     png, pdf = stem.with_name(f"{stem.name}.png"), stem.with_name(f"{stem.name}.pdf")
 
+    savefig = partial(_save_for_print, figure, figure.savefig, False)
     engine = figure.get_layout_engine()
     screen_dpi = figure.dpi
     with style():
@@ -310,9 +317,7 @@ def save(drawn: Figure | Axes, path: str | os.PathLike[str]) -> tuple[Path, Path
             figure.set_dpi(screen_dpi)
         figure.set_layout_engine(None)
         # Without dates and versions in their metadata, equal figures give identical files.
-        retry_while_in_use(figure.savefig, png, metadata={"Software": None})
-        retry_while_in_use(
-            figure.savefig, pdf, metadata={"CreationDate": None, "Producer": None, "Creator": None}
-        )
+        retry_while_in_use(savefig, png, metadata={"Software": None})
+        retry_while_in_use(savefig, pdf, metadata={"CreationDate": None, "Producer": None, "Creator": None})
         figure.set_layout_engine(engine)
     return png, pdf
