@@ -17,8 +17,8 @@ import pandas as pd
 from accord.analysis.statistics.endings import Outcome, read_outcome
 from accord.analysis.statistics.pairs import pair_with_baseline
 from accord.analysis.statistics.summary import summarise
-from accord.experiments.designs.precision import Precision
 from accord.experiments.frames.outcomes import outcome_ends
+from accord.experiments.plans.precision import Precision
 
 POOL_SIZE = 500
 SAMPLES = 4000

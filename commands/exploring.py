@@ -92,8 +92,8 @@ def explore(
     from accord.analysis.styles.state_graph import check_format, save_states
     from accord.core.text_form import parse_text_form, text_to_value
     from accord.experiments import explore as explore_
-    from accord.experiments.folders.outputs import write_outputs
-    from accord.experiments.sharing.run_file import format_run
+    from accord.experiments.replays.run_file import format_run
+    from accord.experiments.storage.outputs import write_outputs
 
     if graph is not None:
         check_format(graph)

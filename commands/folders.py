@@ -55,7 +55,7 @@ def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) ->
 def _advise_on_repair(folder: Path, subfolder: str) -> str:
     """Return how to repair a subfolder, or the folder itself if `subfolder` is empty."""
     from accord.experiments.folders.questions import is_question
-    from accord.experiments.folders.revisions import format_resume_advice
+    from accord.experiments.storage.revisions import format_resume_advice
 
     if not subfolder and is_question(folder):
         return "delete damaged JSON files, and repeat the command that made this folder"

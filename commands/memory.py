@@ -14,7 +14,7 @@ _CAUSES = {
     "models.files": "a file; use a smaller file",
     "models.spreadsheets": "a table; use a smaller file",
     "analysis": "the analysis of the results; select fewer runs, or record fewer details",
-    "experiments.folders.shards": "the results; select fewer runs, or record fewer details",
+    "experiments.storage.shards": "the results; select fewer runs, or record fewer details",
 }
 """For each package or module of accord, what needs much memory there."""
 

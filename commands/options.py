@@ -349,10 +349,8 @@ def with_own_parts(levels: Any) -> Any:
     # returned as they are.
     if ".py:" not in repr(levels) and "negmas" not in repr(levels):
         return levels
-    from accord.experiments.user_code.own_parts import (
-        import_classes_and_rename_levels,
-        import_named_negmas_negotiators,
-    )
+    from accord.experiments.designs.own_levels import import_classes_and_rename_levels
+    from accord.experiments.user_code.own_parts import import_named_negmas_negotiators
 
     renamed_levels = import_classes_and_rename_levels(levels)
     for factor, choice in renamed_levels.items():
@@ -365,8 +363,8 @@ def check_sweep(folder: Path) -> None:
     """Raise InputError if a folder has the many sweeps of a question, and is no sweep itself."""
     # A question is what accord attack, incentives, fit or threshold answers. It is stored in search.json.
     if (folder / "search.json").exists():
-        from accord.experiments.folders.manifest import peek_at_manifest
-        from accord.experiments.folders.revisions import has_other_revision, name_first_version
+        from accord.experiments.storage.manifest import peek_at_manifest
+        from accord.experiments.storage.revisions import has_other_revision, name_first_version
 
         sweeps = sorted(manifest.parent for manifest in folder.rglob("manifest.json"))
         alternative = f", or give one sweep, such as {sweeps[0]}" if sweeps else ""

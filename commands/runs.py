@@ -183,8 +183,8 @@ def shrink(
     """
     from accord.analysis.subjects.model_types import has_schedule
     from accord.experiments import write_run
-    from accord.experiments.folders.outputs import check_outputs, draft_outputs, write_outputs
-    from accord.experiments.sharing.run_file import format_run
+    from accord.experiments.replays.run_file import format_run
+    from accord.experiments.storage.outputs import check_outputs, draft_outputs, write_outputs
     from accord.models.messages.trace import Schedule
 
     is_named = out is not None  # only a file that the user names may replace any other
@@ -334,8 +334,8 @@ def _repeat_run(
 def _collect_log_messages() -> Iterator[list[LogMessage]]:
     """Collect the messages about a run that the block repeats. If the run fails, show them and raise a RunError."""
     from accord.experiments import VersionWarning
-    from accord.experiments.executors.block import one_line
-    from accord.experiments.sharing import replaying
+    from accord.experiments.replays import replaying
+    from accord.experiments.storage.packet import one_line
 
     show_other_warning = warnings.showwarning
     messages: list[LogMessage] = []

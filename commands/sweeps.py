@@ -25,7 +25,7 @@ __all__ = ["resume", "run", "sweep"]
 @contextmanager
 def _dry_if(is_dry: bool) -> Iterator[None]:
     """End the command after the ``with`` block if its sweep is a dry run."""
-    from accord.experiments.executors.dry import dry_run
+    from accord.experiments.plans.dry import dry_run
 
     with dry_run(typer.echo) if is_dry else nullcontext():
         yield
@@ -167,8 +167,8 @@ def sweep(
     accord sweep mine.py:MyModel --set "size=10,20" --workers 2
     """
     import_libraries()
-    from accord.experiments.designs.planning import build_plan
     from accord.experiments.executors.running import run_plan
+    from accord.experiments.plans.planning import build_plan
 
     if model in load_catalogue("study") and model not in load_catalogue("model"):
         raise InputError(

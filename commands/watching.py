@@ -63,7 +63,7 @@ def watch(
     from accord.analysis.subjects.model_types import has_schedule
     from accord.core.parameters import get_public_name, has_own_code
     from accord.core.typed_text import format_parameter, format_with_tuples
-    from accord.experiments.user_code.class_loading import register_code
+    from accord.experiments.stored_code.class_loading import register_code
     from accord.models.catalogue import models
 
     if model is not None and model not in models and Path(model).is_dir():

@@ -176,8 +176,8 @@ class Study(Parameters):
         budget: Mapping[str, float] | None = None,
     ) -> "Result":
         """Run the study. `accord.sweep` documents the arguments and the exceptions."""
-        from .designs.planning import build_plan
         from .executors.running import run_plan
+        from .plans.planning import build_plan
 
         plan = build_plan(
             self.model, self.factors, self.replicates, self.seed, self.record,
@@ -279,7 +279,7 @@ def _import_named_classes(fields: dict[str, Any], folder: Path) -> None:
     In `fields`, these texts then become "mine.py:Class", which is the name that results show.
     """
     # This module imports pandas and pyarrow, which is slow. Studies without such classes are read without them.
-    from .user_code.own_parts import import_classes_and_rename_levels
+    from .designs.own_levels import import_classes_and_rename_levels
 
     for table in (fields, fields.get("small")):
         if not isinstance(table, dict):

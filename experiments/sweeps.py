@@ -14,20 +14,20 @@ from ..core.notebook_errors import shorten_tracebacks
 from ..models.mesa_model import MesaModel
 from ..models.records import Detail
 from .designs.design import Design
-from .designs.planning import build_plan
-from .executors.dry import end_if_dry_run
-from .executors.packet import RunStatus
 from .executors.running import check_options, run_plan
 from .folders.layout import Layout
-from .folders.manifest import read_manifest_and_layout, recover_folder
 from .folders.manifest_keys import Manifest
-from .folders.revisions import OtherRevisionError, has_other_revision, refuse_other_revision
-from .folders.shards import read_run_numbers_and_statuses
 from .maintenance.answers import find_lost_answers
 from .maintenance.verifying import faults
+from .plans.dry import end_if_dry_run
+from .plans.planning import build_plan
 from .result import Result
 from .sharing.stored_design import restore_plan
-from .user_code.class_loading import CodeFiles, register_code
+from .storage.manifest import read_manifest_and_layout, recover_folder
+from .storage.packet import RunStatus
+from .storage.revisions import OtherRevisionError, has_other_revision, refuse_other_revision
+from .storage.shards import read_run_numbers_and_statuses
+from .stored_code.class_loading import CodeFiles, register_code
 from .user_code.loading import load_model
 
 if TYPE_CHECKING:

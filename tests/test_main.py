@@ -136,7 +136,7 @@ def test_a_bug_is_called_one(monkeypatch: pytest.MonkeyPatch, capsys: pytest.Cap
     def broken(*_: object, **__: object) -> None:
         raise RuntimeError("out of cheese")
 
-    monkeypatch.setattr("accord.experiments.designs.plan.Plan.of", broken)
+    monkeypatch.setattr("accord.experiments.plans.plan.Plan.of", broken)
     assert called("sweep", "averaging", "--out", "x") == 3
     assert (
         "accord: a bug: RuntimeError: out of cheese; --debug shows the traceback" in capsys.readouterr().err
@@ -149,7 +149,7 @@ def test_too_little_memory_is_no_bug(
     def large(*_: object, **__: object) -> None:
         raise MemoryError("Unable to allocate 763 MiB")
 
-    monkeypatch.setattr("accord.experiments.designs.plan.Plan.of", large)
+    monkeypatch.setattr("accord.experiments.plans.plan.Plan.of", large)
     assert called("sweep", "averaging", "--out", "x") == 2
     told = "not enough memory (Unable to allocate 763 MiB) for this command; use a smaller network"
     assert told in capsys.readouterr().err

@@ -7,8 +7,9 @@ from ... import models as exported
 from ...agents.bargaining.turns import played_by
 from ...agents.language.speaker import find_language_model_parts
 from ...core.text_form import text_to_value
+from ...experiments.designs.own_levels import import_classes_and_rename_levels
 from ...experiments.user_code.loading import from_here, get_model_address, load_model
-from ...experiments.user_code.own_parts import import_classes_and_rename_levels, locate_named_parts
+from ...experiments.user_code.own_parts import locate_named_parts
 from ...models.mesa_model import add_open_parameters
 from .game import Script, has_person
 from .playback import Playback

@@ -13,16 +13,17 @@ from ...core.side_effects import guard_repeat
 from ...experiments.designs.factors import build_part
 from ...experiments.designs.level_forms import level_to_label
 from ...experiments.folders.identities import common, difference
-from ...experiments.folders.manifest import get_stored_files
 from ...experiments.folders.manifest_keys import Manifest
 from ...experiments.folders.restored_levels import keep_known_parameters, read_former_settings
 from ...experiments.maintenance.stored_networks import StoredNetworks
+from ...experiments.replays.replaying import warn_of_changed_builders
 from ...experiments.result import Result
-from ...experiments.sharing.replaying import warn_of_changed_builders
+from ...experiments.storage.manifest import get_stored_files
+from ...experiments.stored_code.class_labels import rename_content, rename_label
+from ...experiments.stored_code.class_loading import ClassLoader
+from ...experiments.stored_code.given_classes import read_given_classes, select_classes
+from ...experiments.stored_code.stored_files import StoredFiles
 from ...experiments.user_code.built_parts import find_builders
-from ...experiments.user_code.class_labels import rename_content, rename_label
-from ...experiments.user_code.class_loading import ClassLoader
-from ...experiments.user_code.given_classes import read_given_classes, select_classes
 from ...experiments.user_code.loading import get_model_address
 from ...experiments.user_code.origins import (
     LOADED,
@@ -34,7 +35,6 @@ from ...experiments.user_code.origins import (
 from ...experiments.user_code.own_parts import import_trusted_parts, select_named_parts
 from ...experiments.user_code.provenance import fingerprint_accord_code, read_package_versions
 from ...experiments.user_code.read_values import ReadValues
-from ...experiments.user_code.stored_files import StoredFiles
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
 from .address import Address

@@ -11,8 +11,8 @@ from solara.alias import rv
 
 from ...core.errors import InputError
 from ...experiments.expected_cautions import list_unexpected_cautions
-from ...experiments.folders.revisions import has_other_revision
 from ...experiments.result import Result
+from ...experiments.storage.revisions import has_other_revision
 from ..figures import figures
 from ..labels import heading, plural
 from ..runs.cautions import format_caution

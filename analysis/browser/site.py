@@ -7,7 +7,7 @@ from pathlib import Path
 
 from ...core.errors import UnknownNameError
 from ...core.parameters import get_public_name
-from ...experiments.folders.manifest import read_manifest_and_layout
+from ...experiments.storage.manifest import read_manifest_and_layout
 from ...experiments.user_code.loading import load_model
 from ...models.agreement import AgreementModel
 from ...models.catalogue import models

@@ -17,9 +17,6 @@ from ...core.shell import format_shell_command
 from ...core.text_form import written
 from ...experiments.designs.attack_levels import expand_attacks
 from ...experiments.designs.levels import read_levels
-from ...experiments.designs.plan import Plan
-from ...experiments.designs.plan_cautions import list_plan_cautions
-from ...experiments.designs.plan_notes import list_scenario_notes
 from ...experiments.designs.run_cautions import merge_run_cautions
 from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
 from ...experiments.frames.bounds import declare_shares
@@ -28,6 +25,9 @@ from ...experiments.frames.honest_means import append_honest_means
 from ...experiments.frames.populations import Populations
 from ...experiments.frames.proven_zeros import LEDGER_MODEL, note_ledger_code
 from ...experiments.frames.truth_values import convert_truth_columns
+from ...experiments.plans.plan import Plan
+from ...experiments.plans.plan_cautions import list_plan_cautions
+from ...experiments.plans.plan_notes import list_scenario_notes
 from ...experiments.user_code.file_paths import renamed
 from ...experiments.user_code.loading import from_here, get_model_address
 from ...experiments.user_code.own_parts import locate_named_parts

@@ -12,9 +12,9 @@ from matplotlib.ticker import PercentFormatter
 
 from ...core.shell import format_shell_command
 from ...core.side_effects import SideEffectError, forbid_side_effects
-from ...experiments.folders.outputs import draft_outputs
 from ...experiments.frames.populations import describe_observers
-from ...experiments.sharing.run_file import format_run
+from ...experiments.replays.run_file import format_run
+from ...experiments.storage.outputs import draft_outputs
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature
 from ..reports.document import Report, write_document

@@ -21,12 +21,12 @@ from ...core.parameters import get_name_for_errors
 from ...core.printing import escape_unprintable_text
 from ...experiments.designs.level_forms import level_to_label
 from ...experiments.designs.levels import expand_levels
-from ...experiments.designs.plan import check_integer
+from ...experiments.designs.own_levels import import_classes_and_rename_levels
 from ...experiments.frames.populations import describe_observers
+from ...experiments.plans.plan import check_integer
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
 from ...experiments.user_code.model_types import has_network
-from ...experiments.user_code.own_parts import import_classes_and_rename_levels
 from ...models.agreement import AgreementModel
 from ...models.deals.base import DealingModel
 from ...models.market.scenario import MarketScenario

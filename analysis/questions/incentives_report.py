@@ -5,7 +5,7 @@ from pathlib import Path
 
 from ...core.cautions import CautionKind
 from ...core.text_form import written
-from ...experiments.folders.outputs import draft_outputs
+from ...experiments.storage.outputs import draft_outputs
 from ..figures.incentives import incentives as figure
 from ..measures.incentives import incentives as measure
 from ..reports.document import Report, write_document

@@ -17,8 +17,8 @@ from typing import Any
 import numpy as np
 
 from ...core.errors import InputError, optional
+from ...core.whole_files import write_file_atomically
 from ...experiments.folders.questions import read_search_file
-from ...experiments.folders.writing import write_file_atomically
 from .strategies import Strategies, Strategy
 
 __all__ = ["Optimiser"]

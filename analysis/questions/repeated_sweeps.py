@@ -14,19 +14,19 @@ import numpy as np
 from ...core.cautions import CautionKind
 from ...core.errors import SettingWarning
 from ...core.notebook_errors import shorten_tracebacks
-from ...experiments.designs.plan_notes import SWEEP_LOG
+from ...core.whole_files import write_file_atomically
 from ...experiments.executors.running import check_options
 from ...experiments.folders.identities import common, difference
 from ...experiments.folders.links import refuse_symbolic_links
-from ...experiments.folders.manifest import MANIFEST
 from ...experiments.folders.other_programs import protect
-from ...experiments.folders.overwriting import continue_or_restart_folder, refuse_earlier_results
 from ...experiments.folders.questions import QUESTION, list_all_sweeps, read_search_file
 from ...experiments.folders.refusal import ANOTHER_FOLDER, CannotContinueError
-from ...experiments.folders.revisions import refuse_other_revision
-from ...experiments.folders.separators import unify_paths
-from ...experiments.folders.writing import write_file_atomically
+from ...experiments.plans.plan_notes import SWEEP_LOG
+from ...experiments.recording.overwriting import continue_or_restart_folder, refuse_earlier_results
+from ...experiments.storage.manifest import MANIFEST
+from ...experiments.storage.revisions import refuse_other_revision
 from ...experiments.user_code.file_checksums import line_end_variants
+from ...experiments.user_code.separators import unify_paths
 
 __all__ = ["claim", "notes_once", "overwritable", "resumable", "round_seed", "without_notes"]
 

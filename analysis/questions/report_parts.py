@@ -11,8 +11,8 @@ import pandas as pd
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from ...experiments.folders.manifest import get_stored_files
 from ...experiments.result import Result
+from ...experiments.storage.manifest import get_stored_files
 from ...experiments.user_code.file_paths import without_folders
 from ..reports.escaping import format_code
 from ..reports.exhibits import SavedFigure, save_figure, save_table

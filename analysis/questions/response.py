@@ -40,7 +40,7 @@ from ..statistics.step_values import read_values_at_steps
 from .conditions import evaluate_in_runs, is_plain_name, list_names, list_names_at_steps
 
 if TYPE_CHECKING:
-    from ...experiments.designs.plan import Plan
+    from ...experiments.plans.plan import Plan
     from ...experiments.result import Result
 
 __all__ = [

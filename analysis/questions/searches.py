@@ -18,8 +18,8 @@ from numpy.typing import NDArray
 from ...core.errors import InputError, quote_value
 from ...experiments.designs.design import paired
 from ...experiments.designs.level_forms import level_to_label
-from ...experiments.designs.plan import Plan
 from ...experiments.frames.gain_changes import list_changes, select_possible_changes
+from ...experiments.plans.plan import Plan
 from ...experiments.result import Result
 from ...experiments.sweeps import sweep
 from ...models.shares import SHARE, has_traitor_share

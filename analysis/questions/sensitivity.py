@@ -23,14 +23,14 @@ from ...experiments.designs.design import Design
 from ...experiments.designs.given_factors import prepare_factors
 from ...experiments.designs.level_forms import levels_to_labels
 from ...experiments.designs.named_levels import select_factors_with_named_levels
-from ...experiments.designs.plan import MOST_RUNS, Plan
-from ...experiments.designs.planning import build_plan
 from ...experiments.designs.rounding import round_sample
 from ...experiments.executors.running import run_plan
 from ...experiments.frames.columns import schema
 from ...experiments.frames.gain_changes import list_changes, refuse_changes, select_possible_changes
 from ...experiments.frames.outcomes import NO_OUTCOMES
 from ...experiments.frames.trade_names import add_needed_trade_names, depends_on_domain
+from ...experiments.plans.plan import MOST_RUNS, Plan
+from ...experiments.plans.planning import build_plan
 from ...experiments.result import Result
 from ...experiments.sweeps import sweep
 from ...experiments.user_code.loading import load_model

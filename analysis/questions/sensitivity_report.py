@@ -15,8 +15,8 @@ from matplotlib.axes import Axes
 from ...core.cautions import CautionKind
 from ...core.frame_copies import ReturnsFrameCopies
 from ...core.printing import escape_unprintable_text
-from ...experiments.folders.outputs import draft_outputs
 from ...experiments.result import Result
+from ...experiments.storage.outputs import draft_outputs
 from ...models.files.safe_names import file_name
 from ..labels import caption, join_names, number, plural, share
 from ..reports.circumstances import describe_circumstances

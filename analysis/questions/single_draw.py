@@ -7,7 +7,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...core.cautions import Caution, CautionKind, issue_caution
-from ...experiments.designs.plan import Plan
+from ...experiments.plans.plan import Plan
 
 __all__ = ["warn_of_single_draw"]
 

@@ -24,7 +24,7 @@ from ...experiments.designs.design import Design
 from ...experiments.designs.doubtful_ranges import describe_range_of_two_values
 from ...experiments.designs.level_forms import levels_to_labels
 from ...experiments.designs.levels import expand_levels
-from ...experiments.user_code.own_parts import import_classes_and_rename_levels
+from ...experiments.designs.own_levels import import_classes_and_rename_levels
 from ...models.agreement import AgreementModel
 from ...models.messages.scenario import MessageScenario
 from ...models.networks.built import build

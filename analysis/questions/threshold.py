@@ -18,9 +18,9 @@ from ...core.errors import InputError, quote_value
 from ...core.parameters import get_public_name
 from ...experiments.designs.given_factors import list_given_names, prepare_search
 from ...experiments.designs.level_forms import level_to_label
-from ...experiments.designs.plan import Plan
-from ...experiments.designs.plan_cautions import list_plan_cautions, warn_of_settings
 from ...experiments.executors.progress import open_progress_bar
+from ...experiments.plans.plan import Plan
+from ...experiments.plans.plan_cautions import list_plan_cautions, warn_of_settings
 from ...experiments.studies import studies
 from ...experiments.study import Study, read_study
 from ...models.declarations import Feature

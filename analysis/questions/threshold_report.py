@@ -6,8 +6,8 @@ from typing import Any
 
 import pandas as pd
 
-from ...experiments.folders.outputs import draft_outputs
 from ...experiments.result import Result
+from ...experiments.storage.outputs import draft_outputs
 from ..labels import number, plural
 from ..reports.call_settings import describe_call_settings
 from ..reports.circumstances import describe_choices, describe_networks

@@ -10,7 +10,7 @@ import pandas as pd
 
 from ...core.side_effects import SideEffectError
 from ...experiments.designs.level_forms import level_to_label
-from ...experiments.designs.plan import Plan
+from ...experiments.plans.plan import Plan
 from ..subjects.guarantees import expected_share, is_outside_all_proofs
 from .searches import Search
 

@@ -9,8 +9,8 @@ from pathlib import Path
 
 from ...core.file_record import Entry
 from ...core.files_in_use import retry_while_in_use
-from ...experiments.folders.outputs import open_own_files
 from ...experiments.result import Result
+from ...experiments.storage.outputs import open_own_files
 
 __all__ = ["hash_runs", "list_figures_of_runs", "remove_outdated_figures"]
 

@@ -79,11 +79,8 @@ def explain_own_class(name: str | type) -> Iterator[str]:
 
 def _remember_as_trusted(address: str, user_class: object) -> None:
     """Import a class with the functions that sweeps use, because they record the code that they import as trusted."""
-    from ...experiments.user_code.own_parts import (
-        import_classes_and_rename_levels,
-        import_named_negmas_negotiators,
-        is_guest,
-    )
+    from ...experiments.designs.own_levels import import_classes_and_rename_levels
+    from ...experiments.user_code.own_parts import import_named_negmas_negotiators, is_guest
 
     # this call imports only classes in files, such as "mine.py:Rule"
     name_in_results = import_classes_and_rename_levels(address)

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from ...experiments.designs.level_forms import level_to_label
-from ...experiments.folders.manifest import get_stored_files
+from ...experiments.storage.manifest import get_stored_files
 from ...experiments.user_code.file_paths import without_folders
 from ...experiments.user_code.origins import DECISIVE, describe_differing_versions
 from ...experiments.user_code.provenance import fingerprint_accord_code

@@ -30,17 +30,17 @@ from ...core.shell import format_shell_command
 from ...core.typed_text import format_as_typed
 from ...experiments.designs.attack_levels import expand_attacks
 from ...experiments.designs.level_forms import level_to_label
-from ...experiments.designs.plan import Plan
 from ...experiments.designs.typed_levels import describe_typed_levels
 from ...experiments.folders.links import check_destination
-from ...experiments.folders.manifest import get_stored_files
-from ...experiments.folders.outputs import write_outputs
-from ...experiments.folders.revisions import format_resume_advice
 from ...experiments.frames.columns import factor_dtype
+from ...experiments.plans.plan import Plan
 from ...experiments.result import Result
+from ...experiments.storage.manifest import get_stored_files
+from ...experiments.storage.outputs import write_outputs
+from ...experiments.storage.revisions import format_resume_advice
+from ...experiments.stored_code.stored_files import StoredFiles
 from ...experiments.user_code.loading import find_known_model, get_model_address
 from ...experiments.user_code.provenance import read_package_versions
-from ...experiments.user_code.stored_files import StoredFiles
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, parse_enum_members
 from ...models.records import Column

@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from ...agents.language.answer_files import PROMPT_SET, AnswerFiles
 from ...agents.language.prompts import SETS, Prompts, prompts_of
 from ...core.errors import InputError
-from ...experiments.folders.manifest import get_stored_files
-from ...experiments.user_code.stored_files import StoredFiles
+from ...experiments.storage.manifest import get_stored_files
+from ...experiments.stored_code.stored_files import StoredFiles
 from .escaping import format_code, format_code_block
 from .line_kinds import Heading
 

@@ -19,7 +19,7 @@ import numpy as np
 from ...core.shell import format_shell_command
 from ...experiments.folders.identities import get_seed_argument
 from ...experiments.folders.restored_levels import restore_factors
-from ...experiments.folders.revisions import has_other_revision, name_first_version
+from ...experiments.storage.revisions import has_other_revision, name_first_version
 from ...experiments.user_code.provenance import is_launcher
 from .escaping import escape_markdown, format_code, format_code_block
 

@@ -18,8 +18,8 @@ from ...core.calls import count_as_one_call
 from ...core.files_in_use import write_text_file
 from ...experiments.expected_cautions import read_expected_cautions
 from ...experiments.folders.links import check_destination
-from ...experiments.folders.outputs import draft_outputs
 from ...experiments.result import Result
+from ...experiments.storage.outputs import draft_outputs
 from ...experiments.study import Study
 from ...experiments.user_code.file_paths import without_folders
 from ..labels import number, plural

@@ -13,7 +13,7 @@ from pandas.api.types import is_numeric_dtype
 
 from ...core.files_in_use import write_text_file
 from ...experiments.frames.interval_choice import PADDED
-from ...experiments.user_code.stored_files import StoredFiles
+from ...experiments.stored_code.stored_files import StoredFiles
 from ..statistics.cells import drop_empty_columns, format_cells, round_to_intervals
 from ..statistics.excerpts import select_excerpt
 from ..vocabulary.levels import write_setting

@@ -16,14 +16,14 @@ from ...experiments.designs.design import Design
 from ...experiments.designs.factors import build_levels
 from ...experiments.designs.level_forms import level_to_label
 from ...experiments.designs.parts import Needed
-from ...experiments.designs.plan import Plan
-from ...experiments.executors.packet import RunStatus
-from ...experiments.folders.manifest import get_stored_files
 from ...experiments.folders.restored_levels import keep_known_parameters, read_former_settings
 from ...experiments.frames.gain_changes import list_changes, list_free_factors
 from ...experiments.maintenance.stored_networks import StoredNetworks
+from ...experiments.plans.plan import Plan
 from ...experiments.result import Result
 from ...experiments.sharing.stored_design import restore_model_and_design
+from ...experiments.storage.manifest import get_stored_files
+from ...experiments.storage.packet import RunStatus
 from ...experiments.user_code.file_paths import renamed
 from ...models.agreement import USAGE, AgreementModel
 from ...models.mesa_model import add_open_parameters

@@ -10,13 +10,13 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...core.errors import InputError, quote_value
-from ...experiments.designs.plan import Plan, check_integer
 from ...experiments.executors.running import check_options, run_plan_quietly
 from ...experiments.folders.opened_files import OpenedFiles
 from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.outcomes import NO_OUTCOMES
+from ...experiments.plans.plan import Plan, check_integer
+from ...experiments.replays.replaying import warn_of_changed_builders
 from ...experiments.result import Result
-from ...experiments.sharing.replaying import warn_of_changed_builders
 from ...experiments.user_code.origins import list_names_without_full_checksum
 from ...models.records import has_traitors
 from ..runs.headlines import find_headlines

@@ -2,8 +2,8 @@
 
 import pandas as pd
 
-from ...experiments.folders.manifest import has_means
 from ...experiments.result import Result
+from ...experiments.storage.manifest import has_means
 from ...models.records import Detail
 from .frames import select_last_steps
 from .reporter_names import find_reporters

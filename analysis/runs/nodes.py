@@ -14,10 +14,10 @@ from scipy.sparse.csgraph import dijkstra
 from ...agents.language.records import recorded_in
 from ...core.errors import InputError
 from ...core.side_effects import guard_repeat
-from ...experiments.designs.plan import Plan
 from ...experiments.frames.gain_changes import list_changes
+from ...experiments.plans.plan import Plan
+from ...experiments.replays.replaying import warn_of_changed_builders
 from ...experiments.result import Result
-from ...experiments.sharing.replaying import warn_of_changed_builders
 from ...experiments.user_code.built_parts import find_builders
 from ...experiments.user_code.model_types import has_network
 from ...models.catalogue.dispatch import Dispatch

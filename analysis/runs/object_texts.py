@@ -18,7 +18,7 @@ from ...core.errors import InputError
 from ...core.parameters import Parameters
 from ...core.text_form import written
 from ...experiments.designs.factors import build_part
-from ...experiments.user_code.stored_files import StoredFiles
+from ...experiments.stored_code.stored_files import StoredFiles
 from ...models.agreement import AgreementModel
 from ...models.networks.topologies.given import Given
 from .setting_columns import Row, find_design_points, find_model_class, get_field_name, list_settings

@@ -12,8 +12,8 @@ from typing import NamedTuple
 from ...core.errors import InputError, SettingWarning
 from ...core.user_line import warn_at_user_line
 from ...experiments.folders.file_names import MANIFEST
-from ...experiments.folders.manifest import NETWORKS, read_manifest_and_layout
 from ...experiments.result import Result
+from ...experiments.storage.manifest import NETWORKS, read_manifest_and_layout
 from ...models.networks.stored import list_digest_prefixes, prefer_copies_without_attributes, search_in
 from .setting_columns import Row
 

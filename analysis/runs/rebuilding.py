@@ -18,9 +18,10 @@ from ...core.calls import cache_on_part, count_as_one_call, enter_call, identify
 from ...core.errors import InputError, quote_value
 from ...core.shell import format_shell_command
 from ...core.side_effects import guard_repeat
+from ...experiments.replays.replaying import warn_of_changed_builders
 from ...experiments.result import Result
-from ...experiments.sharing.replaying import warn_of_changed_builders
-from ...experiments.user_code.built_parts import find_builders, has_fingerprints
+from ...experiments.stored_code.fingerprints import has_fingerprints
+from ...experiments.user_code.built_parts import find_builders
 from ...experiments.user_code.loading import find_known_model
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario

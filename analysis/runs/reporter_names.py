@@ -10,9 +10,9 @@ tells these two cases apart.
 
 from collections.abc import Mapping
 
-from ...experiments.folders.manifest import has_means
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.result import Result
+from ...experiments.storage.manifest import has_means
 from ...models.records import Column, choose_unused_column_names
 from .quantities import quantities
 

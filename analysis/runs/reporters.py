@@ -16,9 +16,9 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...core.errors import InputError
-from ...experiments.folders.manifest import has_means
 from ...experiments.frames.honest_means import find_honest_mean
 from ...experiments.result import Result
+from ...experiments.storage.manifest import has_means
 from ...models.society.moves import mark_runs_with_moves
 from .reporter_names import find_reporters, is_user_column
 

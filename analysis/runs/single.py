@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...core.user_line import warn_at_user_line
+from ...experiments.replays.replaying import VersionWarning, list_differing_columns
 from ...experiments.result import Result
-from ...experiments.sharing.replaying import VersionWarning, list_differing_columns
 from ...experiments.sweeps import sweep
 from ...experiments.user_code.built_parts import find_builders
 from ...models.agreement import AgreementModel

@@ -12,8 +12,8 @@ from pydantic.fields import FieldInfo
 from ...core.fields import list_entry_names
 from ...core.parameters import Parameters
 from ...experiments.designs.factors import accepts_level, build_part
-from ...experiments.folders.manifest import files_in
-from ...experiments.user_code.stored_files import NO_FILES, StoredFiles
+from ...experiments.storage.manifest import files_in
+from ...experiments.stored_code.stored_files import NO_FILES, StoredFiles
 from .setting_columns import Row, find_model_class
 from .stored_levels import list_cell_levels
 

@@ -19,9 +19,9 @@ from ...core.errors import InputError, SettingWarning
 from ...core.user_line import warn_at_user_line
 from ...experiments.designs.level_forms import level_to_label, list_possible_levels_of_cell
 from ...experiments.folders.file_names import MANIFEST
-from ...experiments.folders.manifest import get_stored_files, read_manifest_and_layout
 from ...experiments.folders.manifest_keys import Manifest
 from ...experiments.folders.restored_levels import list_ambiguous_factors, restore_typed_level
+from ...experiments.storage.manifest import get_stored_files, read_manifest_and_layout
 from ...experiments.user_code.file_paths import renamed
 from .python_networks import prefer_own_networks
 

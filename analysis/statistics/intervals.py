@@ -26,9 +26,9 @@ from numpy.typing import ArrayLike, NDArray
 from scipy.special import stdtrit
 
 from ...core.errors import InputError, quote_value
-from ...experiments.designs.precision import share_limits
 from ...experiments.frames.interval_choice import record_padding
 from ...experiments.frames.padding import Padding, compute_padding_weights, is_within
+from ...experiments.plans.precision import share_limits
 
 __all__ = [
     "Estimates",

@@ -12,8 +12,8 @@ from ...core.parameters import Parameters, get_public_name, spelled
 from ...experiments.designs.factors import build_part
 from ...experiments.frames.columns import factor_dtype
 from ...experiments.result import Result
+from ...experiments.stored_code.stored_files import StoredFiles
 from ...experiments.user_code.loading import find_known_model
-from ...experiments.user_code.stored_files import StoredFiles
 from ..labels import number
 from ..runs.spelling import find_changed_parameters
 

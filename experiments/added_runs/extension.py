@@ -10,13 +10,13 @@ from numpy.typing import NDArray
 
 from ...models.shares import SHARE
 from ..designs.parts import Needed
-from ..designs.plan import Plan
 from ..designs.plan_context import Variants
 from ..executors.progress import Clock
 from ..executors.running import add_runs_quietly
 from ..folders.file_names import ADDED_RUNS
 from ..folders.layout import Layout
 from ..folders.refusal import CannotContinueError
+from ..plans.plan import Plan
 from ..result import Result
 from .joined_result import JoinedResult, open_joined_result
 from .obstacles import ObstacleError, require_unchanged_plan

@@ -9,10 +9,10 @@ from numpy.typing import NDArray
 
 from ...core.cautions import Caution
 from ...core.errors import InputError
-from ..executors.packet import is_hidden_column
 from ..folders.file_names import ADDED_RUNS
-from ..folders.manifest import read_manifest_and_layout
 from ..result import Result
+from ..storage.manifest import read_manifest_and_layout
+from ..storage.packet import is_hidden_column
 
 __all__ = ["JoinedResult", "open_joined_result"]
 

@@ -5,14 +5,14 @@ from dataclasses import replace
 
 from ...core.errors import InputError
 from ...models.files import has_checksum
-from ..designs.plan import Plan
 from ..designs.plan_context import FolderHistory
-from ..folders.code_changes import check_user_code_unchanged
-from ..folders.manifest import get_stored_files, read_manifest_and_layout
 from ..folders.refusal import CannotContinueError
-from ..folders.revisions import has_other_revision
+from ..plans.plan import Plan
+from ..recording.code_changes import check_user_code_unchanged
 from ..result import Result
 from ..sharing.stored_design import restore_plan
+from ..storage.manifest import get_stored_files, read_manifest_and_layout
+from ..storage.revisions import has_other_revision
 
 __all__ = ["ObstacleError", "require_unchanged_plan"]
 

@@ -8,7 +8,7 @@ from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
 from ..designs.factors import build_part
 from ..folders.manifest_keys import Manifest
-from ..folders.revisions import has_other_revision
+from ..storage.revisions import has_other_revision
 
 __all__ = ["list_open_factors"]
 

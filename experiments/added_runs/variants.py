@@ -17,10 +17,10 @@ from ...models.shares import SHARE
 from ..designs.design import Design
 from ..designs.factors import build_part
 from ..designs.labelled_levels import Level, join_levels, pick_levels
-from ..designs.plan import Plan
 from ..designs.plan_context import Variants
 from ..designs.wording import build_wording
 from ..folders.manifest_keys import Manifest
+from ..plans.plan import Plan
 
 __all__ = ["plan_variants"]
 

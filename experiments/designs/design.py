@@ -433,10 +433,8 @@ def _import_named_classes(factor: str, given: tuple[Any, ...]) -> tuple[Any, ...
     text = repr(given)
     if ".py:" not in text and "negmas" not in text and not factor.endswith(".agent"):
         return given
-    from ..user_code.own_parts import (  # this module needs designs itself
-        import_classes_and_rename_levels,
-        import_named_negmas_negotiators,
-    )
+    from ..user_code.own_parts import import_named_negmas_negotiators
+    from .own_levels import import_classes_and_rename_levels
 
     named: tuple[Any, ...] = import_classes_and_rename_levels(given)
     import_named_negmas_negotiators(factor, named)

@@ -7,7 +7,7 @@ from pkgutil import iter_modules
 from typing import Any
 
 from ...core.errors import InputError, optional, quote_value
-from ..user_code.own_parts import import_classes_and_rename_levels
+from ..designs.own_levels import import_classes_and_rename_levels
 
 __all__ = ["environment"]
 

@@ -16,7 +16,7 @@ from ...models.market.judge import select_honoured_deals
 from ...models.market.scenario import MarketScenario
 from ...models.market.sealed import require_sealed_bids
 from ...models.seeds import Seed
-from ..executors.block import status_of
+from ..storage.packet import status_of
 from ._episodes import Episodes, checked_seats
 
 __all__ = ["MarketEnvironment"]

@@ -14,13 +14,13 @@ from ...agents.language.records import Answer
 from ...agents.language.server import HaltError
 from ...core.errors import InputError
 from ..designs.parts import Part
-from ..designs.plan import Plan
 from ..folders.links import refuse_symbolic_links
-from ..folders.manifest import read_manifest_and_layout
-from ..folders.shards import read_run_numbers_and_statuses
-from ..folders.store import Store
 from ..maintenance.answers import find_lost_answers
-from .packet import RunStatus
+from ..plans.plan import Plan
+from ..recording.store import Store
+from ..storage.manifest import read_manifest_and_layout
+from ..storage.packet import RunStatus
+from ..storage.shards import read_run_numbers_and_statuses
 from .rehearsal import preview_requests, rehearse_requests
 
 __all__ = [

@@ -19,8 +19,9 @@ from ...core.errors import InputError, optional
 from ...core.files_in_use import retry_while_in_use
 from ...core.named_objects import named_in
 from ...models.files import digest
-from .block import Block, Job
-from .packet import Outcome, Packet, RunStatus
+from ..plans.job import Job
+from ..storage.packet import Outcome, Packet, RunStatus
+from .block import Block
 from .parcel import parcels
 from .processes import packed, search_path, warn_of_differing
 

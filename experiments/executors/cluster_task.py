@@ -17,8 +17,8 @@ from uuid import uuid4
 
 from ...core.errors import InputError
 from ...models.files import has_checksum
+from ..storage.packet import Packet
 from ..user_code.provenance import fingerprint_accord_code, read_package_versions
-from .packet import Packet
 from .parcel import Parcel
 from .processes import Pool, search_path
 

@@ -10,17 +10,17 @@ import numpy as np
 from ...agents.language.answer_files import AnswerFiles
 from ...core.errors import InputError
 from ..designs.parts import Part
-from ..designs.plan import Plan
-from ..folders.claiming import claim_folder
-from ..folders.code_changes import check_user_code_unchanged
 from ..folders.file_names import MANIFEST
-from ..folders.manifest import read_manifest_and_layout
-from ..folders.overwriting import has_results
 from ..folders.refusal import CannotContinueError
-from ..folders.revisions import OtherRevisionError, refuse_other_revision
 from ..maintenance.answers import list_answer_folders
+from ..maintenance.claiming import claim_folder
 from ..maintenance.growing import locate_points_in_larger_plan
 from ..maintenance.retyped_levels import check_levels_mean_the_same
+from ..plans.plan import Plan
+from ..recording.code_changes import check_user_code_unchanged
+from ..recording.overwriting import has_results
+from ..storage.manifest import read_manifest_and_layout
+from ..storage.revisions import OtherRevisionError, refuse_other_revision
 from .answers import (
     find_shared_answer_folder,
     preview_missing_requests,

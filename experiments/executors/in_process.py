@@ -7,8 +7,9 @@ from functools import partial
 from threadpoolctl import threadpool_limits
 
 from ...models.seeds import defer_restoring_generators
-from .block import Block, Job, perform
-from .packet import Packet
+from ..plans.job import Job
+from ..storage.packet import Packet
+from .block import Block, perform
 from .threads import in_threads
 
 __all__ = ["compute_in_process"]

@@ -13,12 +13,13 @@ from itertools import chain, islice
 from logging import getLogger
 
 from ...core.errors import InputError, shorten_text
-from ..designs.plan import Plan
 from ..folders.kills import count_recent_kills
-from ..folders.store import Store
-from .block import Block, Job
+from ..plans.job import Job
+from ..plans.plan import Plan
+from ..recording.store import Store
+from ..storage.packet import Packet, RunStatus
+from .block import Block
 from .in_process import compute_in_process
-from .packet import Packet, RunStatus
 
 __all__ = ["compute_with_one_worker"]
 

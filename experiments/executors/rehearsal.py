@@ -19,7 +19,7 @@ from ...agents.language.records import Answer, InMemory, Records, key_of, using
 from ...core.debugging import interrupt_on_quit
 from ...core.errors import InputError, quote_value
 from ...core.side_effects import SideEffectError
-from ..designs.plan import Plan
+from ..plans.plan import Plan
 
 __all__ = ["check_workers_suit_language_models", "preview_requests", "rehearse_requests"]
 

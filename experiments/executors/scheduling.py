@@ -9,9 +9,9 @@ from numpy.typing import NDArray
 
 from ...core.loop_cache import Loops
 from ...models.scenario import Scenario
-from ..designs.plan import Plan
+from ..plans.plan import Plan
+from ..plans.workload import Workload
 from .block import Block
-from .workload import Workload
 
 __all__ = ["compute_threaded_run_mask", "estimate_workload", "split_into_blocks"]
 

@@ -1,1 +1,1 @@
-"""Folders: how results are stored, and how they survive interruptions."""
+"""Folders: the format of a results folder, with its file names, its layout and the keys of its manifest."""

@@ -10,10 +10,10 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from ...core.whole_files import write_file_atomically
 from ..user_code.file_accesses import make_absolute
 from ..user_code.file_paths import HERE
 from .file_names import OPENED_FILES
-from .writing import write_file_atomically
 
 __all__ = [
     "EDITED",

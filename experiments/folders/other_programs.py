@@ -11,7 +11,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
-from .writing import write_file_atomically
+from ...core.whole_files import write_file_atomically
 
 __all__ = ["ATTRIBUTES", "UNCONVERTED", "is_left_over", "paths_in", "protect"]
 

@@ -1,1 +1,1 @@
-"""Frames: the columns of the results, and functions that select and combine them."""
+"""Frames: the columns of the results, and functions that combine them."""

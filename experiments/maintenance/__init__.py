@@ -1,1 +1,1 @@
-"""Maintenance: verify, extend, merge and rewrite stored results."""
+"""Maintenance: verify, mend and extend stored results."""

@@ -23,9 +23,7 @@ from numpy.typing import NDArray
 from ...core.former_defaults import REVISION
 from ..designs.design import Design
 from ..designs.parts import Needed
-from ..designs.plan import Plan
 from ..expected_cautions import EXPECTED_CAUTIONS_KEY
-from ..folders.claiming import check_files
 from ..folders.file_names import shard_numbers
 from ..folders.identities import (
     common,
@@ -35,16 +33,18 @@ from ..folders.identities import (
     level_text,
 )
 from ..folders.layout import Layout
-from ..folders.manifest import get_stored_files, read_manifest_and_layout, write_manifest
 from ..folders.manifest_keys import Identity, Manifest, PlanDescription, Session
-from ..folders.separators import find_path_objects, unify_label, unify_paths
 from ..folders.sessions import list_sessions_with_their_runs, renumbered
-from ..folders.shard_tables import Tables
-from ..folders.shards import read_run_numbers_and_statuses, read_shards
+from ..plans.plan import Plan
+from ..storage.manifest import get_stored_files, read_manifest_and_layout, write_manifest
+from ..storage.rewriting import rewritten
+from ..storage.shard_tables import Tables
+from ..storage.shards import read_run_numbers_and_statuses, read_shards
+from ..stored_code.stored_files import StoredFiles
 from ..user_code.origins import with_current_code
-from ..user_code.stored_files import StoredFiles
+from ..user_code.separators import find_path_objects, unify_label, unify_paths
+from .claiming import check_files
 from .mending import mend
-from .rewriting import rewritten
 
 __all__ = ["grow", "keeps_run_numbers", "locate_points_in_larger_plan"]
 

@@ -9,12 +9,12 @@ from logging import getLogger
 from pathlib import Path
 
 from ...core.files_in_use import retry_while_in_use
+from ...core.whole_files import write_file_atomically
 from ..folders.file_names import journal_file, recorded_checksums, shard_files, shard_number
 from ..folders.journal import entry
 from ..folders.layout import Layout
 from ..folders.manifest_keys import Manifest
-from ..folders.writing import write_file_atomically
-from .rewriting import write_checksums
+from ..storage.rewriting import write_checksums
 from .verifying import examine_journal, faults, report_stray_shard_files
 
 __all__ = ["mend"]

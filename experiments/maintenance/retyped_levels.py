@@ -17,15 +17,15 @@ from ...core.typed_text import format_as_typed
 from ...core.user_line import warn_at_user_line
 from ...models.networks.topologies import Topology, find_innermost_topology
 from ...models.scenario import Scenario
-from ..designs.plan import Plan
 from ..designs.typed_levels import describe_typed_levels
-from ..folders.claiming import claim_folder
 from ..folders.layout import Layout
-from ..folders.manifest import read_manifest_and_layout
 from ..folders.manifest_keys import Manifest
 from ..folders.refusal import ANOTHER_FOLDER, CannotContinueError
 from ..folders.restored_levels import list_ambiguous_factors, restore_typed_level
-from ..folders.shards import read_run_numbers_and_statuses
+from ..plans.plan import Plan
+from ..storage.manifest import read_manifest_and_layout
+from ..storage.shards import read_run_numbers_and_statuses
+from .claiming import claim_folder
 from .growing import locate_points_in_larger_plan
 from .stored_networks import StoredNetworks
 

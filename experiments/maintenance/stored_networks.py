@@ -26,9 +26,9 @@ from ..folders.layout import Layout
 from ..folders.manifest_keys import Manifest
 from ..folders.network_summaries import fits_summaries, select_summaries
 from ..folders.restored_levels import is_network_known
-from ..folders.revisions import advise_first_version, has_other_revision
 from ..folders.sessions import list_sessions_with_their_runs
-from ..folders.shards import read_run_numbers_and_statuses, read_table
+from ..storage.revisions import advise_first_version, has_other_revision
+from ..storage.shards import read_run_numbers_and_statuses, read_table
 from ..user_code.provenance import read_package_versions
 
 if TYPE_CHECKING:

@@ -24,7 +24,6 @@ from ...core.array_types import Flags
 from ...core.errors import InputError
 from ...models.files import has_checksum
 from ...models.networks.stored import is_network_file_intact
-from ..executors.packet import count_runs
 from ..folders.file_names import (
     FRAMES,
     MANIFEST,
@@ -39,13 +38,14 @@ from ..folders.file_names import (
 )
 from ..folders.journal import examined
 from ..folders.layout import Layout
-from ..folders.manifest import NETWORKS, copy_is_damaged, get_stored_files, read_manifest_and_layout
 from ..folders.manifest_keys import Manifest
 from ..folders.other_programs import is_left_over
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
-from ..folders.revisions import format_resume_advice
 from ..folders.sessions import count_finished
-from ..folders.shards import (
+from ..storage.manifest import NETWORKS, copy_is_damaged, get_stored_files, read_manifest_and_layout
+from ..storage.packet import count_runs
+from ..storage.revisions import format_resume_advice
+from ..storage.shards import (
     DamageError,
     check_file,
     has_rows,
@@ -53,8 +53,8 @@ from ..folders.shards import (
     read_runs,
     runs_in,
 )
+from ..stored_code.stored_files import LIMIT
 from ..user_code.model_source import locate_source_copies
-from ..user_code.stored_files import LIMIT
 from .answers import find_lost_answers
 
 __all__ = [

@@ -16,7 +16,7 @@ from ..designs.level_forms import walk_content_parts
 from ..folders.layout import read_design
 from ..folders.manifest_keys import Manifest
 from ..frames.columns import build_factor_column
-from ..user_code.stored_files import NO_FILES, StoredFiles
+from ..stored_code.stored_files import NO_FILES, StoredFiles
 from .former_values import FormerValues
 from .network_files import FormerReadings
 from .part_texts import PartTexts

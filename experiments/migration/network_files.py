@@ -16,7 +16,7 @@ from ...models.networks.formats.recognition import suffix_by_content
 from ...models.networks.network import Network
 from ...models.networks.topologies.file import File
 from ..folders.network_summaries import fits_summaries, select_summaries
-from ..user_code.stored_files import StoredFiles
+from ..stored_code.stored_files import StoredFiles
 
 __all__ = ["FormerReadings"]
 

@@ -5,7 +5,7 @@ from typing import Any
 from ...core.former_defaults import find_former_settings
 from ...models.scenario import Scenario
 from ..designs.factors import describe_level
-from ..user_code.stored_files import StoredFiles
+from ..stored_code.stored_files import StoredFiles
 from .network_files import FormerReadings
 from .part_texts import PartTexts
 

@@ -37,7 +37,7 @@ from ...models.exploration.system import Move, System
 from ...models.messages.judge import PROPERTIES
 from ...models.messages.simulation import START, TIMER, Choice, Coin
 from ...models.messages.trace import Promise, Schedule
-from ..user_code.own_parts import import_classes_and_rename_levels
+from ..designs.own_levels import import_classes_and_rename_levels
 from .exploration import Answer, Exploration
 
 __all__ = ["Answer", "Exploration", "explore"]

@@ -22,22 +22,22 @@ from ...core.text_form import written
 from ...models.files import as_recorded, digest, has_checksum
 from ...models.files.safe_names import with_same_suffix
 from ..folders.file_names import CHECKSUMS, OPENED_FILES, journal_file, shard_file, shard_files
-from ..folders.manifest import NETWORKS, get_stored_files, read_manifest_and_layout
 from ..folders.manifest_keys import Manifest, Session
 from ..folders.other_programs import is_left_over
-from ..folders.outputs import add_file_record, drop_foreign_exhibits
-from ..folders.revisions import get_revision
-from ..folders.separators import build_folder_pattern
-from ..folders.shards import encode_table, write_shards
+from ..replays.run_file_format import run_text
 from ..result import Result
+from ..storage.manifest import NETWORKS, get_stored_files, read_manifest_and_layout
+from ..storage.outputs import add_file_record, drop_foreign_exhibits
+from ..storage.revisions import get_revision
+from ..storage.shards import encode_table, write_shards
+from ..stored_code.given_classes import GivenClass, read_given_classes
 from ..study import is_folder_name
 from ..user_code.file_checksums import collect_file_checksums
 from ..user_code.file_paths import HERE, drop_absolute_defaults, renamed, with_absolute_paths, without_folders
-from ..user_code.given_classes import GivenClass, read_given_classes
 from ..user_code.loading import make_address_absolute
 from ..user_code.model_source import ModelSource, locate_source_copies
+from ..user_code.separators import build_folder_pattern
 from .bundle_data_files import format_opened_files
-from .run_file_format import run_text
 
 __all__ = ["BundleContent", "Files", "find_files"]
 

@@ -9,9 +9,9 @@ from ...core.text_form import parse_text_form
 from ..expected_cautions import EXPECTED_CAUTIONS_KEY
 from ..folders.manifest_keys import Manifest
 from ..folders.restored_levels import restore_factors
-from ..user_code.class_labels import rename_label
+from ..stored_code.class_labels import rename_label
+from ..stored_code.given_classes import list_unlisted_code, read_given_classes
 from ..user_code.file_paths import HERE, renamed
-from ..user_code.given_classes import list_unlisted_code, read_given_classes
 
 __all__ = ["format_study"]
 

@@ -20,9 +20,9 @@ import numpy as np
 
 from ...core.shell import format_shell_command
 from ..folders.manifest_keys import Manifest
-from ..folders.revisions import has_other_revision
 from ..result import Result
-from ..user_code.given_classes import GivenClass, list_unlisted_code, read_given_classes
+from ..storage.revisions import has_other_revision
+from ..stored_code.given_classes import GivenClass, list_unlisted_code, read_given_classes
 from ..user_code.model_source import locate_source_copies
 from ..user_code.origins import describe_differing_versions
 from ..user_code.own_parts import select_named_parts

@@ -23,15 +23,15 @@ from ...core.whole_files import replace_file
 from ...models.files.safe_names import file_name, with_same_suffix
 from ..folders.file_names import ADDED_RUNS, list_added_sweeps
 from ..folders.links import refuse_symbolic_links
-from ..folders.manifest import read_manifest_and_layout
 from ..folders.old_report import old_report
 from ..folders.opened_files import warn_of_changed_files
 from ..folders.other_programs import ATTRIBUTES, UNCONVERTED
-from ..folders.outputs import add_file_record
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
 from ..maintenance.verifying import check_question, check_runs
 from ..result import Result
-from ..user_code.given_classes import describe_unlisted_code, read_given_classes
+from ..storage.manifest import read_manifest_and_layout
+from ..storage.outputs import add_file_record
+from ..stored_code.given_classes import describe_unlisted_code, read_given_classes
 from .bundle_content import BundleContent, Files, find_files
 from .bundle_data_files import list_omitted_data_files
 from .bundle_study import format_study

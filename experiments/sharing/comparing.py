@@ -17,18 +17,18 @@ from ...models.records import choose_unused_column_names
 from ...models.society.class_gains import CLASSES_COLUMN, list_class_gains
 from ..designs.level_forms import level_to_label
 from ..folders.identities import common, get_seed_argument
-from ..folders.manifest import get_stored_files
 from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_in
-from ..folders.revisions import format_resume_advice
-from ..folders.separators import unify_path
 from ..frames.gain_changes import list_changes
 from ..frames.honest_means import list_honest_means
 from ..frames.interval_choice import record_padding, use_interval, watch_padding
 from ..frames.populations import describe_observers
 from ..maintenance.verifying import check_question
 from ..result import Result
+from ..storage.manifest import get_stored_files
+from ..storage.revisions import format_resume_advice
 from ..user_code.file_paths import renamed
 from ..user_code.loading import find_known_model
+from ..user_code.separators import unify_path
 from .differences import exact_differences, mean_differences, missing_runs
 from .run_pairs import (
     Places,

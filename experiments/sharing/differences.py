@@ -8,11 +8,11 @@ from numpy.typing import NDArray
 
 from ...core.errors import InputError
 from ...models.mesa_model.values import is_same
-from ..executors.packet import RunStatus
 from ..frames.bounds import has_declared_share
 from ..frames.interval_choice import allows_padding
 from ..frames.outcomes import gaps_of, has_lists, has_status, outcome_values, with_failed_negotiations
 from ..frames.padding import CHANGE, SHARE, describe_samples, mark_within
+from ..storage.packet import RunStatus
 from .run_pairs import Places
 
 if TYPE_CHECKING:

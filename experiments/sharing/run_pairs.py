@@ -11,12 +11,12 @@ from ...core.parameters import Parameters
 from ..designs.factors import build_part
 from ..designs.level_forms import level_to_label
 from ..folders.identities import common
-from ..folders.manifest import get_stored_files
-from ..folders.separators import unify_paths
 from ..result import Result
-from ..user_code.class_labels import rename_content
-from ..user_code.given_classes import read_given_classes
+from ..storage.manifest import get_stored_files
+from ..stored_code.class_labels import rename_content
+from ..stored_code.given_classes import read_given_classes
 from ..user_code.loading import find_known_model
+from ..user_code.separators import unify_paths
 
 if TYPE_CHECKING:
     import pandas as pd

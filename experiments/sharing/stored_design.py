@@ -6,15 +6,15 @@ from pathlib import Path
 from ...core.errors import InputError
 from ...models.agreement import AgreementModel
 from ..designs.design import Design
-from ..designs.plan import Plan
 from ..designs.plan_context import Origin
-from ..designs.precision import Precision
 from ..folders.layout import Layout
-from ..folders.manifest import get_stored_files
 from ..folders.manifest_keys import Manifest
-from ..folders.stored_cautions import read_plan_cautions
-from ..user_code.class_loading import ClassLoader
-from ..user_code.given_classes import describe_unlisted_code
+from ..plans.plan import Plan
+from ..plans.precision import Precision
+from ..recording.stored_cautions import read_plan_cautions
+from ..storage.manifest import get_stored_files
+from ..stored_code.class_loading import ClassLoader
+from ..stored_code.given_classes import describe_unlisted_code
 from ..user_code.own_parts import import_trusted_parts
 
 __all__ = ["restore_model_and_design", "restore_plan"]

@@ -27,10 +27,10 @@ from ...models.spreadsheets.column_use import ColumnUse
 from ...models.spreadsheets.workbook import is_workbook, list_sheets_with_content
 from ..designs.factors import build_part
 from ..designs.level_forms import level_to_json
-from ..folders.manifest import NETWORKS, get_stored_files, read_manifest_and_layout
 from ..folders.restored_levels import read_former_settings, restore_factors
+from ..storage.manifest import NETWORKS, get_stored_files, read_manifest_and_layout
+from ..stored_code.given_classes import list_unlisted_code
 from ..user_code.file_checksums import collect_file_checksums
-from ..user_code.given_classes import list_unlisted_code
 from .table_uses import NODES, PartyReading, TableUse, describe_node_attributes, list_table_uses
 
 __all__ = ["StoredInputs"]

@@ -6,11 +6,11 @@ which later calls compare what they build. As for a function, some examples stan
 """
 
 import json
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from hashlib import sha256
-from typing import Any, Final
+from typing import Any
 
 import numpy as np
 
@@ -26,20 +26,14 @@ from ...models.networks.topologies._function import FromFunction
 from ...models.opinions.setup import build_fixed_network_and_weights
 from ...models.scenario import Scenario
 from ...models.seeds import seed_global_numbers
-from ..folders.manifest_keys import Manifest
 from .value_checksums import compute_value_checksum
 
 __all__ = [
-    "FINGERPRINTS",
     "MAX_BUILDERS",
     "Builder",
     "find_builders",
-    "has_fingerprints",
-    "list_changed_builders",
 ]
 
-FINGERPRINTS: Final = "fingerprints"
-"""The key of a session in the manifest. Its value has a list of fingerprints for the key of each builder."""
 MAX_BUILDERS = 200
 """The largest number of builders in a session. In a sample, each point can have its own."""
 
@@ -113,23 +107,3 @@ def find_builders(scenario: Scenario) -> Iterator[Builder]:
             yield Builder(part, getattr(scenario, "topology", network))
         elif hasattr(part, "build") and hasattr(part, "is_random"):
             yield Builder(part)
-
-
-def has_fingerprints(manifest: Manifest) -> bool:
-    """Return whether a folder has fingerprints of what the parts of the user have built."""
-    return any(FINGERPRINTS in session for session in manifest["sessions"])
-
-
-def list_changed_builders(manifest: Manifest, builders: Iterable[Builder]) -> list[str]:
-    """Return the labels of the parts that now build something else than for some runs in a folder."""
-    # a session that was killed has not listed its runs
-    sessions = [session for session in manifest["sessions"] if session.get("runs") != []]
-    labels = []
-    for key, builder in {builder.key: builder for builder in builders}.items():
-        recorded = [session.get(FINGERPRINTS, {}).get(key, []) for session in sessions]
-        if not any(recorded):
-            continue
-        present = builder.list_fingerprints(max(map(len, recorded)))
-        if any(then != now for earlier in recorded for then, now in zip(earlier, present, strict=False)):
-            labels.append(str(builder.part))
-    return list(dict.fromkeys(labels))

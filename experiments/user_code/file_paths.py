@@ -17,8 +17,8 @@ from ...core.errors import InputError
 from ...core.parameters import Parameters
 from ...core.text_form import parse_text_form, text_to_value, written
 from ...models.files import has_checksum
-from ..folders.separators import SEPARATOR
 from .file_checksums import collect_file_checksums
+from .separators import SEPARATOR
 
 __all__ = [
     "HERE",

@@ -24,8 +24,8 @@ from types import ModuleType
 
 from ...core.code_owners import is_local_file
 from ...core.notes import log_note_once
+from ...core.whole_files import store_copy
 from ...models.files import as_recorded, has_checksum, line_end_forms
-from ..folders.writing import store_copy
 from .user_modules import imported_names, loaded_source
 
 __all__ = ["ModelSource", "locate_source_copies"]

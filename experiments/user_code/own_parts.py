@@ -29,13 +29,12 @@ from ...core.permissions import is_existing_permitted_file
 from ...core.shell import format_shell_command
 from ...core.text_form import DRIVE
 from ...core.user_classes import GUESTS, OWN
-from ..designs.labelled_levels import LabelledLevels, replace_values
 from .loading import file_address, from_here, imported, make_address_absolute, relative
 from .model_source import ModelSource, locate_source_copies
 
 __all__ = [
     "collect_part_origins",
-    "import_classes_and_rename_levels",
+    "import_and_rename_parts",
     "import_named_negmas_negotiators",
     "import_part_again",
     "import_trusted_parts",
@@ -108,29 +107,7 @@ def import_named_negmas_negotiators(factor: str, levels: Iterable[Any]) -> None:
             Negmas(agent=name or "SAONegotiator").negotiator()  # raises the error if there is no such class
 
 
-def import_classes_and_rename_levels(levels: Any, folder: Path | None = None) -> Any:
-    """Import the classes that a user has named in levels. Return the levels with the names that results have.
-
-    `levels` is a level, or a list or mapping of levels. Other objects than texts are returned unchanged. Paths are
-    relative to `folder`, by default the current one.
-
-    Raises InputError if the file or the class does not exist, or if two files have the same name.
-    """
-    if ".py:" not in repr(levels):
-        return levels
-    if isinstance(levels, str):
-        return _import_and_rename_parts(levels, folder or Path())
-    if isinstance(levels, Mapping):
-        rename = partial(import_classes_and_rename_levels, folder=folder)
-        return {rename(key): rename(value) for key, value in levels.items()}
-    if isinstance(levels, LabelledLevels):
-        return replace_values(levels, import_classes_and_rename_levels([*levels], folder))
-    if isinstance(levels, list | tuple):
-        return type(levels)(import_classes_and_rename_levels(level, folder) for level in levels)
-    return levels
-
-
-def _import_and_rename_parts(text: str, folder: Path) -> str:
+def import_and_rename_parts(text: str, folder: Path) -> str:
     """Import the classes that a text names. Return the text with the names that results have."""
     # only at the beginning of a text can a path have blanks, quotes or brackets
     leading = _LEADING_PART.match(text)
@@ -138,7 +115,7 @@ def _import_and_rename_parts(text: str, folder: Path) -> str:
         leading_file, leading_class = leading.groups()
         if is_existing_permitted_file(str(folder / leading_file)):
             rest = text[leading.end() :]
-            return _import(leading_file, leading_class, folder) + _import_and_rename_parts(rest, folder)
+            return _import(leading_file, leading_class, folder) + import_and_rename_parts(rest, folder)
 
     def import_match(match: re.Match[str]) -> str:
         file, name = match.groups()

@@ -24,10 +24,10 @@ from accord.analysis.browser.small_sweep import SmallSweep
 from accord.core.errors import InputError
 from accord.core.user_classes import OWN
 from accord.experiments import bundle, compare, read_run, resume, write_run
-from accord.experiments.folders.store import Store
+from accord.experiments.designs.own_levels import import_classes_and_rename_levels
+from accord.experiments.recording.store import Store
 from accord.experiments.user_code.loading import load_model
 from accord.experiments.user_code.own_modules import FINDER
-from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
 from accord.models.catalogue import models
 
 TUTORIAL = (Path(__file__).parents[2] / "docs" / "tutorial.md").read_text(encoding="utf-8")

@@ -21,8 +21,8 @@ from accord.analysis.reports.explaining import Text
 from accord.core.own_files import OwnFiles
 from accord.core.user_classes import OWN
 from accord.experiments import Result, bundle, compare, merge, read_run, resume, verify, write_run
-from accord.experiments.folders.manifest import manifest_text
 from accord.experiments.maintenance.contents import besides_results
+from accord.experiments.storage.manifest import manifest_text
 
 from ..systems import skip_on_windows
 

@@ -427,6 +427,6 @@ def test_a_society_from_an_imported_file_is_replayed_as_the_message_says(
             assert re.search(r"honest_gain +1.5\n", capsys.readouterr().out)
 
         sys.modules.pop("firms_of_a_script", None)
-        monkeypatch.setattr("accord.experiments.user_code.class_loading._named_files", {})
+        monkeypatch.setattr("accord.experiments.stored_code.class_loading._named_files", {})
         Path("firms_of_a_script.py").unlink(missing_ok=True)
         monkeypatch.setattr("accord.experiments.user_code.loading._named_models", {})

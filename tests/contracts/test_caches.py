@@ -20,7 +20,7 @@ from accord.agents.bargaining.profile import Profile
 from accord.agents.conducts.breach import Breach
 from accord.analysis.measures.dispatch import _count_tolerated_traitors
 from accord.analysis.runs.rebuilding import rebuild_model
-from accord.experiments.designs.plan import Plan
+from accord.experiments.plans.plan import Plan
 from accord.models import Averaging, files
 from accord.models.bargaining import files as bargain_files
 from accord.models.bargaining.bargain import Bargain

@@ -16,10 +16,11 @@ from accord.analysis.browser.address import Address
 from accord.analysis.browser.playback import Playback
 from accord.core.calls import enter_call
 from accord.core.compiled import compiled_argument
-from accord.experiments.executors.block import Block, Job
-from accord.experiments.executors.packet import unpack
+from accord.experiments.executors.block import Block
 from accord.experiments.executors.parcel import parcels
 from accord.experiments.executors.processes import Pool, packed, search_path
+from accord.experiments.plans.job import Job
+from accord.experiments.storage.packet import unpack
 from accord.models import Averaging, Bargain, Domain, Market, Negotiation, Network, Topology
 from accord.models.market.valuations.shocks import Shocks
 from accord.models.market.valuations.smith import Smith

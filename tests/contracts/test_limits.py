@@ -12,8 +12,9 @@ from accord.analysis.theory import voting_power
 from accord.core.errors import InputError
 from accord.core.fields import form, list_entry_names
 from accord.core.parameters import also_checked, get_public_name
-from accord.experiments.designs import levels, plan
+from accord.experiments.designs import levels
 from accord.experiments.model_checking import exploring
+from accord.experiments.plans import plan
 from accord.models import StoreScenario, limits, models
 from accord.models.bargaining import files as bargaining_files
 from accord.models.bargaining.legislature import weighted

@@ -12,8 +12,8 @@ from accord.agents import Rule
 from accord.core.parameters import has_own_code
 from accord.core.user_classes import OWN
 from accord.experiments import sweep
+from accord.experiments.designs.own_levels import import_classes_and_rename_levels
 from accord.experiments.user_code.loading import load_model
-from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
 from accord.models import Averaging, Generals
 from accord.models.seeds import Seed
 

@@ -14,7 +14,7 @@ import pytest
 from accord.analysis.runs.rebuilding import rebuild_model
 from accord.commands.outcome_lines import show_result
 from accord.experiments.designs.design import grid
-from accord.experiments.frames.selecting import mark_points_with_levels
+from accord.experiments.reading.selecting import mark_points_with_levels
 from accord.models import PriceLedger
 
 

@@ -55,7 +55,7 @@ def test_each_option_is_listed(command: str) -> None:
     assert found == dict.fromkeys(single, False) | dict.fromkeys(combined, True)
 
 
-SWEEP, RESUME = "experiments.designs.planning:build_plan", "experiments:resume"
+SWEEP, RESUME = "experiments.plans.planning:build_plan", "experiments:resume"
 THRESHOLD = "analysis.questions.threshold:threshold"
 
 

@@ -14,9 +14,9 @@ from accord.analysis.runs.quantities import quantities
 from accord.analysis.statistics.of_result import summarise_result
 from accord.analysis.sweep_plots.estimates import by_setting, over_time
 from accord.experiments import estimates
-from accord.experiments.designs.precision import Precision
 from accord.experiments.frames.interval_choice import use_interval
 from accord.experiments.frames.outcomes import find_quantity, is_count
+from accord.experiments.plans.precision import Precision
 from accord.models import models
 
 from ..latex_texts import read_rows

@@ -12,11 +12,11 @@ from accord.core.catalogue import _CATALOGUES
 from accord.core.parameters import Parameters
 from accord.core.text_form import written
 from accord.core.typed_text import format_as_typed
-from accord.experiments.designs.plan import Plan
-from accord.experiments.designs.planning import build_plan
-from accord.experiments.folders.claiming import claim_folder
-from accord.experiments.folders.manifest import read_manifest_and_layout, write_manifest
+from accord.experiments.maintenance.claiming import claim_folder
+from accord.experiments.plans.plan import Plan
+from accord.experiments.plans.planning import build_plan
 from accord.experiments.sharing.stored_design import restore_model_and_design
+from accord.experiments.storage.manifest import read_manifest_and_layout, write_manifest
 from accord.models.catalogue import models
 from accord.models.networks.topologies import topologies
 

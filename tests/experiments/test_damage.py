@@ -22,7 +22,7 @@ import pytest
 from accord.analysis.reports.report import write_report
 from accord.core.errors import InputError
 from accord.experiments import Result, Study, bundle, compare, merge, resume, sweep, verify
-from accord.experiments.folders import store
+from accord.experiments.recording import store
 
 from ..systems import abandon_store
 

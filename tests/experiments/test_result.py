@@ -15,7 +15,7 @@ from accord.agents.messages.machine import Decide, Machine, Message, Seat, Step,
 from accord.agents.messages.protocols import Problem, Protocol, Timing
 from accord.core.errors import InputError
 from accord.experiments import Result, VersionWarning, resume, sweep
-from accord.experiments.folders import store
+from accord.experiments.recording import store
 from accord.models import Generals
 from accord.models.networks.topologies.ring import Ring
 

@@ -28,9 +28,9 @@ from scipy.special import softmax
 from ....core.calls import count_as_one_call
 from ....core.errors import InputError, quote_value
 from ....core.parameters import get_public_name
-from ....experiments.designs.plan import check_integer, check_seed
 from ....experiments.executors.progress import open_progress_bar
 from ....experiments.frames.gain_changes import list_changes, refuse_changes
+from ....experiments.plans.plan import check_integer, check_seed
 from ....experiments.result import Result
 from ....experiments.user_code.loading import load_model
 from ..repeated_sweeps import claim, notes_once, overwritable, resumable

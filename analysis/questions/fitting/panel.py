@@ -15,8 +15,8 @@ import pandas as pd
 from ....core.errors import InputError, quote_value
 from ....core.parameters import get_public_name
 from ....experiments.designs.level_forms import level_to_label
-from ....experiments.designs.plan import Plan
 from ....experiments.frames.outcomes import is_ok, is_stopped
+from ....experiments.plans.plan import Plan
 from ....experiments.result import Result
 from ....models import files
 from ....models.agreement import AgreementModel

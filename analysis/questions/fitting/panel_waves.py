@@ -9,8 +9,8 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ....core.errors import InputError
-from ....experiments.designs.plan import Plan
 from ....experiments.executors.running import run_plan
+from ....experiments.plans.plan import Plan
 from ....experiments.user_code.model_types import has_network
 from ....models.networks.topologies.given import Given as GivenNetwork
 from ....models.openings.given import Given

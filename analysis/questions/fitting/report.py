@@ -8,8 +8,8 @@ import pandas as pd
 
 from ....core.errors import InputError
 from ....core.shell import format_shell_command
-from ....experiments.folders.outputs import draft_outputs
 from ....experiments.result import Result
+from ....experiments.storage.outputs import draft_outputs
 from ...labels import plural
 from ...reports.document import Report, write_document
 from ...reports.escaping import escape_markdown, format_code, format_code_block

@@ -11,7 +11,7 @@ from ....core.shell import format_shell_command
 from ....experiments.designs.design import Design, paired
 from ....experiments.designs.level_forms import level_to_label
 from ....experiments.designs.rounding import round_sample
-from ....experiments.user_code.stored_files import StoredFiles
+from ....experiments.stored_code.stored_files import StoredFiles
 from ....models.agreement import AgreementModel
 from ..ranges import Range, ranges_of
 from .surface import Floats

@@ -18,15 +18,15 @@ from numpy.typing import NDArray
 from scipy.stats import qmc
 
 from ....core.errors import InputError
-from ....experiments.designs.plan import Plan
-from ....experiments.designs.plan_cautions import warn_of_settings
 from ....experiments.executors.running import run_plan
 from ....experiments.folders.identities import describe_identity_difference
-from ....experiments.folders.manifest import read_manifest_and_layout
-from ....experiments.folders.separators import unify_paths
+from ....experiments.plans.plan import Plan
+from ....experiments.plans.plan_cautions import warn_of_settings
 from ....experiments.result import Result
+from ....experiments.storage.manifest import read_manifest_and_layout
 from ....experiments.user_code.file_checksums import line_end_variants
 from ....experiments.user_code.origins import list_edited_user_code_names
+from ....experiments.user_code.separators import unify_paths
 from ....models.agreement import AgreementModel
 from ..repeated_sweeps import round_seed
 from ..tally import describe_tally, has_gaps

@@ -9,7 +9,7 @@ from ....agents.conducts import Conduct, conducts
 from ....agents.market.traders import Trader, traders
 from ....core.errors import InputError, UnknownNameError, quote_value
 from ....core.parameters import get_public_name
-from ....experiments.user_code.own_parts import import_classes_and_rename_levels
+from ....experiments.designs.own_levels import import_classes_and_rename_levels
 from ....models.scenario import Scenario
 
 __all__ = ["HONEST", "Choice", "Menu", "read_menu"]

@@ -205,7 +205,7 @@ def test_a_class_in_a_file_works_in_a_study(mine):
     ("model", "field", "name"), [("averaging", "rule", "Haggler"), ("generals", "protocol", "Voter")]
 )
 def test_a_class_in_a_file_has_a_page_and_a_picture(mine, model, field, name):
-    from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
+    from accord.experiments.designs.own_levels import import_classes_and_rename_levels
 
     settings = import_classes_and_rename_levels(
         {field: f"mine.py:{name}", "conduct": "mine.py:Liar", "traitors": "1"}

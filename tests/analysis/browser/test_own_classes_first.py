@@ -7,8 +7,8 @@ from accord.analysis.browser.control_panel import ControlPanel
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.switches import Switches
 from accord.analysis.browser.views import views
+from accord.experiments.designs.own_levels import import_classes_and_rename_levels
 from accord.experiments.user_code.loading import load_model
-from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
 from accord.models import PriceLedger
 
 from .test_switches import buttons

@@ -11,7 +11,7 @@ from accord.analysis.browser.small_sweep import SmallSweep
 from accord.analysis.browser.watched_code import WatchedCode
 from accord.core.errors import InputError
 from accord.core.user_classes import OWN
-from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
+from accord.experiments.designs.own_levels import import_classes_and_rename_levels
 
 from ...waiting import wait_until
 

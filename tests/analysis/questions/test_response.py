@@ -13,7 +13,7 @@ from accord.analysis.questions.response import (
     with_steps,
 )
 from accord.core.errors import InputError
-from accord.experiments.designs.plan import Plan
+from accord.experiments.plans.plan import Plan
 from accord.models import Averaging, Generals, Negotiation
 
 RUNS = pd.DataFrame(

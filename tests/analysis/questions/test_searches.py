@@ -1,7 +1,7 @@
 """Searches in several settings: each has the levels of its own points."""
 
 from accord.analysis.questions.searches import are_numbers, run_searches, searches_of
-from accord.experiments.designs.plan import Plan
+from accord.experiments.plans.plan import Plan
 
 FACTORS = {"network": ["complete(n=4)", "complete(n=7)"], "traitors": [2, 0, 1, 3], "max_steps": 3}
 

@@ -4,7 +4,7 @@ import accord
 import mesa
 import pandas as pd
 import pytest
-from accord.experiments.folders.manifest import write_manifest
+from accord.experiments.storage.manifest import write_manifest
 
 BASELINES = {"against": {"traitors": 0}, "versus": {"network": "ring"}}
 

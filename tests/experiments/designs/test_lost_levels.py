@@ -8,8 +8,8 @@ import pytest
 from accord import InputError, sweep
 from accord.analysis.questions.ranges import ranges_of
 from accord.core.errors import SettingWarning
-from accord.experiments.designs.plan_cautions import list_plan_cautions
-from accord.experiments.designs.planning import build_plan
+from accord.experiments.plans.plan_cautions import list_plan_cautions
+from accord.experiments.plans.planning import build_plan
 from accord.models.mesa_model import MesaModel
 
 SAMPLE = {"design": "sobol", "points": 4}

@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 from accord import sweep
 from accord.core.errors import InputError, SettingWarning
-from accord.experiments.designs.plan_cautions import warn_of_settings
-from accord.experiments.designs.planning import build_plan
+from accord.experiments.plans.plan_cautions import warn_of_settings
+from accord.experiments.plans.planning import build_plan
 from accord.models import Averaging, PriceLedger
 from accord.models.networks import topologies
 

@@ -11,9 +11,9 @@ from accord.analysis.questions.fitting.settings import settings_of
 from accord.analysis.questions.ranges import ranges_of
 from accord.analysis.questions.sensitivity import sensitivity
 from accord.core.errors import InputError
-from accord.experiments.designs.planning import build_plan
 from accord.experiments.designs.rounding import round_sample
 from accord.experiments.designs.sampling import METHODS, Range
+from accord.experiments.plans.planning import build_plan
 from accord.models import Averaging, Market
 
 CALL = {"institution": "uniform-price", "trader": "truthful", "periods": 1}

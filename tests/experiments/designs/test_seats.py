@@ -7,8 +7,8 @@ import pandas as pd
 import pytest
 from accord.core.errors import InputError
 from accord.experiments import Result, sweep
-from accord.experiments.designs.plan import Plan
-from accord.experiments.designs.plan_notes import list_scenario_notes
+from accord.experiments.plans.plan import Plan
+from accord.experiments.plans.plan_notes import list_scenario_notes
 from accord.models.catalogue import models
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")

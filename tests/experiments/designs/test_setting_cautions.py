@@ -12,9 +12,9 @@ from accord.analysis.reports.report import write_report
 from accord.analysis.vocabulary.cautions import list_paper_cautions
 from accord.core.cautions import Caution
 from accord.experiments import Result, Study, resume, sweep
-from accord.experiments.designs.plan_cautions import list_plan_cautions
-from accord.experiments.designs.planning import build_plan
-from accord.experiments.folders.stored_cautions import read_plan_cautions
+from accord.experiments.plans.plan_cautions import list_plan_cautions
+from accord.experiments.plans.planning import build_plan
+from accord.experiments.recording.stored_cautions import read_plan_cautions
 from accord.models import Negotiation
 
 LIAR = {"traitors": [0, 1], "deadline": 5, "conduct": "misreport"}

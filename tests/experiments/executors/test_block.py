@@ -3,8 +3,9 @@
 from typing import Any
 
 import pytest
-from accord.experiments.executors.block import Block, Job, perform
-from accord.experiments.executors.packet import unpack
+from accord.experiments.executors.block import Block, perform
+from accord.experiments.plans.job import Job
+from accord.experiments.storage.packet import unpack
 from accord.models.seeds import Seed
 
 

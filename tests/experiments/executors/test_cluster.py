@@ -19,11 +19,11 @@ import psutil
 import pytest
 from accord.core.errors import InputError, SettingWarning
 from accord.experiments import Result, sweep
-from accord.experiments.designs.plan import Plan
 from accord.experiments.executors import cluster, cluster_task
 from accord.experiments.executors.cluster import ClusterError, compute_on_cluster, connect_to_cluster
-from accord.experiments.executors.packet import Packet, unpack
 from accord.experiments.executors.scheduling import split_into_blocks
+from accord.experiments.plans.plan import Plan
+from accord.experiments.storage.packet import Packet, unpack
 from accord.models.files import digest
 from distributed import KilledWorker, LocalCluster
 

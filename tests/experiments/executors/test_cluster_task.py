@@ -4,7 +4,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from accord.experiments.executors.cluster_task import Order, StoredPacket, difference, stored
-from accord.experiments.executors.packet import Packet
+from accord.experiments.storage.packet import Packet
 from accord.models.files import digest
 
 

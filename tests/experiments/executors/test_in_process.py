@@ -3,9 +3,9 @@
 from typing import Any
 
 import numpy as np
-from accord.experiments.designs.plan import Plan
 from accord.experiments.executors.in_process import compute_in_process
 from accord.experiments.executors.scheduling import split_into_blocks
+from accord.experiments.plans.plan import Plan
 from threadpoolctl import threadpool_info
 
 

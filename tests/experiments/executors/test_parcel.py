@@ -4,9 +4,10 @@ import pickle
 from pathlib import Path
 from typing import Any
 
-from accord.experiments.executors.block import Block, Job, perform
-from accord.experiments.executors.packet import unpack
+from accord.experiments.executors.block import Block, perform
 from accord.experiments.executors.parcel import parcels
+from accord.experiments.plans.job import Job
+from accord.experiments.storage.packet import unpack
 from accord.models import Negotiation
 from accord.models.seeds import Seed
 

@@ -11,10 +11,10 @@ import pytest
 from accord.core.errors import InputError
 from accord.core.pickling import is_importable
 from accord.experiments import sweep
-from accord.experiments.designs.plan import Plan
-from accord.experiments.executors.block import Job
 from accord.experiments.executors.processes import _hello, compute_in_workers
 from accord.experiments.executors.scheduling import split_into_blocks
+from accord.experiments.plans.job import Job
+from accord.experiments.plans.plan import Plan
 from accord.experiments.user_code.loading import load_model
 from accord.experiments.user_code.own_modules import FINDER
 from accord.models.catalogue import models

@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 from accord.core.errors import InputError
-from accord.experiments.designs.plan import Plan
 from accord.experiments.executors.running import run_plan
+from accord.experiments.plans.plan import Plan
 
 
 @pytest.mark.parametrize(

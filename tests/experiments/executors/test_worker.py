@@ -8,9 +8,9 @@ from pathlib import Path
 from typing import Any
 
 import cloudpickle
-from accord.experiments.executors.block import Job
 from accord.experiments.executors.module_state import ModuleState
 from accord.experiments.executors.parcel import Parcel
+from accord.experiments.plans.job import Job
 from accord.experiments.user_code.loading import load_model
 from accord.models.seeds import Seed
 

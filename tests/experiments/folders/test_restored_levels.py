@@ -19,8 +19,8 @@ from accord.analysis.reports.repeat_commands import _format_sweep_call, _has_lit
 from accord.analysis.runs.rebuilding import rebuild_model
 from accord.core.errors import SettingWarning
 from accord.experiments import bundle, merge, read_study
-from accord.experiments.folders.manifest import read_manifest_and_layout, write_manifest
-from accord.experiments.folders.store import Store
+from accord.experiments.recording.store import Store
+from accord.experiments.storage.manifest import read_manifest_and_layout, write_manifest
 from accord.models import Market
 from accord.models.catalogue import models
 from accord.models.networks.topologies.grid import Grid

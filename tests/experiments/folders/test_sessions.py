@@ -7,12 +7,12 @@ from typing import Any
 import numpy as np
 import pytest
 from accord.experiments import Result, resume, sweep
-from accord.experiments.designs.plan import Plan
 from accord.experiments.executors.block import perform
 from accord.experiments.executors.scheduling import split_into_blocks
-from accord.experiments.folders import store
 from accord.experiments.folders.sessions import list_sessions_with_their_runs
-from accord.experiments.folders.store import Store
+from accord.experiments.plans.plan import Plan
+from accord.experiments.recording import store
+from accord.experiments.recording.store import Store
 
 from ...systems import abandon_store
 from ...waiting import PATIENCE, with_enough_time

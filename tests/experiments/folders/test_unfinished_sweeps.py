@@ -7,7 +7,7 @@ import accord
 import mesa
 import pytest
 from accord.experiments import Result, bundle, merge
-from accord.experiments.folders.store import Store
+from accord.experiments.recording.store import Store
 
 
 class Resident(mesa.Agent):

@@ -12,9 +12,9 @@ from accord.analysis.statistics.summary import summarise
 from accord.analysis.sweep_plots.estimates import by_setting, over_time
 from accord.core.errors import InputError
 from accord.experiments import estimates
-from accord.experiments.designs.precision import intervals
 from accord.experiments.frames.interval_choice import PADDED, use_interval
 from accord.experiments.frames.padding import SHARE
+from accord.experiments.plans.precision import intervals
 from accord.experiments.sharing.differences import mean_differences
 from accord.models import PriceLedger
 from matplotlib.figure import Figure

@@ -11,7 +11,7 @@ from accord.analysis.reports.short_summary import build_short_summary
 from accord.analysis.runs.headlines import find_headlines
 from accord.analysis.statistics.summary import summarise
 from accord.experiments import Result, compare, sweep
-from accord.experiments.frames.estimates import estimates
+from accord.experiments.reading.estimates import estimates
 from accord.models import AgreementModel, Scenario
 from accord.models.records import Column
 

@@ -4,7 +4,7 @@ import accord
 import pytest
 from accord.analysis.questions.conditions import successes
 from accord.analysis.questions.response import Response
-from accord.experiments.frames.estimates import estimates
+from accord.experiments.reading.estimates import estimates
 from accord.models import Negotiation
 
 TRADE = "trade(value=80, cost=30)"

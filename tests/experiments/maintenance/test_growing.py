@@ -9,7 +9,7 @@ import pytest
 from accord.core.errors import InputError
 from accord.experiments import Result, sweep
 from accord.experiments.designs.design import paired
-from accord.experiments.folders import store
+from accord.experiments.recording import store
 
 
 def assert_equal(one: Result, two: Result) -> None:

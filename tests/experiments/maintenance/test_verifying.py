@@ -12,10 +12,10 @@ import numpy as np
 import pytest
 from accord.core.errors import InputError
 from accord.experiments import Result, bundle, merge, resume, sweep, verify
-from accord.experiments.folders import store
 from accord.experiments.folders.journal import read_journal
-from accord.experiments.folders.manifest import read_manifest_and_layout, write_manifest
 from accord.experiments.maintenance import mending, verifying
+from accord.experiments.recording import store
+from accord.experiments.storage.manifest import read_manifest_and_layout, write_manifest
 
 from ...systems import abandon_store
 

@@ -16,7 +16,7 @@ def folders(tmp_path_factory):
     return place
 
 
-@pytest.mark.filterwarnings("ignore::accord.experiments.sharing.replaying.VersionWarning")
+@pytest.mark.filterwarnings("ignore::accord.experiments.replays.replaying.VersionWarning")
 @pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
 @pytest.mark.parametrize(
     "name",

@@ -17,10 +17,10 @@ from accord.analysis.runs.scenarios import described
 from accord.core import former_defaults
 from accord.core.former_defaults import FormerDefault
 from accord.experiments import bundle, read_run, write_run
-from accord.experiments.designs.plan import Plan
-from accord.experiments.folders.manifest import manifest_text
 from accord.experiments.migration.manifests import migrate_manifest
-from accord.experiments.sharing.replaying import VersionWarning
+from accord.experiments.plans.plan import Plan
+from accord.experiments.replays.replaying import VersionWarning
+from accord.experiments.storage.manifest import manifest_text
 from accord.models import Market
 from accord.models.catalogue import models
 
@@ -275,7 +275,7 @@ def test_the_report_of_an_older_folder_names_the_version_that_repeats_it(blank_f
     assert "To get the same runs, use accord 0.14.0." in accord.Result.open("weights").report().read_text()
 
 
-@pytest.mark.filterwarnings("ignore::accord.experiments.sharing.replaying.VersionWarning")
+@pytest.mark.filterwarnings("ignore::accord.experiments.replays.replaying.VersionWarning")
 def test_the_folder_of_a_users_model_keeps_a_default_that_the_user_has_edited():
     Path("wealth.py").write_text(WEALTH.format(start=5))
     accord.sweep("wealth.py:Wealth", max_steps=1, out="wealth")
@@ -286,7 +286,7 @@ def test_the_folder_of_a_users_model_keeps_a_default_that_the_user_has_edited():
     assert accord.Result.open("wealth", "edited/wealth.py:Wealth").runs["start"].tolist() == [5]
 
 
-@pytest.mark.filterwarnings("ignore::accord.experiments.sharing.replaying.VersionWarning")
+@pytest.mark.filterwarnings("ignore::accord.experiments.replays.replaying.VersionWarning")
 def test_a_folder_with_a_removed_parameter_replays():
     unpack_archive("0140_defaults")
     result = accord.Result.open("weights")

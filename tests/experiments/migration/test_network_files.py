@@ -5,12 +5,12 @@ import shutil
 import accord
 import numpy as np
 import pytest
-from accord.experiments.sharing.run_file import read_run
+from accord.experiments.replays.run_file import read_run
 
 from ...models.old_pickles.releases import run_in_release
 
 pytestmark = [
-    pytest.mark.filterwarnings("ignore::accord.experiments.sharing.replaying.VersionWarning"),
+    pytest.mark.filterwarnings("ignore::accord.experiments.replays.replaying.VersionWarning"),
     pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning"),
 ]
 
@@ -56,7 +56,7 @@ REFUSALS = {
 }
 PROGRAM = """
 import pathlib, pickle, sys, accord
-from accord.experiments.sharing.run_file import write_run
+from accord.experiments.replays.run_file import write_run
 from accord.models import Generals
 matrices = {}
 for name, text in pickle.load(sys.stdin.buffer).items():

@@ -7,7 +7,7 @@ import pytest
 from ...models.old_pickles.releases import run_in_release
 
 pytestmark = [
-    pytest.mark.filterwarnings("ignore::accord.experiments.sharing.replaying.VersionWarning"),
+    pytest.mark.filterwarnings("ignore::accord.experiments.replays.replaying.VersionWarning"),
     pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning"),
 ]
 

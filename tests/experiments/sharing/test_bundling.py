@@ -13,10 +13,10 @@ import pytest
 from accord.core.errors import InputError
 from accord.core.user_classes import OWN
 from accord.experiments import Result, bundle, read_run, resume, sweep, verify, write_run
-from accord.experiments.folders.store import Store
+from accord.experiments.designs.own_levels import import_classes_and_rename_levels
+from accord.experiments.recording.store import Store
 from accord.experiments.sharing import bundling as module
 from accord.experiments.user_code.model_source import locate_source_copies
-from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
 from accord.models import Generals
 
 from ..user_code.test_own_parts import RULE, forget

@@ -18,8 +18,8 @@ from accord.analysis import write_fit
 from accord.core.errors import InputError
 from accord.experiments import Result, bundle, read_run, resume, sweep, verify, write_run
 from accord.experiments.designs.design import grid
-from accord.experiments.folders.outputs import write_outputs
-from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
+from accord.experiments.designs.own_levels import import_classes_and_rename_levels
+from accord.experiments.storage.outputs import write_outputs
 from accord.models import Generals
 from typer.testing import CliRunner
 

@@ -13,7 +13,7 @@ from accord.analysis.reports.report import write_report
 from accord.analysis.reports.study_answer import fill_in_answer
 from accord.commands.outcome_lines import show_report
 from accord.docs.examples import rankings
-from accord.experiments.designs.planning import build_plan
+from accord.experiments.plans.planning import build_plan
 from accord.experiments.studies import studies
 from accord.experiments.studies._run_counts import RUN_COUNTS
 

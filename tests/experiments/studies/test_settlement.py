@@ -3,7 +3,7 @@
 import numpy as np
 import pytest
 from accord.analysis.measures.defences import defences
-from accord.experiments.designs.planning import build_plan
+from accord.experiments.plans.planning import build_plan
 from accord.experiments.studies import studies
 
 STUDY = studies["settlement"]

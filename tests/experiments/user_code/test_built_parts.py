@@ -10,7 +10,7 @@ from accord.analysis.measures import measures
 from accord.core.errors import InputError
 from accord.core.user_classes import OWN
 from accord.experiments import VersionWarning
-from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
+from accord.experiments.designs.own_levels import import_classes_and_rename_levels
 from accord.models import Averaging
 
 from .test_own_parts import forget

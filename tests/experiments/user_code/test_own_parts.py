@@ -12,7 +12,7 @@ from accord.agents.opinions.rules import rules
 from accord.core.errors import InputError
 from accord.core.user_classes import OWN
 from accord.experiments import Result, read_run, read_study, resume, sweep, write_run
-from accord.experiments.user_code.own_parts import import_classes_and_rename_levels
+from accord.experiments.designs.own_levels import import_classes_and_rename_levels
 from accord.models import Averaging, Generals
 
 from ...waiting import PATIENCE

@@ -9,7 +9,7 @@ from unittest import mock
 import pytest
 from accord import Result, sweep
 from accord.agents import SettingWarning
-from accord.experiments.designs.plan import Plan
+from accord.experiments.plans.plan import Plan
 from accord.experiments.user_code import value_checksums
 from accord.experiments.user_code.model_source import ModelSource
 

@@ -14,8 +14,8 @@ from accord.agents.negotiator import Bargainer
 from accord.analysis.theory.bargaining import rubinstein, stahl
 from accord.analysis.theory.pie import kalai_smorodinsky, nash
 from accord.core.errors import InputError
-from accord.experiments.designs.plan import Plan
 from accord.experiments.executors.scheduling import split_into_blocks
+from accord.experiments.plans.plan import Plan
 from accord.models import Negotiation
 from accord.models.agreement import AgreementModel
 from accord.models.deals.deal import Deal, Ending

@@ -7,8 +7,9 @@ import pytest
 from accord.agents.market.traders import Asked
 from accord.agents.market.traders.truthful import Truthful
 from accord.core.compiled import is_fast
-from accord.experiments.executors.block import Block, Job, perform
-from accord.experiments.executors.packet import Outcome, Packet, RunStatus, unpack
+from accord.experiments.executors.block import Block, perform
+from accord.experiments.plans.job import Job
+from accord.experiments.storage.packet import Outcome, Packet, RunStatus, unpack
 from accord.models import Market
 from accord.models.market import batch
 from accord.models.market.supply_demand import Schedules

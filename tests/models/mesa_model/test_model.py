@@ -15,7 +15,7 @@ from accord.__main__ import main
 from accord.analysis.browser.views import fitting
 from accord.core.errors import InputError
 from accord.experiments import Result, resume, sweep
-from accord.experiments.executors.block import Job
+from accord.experiments.plans.job import Job
 from accord.models.mesa_model import MesaModel
 from mesa import examples
 

@@ -14,9 +14,9 @@ import pyarrow.parquet as pq
 import pytest
 from accord import plot
 from accord.experiments import Result, compare, merge, sweep, verify
-from accord.experiments.executors.packet import Outcome, Packet, RunStatus
-from accord.experiments.folders.shard_tables import joined, tables_of
 from accord.experiments.frames.interval_choice import PADDED
+from accord.experiments.storage.packet import Outcome, Packet, RunStatus
+from accord.experiments.storage.shard_tables import joined, tables_of
 from accord.models import observed
 from accord.models.mesa_model import MesaModel
 from accord.models.mesa_model.values import make_storable

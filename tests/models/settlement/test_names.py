@@ -6,7 +6,7 @@ import networkx as nx
 import numpy as np
 import pytest
 from accord.core.errors import InputError
-from accord.experiments.sharing.replaying import VersionWarning, replay_and_compare_run
+from accord.experiments.replays.replaying import VersionWarning, replay_and_compare_run
 from accord.models import Market, Settlement
 from accord.models.market.supply_demand import Schedules
 

@@ -14,7 +14,7 @@ from accord.agents import InputError, Tactic
 from accord.agents.bargaining.question import Question
 from accord.analysis.browser.address import Address
 from accord.core.user_classes import GUESTS, OWN
-from accord.experiments.sharing.run_file import read_run
+from accord.experiments.replays.run_file import read_run
 from accord.experiments.sweeps import resume
 from accord.experiments.user_code import own_parts
 from accord.models import Negotiation

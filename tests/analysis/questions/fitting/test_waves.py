@@ -9,7 +9,7 @@ from accord.analysis.questions.fitting.settings import settings_of
 from accord.analysis.questions.fitting.waves import Condition, Explored, Waves
 from accord.analysis.questions.response import statistic_values
 from accord.core.errors import InputError
-from accord.experiments.folders.manifest import read_manifest_and_layout
+from accord.experiments.storage.manifest import read_manifest_and_layout
 from accord.models import Averaging
 
 

@@ -1,0 +1,1 @@
+"""Reading: the frames of a results folder, and selections of its runs."""

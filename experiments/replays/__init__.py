@@ -1,0 +1,1 @@
+"""Replays: repeat one run from a results folder or from a run file."""

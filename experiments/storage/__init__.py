@@ -1,0 +1,1 @@
+"""Storage: read and write the manifest and the shards of a results folder."""
