@@ -24,7 +24,7 @@ from ...experiments.plans.plan_cautions import list_plan_cautions, warn_of_setti
 from ...experiments.studies import studies
 from ...experiments.study import Study, read_study
 from ...models.declarations import Feature
-from ..runs.fault_thresholds import describe_fault_threshold, format_threshold_note
+from ..runs.fault_thresholds import write_model_threshold_note
 from ..runs.level_names import name_levels_in_table
 from .repeated_sweeps import claim, notes_once, overwritable, resumable
 from .response import check_response
@@ -181,8 +181,8 @@ def _list_notes(plan: Plan, searches: Sequence[Search]) -> tuple[str, ...]:
             tried_settings.append({name: level_to_label(level) for name, level in point.items()})
 
     notes = sorted({note for search in searches for note in search.notes})
-    if clause := describe_fault_threshold(plan.model, pd.DataFrame(tried_settings)):
-        notes.append(format_threshold_note(clause))
+    if note := write_model_threshold_note(plan.model, pd.DataFrame(tried_settings)):
+        notes.append(note)
     return tuple(notes)
 
 

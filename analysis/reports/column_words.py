@@ -18,14 +18,14 @@ from ...experiments.user_code.loading import find_known_model
 from ..labels import headings
 from ..runs.spelling import spell_out_texts
 from ..statistics.by_factor import are_many_numbers
-from ..statistics.cells import format_cells
+from ..statistics.cells import Cell, build_cells
 from ..statistics.excerpts import select_excerpt
 from ..vocabulary.factor_labels import factor_labels
 from ..vocabulary.factors import name_factor
 from ..vocabulary.levels import name_levels_in_words
 from ..vocabulary.results import name_result
 
-__all__ = ["attach_words", "find_level_words", "format_cells_in_words", "write_headings", "write_levels"]
+__all__ = ["attach_words", "build_cells_in_words", "find_level_words", "write_headings", "write_levels"]
 
 
 def attach_words(
@@ -66,10 +66,11 @@ def write_levels(levels: "pd.Series[Any]", texts: Sequence[str], words: Mapping[
     return [words.get(key, text) for key, text in zip(keys, texts, strict=True)]
 
 
-def format_cells_in_words(table: pd.DataFrame, *, equal_decimals: bool = False) -> dict[Any, list[str]]:
-    """Return the texts of `format_cells`, with words for the levels."""
-    cells = format_cells(table, equal_decimals=equal_decimals)
+def build_cells_in_words(table: pd.DataFrame, *, equal_decimals: bool = False) -> dict[Any, list[Cell]]:
+    """Return the cells of `build_cells`, with words for the levels."""
+    cells = build_cells(table, equal_decimals=equal_decimals)
     for column, words in table.attrs.get("levels", {}).items():
         if column in cells:
-            cells[column] = write_levels(select_excerpt(table)[column], cells[column], words)
+            texts = write_levels(select_excerpt(table)[column], list(map(str, cells[column])), words)
+            cells[column] = list(map(Cell, texts))
     return cells

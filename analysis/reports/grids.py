@@ -7,6 +7,7 @@ import pandas as pd
 
 from ...models.shares import SHARE
 from ..runs.frames import number_groups
+from ..statistics.cells import Cell
 
 __all__ = ["Grid", "rank_grid_factors", "spread_cells"]
 
@@ -17,7 +18,7 @@ class Grid(NamedTuple):
     """The texts that name the rows, by factor, and the cells, by the level of their column."""
 
     keys: dict[str, list[str]]
-    values: dict[str, list[str]]
+    values: dict[str, list[Cell]]
 
 
 def rank_grid_factors(summary: pd.DataFrame, factors: Sequence[str]) -> list[str]:
@@ -37,12 +38,13 @@ def rank_grid_factors(summary: pd.DataFrame, factors: Sequence[str]) -> list[str
     return sorted(suitable, key=lambda factor: (factor not in ("traitors", SHARE), factor not in numeric))
 
 
-def spread_cells(levels: pd.DataFrame, texts: pd.DataFrame, cells: Sequence[str], across: str) -> Grid:
+def spread_cells(levels: pd.DataFrame, texts: pd.DataFrame, cells: Sequence[Cell], across: str) -> Grid:
     """Return a grid of the `cells`. `levels` has their factors, and `texts` the same as they are printed.
 
     >>> levels = pd.DataFrame({"rule": [*"abb"], "f": [2, 1, 2]})
-    >>> spread_cells(levels, levels.astype(str), ["x", "y", "z"], across="f")
-    Grid(keys={'rule': ['a', 'b']}, values={'1': ['', 'y'], '2': ['x', 'z']})
+    >>> keys, values = spread_cells(levels, levels.astype(str), [Cell("x"), Cell("y"), Cell("z")], across="f")
+    >>> keys, {level: list(map(str, cells)) for level, cells in values.items()}
+    ({'rule': ['a', 'b']}, {'1': ['', 'y'], '2': ['x', 'z']})
     """
     others = [factor for factor in levels.columns if factor != across]
     rows = number_groups(levels, others)
@@ -51,7 +53,7 @@ def spread_cells(levels: pd.DataFrame, texts: pd.DataFrame, cells: Sequence[str]
 
     # numbers are sorted, because the first rows of a summary can lack some of them
     order = levels[across].sort_values() if levels[across].dtype.kind in "iuf" else levels[across]
-    values = {text: [""] * len(first_settings) for text in texts.loc[order.index, across]}
+    values = {text: [Cell()] * len(first_settings) for text in texts.loc[order.index, across]}
     for row, text, cell in zip(rows, texts[across], cells, strict=True):
         values[text][row] = cell
     return Grid(keys, values)

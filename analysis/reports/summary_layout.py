@@ -16,7 +16,7 @@ from ...core.errors import escape_control_characters
 from ...experiments.frames.interval_choice import PADDED
 from ...experiments.frames.summary_names import ENDS
 from ..labels import number, plural
-from ..statistics.cells import align_columns, format_cells
+from ..statistics.cells import align_columns, build_cells, format_cells
 from ..statistics.worst_attacks import WorstEnd
 from .first_screen import describe_symbols
 from .worst_grid import build_worst_grid
@@ -78,23 +78,16 @@ class SummaryLayout:
         if grid is None:
             return None
 
-        has_intervals = any(" to " in cell for cells in grid.block.values() for cell in cells)
+        with_intervals = names if grid.has_intervals else ()
         legend = [
             *grid.legend,
-            _describe_means(rows, names if has_intervals else ()),
+            _describe_means(rows, with_intervals),
             self.definition if not set(names).isdisjoint(self.essential) else "",
             *self.list_remarks(names),
             _name_hidden_results(rows, [name for name in self.results if name not in names]),
             f"For all {len(rows):,} rows, print to_string() of this summary, or select one conduct.",
         ]
-        return Printout([grid.block], legend, shown=names, with_intervals=names if has_intervals else ())
-
-    def build_rows(self, rows: pd.DataFrame, width: float) -> Printout:
-        """Return the printout of `build_blocks`."""
-        blocks, legend = self.build_blocks(rows, width)
-        cells = {name: block[name] for block in blocks for name in self.results if name in block}
-        with_intervals = [name for name, texts in cells.items() if " to " in "".join(texts)]
-        return Printout(blocks, legend, shown=list(cells), with_intervals=with_intervals)
+        return Printout([grid.block], legend, shown=names, with_intervals=with_intervals)
 
     def shorten_note(self, note: str, printout: Printout) -> str:
         """Return the summary's note without the sentences on results and intervals that are not printed."""
@@ -107,13 +100,14 @@ class SummaryLayout:
             note = note.replace(f"{sentence} ", "").replace(sentence, "")
         return note.strip()
 
-    def build_blocks(self, rows: pd.DataFrame, width: float) -> tuple[list[Block], list[str]]:
+    def build_rows(self, rows: pd.DataFrame, width: float) -> Printout:
         """Return the blocks that show some rows within `width` characters, and the sentences that explain them."""
         settings = {factor: [_format_level(level) for level in rows[factor]] for factor in self.factors}
         counts = self._format_counts(rows)
         cells = _format_results(rows, self.results)
         may_shorten = not (self.is_requested or self.has_differences)
         lead, *others = self.results
+        minor: list[str] = []  # the results that lose their intervals
         if may_shorten and _measure_width(settings | counts | self._drop_details(cells)) > width:
             minor = [name for name in others if name not in (*self.essential, *self.details)]
             cells |= _format_results(rows, minor, intervals=False)
@@ -136,7 +130,9 @@ class SummaryLayout:
         means = _describe_means(rows, shown)
         remarks = self.list_remarks(shown)
         hidden = _name_hidden_results(rows, [name for name in self.results if name not in shown])
-        return blocks, [means, self.definition, *remarks, *limits, *symbols, hidden]
+        legend = [means, self.definition, *remarks, *limits, *symbols, hidden]
+        with_intervals = _list_results_with_intervals(rows, [name for name in shown if name not in minor])
+        return Printout(blocks, legend, shown, with_intervals)
 
     def list_remarks(self, columns: Iterable[str]) -> list[str]:
         """Return the remarks on some columns, each once."""
@@ -181,6 +177,11 @@ def _select_results(rows: pd.DataFrame, names: Sequence[str]) -> pd.DataFrame:
 def _format_results(rows: pd.DataFrame, names: Sequence[str], *, intervals: bool = True) -> Block:
     cells = format_cells(_select_results(rows, names), equal_decimals=True, intervals=intervals)
     return {name: cells.get(name, [_NO_VALUE] * len(rows)) for name in names}
+
+
+def _list_results_with_intervals(rows: pd.DataFrame, names: Sequence[str]) -> list[str]:
+    cells = build_cells(_select_results(rows, names))
+    return [name for name in names if any(cell.interval for cell in cells.get(name, ()))]
 
 
 def _measure_width(block: Block) -> int:

@@ -18,9 +18,9 @@ from ..statistics.cells import drop_empty_columns, format_cells, round_to_interv
 from ..statistics.excerpts import select_excerpt
 from ..vocabulary.levels import write_setting
 from ..vocabulary.title import Title
-from .column_words import format_cells_in_words, write_headings
+from .column_words import build_cells_in_words, write_headings
 from .escaping import escape_markdown, format_csv
-from .latex.content import Table, contain_intervals, join_cell
+from .latex.content import Table, contain_intervals, write_in_line
 from .latex.floats import typeset_floats
 from .latex.listing import build_listing
 from .latex.notes import PADDING_METHOD, explain_missing_intervals, select_explanations, split_sentences
@@ -88,8 +88,8 @@ def format_markdown_table(table: pd.DataFrame, *, equal_decimals: bool = False) 
     | linear | 0.5 (0.2 to 0.8) |
     """
     table = drop_empty_columns(table if equal_decimals else round_to_intervals(table))
-    columns = format_cells_in_words(table, equal_decimals=equal_decimals)
-    rows = zip(*columns.values(), strict=True)
+    columns = build_cells_in_words(table, equal_decimals=equal_decimals)
+    rows = (map(str, cells) for cells in zip(*columns.values(), strict=True))
     alignments = ["---:" if is_numeric_dtype(table[column]) else ":---" for column in columns]
     lines = [
         format_markdown_row(write_headings(table, columns).values()),
@@ -112,8 +112,8 @@ def format_paper_table(table: Table, max_rows: int) -> list[str]:
         if table.panels and (row == 0 or table.panels[row] != table.panels[row - 1]):
             title = escape_markdown(table.panels[row]).replace("|", r"\|")
             lines.append(f"| **{title}** |{' |' * (len(headings) - 1)}")
-        entries = [join_cell(column.cells[row]) for column in table.values]
-        lines.append(format_markdown_row([*table.list_keys(row), *entries]))
+        entries = [write_in_line(column.cells[row]) for column in table.values]
+        lines.append(format_markdown_row([*map(str, table.list_keys(row)), *entries]))
     return [TableLine(line) for line in lines]
 
 

@@ -7,11 +7,11 @@ import pandas as pd
 
 from ..labels import join_names
 from ..runs.frames import number_groups
-from ..statistics.cells import align_columns
+from ..statistics.cells import Cell, align_columns
 from ..statistics.worst_attacks import WorstEnd, describe_valueless_attacks, find_worst_rows
 from .first_screen import describe_symbols
 from .grids import rank_grid_factors, spread_cells
-from .latex.entries import UNPROVEN, count_endings, format_entries
+from .latex.entries import UNPROVEN, build_entries, count_endings
 
 __all__ = ["WorstGrid", "build_worst_grid"]
 
@@ -19,10 +19,24 @@ _FEW_ROWS = 18  # with the notes, they fill a screen
 
 
 class WorstGrid(NamedTuple):
-    """The texts of the columns, by title, and the sentences that explain them."""
+    """The texts of the columns, by title, the sentences that explain them, and whether some cell has an interval."""
 
     block: dict[str, list[str]]
     legend: list[str]
+    has_intervals: bool
+
+
+class _Candidate(NamedTuple):
+    """One way to print some entries."""
+
+    block: dict[str, list[str]]
+    entries: list[Cell]
+
+    def measure_width(self) -> int:
+        return max(map(len, align_columns(self.block.items())))
+
+    def count_rows(self) -> int:
+        return len(next(iter(self.block.values())))
 
 
 def build_worst_grid(
@@ -42,36 +56,41 @@ def build_worst_grid(
     levels, shown_texts = rows.loc[first_rows, factors], texts.loc[first_rows, factors]
     worst = {name: rows.loc[find_worst_rows(rows, name, groups, end)] for name, end in ends.items()}
 
-    blocks = []
+    candidates = []
     for intervals in (True, False):
-        cells = {name: _format_cells(chosen, name, intervals) for name, chosen in worst.items()}
-        blocks += [
+        cells = {name: _build_cells(chosen, name, intervals) for name, chosen in worst.items()}
+        blocks = [
             _build_block(levels, shown_texts, cells, across) for across in rank_grid_factors(levels, factors)
         ]
-        blocks.append({factor: shown_texts[factor].tolist() for factor in factors} | cells)
-    fitting = [block for block in blocks if max(map(len, align_columns(block.items()))) <= width]
+        keys = {factor: shown_texts[factor].tolist() for factor in factors}
+        blocks.append(keys | {name: list(map(str, column)) for name, column in cells.items()})
+        entries = [cell for column in cells.values() for cell in column]
+        candidates += [_Candidate(block, entries) for block in blocks]
+    fitting = [candidate for candidate in candidates if candidate.measure_width() <= width]
     if not fitting:
         return None
-    block = min(fitting, key=lambda block: max(len(next(iter(block.values()))), _FEW_ROWS))
+    block, entries = min(fitting, key=lambda candidate: max(candidate.count_rows(), _FEW_ROWS))
 
     extremes = join_names([f"the {end} mean of {name}" for name, end in ends.items()])
     choices = join_names([f"{factor} ({', '.join(texts[factor].unique())})" for factor in attacks])
     legend = [f"Worst attacks: each cell has {extremes} over {choices}."]
     legend.append(describe_valueless_attacks(rows, list(ends), groups))
-    if any(UNPROVEN in cell for column in block.values() for cell in column):
+    if any(entry.is_unproven for entry in entries):
         legend.append(f"{UNPROVEN} marks runs outside the proven bounds.")
     for name, chosen in worst.items():
         legend += describe_symbols(chosen.filter(like=name), equal_decimals=True)
-    return WorstGrid(block, list(dict.fromkeys(legend)))
+    return WorstGrid(
+        block, list(dict.fromkeys(legend)), has_intervals=any(entry.interval for entry in entries)
+    )
 
 
-def _format_cells(rows: pd.DataFrame, name: str, intervals: bool) -> list[str]:
+def _build_cells(rows: pd.DataFrame, name: str, intervals: bool) -> list[Cell]:
     endings = count_endings(rows, [name], counts_runs=False)
-    return format_entries(rows, name, missing_event="a value", endings=endings, intervals=intervals)
+    return build_entries(rows, name, missing_event="a value", endings=endings, intervals=intervals)
 
 
 def _build_block(
-    levels: pd.DataFrame, texts: pd.DataFrame, cells: Mapping[str, list[str]], across: str
+    levels: pd.DataFrame, texts: pd.DataFrame, cells: Mapping[str, list[Cell]], across: str
 ) -> dict[str, list[str]]:
     """Return a grid in which the results, if there are several, stand below each other."""
     block: dict[str, list[str]] = {}
@@ -79,7 +98,7 @@ def _build_block(
         keys, values = spread_cells(levels, texts, column, across)
         row_count = len(next(iter(values.values())))
         part = {"(result)": [name] * row_count} if len(cells) > 1 else {}
-        part |= keys | {f"{across}={level}": entries for level, entries in values.items()}
+        part |= keys | {f"{across}={level}": list(map(str, entries)) for level, entries in values.items()}
         for title, entries in part.items():
             block.setdefault(title, []).extend(entries)
     return block

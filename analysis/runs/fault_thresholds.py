@@ -5,6 +5,7 @@ the traitors for harm that the trimming does.
 """
 
 from collections.abc import Collection
+from enum import Enum
 
 import pandas as pd
 
@@ -22,12 +23,22 @@ from .stored_scenarios import read_partial_scenario, sample_settings
 __all__ = [
     "describe_fault_threshold",
     "find_fixed_threshold",
-    "format_threshold_note",
+    "write_model_threshold_note",
     "write_threshold_note",
 ]
 
-_CLAUSE = "the fault threshold `f` follows the number of traitors"
-_QUALIFIED_CLAUSE = f"{_CLAUSE} unless it is set"
+
+class _Dependence(Enum):
+    """How the threshold depends on the traitors."""
+
+    ALWAYS = "follows the number of traitors"
+    UNLESS_SET = "follows the number of traitors unless it is set"
+
+    @property
+    def clause(self) -> str:
+        """The form that a folder stores."""
+        return f"the fault threshold `f` {self.value}"
+
 
 # A protocol ignores `f` if all these parameters are given. The protocols that are not listed always use it.
 _PARAMETERS_IN_PLACE_OF_F = {
@@ -50,10 +61,15 @@ _PARAMETERS_IN_PLACE_OF_F = {
 
 def describe_fault_threshold(model: type[AgreementModel], runs: pd.DataFrame) -> str:
     """Return a clause if the traitors give `f` several values in runs whose rule or protocol uses it."""
+    dependence = _find_dependence(model, runs)
+    return dependence.clause if dependence else ""
+
+
+def _find_dependence(model: type[AgreementModel], runs: pd.DataFrame) -> _Dependence | None:
     thresholds = _list_adapted_thresholds(model, runs)
     if len(thresholds - {None}) < 2:
-        return ""
-    return _QUALIFIED_CLAUSE if None in thresholds else _CLAUSE
+        return None
+    return _Dependence.UNLESS_SET if None in thresholds else _Dependence.ALWAYS
 
 
 def find_fixed_threshold(model: type[AgreementModel], runs: pd.DataFrame) -> int | None:
@@ -76,26 +92,36 @@ def _list_adapted_thresholds(model: type[AgreementModel], runs: pd.DataFrame) ->
     return thresholds
 
 
-def write_threshold_note(result: Result, runs: pd.DataFrame) -> str:
-    """Return the clause as a sentence for a figure that shows some `runs` of a result; usually empty."""
+def write_threshold_note(result: Result, runs: pd.DataFrame, *, may_be_absent: bool = False) -> str:
+    """Return the remark as a sentence for a figure or a table that shows some `runs` of a result; usually empty.
+
+    The threshold `may_be_absent` if several rules or protocols are compared.
+    """
     model = find_model_class(runs)
-    clause = _read_stored_clause(result, runs) if model is None else describe_fault_threshold(model, runs)
-    return format_threshold_note(clause)
+    dependence = _read_stored_dependence(result, runs) if model is None else _find_dependence(model, runs)
+    return _write_sentence(dependence, may_be_absent=may_be_absent)
 
 
-def format_threshold_note(clause: str) -> str:
-    """Return the clause as a sentence without markup. An empty clause stays empty."""
-    return f"{clause.replace('`', '').capitalize()}." if clause else ""
+def write_model_threshold_note(model: type[AgreementModel], settings: pd.DataFrame) -> str:
+    """Return the same sentence for settings that are not the runs of one result."""
+    return _write_sentence(_find_dependence(model, settings), may_be_absent=False)
 
 
-def _read_stored_clause(result: Result, runs: pd.DataFrame) -> str:
-    """Return the clause that a folder has stored for readers who lack the model's class."""
+def _write_sentence(dependence: _Dependence | None, *, may_be_absent: bool) -> str:
+    if dependence is None:
+        return ""
+    return f"{'Any' if may_be_absent else 'The'} fault threshold f {dependence.value}."
+
+
+def _read_stored_dependence(result: Result, runs: pd.DataFrame) -> _Dependence | None:
+    """Return what a folder has stored for readers who lack the model's class."""
     has_varied_traitors = (runs.filter(["traitors", SHARE]).nunique() > 1).any()
     if not has_varied_traitors:
-        return ""
+        return None
     # in version 0.13.0, the clause was part of a longer line
     stored = str(result.manifest.get("choices", ""))
-    return next((clause for clause in (_QUALIFIED_CLAUSE, _CLAUSE) if clause in stored), "")
+    kinds = (_Dependence.UNLESS_SET, _Dependence.ALWAYS)
+    return next((kind for kind in kinds if kind.clause in stored), None)
 
 
 def _uses_threshold(scenario: Scenario, unknown: Collection[str]) -> bool:

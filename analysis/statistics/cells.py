@@ -14,7 +14,7 @@ Columns besides `x`      Cell                 Meaning
 
 import math
 from collections.abc import Callable, Iterable, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -24,7 +24,10 @@ from ..labels import headings, number, span
 from .excerpts import describe_excerpt, select_excerpt
 
 __all__ = [
+    "Cell",
+    "RunCount",
     "align_columns",
+    "build_cells",
     "count_decimals",
     "drop_empty_columns",
     "find_symbols",
@@ -38,6 +41,40 @@ _NUMERICAL_ERROR = 1e-6  # what rounding or a tolerance can leave of a mean that
 _MIN_PLAIN_NUMBER = 1e-4  # smaller numbers get an exponent
 
 _Format = Callable[[Any], str]
+
+
+class RunCount(NamedTuple):
+    """A number of runs that a cell mentions, why it does so, and its `text` in the cell, such as "2 missing"."""
+
+    reason: str
+    runs: int
+    text: str
+
+
+class Cell(NamedTuple):
+    """A value with its details. The numbers are already rounded, and each kind of table arranges them in its own way.
+
+    >>> str(Cell("0.5", ("0.2", "0.8"), (RunCount("missing", 2, "2 missing"),)))
+    '0.5 (0.2 to 0.8; 2 missing)'
+    """
+
+    value: str = ""  # with the signs for the three flags below
+    interval: tuple[str, str] | None = None
+    counts: tuple[RunCount, ...] = ()
+    is_range: bool = False
+    is_lower_bound: bool = False
+    is_unproven: bool = False  # whether some runs are outside the proven bounds
+
+    def __str__(self) -> str:
+        details = [count.text for count in self.counts]
+        if self.interval:
+            details.insert(0, " to ".join(self.interval))
+        return f"{self.value} ({'; '.join(details)})".strip() if details else self.value
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether the cell shows nothing."""
+        return not (self.value or self.counts)
 
 
 def format_plain_table(table: pd.DataFrame) -> str:
@@ -94,16 +131,25 @@ def _find_results_with_gap_notes(table: pd.DataFrame) -> set[str]:
 def format_cells(
     table: pd.DataFrame, *, equal_decimals: bool = False, intervals: bool = True
 ) -> dict[Any, list[str]]:
-    """Return the texts of each column that has values. Ranges, intervals and gaps are in the column of their value.
-
-    With `equal_decimals`, all numbers of a column with intervals have equally many decimals, unless these would hide a
-    small mean. Without `intervals`, the cells have only the values and their gaps.
+    """Return the cells of `build_cells` as texts.
 
     >>> table = pd.DataFrame({"x": [0.5, 12], "x_low": [0.25, 9], "x_high": [0.75, 15], "x_unfinished": [0, 3]})
     >>> format_cells(table, equal_decimals=True)
     {'x': ['0.50 (0.25 to 0.75)', '≥ 12.00 (3 unfinished)']}
     >>> format_cells(pd.DataFrame({"x": [0, 1], "x_upper": [0.7, 1], "x_inconclusive": [14, 0]}))
     {'x': ['0–0.7 (14 inconclusive)', '1']}
+    """
+    cells_by_column = build_cells(table, equal_decimals=equal_decimals, intervals=intervals)
+    return {column: list(map(str, cells)) for column, cells in cells_by_column.items()}
+
+
+def build_cells(
+    table: pd.DataFrame, *, equal_decimals: bool = False, intervals: bool = True
+) -> dict[Any, list[Cell]]:
+    """Return the cells of each column that has values. Ranges, intervals and gaps are in the column of their value.
+
+    With `equal_decimals`, all numbers of a column with intervals have equally many decimals, unless these would hide a
+    small mean. Without `intervals`, the cells have only the values and their gaps.
     """
     # columns such as `x_low` and `x_missing` get no cells of their own
     detail_columns = {f"{column}{suffix}" for column in table.columns for suffix in ENDS}
@@ -117,10 +163,11 @@ def format_cells(
         has_interval = f"{column}_low" in table.columns
         formats = _choose_formats(shown, column) if equal_decimals and has_interval else [number] * len(rows)
         column_cells = [
-            _format_cell(row, column, format_number, is_change, intervals)
+            _build_cell(row, column, format_number, is_change, intervals)
             for row, format_number in zip(rows, formats, strict=True)
         ]
-        if any(column_cells) or not rows:  # a table without rows keeps all its headings
+        # a table without rows keeps all its headings
+        if not rows or not all(cell.is_empty for cell in column_cells):
             cells_by_column[column] = column_cells
     return cells_by_column
 
@@ -134,10 +181,10 @@ def find_symbols(table: pd.DataFrame, *, equal_decimals: bool = False) -> set[st
     {'–'}
     """
     symbols = set()
-    for name, texts in format_cells(table, equal_decimals=equal_decimals).items():
-        if any(text.startswith("≥") for text in texts):
+    for cells in build_cells(table, equal_decimals=equal_decimals).values():
+        if any(cell.value.startswith("≥") for cell in cells):  # a measure can also write such texts itself
             symbols.add("≥")
-        if f"{name}_upper" in table.columns and any("–" in text for text in texts):
+        if any(cell.is_range for cell in cells):
             symbols.add("–")
     return symbols
 
@@ -232,24 +279,23 @@ def round_to_margin(value: float, margin_of_error: float) -> float:
     return round(value, decimals) + 0
 
 
-def _format_cell(
+def _build_cell(
     row: dict[Any, Any], column: Any, format_number: _Format, is_change: bool, intervals: bool
-) -> str:
+) -> Cell:
     """Return a value with its interval, and with the numbers of runs that lack it. A lower bound has no interval."""
     value = format_number(row[column])
     upper, low, high = (format_number(row.get(f"{column}_{end}")) for end in ("upper", "low", "high"))
-    if value and upper:
+    is_range = bool(value and upper) and value != upper
+    if is_range:
         value = span(value, upper)
 
     counts = {gap: row.get(f"{column}_{gap}", 0) for gap in GAPS}
     if not value:  # an empty cell already says that all values are missing
         del counts["missing"]
-    notes = [f"{number(count)} {gap}" for gap, count in counts.items() if count > 0]
+    gaps = tuple(RunCount(gap, count, f"{number(count)} {gap}") for gap, count in counts.items() if count > 0)
 
     # a difference of unfinished durations can err in both directions, so it is not a bound
-    is_lower_bound = bool(value) and counts["unfinished"] > 0 and not is_change
-    if is_lower_bound:
-        value = f"≥ {value}"
-    elif intervals and value and low and high:
-        notes.insert(0, f"{low} to {high}")
-    return f"{value} ({'; '.join(notes)})".strip() if notes else value
+    if value and counts["unfinished"] > 0 and not is_change:
+        return Cell(f"≥ {value}", counts=gaps, is_range=is_range, is_lower_bound=True)
+    has_interval = intervals and value and low and high
+    return Cell(value, (low, high) if has_interval else None, gaps, is_range=is_range)

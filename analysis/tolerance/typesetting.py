@@ -8,8 +8,8 @@ import pandas as pd
 
 from ...agents.conducts import conducts
 from ..labels import heading, join_names
-from ..reports.latex.content import Column, Table
-from ..reports.latex.entries import NO_VALUE
+from ..reports.latex.content import Column, Table, build_text_column
+from ..reports.latex.entries import NO_VALUE, lacks_value
 from ..reports.latex.floats import make_label, typeset_floats
 from ..reports.latex.layout import fits_one_float
 from ..reports.latex.notes import check_caption_and_label
@@ -58,7 +58,7 @@ def typeset_tolerance(
     # a pickled note can have only the long sentences
     ranked = list(note.ranked) or [(Rank.NEEDED, sentence) for sentence in note.sentences]
     ranked[1:1] = [(Rank.NEEDED, sentence) for sentence in _explain_marks(columns)]
-    if "failure" in columns and NO_VALUE in columns["failure"].cells:
+    if "failure" in columns and any(map(lacks_value, columns["failure"].cells)):
         ranked.insert(1, (Rank.SETTING, "A dash means no failure."))
     if len(cells) < note.row_count:
         ranked.append((Rank.NEEDED, f"The table shows {len(cells):,} of {note.row_count:,} settings."))
@@ -115,11 +115,11 @@ def _build_column(name: str, cells: Sequence[str], words: Words) -> Column:
         texts = [write_text_form(cell, list(conducts)) for cell in cells]
     else:
         texts = list(cells)
-    return Column(title, [text or NO_VALUE for text in texts])
+    return build_text_column(title, [text or NO_VALUE for text in texts])
 
 
 def _explain_marks(columns: Mapping[str, Column]) -> Iterator[str]:
-    text = "|".join("|".join(columns[name].cells) for name in _NUMBERS if name in columns)
+    text = "|".join("|".join(map(str, columns[name].cells)) for name in _NUMBERS if name in columns)
     for mark, meaning in _MEANINGS_OF_MARKS.items():
         if mark in text:
             yield meaning

@@ -10,19 +10,21 @@ from typing import NamedTuple
 
 import pandas as pd
 
+from ....experiments.frames.gain_changes import list_changes
 from ....experiments.frames.populations import list_gains
 from ....experiments.result import Result
 from ...labels import number
 from ...runs.frames import number_groups
 from ...runs.traitor_effects import list_main_changes
+from ...statistics.cells import Cell, RunCount
 from ...statistics.missing_values import find_missing_event
 from ...statistics.pairs import list_varied_factors
 from ...statistics.worst_attacks import find_worst_end, find_worst_rows, list_mergeable_attacks
 from ...vocabulary.title import lower_first_word
 from ..column_words import write_headings, write_levels
 from ..grids import rank_grid_factors, spread_cells
-from .content import Column, Table
-from .entries import count_endings, format_entries
+from .content import Column, Table, build_text_column
+from .entries import build_entries, count_endings
 from .layout import divide_table, fits_one_float
 from .proper_names import spell_classes
 
@@ -74,8 +76,8 @@ def label_means(result: Result, rows: pd.DataFrame, names: Sequence[str], across
     by_column = write_headings(rows, [*factors.values(), *columns.values()])
     headings = {name: by_column[column] for name, column in (factors | columns).items()}
     if "against" in rows.attrs:
-        for name in set(names) - set(list_main_changes(result.runs)):
-            headings[name] = _name_difference(headings[name])
+        for name in set(names) - set(list_changes(result.runs)):
+            headings[name] = f"Difference in {lower_first_word(headings[name])}"
 
     levels = pd.DataFrame(index=rows.index)
     texts = pd.DataFrame(index=rows.index)
@@ -92,10 +94,6 @@ def label_means(result: Result, rows: pd.DataFrame, names: Sequence[str], across
         key: rows.attrs[key] for key in rows.attrs.keys() & {"against", "versus", "padding", "padded"}
     }
     return Means(result, rows, levels, texts, columns, headings, totals, events)
-
-
-def _name_difference(heading: str) -> str:
-    return heading if heading.startswith("Change in") else f"Difference in {lower_first_word(heading)}"
 
 
 def _write_levels(levels: "pd.Series[str]", words: Mapping[str, str]) -> list[str]:
@@ -169,29 +167,34 @@ def arrange_means(means: Means, arrangement: Arrangement, table: Table) -> Table
     first_rows = groups.drop_duplicates().index
     levels = means.levels.loc[first_rows].drop(columns=list(attacks))
     texts = means.texts.loc[first_rows].drop(columns=list(attacks))
-    entries = {name: _format_result(means, arrangement, name, groups) for name in names}
+    entries = {name: _build_result_entries(means, arrangement, name, groups) for name in names}
 
     if across is None:
-        keys = [Column(means.headings[factor], texts[factor].tolist()) for factor in texts.columns]
+        keys = [build_text_column(means.headings[factor], texts[factor]) for factor in texts.columns]
         values = [Column(means.headings[name], entries[name], is_numeric=True) for name in names]
         return table._replace(keys=keys, values=values)
 
     grids = [spread_cells(levels, texts, entries[name], across) for name in names]
-    keys = [Column(means.headings[factor], cells * len(names)) for factor, cells in grids[0].keys.items()]
+    keys = [
+        build_text_column(means.headings[factor], cells * len(names))
+        for factor, cells in grids[0].keys.items()
+    ]
     values = []
     for level in grids[0].values:
         cells = [cell for grid in grids for cell in grid.values[level]]
         values.append(Column(level, cells, is_numeric=True, spanner=means.headings[across]))
     titles = [means.headings[name] for name in names]
     if not keys:  # each result has one row
-        return table._replace(keys=[Column("", titles)], values=values)
+        return table._replace(keys=[build_text_column("", titles)], values=values)
     row_count = len(keys[0].cells) // len(names)
     return table._replace(
         keys=keys, values=values, panels=[title for title in titles for _ in range(row_count)]
     )
 
 
-def _format_result(means: Means, arrangement: Arrangement, name: str, groups: "pd.Series[int]") -> list[str]:
+def _build_result_entries(
+    means: Means, arrangement: Arrangement, name: str, groups: "pd.Series[int]"
+) -> list[Cell]:
     """Return the entries of a result. Those of the first one also count the runs that did not end normally."""
     rows, column = means.rows, means.columns[name]
     if "covered" in rows and (rows["covered"] < 1).all() and "covered" not in means.columns:
@@ -199,11 +202,11 @@ def _format_result(means: Means, arrangement: Arrangement, name: str, groups: "p
     if arrangement.attacks and (end := find_worst_end(means.result.runs, name)):
         rows = rows.loc[find_worst_rows(rows, column, groups, end)]
 
-    endings: list[list[str]] = []
+    endings: list[list[RunCount]] = []
     if name == arrangement.names[0]:
         cut_columns = rows.loc[:, "runs":].filter(["cut", "cut_runs"])
         uniform = [cut for cut in cut_columns if means.rows[cut].eq(means.totals).all()]
         shown = [means.columns[other] for other in arrangement.names]
         endings = count_endings(rows.drop(columns=uniform), shown, counts_runs=means.totals.nunique() > 1)
     event = "" if means.count_uniform_gap(name) else means.missing_events[name]
-    return format_entries(rows, column, missing_event=event, endings=endings)
+    return build_entries(rows, column, missing_event=event, endings=endings)

@@ -1,18 +1,25 @@
-"""The content of a table for a paper, as plain texts that are not yet fitted to the page."""
+"""The content of a table for a paper, which is not yet fitted to the page."""
 
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-__all__ = ["Column", "Table", "contain_intervals", "join_cell", "split_cell"]
+from ...statistics.cells import Cell
+
+__all__ = ["Column", "Table", "build_text_column", "contain_intervals", "list_lines", "write_in_line"]
 
 
 class Column(NamedTuple):
-    """A heading and its cells. Numeric cells come from `format_cells`, as in "0.5 (0.2 to 0.8; 2 missing)"."""
+    """A heading and its cells. Only numeric cells have details."""
 
     heading: str
-    cells: Sequence[str]
+    cells: Sequence[Cell]
     is_numeric: bool = False
     spanner: str = ""  # in a grid, the heading above all columns of values
+
+
+def build_text_column(heading: str, texts: Iterable[str]) -> Column:
+    """Return a column of words."""
+    return Column(heading, list(map(Cell, texts)))
 
 
 class Table(NamedTuple):
@@ -26,51 +33,51 @@ class Table(NamedTuple):
     panels: Sequence[str] = ()  # for each row, the title of its panel
     comments: Sequence[str] = ()  # exact settings and methods, which only the author sees
 
-    def list_keys(self, row: int, *, follows_row: bool = True) -> list[str]:
+    def list_keys(self, row: int, *, follows_row: bool = True) -> list[Cell]:
         """Return the headings of a row. If it follows another row of its panel, those that it repeats are blank.
 
-        >>> keys = [Column("Rule", ["a", "a", "b"]), Column("f", ["1", "2", "2"])]
-        >>> [Table(keys, [], "").list_keys(row) for row in range(3)]
+        >>> keys = [build_text_column("Rule", ["a", "a", "b"]), build_text_column("f", ["1", "2", "2"])]
+        >>> [[cell.value for cell in Table(keys, [], "").list_keys(row)] for row in range(3)]
         [['a', '1'], ['', '2'], ['b', '2']]
         """
-        texts = [column.cells[row] for column in self.keys]
+        cells = [column.cells[row] for column in self.keys]
         begins_panel = bool(self.panels) and self.panels[row] != self.panels[row - 1]
         if row == 0 or begins_panel or not follows_row:
-            return texts
+            return cells
         for position, column in enumerate(self.keys[:-1]):
             if column.cells[row] != column.cells[row - 1]:
                 break
-            texts[position] = ""
-        return texts
+            cells[position] = Cell()
+        return cells
 
 
-def split_cell(cell: str) -> list[str]:
+def list_lines(cell: Cell, *, breaks_interval: bool = False) -> list[str]:
     """Return the value of a numeric cell, followed by the lines that can stand below it.
 
-    >>> split_cell("0.5 (0.2 to 0.8; 2 missing)")
-    ['0.5', '[0.2, 0.8]', '2 missing']
+    >>> cell = Cell("0.5", ("0.2", "0.8"))
+    >>> list_lines(cell), list_lines(cell, breaks_interval=True)
+    (['0.5', '[0.2, 0.8]'], ['0.5', '[0.2,', '0.8]'])
     """
-    value, _, details = cell.removesuffix(")").partition("(")
-    lines = [value.strip()]
-    for detail in filter(None, details.split("; ")):
-        low, _, high = detail.partition(" to ")
-        lines.append(f"[{low}, {high}]" if high else detail)
-    return lines
+    lines = [cell.value]
+    if cell.interval:
+        low, high = cell.interval
+        lines += [f"[{low},", f"{high}]"] if breaks_interval else [f"[{low}, {high}]"]
+    return [*lines, *(count.text for count in cell.counts)]
 
 
-def join_cell(cell: str) -> str:
+def write_in_line(cell: Cell) -> str:
     """Return a numeric cell in one line.
 
-    >>> join_cell("0.5 (0.2 to 0.8; no deal in 2)")
+    >>> from accord.analysis.statistics.cells import RunCount
+    >>> write_in_line(Cell("0.5", ("0.2", "0.8"), (RunCount("no deal", 2, "no deal in 2"),)))
     '0.5 [0.2, 0.8] (no deal in 2)'
     """
-    value, *details = split_cell(cell)
-    intervals = [detail for detail in details if detail.startswith("[")]
-    counts = "; ".join(detail for detail in details if detail not in intervals)
-    return " ".join(filter(None, [value, *intervals, counts and f"({counts})"]))
+    parts = list_lines(cell._replace(counts=()))
+    if cell.counts:
+        parts.append(f"({'; '.join(count.text for count in cell.counts)})")
+    return " ".join(filter(None, parts))
 
 
 def contain_intervals(columns: Iterable[Column]) -> bool:
     """Return whether some cell shows an interval."""
-    numeric = [column for column in columns if column.is_numeric]
-    return any(" to " in cell for column in numeric for cell in column.cells)
+    return any(cell.interval for column in columns for cell in column.cells)

@@ -12,9 +12,9 @@ import pandas as pd
 
 from ....experiments.frames.summary_names import ENDS
 from ...labels import plural, span
-from ...statistics.cells import count_decimals
+from ...statistics.cells import Cell, RunCount, count_decimals
 
-__all__ = ["NO_VALUE", "UNPROVEN", "choose_formats", "count_endings", "format_entries"]
+__all__ = ["NO_VALUE", "UNPROVEN", "build_entries", "choose_formats", "count_endings", "lacks_value"]
 
 NO_VALUE = "–"
 UNPROVEN = "†"
@@ -31,20 +31,20 @@ _WORDS_FOR_ENDINGS = {
 }
 
 
-def format_entries(
+def build_entries(
     rows: pd.DataFrame,
     column: str,
     *,
     missing_event: str = "",
-    endings: Sequence[list[str]] = (),
+    endings: Sequence[list[RunCount]] = (),
     intervals: bool = True,
-) -> list[str]:
+) -> list[Cell]:
     """Return the entries for a result. `missing_event` is what the runs without it lack; if empty, nobody counts them.
 
     `endings` has further details for each row.
 
     >>> rows = pd.DataFrame({"x": [1234.5, None], "x_low": [990, None], "x_high": [1479, None], "x_missing": [3, 9]})
-    >>> format_entries(rows, "x", missing_event="a deal")
+    >>> list(map(str, build_entries(rows, "x", missing_event="a deal")))
     ['1,234 (990 to 1,479; no deal in 3)', '– (no deal in 9)']
     """
     words_for_gaps = dict(_WORDS_FOR_GAPS)
@@ -57,49 +57,61 @@ def format_entries(
     for position, row in enumerate(needed.to_dict("records")):
         # a difference of unfinished durations can err in both directions, so it is not a bound
         is_bound = row.get(f"{column}_unfinished", 0) > 0 and "against" not in rows.attrs
-        value, *details = _format_numbers(row, column, formats[position], is_bound=is_bound)
-        details = details if intervals else []
+        entry = _build_entry(row, column, formats[position], is_bound=is_bound)
+        if not intervals:
+            entry = entry._replace(interval=None)
         if row.get("covered", 1) < 1 and column != "covered":
-            value += UNPROVEN
-        counts = {words: row.get(f"{column}_{gap}", 0) for gap, words in words_for_gaps.items()}
-        details += [f"{words} in {int(count):,}" for words, count in counts.items() if count > 0]
-        details += endings[position] if endings else []
-        entries.append(f"{value} ({'; '.join(details)})" if details else value)
+            entry = entry._replace(value=entry.value + UNPROVEN, is_unproven=True)
+        gaps = {words: row.get(f"{column}_{gap}", 0) for gap, words in words_for_gaps.items()}
+        counts = [_count_runs(words, count) for words, count in gaps.items() if count > 0]
+        counts += endings[position] if endings else []
+        entries.append(entry._replace(counts=tuple(counts)))
     return entries
 
 
-def count_endings(rows: pd.DataFrame, columns: Sequence[str], *, counts_runs: bool) -> list[list[str]]:
+def lacks_value(entry: Cell) -> bool:
+    """Return whether an entry has a dash in place of a number."""
+    return entry.value in (NO_VALUE, NO_VALUE + UNPROVEN)
+
+
+def _count_runs(reason: str, count: float) -> RunCount:
+    return RunCount(reason, int(count), f"{reason} in {int(count):,}")
+
+
+def count_endings(rows: pd.DataFrame, columns: Sequence[str], *, counts_runs: bool) -> list[list[RunCount]]:
     """Return how many runs of each row did not end normally, unless the entry of one of the `columns` counts them.
 
     >>> rows = pd.DataFrame({"runs": 10, "failed": [0, 2], "cut": [10, 4], "x_unfinished": [10, 0]})
-    >>> count_endings(rows, ["x"], counts_runs=False)
+    >>> [[count.text for count in counts] for counts in count_endings(rows, ["x"], counts_runs=False)]
     [[], ['error in 2', 'stopped in 4']]
     """
     endings = []
     gap_columns = [f"{column}_{gap}" for column in columns for gap in _WORDS_FOR_GAPS]
     for row in rows.loc[:, "runs":].filter(["runs", *_WORDS_FOR_ENDINGS, *gap_columns]).to_dict("records"):
         counted = set(map(row.get, gap_columns))
-        details = [plural(row["runs"] + row.get("failed", 0), "run")] if counts_runs else []
+        total = row["runs"] + row.get("failed", 0)
+        details = [RunCount("total", total, plural(total, "run"))] if counts_runs else []
         for name, words in _WORDS_FOR_ENDINGS.items():
             is_repeated = words == "stopped" and row.get(name) in counted
             if row.get(name) and name not in columns and not is_repeated:
-                details.append(f"{words} in {row[name]:,}")
+                details.append(_count_runs(words, row[name]))
         endings.append(details)
     return endings
 
 
-def _format_numbers(row: Mapping[Any, Any], column: str, specification: str, *, is_bound: bool) -> list[str]:
-    """Return the mean or its range, followed by any interval."""
+def _build_entry(row: Mapping[Any, Any], column: str, specification: str, *, is_bound: bool) -> Cell:
+    """Return the mean or its range, with any interval."""
     numbers = [row.get(column + end) for end in ("", "_upper", "_low", "_high")]
     value, upper, low, high = (
         format(number, specification) if pd.notna(number) else "" for number in numbers
     )
     if not value:
-        return [NO_VALUE]
+        return Cell(NO_VALUE)
+    is_range = upper not in ("", value)
     value = span(value, upper or value).replace("inf", "∞")
     if is_bound:
-        return [f"≥ {value}"]
-    return [value, f"{low} to {high}"] if low and high else [value]
+        return Cell(f"≥ {value}", is_range=is_range, is_lower_bound=True)
+    return Cell(value, (low, high) if low and high else None, is_range=is_range)
 
 
 def choose_formats(rows: pd.DataFrame, column: str) -> list[str]:

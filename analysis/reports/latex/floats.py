@@ -8,7 +8,7 @@ from itertools import zip_longest
 
 from ....core.errors import escape_control_characters
 from .characters import escape_latex, typeset_numbers
-from .content import Column, Table, join_cell, split_cell
+from .content import Column, Table, write_in_line
 from .layout import ROW_GAP, TITLE_WIDTH, Part, divide_table
 from .proper_names import name_classes
 from .widths import EM, allow_breaks, measure_text
@@ -111,7 +111,7 @@ def _choose_alignment(column: Column, is_stacked: bool) -> str:
         return "l"
     if column.spanner:
         return "c"
-    has_details = any(len(split_cell(cell)) > 1 for cell in column.cells)
+    has_details = any(cell.interval or cell.counts for cell in column.cells)
     return "c" if is_stacked and has_details else "r"
 
 
@@ -144,18 +144,19 @@ def _typeset_body(part: Part) -> Iterator[str]:
 def _typeset_row(part: Part, row: int) -> list[str]:
     cells = []  # the lines of each cell
     has_wrapped_text = False
-    for position, text in enumerate(part.list_texts(row)):
+    for position, cell in enumerate(part.list_cells(row)):
         width = part.widths[position]
         if not part.columns[position].is_numeric:
+            text = cell.value
             latex = _typeset_text(text, width)
             overhangs = _needs_wrapping(text, width) and part.can_overhang(position, row)
             cells.append([rf"\smash{{{latex}}}" if overhangs else latex])
             has_wrapped_text |= _needs_wrapping(text, width) and not overhangs
         elif part.style.is_stacked:
-            value, *details = map(typeset_numbers, split_cell(text))
+            value, *details = map(typeset_numbers, part.style.stack_cell(cell))
             cells.append([value, *(rf"{{\scriptsize {detail}}}" for detail in details)])
         else:
-            cells.append([typeset_numbers(join_cell(text))])
+            cells.append([typeset_numbers(write_in_line(cell))])
 
     if has_wrapped_text:  # a row of intervals would begin below the whole text, far from its means
         return [_join_cells(map(_stack_lines, cells))]

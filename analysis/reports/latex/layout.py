@@ -5,12 +5,12 @@ too. After that, its columns move closer, and each interval takes two lines. Col
 continue in a further *part*. All lengths are in points.
 """
 
-import re
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from .content import Column, Table, join_cell, split_cell
+from ...statistics.cells import Cell
+from .content import Column, Table, list_lines, write_in_line
 from .widths import allow_breaks, measure_numbers, wrap_text
 
 __all__ = ["ROW_GAP", "TITLE_WIDTH", "Part", "divide_table", "fits_one_float"]
@@ -39,6 +39,10 @@ class _Style(NamedTuple):
     gap: float = 8  # between columns
     breaks_intervals: bool = False  # whether each end of an interval has its own line
 
+    def stack_cell(self, cell: Cell) -> list[str]:
+        """Return the lines of a numeric cell whose details stand below its value."""
+        return list_lines(cell, breaks_interval=self.breaks_intervals)
+
 
 class Part(NamedTuple):
     """The columns and rows of one environment `table`. Its `content` has only these columns, but all rows."""
@@ -54,7 +58,7 @@ class Part(NamedTuple):
         """The keys, followed by the values."""
         return [*self.content.keys, *self.content.values]
 
-    def list_texts(self, row: int) -> list[str]:
+    def list_cells(self, row: int) -> list[Cell]:
         """Return the cells of a row, without repeated headings."""
         keys = self.content.list_keys(row, follows_row=row not in self.rows[:1])
         return [*keys, *(column.cells[row] for column in self.content.values)]
@@ -62,19 +66,19 @@ class Part(NamedTuple):
     def count_lines(self, row: int) -> int:
         """Return the number of lines in the tallest cell of a row. An overhanging heading takes only one."""
         counts = [self._count_lines_of_values(row)]
-        for position, text in enumerate(self.list_texts(row)[: len(self.content.keys)]):
+        for position, cell in enumerate(self.list_cells(row)[: len(self.content.keys)]):
             if not self.can_overhang(position, row):
-                counts.append(_count_lines(text, self.widths[position]))
+                counts.append(_count_lines(cell.value, self.widths[position]))
         return max(counts)
 
     def can_overhang(self, position: int, row: int) -> bool:
         """Return whether the lines of a row's heading can continue into the blank cells below it."""
         if position >= len(self.content.keys):
             return False
-        needed = _count_lines(self.columns[position].cells[row], self.widths[position])
+        needed = _count_lines(self.columns[position].cells[row].value, self.widths[position])
         free = self._count_lines_of_values(row)
         below = row + 1
-        while free < needed and below in self.rows and not self.list_texts(below)[position]:
+        while free < needed and below in self.rows and self.list_cells(below)[position].is_empty:
             free += self._count_lines_of_values(below)
             below += 1
         return free >= needed
@@ -83,9 +87,9 @@ class Part(NamedTuple):
         counts = [1]
         for column, width in zip(self.content.values, self.widths[len(self.content.keys) :], strict=True):
             if not column.is_numeric:
-                counts.append(_count_lines(column.cells[row], width))
+                counts.append(_count_lines(column.cells[row].value, width))
             elif self.style.is_stacked:
-                counts.append(len(split_cell(column.cells[row])))
+                counts.append(len(self.style.stack_cell(column.cells[row])))
         return max(counts)
 
     def measure_spanner_room(self) -> float:
@@ -127,13 +131,11 @@ def divide_table(table: Table, *, wide: bool = False) -> list[Part]:
 
 def _is_ragged(column: Column) -> bool:
     """Return whether the means of a column would not stand below each other if their details followed them."""
-    lengths = {len(cell.partition("(")[2]) for cell in column.cells if cell}
+    lengths = {len(write_in_line(cell._replace(value=""))) for cell in column.cells if not cell.is_empty}
     return column.is_numeric and len(lengths) > 1
 
 
 def _divide_in_style(table: Table, style: _Style, page_width: float) -> list[Part]:
-    if style.breaks_intervals:
-        table = table._replace(values=[_break_intervals(column) for column in table.values])
     parts: list[Part] = []
     for content in _divide_columns(table, style, page_width):
         columns = [*content.keys, *content.values]
@@ -166,14 +168,6 @@ def _widen_tall_headings(columns: Sequence[Column], widths: list[float], spare: 
         widths[:] = needed
 
 
-def _break_intervals(column: Column) -> Column:
-    if not column.is_numeric:
-        return column
-    return column._replace(
-        cells=[re.sub(r"\((\S+) to ([^;)]+)", r"([\1,; \2]", cell) for cell in column.cells]
-    )
-
-
 def _divide_columns(table: Table, style: _Style, page_width: float) -> list[Table]:
     """Return a table with the columns of each part."""
     keys = list(table.keys)
@@ -189,7 +183,7 @@ def _divide_columns(table: Table, style: _Style, page_width: float) -> list[Tabl
     if keys_width > min(_MAX_KEYS_WIDTH, page_width - widest_value):
         # the keys are too wide to be repeated, so numbers connect the rows of the parts
         values = [*keys, *values]
-        numbers = [str(row + 1) for row in range(len(values[0].cells))]
+        numbers = [Cell(str(row + 1)) for row in range(len(values[0].cells))]
         keys = [Column("Row", numbers, is_numeric=True)]
 
     room = page_width + style.gap - sum(map(measure_room, keys))
@@ -228,12 +222,12 @@ def _measure_column(column: Column, limit: float, style: _Style) -> float:
     widths = [0.0]
     for cell in set(column.cells):
         if not column.is_numeric:
-            widths.append(wrap_text(allow_breaks(cell), limit).width)
+            widths.append(wrap_text(allow_breaks(cell.value), limit).width)
         elif style.is_stacked:
-            value, *details = map(measure_numbers, split_cell(cell))
+            value, *details = map(measure_numbers, style.stack_cell(cell))
             widths += [value, _DETAIL_SCALE * max(details, default=0)]
         else:
-            widths.append(measure_numbers(join_cell(cell)))
+            widths.append(measure_numbers(write_in_line(cell)))
     heading = wrap_text(allow_breaks(column.heading), max(limit / 2, *widths))
     return max(heading.width, *widths)
 
@@ -272,7 +266,7 @@ def _measure_broken_overhangs(part: Part) -> float:
     """Return the height that the first and the last rows of a page can add, because their headings cannot overhang."""
     line_counts = [1]
     for key, width in zip(part.content.keys, part.widths, strict=False):
-        line_counts += [_count_lines(text, width) for text in set(key.cells)]
+        line_counts += [_count_lines(str(cell), width) for cell in set(key.cells)]
     return 2 * _LINE_HEIGHT * (max(line_counts) - 1)
 
 

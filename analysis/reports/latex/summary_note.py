@@ -1,6 +1,5 @@
 """The note below a table of means, and the comments above it."""
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
@@ -17,6 +16,7 @@ from ...runs.fault_thresholds import write_threshold_note
 from ...runs.frames import number_groups
 from ...runs.missing_runs import describe_missing_runs
 from ...runs.replicates import describe_single_replicate
+from ...statistics.cells import Cell, RunCount
 from ...statistics.ending_notes import RANGE_NOTE, describe_misleading_times
 from ...statistics.misleading_means import (
     CHANGING_PARTIES,
@@ -33,8 +33,8 @@ from ...vocabulary.results import name_result, name_time
 from ...vocabulary.setting_sentences import state_settings
 from ...vocabulary.title import lower_first_word
 from .arrangement import Arrangement, Means
-from .content import Table, contain_intervals, split_cell
-from .entries import NO_VALUE, UNPROVEN
+from .content import Table, contain_intervals
+from .entries import lacks_value
 from .notes import PADDING_METHOD, explain_missing_intervals
 from .settings import list_exact_settings
 from .short_note import MAX_WORDS, Rank, fit_note, name_attacks, rank_settings
@@ -91,11 +91,10 @@ def rank_sentences(
     ranked += [(Rank.NEEDED, sentence) for sentence in _list_warnings(means, names)]
     ranked += [(Rank.NEEDED, sentence) for sentence in table.notes]
     ranked += [(Rank.DEFINITION, explain_heading(result, name)) for name in names]
-    stated = ["max_steps"] if any("the limit of" in sentence for _, sentence in ranked) else []
+    stated = ["max_steps"] if _explains_step_limit(means, cells) else []
     ranked += rank_settings(state_settings(result, runs, shown=[*means.levels.columns, *stated, *treated]))
-    threshold = write_threshold_note(result, result.runs)
-    if not {"rule", "protocol"}.isdisjoint(means.levels.columns):  # some of them may have no threshold
-        threshold = threshold.replace("The fault", "Any fault")
+    compares_rules = not {"rule", "protocol"}.isdisjoint(means.levels.columns)
+    threshold = write_threshold_note(result, result.runs, may_be_absent=compares_rules)
     ranked.append((Rank.SETTING, threshold))
     ranked.append((Rank.NEEDED, write_default_note(result.runs)))
     return ranked
@@ -141,38 +140,71 @@ def _describe_worst_attacks(means: Means, arrangement: Arrangement) -> Iterator[
     yield describe_valueless_attacks(means.rows, [means.columns[name] for name in arrangement.names], groups)
 
 
-def _explain_marks(means: Means, cells: Sequence[str]) -> Iterator[tuple[Rank, str]]:
+def _explain_marks(means: Means, cells: Sequence[Cell]) -> Iterator[tuple[Rank, str]]:
     """Yield the meaning of each mark that occurs, and say if all entries would have one."""
-    rows, text = means.rows, " ".join(cells)
-    counts = rows.loc[:, "runs":].drop(columns=list(means.columns.values()))
-    if UNPROVEN in text:
+    rows = means.rows
+    examples = _find_first_counts(cells)
+    counts = _select_counts(means)
+    if any(cell.is_unproven for cell in cells):
         yield Rank.NEEDED, "A dagger marks settings outside the protocol's proven bounds."
     elif "covered" in counts and (counts["covered"] < 1).all():
         yield Rank.NEEDED, "All settings have runs outside the protocol's proven bounds."
-    if "≥" in text:
+    if any(cell.is_lower_bound for cell in cells):
         yield Rank.NEEDED, "The sign ≥ marks a lower bound."
-    elif "unfinished" in text and "against" in rows.attrs:
+    elif "unfinished" in examples and "against" in rows.attrs:
         yield Rank.NEEDED, "Differences of unfinished durations are uncertain in both directions."
-    if any(NO_VALUE in split_cell(cell)[0][1:] for cell in cells):
+    if any(cell.is_range for cell in cells):
         yield Rank.NEEDED, _RANGE_OF_CHANGES if "against" in rows.attrs else RANGE_NOTE
     limit = _name_limit(means.result.runs)
-    for words, meaning in (_MEANINGS_OF_COUNTS | {"stopped": f"reached {limit}"}).items():
-        if count := re.search(rf"{words} in ([\d,]*\d)", text):
-            runs = plural(int(count[1].replace(",", "")), "run")
-            yield Rank.SETTING, f"“{count[0].capitalize()}” means that {runs} {meaning}."
-    if any(counts[cut].eq(means.totals).all() for cut in counts.filter(["cut", "cut_runs"])):
+    for reason, meaning in (_MEANINGS_OF_COUNTS | {"stopped": f"reached {limit}"}).items():
+        if count := examples.get(reason):
+            yield (
+                Rank.SETTING,
+                f"“{count.text.capitalize()}” means that {plural(count.runs, 'run')} {meaning}.",
+            )
+    if _are_all_runs_cut(means):
         yield Rank.SETTING, f"All runs ended at {limit}."
-    if any(cell.removesuffix(UNPROVEN) == NO_VALUE for cell in cells):
+    if any(lacks_value(cell) and not cell.counts for cell in cells):
         yield Rank.DEFINITION, "A dash means no value."
-    if "" in cells:
+    if any(cell.is_empty for cell in cells):
         yield Rank.DEFINITION, "Empty cells were not run."
 
 
-def _name_limit(runs: pd.DataFrame) -> str:
+def _find_first_counts(cells: Sequence[Cell]) -> dict[str, RunCount]:
+    """Return the first count of runs for each reason."""
+    examples: dict[str, RunCount] = {}
+    for cell in cells:
+        for count in cell.counts:
+            examples.setdefault(count.reason, count)
+    return examples
+
+
+def _select_counts(means: Means) -> pd.DataFrame:
+    return means.rows.loc[:, "runs":].drop(columns=list(means.columns.values()))
+
+
+def _are_all_runs_cut(means: Means) -> bool:
+    counts = _select_counts(means).filter(["cut", "cut_runs"])
+    return any(counts[cut].eq(means.totals).all() for cut in counts)
+
+
+def _explains_step_limit(means: Means, cells: Sequence[Cell]) -> bool:
+    """Return whether the sentences on the marks state the number of steps at which runs were stopped."""
+    mentions_limit = "stopped" in _find_first_counts(cells) or _are_all_runs_cut(means)
+    return mentions_limit and _find_step_limit(means.result.runs) is not None
+
+
+def _find_step_limit(runs: pd.DataFrame) -> int | None:
+    """Return the duration of the runs that were cut; None unless all have the same."""
     durations = runs.loc[is_cut(runs), "steps"]
-    if durations.nunique() != 1:
+    return int(durations.max()) if durations.nunique() == 1 else None
+
+
+def _name_limit(runs: pd.DataFrame) -> str:
+    limit = _find_step_limit(runs)
+    if limit is None:
         return "the step or event limit"
-    return f"the limit of {plural(int(durations.max()), name_time(runs).phrase)}"
+    return f"the limit of {plural(limit, name_time(runs).phrase)}"
 
 
 def _list_warnings(means: Means, names: Sequence[str]) -> list[str]:

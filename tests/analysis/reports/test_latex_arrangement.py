@@ -6,7 +6,7 @@ import accord
 import mesa
 import pandas as pd
 import pytest
-from accord.analysis.reports.latex.entries import format_entries
+from accord.analysis.reports.latex.entries import build_entries
 from accord.analysis.reports.latex.short_note import Rank, fit_note
 
 from ...latex_texts import read_comments, read_note, read_rows
@@ -176,7 +176,7 @@ def test_no_printed_note_concerns_a_hidden_result():
 def test_the_intervals_decide_the_decimals(means, margins, expected):
     centres, widths = pd.Series(means, dtype=float), pd.Series(margins, dtype=float)
     rows = pd.DataFrame({"x": centres, "x_low": centres - widths, "x_high": centres + widths})
-    assert format_entries(rows, "x", intervals=False) == expected
+    assert list(map(str, build_entries(rows, "x", intervals=False))) == expected
 
 
 def test_a_count_says_what_it_counts():

@@ -96,7 +96,7 @@ def test_a_change_in_place_is_printed(bluffs):
 def test_counts_and_levels_survive_a_narrow_table():
     rows = pd.DataFrame({"tax": [0.100001, 0.1 + 0.2], "runs": [4, 5], "failed": [1, 0], "cut": [0, 2]})
     rows = rows.assign(x=2.0, x_low=1.0, x_high=3.0, y=0.5, y_low=0.1, y_high=0.9, y_untested=[1, 2])
-    (block,), legend = SummaryLayout(["tax"], ["x", "y"], is_requested=False).build_blocks(rows, width=20)
+    (block,), legend, *_ = SummaryLayout(["tax"], ["x", "y"], is_requested=False).build_rows(rows, width=20)
     assert block == {
         "tax": ["0.100001", "0.3"],
         "runs": ["4", "5"],

@@ -167,7 +167,7 @@ def lay_out(width=100, *, is_requested=False, **changes):
     for name, mean in {"x": 2, "y": 4, "z": 7}.items():
         rows[[name, f"{name}_low", f"{name}_high"]] = [mean, mean - 1, mean + 2]
     layout = SummaryLayout(["n"], ["x", "y", "z"], is_requested)
-    blocks, legend = layout.build_blocks(rows.assign(**changes), width)
+    blocks, legend, *_ = layout.build_rows(rows.assign(**changes), width)
     return blocks, " ".join(filter(None, legend))
 
 
