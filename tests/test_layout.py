@@ -15,6 +15,8 @@ from accord.core.lazy import public_names
 ROOT = Path(accord.__file__).resolve().parent
 # a layer may import only itself and earlier layers
 LAYERS = ("core", "agents", "models", "experiments", "analysis", "commands")
+# the one exception: the methods that plot and summarise call `analysis`
+DISPLAYS = (ROOT / "core/display.py", ROOT / "experiments/display.py")
 AGENTS = ("negotiator", "server", "trader", "traitor")
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())
 
@@ -61,8 +63,26 @@ def test_layers_import_no_layer_above() -> None:
         and path[1:2]
         and path[1] in LAYERS
         and path[1] not in allowed[file.relative_to(ROOT).parts[0]]
+        and not (file in DISPLAYS and path[1] == "analysis")
     }
     assert not wrong
+
+
+@pytest.mark.parametrize("file", DISPLAYS, ids=["core", "experiments"])
+def test_displays_import_analysis_only_inside_functions(file: Path) -> None:
+    def find_imports(node: ast.AST) -> set[ast.AST]:
+        found = (each for each in ast.walk(node) if isinstance(each, ast.ImportFrom))
+        return {each for each in found if (each.module or "").startswith("analysis")}
+
+    tree = ast.parse(file.read_text())
+    functions = [node for node in ast.walk(tree) if isinstance(node, ast.FunctionDef)]
+    assert find_imports(tree)
+    assert find_imports(tree) == {each for function in functions for each in find_imports(function)}
+
+
+def test_no_lower_layer_names_a_module_of_analysis_in_a_string() -> None:
+    files = [file for file in sources() if file.relative_to(ROOT).parts[0] in LAYERS[:4]]
+    assert [file for file in files if re.search(r"import_module\([^)]*analysis", file.read_text())] == []
 
 
 @cache
@@ -80,13 +100,25 @@ def subject_of(name: str) -> str:
     return "party" if name in AGENTS else name
 
 
-@pytest.mark.parametrize("layer", ["agents", "models", "analysis"])
+@pytest.mark.parametrize("layer", ["agents", "models", "experiments", "analysis"])
 def test_subjects_import_each_other_without_a_cycle(layer: str) -> None:
     graph: dict[str, set[str]] = {}
     for file in (ROOT / layer).rglob("*.py"):
         subject = subject_of(file.relative_to(ROOT / layer).parts[0].removesuffix(".py"))
         graph.setdefault(subject, set()).update(subjects_used(file) - {subject})
     TopologicalSorter(graph).prepare()  # raises a CycleError that contains the cycle
+
+
+def test_the_folders_of_experiments_import_only_those_that_its_readme_lists_earlier() -> None:
+    order = re.findall(r"(?m)^\| \[?`(\w+)/`", (ROOT / "experiments/README.md").read_text())
+    assert set(order) == {file.parent.name for file in (ROOT / "experiments").glob("*/__init__.py")}
+    wrong = {
+        (str(file.relative_to(ROOT)), later)
+        for place, folder in enumerate(order)
+        for file in (ROOT / "experiments" / folder).rglob("*.py")
+        for later in subjects_used(file) & {*order[place + 1 :]}
+    }
+    assert not wrong
 
 
 @pytest.mark.parametrize("layer", LAYERS)

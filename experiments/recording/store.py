@@ -19,11 +19,11 @@ import numpy as np
 
 from ...agents.language.records import Answer, Records
 from ...core.cautions import Caution
-from ...core.display import serialise_choices
 from ...core.errors import InputError, SettingWarning, shorten_text
 from ...core.files_in_use import FileInUseError, find_file_in_use, retry_while_in_use
 from ...core.user_line import warn_at_user_line
 from ..designs.parts import Needed, Part
+from ..display import serialise_choices
 from ..folders.file_names import (
     MANIFEST,
     journal_file,
