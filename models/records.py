@@ -2,10 +2,10 @@
 
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import KW_ONLY, dataclass, field
 from enum import StrEnum
 from shlex import quote
-from typing import Any, Self
+from typing import Any, Literal, Self, TypedDict, Unpack, get_args
 
 import numpy as np
 from numpy.typing import NDArray
@@ -19,9 +19,11 @@ __all__ = [
     "PARTY_POSITION",
     "TRAITOR_NODES",
     "Column",
+    "ColumnOptions",
     "Detail",
     "Record",
     "RunColumns",
+    "Worse",
     "by_column",
     "choose_unused_column_names",
     "find_price_column",
@@ -77,13 +79,34 @@ def _parse_detail(name: str) -> Detail:
         raise UnknownNameError("detail to record", name, map(str, Detail)) from None
 
 
+Worse = Literal["lower", "higher", "neither"]
+"""The values of a result that are worse for the honest parties."""
+
+
+class ColumnOptions(TypedDict, total=False):
+    """The optional declarations of a `Column`."""
+
+    title: str
+    worse: Worse
+
+
 @dataclass(frozen=True)
 class Column:
     """A column of a frame: its dtype in pandas, its unit ("1" if it has none) and its meaning.
 
-    `can_be_bit` marks a final opinion, which is a yes or no in runs that have only the opinions 0 and 1. `title` names
-    the column in figures and tables, with its unit, as in "Median latency (rounds)". Results folders store neither.
-    The methods `of_text`, `of_money` and so on return columns with the usual dtypes and units.
+    The methods `of_text`, `of_money` and so on return columns with the usual dtypes and units. The further parameters
+    tell figures and tables how to treat the column. Results folders do not store them.
+
+    Parameters
+    ----------
+    can_be_bit
+        Marks a final opinion, which is a yes or no in runs that have only the opinions 0 and 1.
+    title
+        The name in figures and tables, with the unit, as in "Median latency (rounds)".
+    worse
+        Whether "lower" or "higher" values are worse for the honest parties. Figures and tables without room for all
+        attacks then show the worst one. "neither" is for a result that cannot rank attacks, such as a price, or a time
+        that is missing if the attack succeeds.
     """
 
     dtype: str
@@ -91,66 +114,74 @@ class Column:
     meaning: str
     can_be_bit: bool = field(default=False, compare=False, repr=False)
     title: str = field(default="", compare=False, repr=False)
+    _: KW_ONLY
+    worse: Worse | None = field(default=None, compare=False, repr=False)
+
+    def __post_init__(self) -> None:
+        if self.worse is not None and self.worse not in get_args(Worse):
+            raise InputError(
+                f"worse={quote_value(self.worse)} is no direction; use 'lower', 'higher' or 'neither'"
+            )
 
     @classmethod
-    def of_text(cls, meaning: str, *, title: str = "") -> Self:
+    def of_text(cls, meaning: str, **declared: Unpack[ColumnOptions]) -> Self:
         """Return a column of texts."""
-        return cls("str", "1", meaning, title=title)
+        return cls("str", "1", meaning, **declared)
 
     @classmethod
-    def of_flag(cls, meaning: str, *, title: str = "") -> Self:
+    def of_flag(cls, meaning: str, **declared: Unpack[ColumnOptions]) -> Self:
         """Return a column of truth values."""
-        return cls("bool", "1", meaning, title=title)
+        return cls("bool", "1", meaning, **declared)
 
     @classmethod
-    def of_integer(cls, meaning: str, *, title: str = "") -> Self:
+    def of_integer(cls, meaning: str, **declared: Unpack[ColumnOptions]) -> Self:
         """Return a column of integers without a unit, such as ids."""
-        return cls("int64", "1", meaning, title=title)
+        return cls("int64", "1", meaning, **declared)
 
     @classmethod
-    def of_number(cls, meaning: str, *, title: str = "") -> Self:
+    def of_number(cls, meaning: str, **declared: Unpack[ColumnOptions]) -> Self:
         """Return a column of real numbers without a unit, such as shares."""
-        return cls("float64", "1", meaning, title=title)
+        return cls("float64", "1", meaning, **declared)
 
     @classmethod
-    def of_parties(cls, meaning: str, *, title: str = "") -> Self:
+    def of_parties(cls, meaning: str, **declared: Unpack[ColumnOptions]) -> Self:
         """Return a column of numbers of parties."""
-        return cls("int64", "parties", meaning, title=title)
+        return cls("int64", "parties", meaning, **declared)
 
     @classmethod
-    def of_messages(cls, meaning: str, *, title: str = "") -> Self:
+    def of_messages(cls, meaning: str, **declared: Unpack[ColumnOptions]) -> Self:
         """Return a column of numbers of messages."""
-        return cls("int64", "messages", meaning, title=title)
+        return cls("int64", "messages", meaning, **declared)
 
     @classmethod
-    def of_deals(cls, meaning: str, *, title: str = "") -> Self:
+    def of_deals(cls, meaning: str, **declared: Unpack[ColumnOptions]) -> Self:
         """Return a column of numbers of deals."""
-        return cls("int64", "deals", meaning, title=title)
+        return cls("int64", "deals", meaning, **declared)
 
     @classmethod
-    def of_rounds(cls, meaning: str, *, title: str = "") -> Self:
+    def of_rounds(cls, meaning: str, **declared: Unpack[ColumnOptions]) -> Self:
         """Return a column of times in rounds."""
-        return cls("float64", "rounds", meaning, title=title)
+        return cls("float64", "rounds", meaning, **declared)
 
     @classmethod
-    def of_opinion(cls, meaning: str, *, title: str = "") -> Self:
+    def of_opinion(cls, meaning: str, **declared: Unpack[ColumnOptions]) -> Self:
         """Return a column of opinions, or of distances between them."""
-        return cls("float64", "opinion", meaning, title=title)
+        return cls("float64", "opinion", meaning, **declared)
 
     @classmethod
-    def of_money(cls, meaning: str, *, title: str = "") -> Self:
+    def of_money(cls, meaning: str, **declared: Unpack[ColumnOptions]) -> Self:
         """Return a column of prices or payments."""
-        return cls("float64", "money", meaning, title=title)
+        return cls("float64", "money", meaning, **declared)
 
     @classmethod
-    def of_value(cls, meaning: str, *, title: str = "") -> Self:
+    def of_value(cls, meaning: str, **declared: Unpack[ColumnOptions]) -> Self:
         """Return a column of values or gains, which are money in some models and utility in others."""
-        return cls("float64", "value", meaning, title=title)
+        return cls("float64", "value", meaning, **declared)
 
     @classmethod
-    def of_utility(cls, meaning: str, *, title: str = "") -> Self:
+    def of_utility(cls, meaning: str, **declared: Unpack[ColumnOptions]) -> Self:
         """Return a column of the utilities of negotiators."""
-        return cls("float64", "utility", meaning, title=title)
+        return cls("float64", "utility", meaning, **declared)
 
 
 PARTY_POSITION = Column.of_integer(

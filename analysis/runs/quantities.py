@@ -32,6 +32,7 @@ quantities: dict[str, Quantity] = {
         is_share=False,
         is_duration=True,
         mean_title="Decision time after stabilisation (rounds)",
+        worse="neither",
     ),
 }
 """The quantities by name. Those that are headline results of a model are also columns of its runs."""

@@ -1,7 +1,7 @@
 """Worst attacks: how a figure or table combines the standard attacks and placements if it has no room for them.
 
 An adversary chooses its attack and its places, so a mean over these choices would understate the harm. Each entry
-therefore shows the choice with the worst mean. This needs a result whose bad direction is known.
+therefore shows the choice with the worst mean. This needs a result that declares which values are `worse`.
 """
 
 from collections.abc import Sequence
@@ -11,11 +11,18 @@ import numpy as np
 import pandas as pd
 
 from ...core.standard_attacks import SHORTHANDS
-from ...experiments.frames.column_owners import is_column_of_accord
-from ...experiments.frames.outcomes import find_model_of_runs, find_quantity, is_property, marks
+from ...experiments.frames.outcomes import (
+    find_declared_column,
+    find_model_of_runs,
+    find_quantity,
+    is_property,
+    marks,
+)
+from ...models.records import Worse
 from ...models.shares import SHARE
 from ...models.society.class_gains import list_class_gains
 from ..runs.frames import number_groups
+from ..runs.quantities import quantities
 from ..runs.traitor_effects import find_pooled_gain
 
 __all__ = [
@@ -29,34 +36,7 @@ __all__ = [
 
 WorstEnd = Literal["lowest", "highest"]
 
-_WORST_IF_LOW = (
-    "true_share",
-    "tolerated",
-    "solved",
-    "succeeded",
-    "consistent",
-    "served_share",
-    "all_answered",
-    "one_deal",
-    "efficiency",
-    "realised_efficiency",
-    "deal_share",
-    "total_gain",
-    "honest_gain",
-)
-_WORST_IF_HIGH = (
-    "false_share",
-    "missing_share",
-    "price_error",
-    "final_error",
-    "final_disagreement",
-    "mean_error",
-    "undecided",
-    "any_wrong",
-    "deceived",
-    "stolen",
-    "traitor_gain",
-)
+_END_BY_DIRECTION: dict[Worse | None, WorstEnd] = {"lower": "lowest", "higher": "highest"}
 
 
 def list_attack_factors(runs: pd.DataFrame, factors: Sequence[str]) -> list[str]:
@@ -76,13 +56,14 @@ def find_worst_end(runs: pd.DataFrame, name: str) -> WorstEnd | None:
     """Return which mean of a result is the worst for the honest parties; None if this is not known."""
     if is_property(runs, name.removesuffix("_held")) or name in list_class_gains(runs):
         return "lowest"
-    name = find_pooled_gain(runs, name)
-    is_built_in = name not in runs or is_column_of_accord(runs, name) or find_quantity(runs, name) is not None
-    if not is_built_in:  # a user's column can have one of these names and another meaning
-        return None
-    if name in _WORST_IF_LOW:
-        return "lowest"
-    return "highest" if name in _WORST_IF_HIGH else None
+    return _END_BY_DIRECTION.get(_find_direction(runs, find_pooled_gain(runs, name)))
+
+
+def _find_direction(runs: pd.DataFrame, name: str) -> Worse | None:
+    if column := find_declared_column(runs, name):
+        return column.worse
+    quantity = find_quantity(runs, name) if name in runs else quantities.get(name)
+    return None if quantity is None else quantity.worse
 
 
 def find_worst_rows(summary: pd.DataFrame, column: str, groups: "pd.Series[int]", end: WorstEnd) -> list[int]:

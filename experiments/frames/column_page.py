@@ -59,6 +59,7 @@ python -m accord.experiments.frames.column_page docs
 - If some runs have a language model or a person, `runs` also has the columns `requests` (different requests whose
   answers the run used, new or recorded), `tokens` (of these requests and their answers, as the server counted them),
   `invalid_answers` and `results_folder`. Runs that are `invalid`, `refused` or `filtered` also have these numbers.
+- If a meaning says that lower or higher "is worse", figures and tables can show the worst of the standard attacks.
 - A missing number is NaN or `<NA>`. The column "Empty" says when a value is missing. In addition, a failed run has no
   results: only its factors and the columns `run`, `model`, `replicate`, `seed`, `status`, `seconds`, `error` and
   `traceback` have values.
@@ -125,6 +126,8 @@ def _format_row(name: str, column: Column) -> str:
     match = re.fullmatch(r"(?:missing|empty) (.*)", last_clause)
     meaning = first_clauses if match else column.meaning
     when_empty = match[1] if match else ""
+    if column.worse in ("lower", "higher"):
+        meaning += f"; {column.worse} is worse"
     row = f"| `{name}` | {column.unit} | {meaning} | {when_empty} |"
     return row.replace("  |", " |")  # an empty cell has one blank instead of two
 

@@ -6,6 +6,7 @@ verdict, and the step that decided it. Each factor of the design also has a colu
 """
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from typing import Any, TypeVar
 
 from ...core.parameters import Parameters
@@ -218,4 +219,4 @@ def _describe_step(judged: Property) -> str:
 
 
 def _make_nullable(column: Column) -> Column:
-    return Column(_NULLABLE_DTYPES.get(column.dtype, column.dtype), column.unit, column.meaning)
+    return replace(column, dtype=_NULLABLE_DTYPES.get(column.dtype, column.dtype))

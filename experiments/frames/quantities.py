@@ -4,6 +4,7 @@ from collections.abc import Callable, Collection
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ...core.protocol_bounds import mark_runs_within_bounds
+from ...models.records import Worse
 from .final_error import compute_final_error
 
 if TYPE_CHECKING:
@@ -53,6 +54,8 @@ class Quantity(NamedTuple):
         For a fraction, the column with its denominator. The fraction is a yes or no in a run whose total is 1.
     mean_title
         The name of the mean over runs, with its unit, if `title` does not suit it.
+    worse
+        The values that are worse for the honest parties, as for a `Column`.
 
     See Also
     --------
@@ -73,6 +76,7 @@ class Quantity(NamedTuple):
     meaning: str = ""
     total: str | None = None
     mean_title: str = ""
+    worse: Worse | None = None
 
     @property
     def is_fraction(self) -> bool:
@@ -113,6 +117,7 @@ def combine_properties(title: str, *properties: str) -> Quantity:
         lambda runs: (runs[list(properties)] == "held").all(axis=1),
         properties=properties,
         meaning=f"whether these properties held: {', '.join(properties)}",
+        worse="lower",
     )
 
 
@@ -139,6 +144,7 @@ COMBINED: dict[str, Quantity] = {
         "violated",
         total="asked",
         mean_title="Share of commands served",
+        worse="lower",
     ),
     "succeeded": Quantity(
         "Succeeded within the limit",
@@ -147,6 +153,7 @@ COMBINED: dict[str, Quantity] = {
         meaning="whether the run was `solved` before it ended; beyond the protocol's bounds, some party must also "
         "have decided",
         mean_title="Share of successful runs",
+        worse="lower",
     ),
     "final_error": Quantity(
         "Distance from the honest mean",
@@ -158,6 +165,7 @@ COMBINED: dict[str, Quantity] = {
         "if the traitors never lie, because this mean omits their opinions, so compare it with the honest control, "
         '`control={"conduct": "honest"}`',
         mean_title="Distance from the initial honest mean",
+        worse="higher",
     ),
     "tolerated": combine_properties("Agreed and stayed valid", "agreement", "validity")._replace(
         mean_title="Agreement and validity held (share of runs)"
@@ -170,6 +178,7 @@ COMBINED: dict[str, Quantity] = {
         fails=is_blocked,
         meaning="whether agreement, validity, integrity and termination held",
         mean_title="Problem solved (share of runs)",
+        worse="lower",
     ),
     "consistent": combine_properties(
         "Correct ledger and answers", "agreement", "validity", "integrity", "linearizability", "durability"
@@ -181,6 +190,7 @@ COMBINED: dict[str, Quantity] = {
         lambda runs: runs["deals"] == runs["tables"],
         is_awaited=True,
         meaning="whether every session ended with a deal that no party broke",
+        worse="lower",
     ),
     "deal_share": Quantity(
         "Deals kept per session",
@@ -190,6 +200,7 @@ COMBINED: dict[str, Quantity] = {
         is_awaited=True,
         meaning="share of the sessions that ended with a deal that no party broke",
         total="tables",
+        worse="lower",
     ),
     "one_deal": Quantity(
         "One ratified deal",
@@ -197,6 +208,7 @@ COMBINED: dict[str, Quantity] = {
         lambda runs: runs["deals"] == 1,
         is_awaited=True,
         meaning="whether exactly one deal was ratified",
+        worse="lower",
     ),
     "passed": Quantity(
         "A proposal passed",
@@ -204,6 +216,7 @@ COMBINED: dict[str, Quantity] = {
         lambda runs: runs["ended"] == "agreed",
         is_awaited=True,
         meaning="whether a proposal passed",
+        worse="lower",
     ),
     "attacks_alone": Quantity(
         "One general attacks alone",
@@ -211,6 +224,7 @@ COMBINED: dict[str, Quantity] = {
         lambda runs: runs["attackers"] == 1,
         is_awaited=True,
         meaning="whether exactly one general attacked",
+        worse="higher",
     ),
     "both_attack": Quantity(
         "Both generals attack",
@@ -218,6 +232,7 @@ COMBINED: dict[str, Quantity] = {
         lambda runs: runs["attackers"] == 2,
         is_awaited=True,
         meaning="whether both generals attacked",
+        worse="lower",
     ),
     "all_answered": Quantity(
         "All commands answered",
@@ -226,6 +241,7 @@ COMBINED: dict[str, Quantity] = {
         is_awaited=True,
         meaning="whether every command of the honest clients was answered; false if commands stay open after the "
         "quorum is lost, and missing if a limit ends any other run with open commands",
+        worse="lower",
     ),
     "any_wrong": Quantity(
         "Any wrong read",
@@ -233,6 +249,7 @@ COMBINED: dict[str, Quantity] = {
         lambda runs: runs["wrong_reads"] > 0,
         tested=lambda runs: runs["answered_reads"] > 0,
         meaning="whether some read returned a wrong value",
+        worse="higher",
     ),
     "deceived": Quantity(
         "Accepted a false block",
@@ -240,6 +257,7 @@ COMBINED: dict[str, Quantity] = {
         lambda runs: runs["accepted_false"] > 0,
         tested=lambda runs: runs["claims"] > 0,
         meaning="whether a client accepted a false block",
+        worse="higher",
     ),
 }
 """The quantities that need only the columns of a run, by name."""

@@ -47,44 +47,57 @@ OUTCOMES: dict[str, Column] = {
     "honest_due": Column.of_value(
         f"benchmark of `honest_gain`: {_NASH_GAIN}; missing if a capacity binds",
         title="Nash benchmark per honest party",
+        worse="neither",
     ),
     "traitor_due": Column.of_value(
         f"benchmark of `traitor_gain`: {_NASH_GAIN}; missing without traitors, or if a capacity binds",
         title="Nash benchmark per traitor",
+        worse="neither",
     ),
     "tables": _declare_sessions(
-        "number of bargaining sessions, without those that were outbid", title="Number of sessions"
+        "number of bargaining sessions, without those that were outbid",
+        title="Number of sessions",
+        worse="neither",
     ),
     "outbid": _declare_sessions(
         "sessions that ended because a party had signed with others as many deals as it can; means over sessions "
         "leave them out",
         title="Number of outbid sessions",
+        worse="neither",
     ),
     "total_gain": Column.of_value(
-        "sum of the gains of all parties, computed from their true values", title="Total gain"
+        "sum of the gains of all parties, computed from their true values", title="Total gain", worse="lower"
     ),
     "first_role_gain": Column.of_value(
         "mean gain of the nodes whose role comes first in the domain, such as the buyers; missing without roles",
         title="Mean gain in the first role",
+        worse="neither",
     ),
     "other_roles_gain": Column.of_value(
         "mean gain of the nodes with all other roles, such as the sellers, including those without a deal; missing "
         "without roles",
         title="Mean gain in the other roles",
+        worse="neither",
     ),
     "first_party_gain": Column.of_value(
         "gain of the first party of a session, such as the buyer; mean over sessions",
         title="Gain of the first party",
+        worse="neither",
     ),
     "other_parties_gain": Column.of_value(
         "gain of all parties except the first, such as the seller; mean over parties and sessions",
         title="Mean gain of the other parties",
+        worse="neither",
     ),
     "outcome_count": Column(
-        "int64", "outcomes", "number of possible outcomes", title="Number of possible outcomes"
+        "int64",
+        "outcomes",
+        "number of possible outcomes",
+        title="Number of possible outcomes",
+        worse="neither",
     ),
     "deals": _declare_sessions(
-        "sessions that ended with a deal that no party broke", title="Number of deals kept"
+        "sessions that ended with a deal that no party broke", title="Number of deals kept", worse="lower"
     ),
     "ended": Column.of_text(
         "endings of the sessions: agreed, breached (a party broke the deal), deadline, left (a party left), broken "
@@ -100,18 +113,21 @@ OUTCOMES: dict[str, Column] = {
         "mean round in which deals were made; the first round is 0; missing without deals, and a lower bound if "
         "some sessions had no deal (see `deals` and `tables`)",
         title="Number of rounds before the deal",
+        worse="neither",
     ),
-    "offers": Column("int64", "offers", "number of offers", title="Number of offers"),
+    "offers": Column("int64", "offers", "number of offers", title="Number of offers", worse="neither"),
     "opposition": Column.of_number(
         "mean opposition of the sessions; opposition is the smallest distance between an outcome and the ideal "
         "point, at which every party has its greatest utility, after each party's utilities are divided by this "
         "maximum; missing if the greatest utility of some party is not positive",
         title="Opposition of preferences",
+        worse="neither",
     ),
     "zone": Column.of_number(
         "share of the sessions with a zone of agreement; such a zone exists if at least one outcome gives every "
         "party at least the utility that it has without a deal",
         title="Share of sessions with possible agreement",
+        worse="neither",
     ),
     **GAINED,
     "realised_efficiency": REALISED,

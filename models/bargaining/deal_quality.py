@@ -22,45 +22,56 @@ GAINED = {
     "utility": Column.of_utility(
         "discounted utility of the first party of a session; mean over sessions",
         title="Utility of the first party",
+        worse="neither",
     ),
     "rival_utility": Column.of_utility(
         "discounted utility of all parties except the first; mean over parties and sessions",
         title="Mean utility of the other parties",
+        worse="neither",
     ),
     "advantage": Column.of_number(
         "gain of the first party of a session, divided by its greatest utility minus its reservation value; 0 without "
         "a deal, or if the party can gain nothing; mean over sessions",
         title="Normalised gain of the first party",
+        worse="neither",
     ),
     "rival_advantage": Column.of_number(
         "`advantage` of all parties except the first; mean over parties and sessions",
         title="Normalised gain of the other parties",
+        worse="neither",
     ),
     "welfare": Column.of_utility(
-        "sum of the parties' discounted utilities in a session; mean over sessions", title="Social welfare"
+        "sum of the parties' discounted utilities in a session; mean over sessions",
+        title="Social welfare",
+        worse="lower",
     ),
     "efficiency": Column.of_number(
         "sum of the parties' undiscounted utilities, as a share of the greatest possible sum; mean over deals; "
         "missing without deals, or if no outcome has a positive sum",
         title="Efficiency of deals",
+        worse="lower",
     ),
     "nash_product": Column.of_number(
         "product of the parties' gains (discounted utility minus the utility of no deal at that time); mean over "
         "sessions",
         title="Nash product",
+        worse="lower",
     ),
     "share": Column.of_number(
         "gain of the first party, divided by the sum of all parties' gains; mean over sessions; missing without gains",
         title="First party's share of the gains",
+        worse="neither",
     ),
     "frontier_distance": Column.of_utility(
         "mean distance of the deals from the Pareto frontier; missing without deals",
         title="Distance from the Pareto frontier",
+        worse="neither",
     ),
     **{
         name: Column.of_utility(
             f"mean distance of the deals from the {solution} solution; missing if there is no deal or no solution",
             title=f"Distance from the {solution} solution",
+            worse="neither",
         )
         for name, solution in zip(_DISTANCES, _SOLUTION_NAMES, strict=True)
     },

@@ -55,16 +55,20 @@ REALISED = Column.of_number(
     "same weight, unlike that of `total_gain`; missing if no gain is possible, if a session is still open, or if a "
     f"capacity binds among more than {_MOST_SESSIONS:,} sessions that do not form two sides",
     title="Share of possible gains realised",
+    worse="lower",
 )
 PARTY_RANGE = {name: Column.of_value(f"the party's {end} {_RANGE}") for name, end in _ENDS.items()}
 STABILITY = {
     "best_gain": Column.of_value(
-        f"greatest total gain that the capacities permit; {_NO_BEST}", title="Greatest possible total gain"
+        f"greatest total gain that the capacities permit; {_NO_BEST}",
+        title="Greatest possible total gain",
+        worse="neither",
     ),
     "possible_deal_share": Column.of_number(
         "unbroken deals, as a share of the greatest number that the capacities permit; only sessions with a zone of "
         f"agreement count; {_NO_BEST}, or if no deal is possible",
         title="Share of possible deals made",
+        worse="lower",
     ),
     "blocking_pairs": Column(
         "float64",
@@ -73,12 +77,17 @@ STABILITY = {
         "parties that have a deal with each other compare with this deal; a broken deal counts like an honoured one; 0 "
         f"if the deals are stable; {_MISSING}",
         title="Number of blocking pairs",
+        worse="higher",
     ),
     "blocking_gain": Column.of_value(
-        f"the most that such parties could each add; {_MISSING}", title="Largest gain from blocking"
+        f"the most that such parties could each add; {_MISSING}",
+        title="Largest gain from blocking",
+        worse="higher",
     ),
     **{
-        name: Column.of_value(f"first role's mean {end} {_RANGE}", title=f"First role's {end} stable gain")
+        name: Column.of_value(
+            f"first role's mean {end} {_RANGE}", title=f"First role's {end} stable gain", worse="neither"
+        )
         for name, end in _ENDS.items()
     },
 }

@@ -188,23 +188,27 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
         ),
     )
     outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column.of_parties("parties in the network"),
+        "nodes": Column.of_parties("parties in the network", worse="neither"),
         "largest_eigenvalue": Column.of_number(
-            "largest eigenvalue lambda_n of the network's Laplacian matrix"
+            "largest eigenvalue lambda_n of the network's Laplacian matrix", worse="neither"
         ),
-        "proportional_gain": Column.of_number("gain a of the controller"),
-        "integral_gain": Column.of_number("gain b of the controller; missing if it has none"),
+        "proportional_gain": Column.of_number("gain a of the controller", worse="neither"),
+        "integral_gain": Column.of_number(
+            "gain b of the controller; missing if it has none", worse="neither"
+        ),
         "initial_disagreement": Column.of_opinion(
-            "Euclidean norm of the initial opinions' deviations from their mean"
+            "Euclidean norm of the initial opinions' deviations from their mean", worse="neither"
         ),
         "final_disagreement": Column.of_opinion(
-            "Euclidean norm of the final opinions' deviations from their mean"
+            "Euclidean norm of the final opinions' deviations from their mean", worse="higher"
         ),
-        "initial_sd": sd_column("initial opinions"),
-        "final_sd": sd_column("final opinions"),
-        "range": Column.of_opinion("range of the final opinions"),
-        "mean_error": Column.of_opinion("final mean opinion minus the mean of the initial opinions"),
-        "drift": Column.of_opinion("change of the mean opinion in the last step"),
+        "initial_sd": sd_column("initial opinions", worse="neither"),
+        "final_sd": sd_column("final opinions", worse="higher"),
+        "range": Column.of_opinion("range of the final opinions", worse="higher"),
+        "mean_error": Column.of_opinion(
+            "final mean opinion minus the mean of the initial opinions", worse="neither"
+        ),
+        "drift": Column.of_opinion("change of the mean opinion in the last step", worse="neither"),
         "biased_nodes": Column(
             "string",
             "1",
@@ -214,7 +218,7 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column.of_opinion("Euclidean norm of the opinions' deviations from their mean"),
         "mean": Column.of_opinion("mean opinion"),
-        "sd": sd_column("opinions"),
+        "sd": sd_column("opinions", worse="higher"),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         "party": PARTY_POSITION,

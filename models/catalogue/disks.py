@@ -91,35 +91,48 @@ class Disks(StoreModel[DisksScenario]):
             "int64",
             "claims",
             "claims that honest clients checked; a claim is a server's answer with the content of a block",
+            worse="neither",
         ),
         "rejected": Column(
-            "int64", "claims", "claims that a client rejected, because they did not match its root hash"
+            "int64",
+            "claims",
+            "claims that a client rejected, because they did not match its root hash",
+            worse="neither",
         ),
-        "old": Column("int64", "claims", "rejected claims that refer to an earlier version of the disk"),
+        "old": Column(
+            "int64", "claims", "rejected claims that refer to an earlier version of the disk", worse="neither"
+        ),
         "lies": Column(
-            "int64", "claims", "false claims, in which the content differs from the last write to the block"
+            "int64",
+            "claims",
+            "false claims, in which the content differs from the last write to the block",
+            worse="neither",
         ),
-        "accepted_false": Column("int64", "claims", "false claims that a client accepted"),
+        "accepted_false": Column("int64", "claims", "false claims that a client accepted", worse="higher"),
         "hashes": Column(
             "float64",
             "hashes / claim",
             "mean number of hashes to verify an accepted claim; missing if no claim was accepted",
+            worse="neither",
         ),
         "hashes_max": Column(
             "float64",
             "hashes / claim",
             "largest number of hashes to verify an accepted claim; missing if no claim was accepted",
+            worse="neither",
         ),
         "hashes_read": Column(
             "float64",
             "hashes / read",
             "mean number of hashes for an answered read, including the hashes for rejected claims; missing if no "
             "read was answered",
+            worse="neither",
         ),
         "proof_bytes": Column(
             "float64",
             "bytes / claim",
             "mean size of the proof of an accepted claim; missing if no claim was accepted",
+            worse="neither",
         ),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {

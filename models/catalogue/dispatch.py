@@ -119,24 +119,35 @@ class Dispatch(DealingModel[DispatchScenario]):
     outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_outcomes,
         "price": Column(
-            "float64", "money/MWh", "uniform price, which is the median of all units' final prices"
+            "float64",
+            "money/MWh",
+            "uniform price, which is the median of all units' final prices",
+            worse="neither",
         ),
-        "optimal_price": Column("float64", "money/MWh", "price (lambda) in the least-cost dispatch"),
-        "price_range": Column("float64", "money/MWh", "highest minus lowest final price of all units"),
-        "demand": Column("float64", "MW", "power that the units must deliver, after all events"),
-        "mismatch": Column("float64", "MW", "delivered power minus demand"),
-        "cost": Column("float64", "money/h", "true cost of the delivered power"),
-        "optimal_cost": Column("float64", "money/h", "least cost of meeting the demand"),
+        "optimal_price": Column(
+            "float64", "money/MWh", "price (lambda) in the least-cost dispatch", worse="neither"
+        ),
+        "price_range": Column(
+            "float64", "money/MWh", "highest minus lowest final price of all units", worse="higher"
+        ),
+        "demand": Column(
+            "float64", "MW", "power that the units must deliver, after all events", worse="neither"
+        ),
+        "mismatch": Column("float64", "MW", "delivered power minus demand", worse="neither"),
+        "cost": Column("float64", "money/h", "true cost of the delivered power", worse="neither"),
+        "optimal_cost": Column("float64", "money/h", "least cost of meeting the demand", worse="neither"),
         "excess_cost": Column.of_number(
             "cost above the least cost, divided by the least cost; can be negative if demand is not met; missing "
-            "if the least cost is 0"
+            "if the least cost is 0",
+            worse="neither",
         ),
         "misallocation": Column.of_number(
             "cost above the least cost of the same delivered power, divided by this least cost; it does not contain "
             "the cost of power that exceeds the demand; missing if the units cannot deliver this power within their "
-            "limits, or if its least cost is 0"
+            "limits, or if its least cost is 0",
+            worse="higher",
         ),
-        "paid": Column("float64", "money/h", "total payments to all units"),
+        "paid": Column("float64", "money/h", "total payments to all units", worse="neither"),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column("float64", "money/MWh", "highest minus lowest price of the honest units"),

@@ -95,24 +95,33 @@ class Exchange(DealingModel[ExchangeScenario]):
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_outcomes,
-        "encounters": Column("int64", "encounters", "number of encounters"),
-        "exchanges": Column.of_deals("signed deals that both parties honoured"),
+        "encounters": Column("int64", "encounters", "number of encounters", worse="neither"),
+        "exchanges": Column.of_deals("signed deals that both parties honoured", worse="lower"),
         "mean_wealth": Column.of_value(
-            "mean wealth; wealth is the amount of money, or the utility of the holdings"
+            "mean wealth; wealth is the amount of money, or the utility of the holdings", worse="neither"
         ),
-        "gini": Column.of_number("Gini coefficient of wealth; with debt, it can exceed 1"),
-        "top_share": Column.of_number("share of total wealth that the richest tenth of the parties holds"),
-        "broke": Column.of_number("share of the parties that have no wealth, including those with debts"),
-        "traitor_wealth": Column.of_value("mean wealth of the traitors; missing without traitors"),
+        "gini": Column.of_number("Gini coefficient of wealth; with debt, it can exceed 1", worse="neither"),
+        "top_share": Column.of_number(
+            "share of total wealth that the richest tenth of the parties holds", worse="neither"
+        ),
+        "broke": Column.of_number(
+            "share of the parties that have no wealth, including those with debts", worse="neither"
+        ),
+        "traitor_wealth": Column.of_value(
+            "mean wealth of the traitors; missing without traitors", worse="higher"
+        ),
         "price": Column.of_number(
-            "geometric mean of the honest parties' marginal rates of substitution; missing if parties exchange money"
+            "geometric mean of the honest parties' marginal rates of substitution; missing if parties exchange money",
+            worse="neither",
         ),
         "spread": Column.of_number(
             "logarithm of the ratio between the honest parties' highest and lowest marginal rates of substitution; "
-            "missing if parties exchange money"
+            "missing if parties exchange money",
+            worse="neither",
         ),
         "walras_price": Column.of_number(
-            "competitive equilibrium price for the initial holdings; missing if parties exchange money"
+            "competitive equilibrium price for the initial holdings; missing if parties exchange money",
+            worse="neither",
         ),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {

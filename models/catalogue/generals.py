@@ -92,8 +92,8 @@ class Generals(MessageModel[GeneralsScenario]):
     quantity = ("decisions", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column.of_parties("parties in the network", title="Number of parties"),
-        "edges": Column("int64", "edges", "links in the network", title="Number of links"),
+        "nodes": Column.of_parties("parties in the network", title="Number of parties", worse="neither"),
+        "edges": Column("int64", "edges", "links in the network", title="Number of links", worse="neither"),
         "connectivity": CONNECTIVITY,
         "covered": COVERED,
         "uncovered": UNCOVERED,
@@ -108,20 +108,23 @@ class Generals(MessageModel[GeneralsScenario]):
             "missing if some of them did not decide, or if they disagree",
             can_be_bit=True,
             title="Decided value",
+            worse="neither",
         ),
         "decided": Column.of_parties(
-            "honest parties that decided", title="Number of honest parties that decided"
+            "honest parties that decided", title="Number of honest parties that decided", worse="lower"
         ),
         "undecided": Column.of_parties(
-            "honest parties that did not decide", title="Number of undecided honest parties"
+            "honest parties that did not decide", title="Number of undecided honest parties", worse="higher"
         ),
         "first_decision": Column.of_rounds(
             "time of the first decision by an honest party; missing if no honest party decided",
             title="Time to the first decision (rounds)",
+            worse="neither",
         ),
         "last_decision": Column.of_rounds(
             "time of the last decision by an honest party; missing if no honest party decided",
             title="Time to the last decision (rounds)",
+            worse="neither",
         ),
         "rounds": Column(
             "Int64",
@@ -129,22 +132,27 @@ class Generals(MessageModel[GeneralsScenario]):
             "latest protocol round in which an honest party decided; missing if no honest party decided, or if the "
             "protocol has no rounds",
             title="Number of protocol rounds to decide",
+            worse="neither",
         ),
         "messages": Column.of_messages(
-            "messages that parties sent to other parties", title="Number of messages"
+            "messages that parties sent to other parties", title="Number of messages", worse="neither"
         ),
         "honest_messages": Column.of_messages(
             "messages that honest parties sent to other parties",
             title="Number of messages from honest parties",
+            worse="neither",
         ),
         "own_messages": Column.of_messages(
-            "messages that parties sent to themselves", title="Number of self-addressed messages"
+            "messages that parties sent to themselves",
+            title="Number of self-addressed messages",
+            worse="neither",
         ),
         "bytes": Column(
             "int64",
             "bytes",
             "total size of the messages that parties sent to other parties",
             title="Total size of messages (bytes)",
+            worse="neither",
         ),
         "events": EVENTS,
         "accusations": ACCUSATIONS,

@@ -166,7 +166,9 @@ class Matching(DealingModel[MatchingScenario]):
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_outcomes,
-        "deals": Column.of_deals("signed deals that both parties honoured", title="Number of deals kept"),
+        "deals": Column.of_deals(
+            "signed deals that both parties honoured", title="Number of deals kept", worse="lower"
+        ),
         "odd_cycle": Column(
             "string",
             "1",

@@ -246,23 +246,28 @@ class Optimisation(AgreementModel[OptimisationScenario]):
     quantity = ("estimates", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column.of_parties("parties in the network"),
+        "nodes": Column.of_parties("parties in the network", worse="neither"),
         "messages": Column.of_messages(
-            "vectors that parties sent to their neighbours; those that silent traitors withheld count too"
+            "vectors that parties sent to their neighbours; those that silent traitors withheld count too",
+            worse="neither",
         ),
-        "step_size": Column.of_number("step size of the algorithm"),
+        "step_size": Column.of_number("step size of the algorithm", worse="neither"),
         "distance": Column.of_opinion(
-            "largest distance of a final honest estimate from the optimum, over all coefficients"
+            "largest distance of a final honest estimate from the optimum, over all coefficients",
+            worse="higher",
         ),
-        "range": Column.of_opinion("largest range of the final honest estimates, over all coefficients"),
+        "range": Column.of_opinion(
+            "largest range of the final honest estimates, over all coefficients", worse="higher"
+        ),
         "excess_loss": Column.of_number(
-            "mean honest loss at the mean of the final honest estimates, minus its minimum"
+            "mean honest loss at the mean of the final honest estimates, minus its minimum", worse="higher"
         ),
         "optimal_steps": Column(
             "Int64",
             "steps",
             "first step from which all honest estimates were within the tolerance of the optimum; missing if they were "
             "not at the end",
+            worse="neither",
         ),
         "traitor_nodes": TRAITOR_NODES,
     }

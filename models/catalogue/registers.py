@@ -88,15 +88,19 @@ class Registers(StoreModel[RegistersScenario]):
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **StoreModel.outcomes,
-        "answered_reads": Column("int64", "reads", "answered reads of honest clients"),
+        "answered_reads": Column("int64", "reads", "answered reads of honest clients", worse="lower"),
         "wrong_reads": Column(
             "int64",
             "reads",
             "answered reads that are not regular (see `consistency_seen`); if the protocol promises only safe "
             "registers, answered reads that are not safe",
+            worse="higher",
         ),
         "blank_reads": Column(
-            "int64", "reads", "reads that returned no value, because the client could not trust any value"
+            "int64",
+            "reads",
+            "reads that returned no value, because the client could not trust any value",
+            worse="higher",
         ),
         "consistency_seen": Column.of_text(
             "strongest guarantee that all reads satisfy: atomic (as if reads and writes took place one after another), "

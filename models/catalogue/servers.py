@@ -84,10 +84,12 @@ class Servers(StoreModel[ServersScenario]):
             "entries",
             "greatest number of entries that an honest server has ever committed, even if it has since lost them",
             title="Number of committed entries",
+            worse="neither",
         ),
         "reigns": Column.of_integer(
             "highest term (Raft), view (PBFT) or leader's turn (HotStuff) that an honest server has reached",
             title="Highest term or view",
+            worse="neither",
         ),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {

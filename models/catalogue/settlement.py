@@ -104,43 +104,52 @@ class Settlement(DealingModel[SettlementScenario]):
             "names of the lying traders, such as 'buyer 1', or their node ids on a network without names; empty "
             "without traitors",
         ),
-        "price": Column.of_money("median of the traders' final prices"),
-        "equilibrium_price": Column.of_money("price at which supply meets demand"),
+        "price": Column.of_money("median of the traders' final prices", worse="neither"),
+        "equilibrium_price": Column.of_money("price at which supply meets demand", worse="neither"),
         "price_bias": Column.of_money(
             "distance of the final price from the nearest price at which supply meets demand; negative if the price is "
-            "too low"
+            "too low",
+            worse="neither",
         ),
-        "price_range": Column.of_money("highest minus lowest final price of the honest traders"),
+        "price_range": Column.of_money(
+            "highest minus lowest final price of the honest traders", worse="higher"
+        ),
         "imbalance": Column(
             "int64",
             "units",
             "greatest difference between the demand and the supply of the honest traders, at the price of an honest "
             "trader in some period",
+            worse="higher",
         ),
         "imbalance_bound": Column(
             "Int64",
             "units",
             "greatest possible `imbalance`, which is the number of units of the lying traders; missing if no theorem "
             "covers the run",
+            worse="neither",
         ),
-        "trades": Column("int64", "units", "settled deals, each about one unit"),
-        "surplus": Column.of_value("gains of all traders together"),
+        "trades": Column("int64", "units", "settled deals, each about one unit", worse="neither"),
+        "surplus": Column.of_value("gains of all traders together", worse="lower"),
         "efficiency": Column.of_number(
-            "surplus as a share of the greatest possible surplus; missing if none is possible"
+            "surplus as a share of the greatest possible surplus; missing if none is possible", worse="lower"
         ),
         "stolen": Column(
             "int64",
             "units",
             "units of goods that honest traders delivered without payment, or paid without delivery",
+            worse="higher",
         ),
         "lies": Column(
             "int64",
             "lies",
             "number of lies that traders and servers told; a trader's false bids and prices count once in each period",
+            worse="neither",
         ),
-        "lies_caught": Column("int64", "lies", "number of lies that were caught"),
+        "lies_caught": Column("int64", "lies", "number of lies that were caught", worse="neither"),
         **{
-            f"caught_{check}": Column("int64", "lies", f"number of lies that were caught by {how}")
+            f"caught_{check}": Column(
+                "int64", "lies", f"number of lies that were caught by {how}", worse="neither"
+            )
             for check, how in {
                 Check.OWNERSHIP: "a proof of ownership",
                 Check.COMPARISON: "neighbours that compared the prices that they heard",
@@ -151,16 +160,23 @@ class Settlement(DealingModel[SettlementScenario]):
             }.items()
         },
         "convicted": Column.of_parties(
-            "number of traders and servers that signed two statements that contradict each other"
+            "number of traders and servers that signed two statements that contradict each other",
+            worse="neither",
         ),
-        "missed_blocks": Column("int64", "blocks", "blocks that the servers did not commit in time"),
-        "faulty": Column("int64", "servers", "number of servers that lie or fail"),
-        "covered": Column.of_flag("whether a proof guarantees that the servers' ledger is correct"),
-        "quotes": Column.of_messages("bids, prices and hashes that traders sent to each other"),
+        "missed_blocks": Column(
+            "int64", "blocks", "blocks that the servers did not commit in time", worse="higher"
+        ),
+        "faulty": Column("int64", "servers", "number of servers that lie or fail", worse="neither"),
+        "covered": Column.of_flag(
+            "whether a proof guarantees that the servers' ledger is correct", worse="neither"
+        ),
+        "quotes": Column.of_messages(
+            "bids, prices and hashes that traders sent to each other", worse="neither"
+        ),
         "messages": Column.of_messages(
-            "messages of servers, and questions of traders to servers with their answers"
+            "messages of servers, and questions of traders to servers with their answers", worse="neither"
         ),
-        "hashes": Column("int64", "hashes", "hashes computed for blocks and proofs"),
+        "hashes": Column("int64", "hashes", "hashes computed for blocks and proofs", worse="neither"),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column.of_money("highest minus lowest price of the honest traders"),

@@ -162,14 +162,15 @@ class Treaty(MessageModel[TreatyScenario]):
         **{name: DealingModel.shared_outcomes[name] for name in _SHARED_COLUMNS},
         "connectivity": CONNECTIVITY,
         "proposer": Column.of_text("honest, or traitor if the country that drafts the deal is a traitor"),
-        "needed": Column("int64", "votes", "votes that a deal needs"),
+        "needed": Column("int64", "votes", "votes that a deal needs", worse="neither"),
         "approvals": Column.of_parties(
-            "parties for which the proposer's draft is worth at least as much as no deal"
+            "parties for which the proposer's draft is worth at least as much as no deal", worse="neither"
         ),
         "honest_approvals": Column.of_parties(
-            "honest parties for which the proposer's draft is worth at least as much as no deal"
+            "honest parties for which the proposer's draft is worth at least as much as no deal",
+            worse="neither",
         ),
-        "covered": Column.of_flag("whether the run is within the proven bounds for safety"),
+        "covered": Column.of_flag("whether the run is within the proven bounds for safety", worse="neither"),
         "uncovered": Column.of_text("reason why the run is outside the proven bounds; empty if it is within"),
         "ended": Column.of_text(
             "ending of the run: ratified (by all honest parties), partly (by some honest parties), rejected, "
@@ -181,22 +182,29 @@ class Treaty(MessageModel[TreatyScenario]):
             "1",
             "number of the ratified deal among the outcomes of the domain; missing if no deal or more than one deal "
             "was ratified, or if traitors invented the deal",
+            worse="neither",
         ),
-        "deals": Column.of_deals("different deals that honest parties ratified"),
-        "ratified": Column.of_parties("honest parties that ratified a deal"),
-        "votes": Column.of_parties("honest parties that voted for a deal"),
-        "proposer_gain": Column.of_value("gain of the proposer, by its true preferences"),
+        "deals": Column.of_deals("different deals that honest parties ratified", worse="neither"),
+        "ratified": Column.of_parties("honest parties that ratified a deal", worse="lower"),
+        "votes": Column.of_parties("honest parties that voted for a deal", worse="neither"),
+        "proposer_gain": Column.of_value("gain of the proposer, by its true preferences", worse="neither"),
         "first_ratification": Column.of_rounds(
-            "time of the first ratification by an honest party; missing if no honest party ratified a deal"
+            "time of the first ratification by an honest party; missing if no honest party ratified a deal",
+            worse="neither",
         ),
         "last_ratification": Column.of_rounds(
-            "time of the last ratification by an honest party; missing if no honest party ratified a deal"
+            "time of the last ratification by an honest party; missing if no honest party ratified a deal",
+            worse="neither",
         ),
         "caught": DealingModel.shared_outcomes["caught"],
-        "messages": Column.of_messages("messages that parties sent to other parties"),
-        "own_messages": Column.of_messages("messages that parties sent to themselves"),
-        "bytes": Column("int64", "bytes", "total size of the messages that parties sent to other parties"),
-        "events": Column("int64", "events", "events of the run: starts, arrivals of messages and timers"),
+        "messages": Column.of_messages("messages that parties sent to other parties", worse="neither"),
+        "own_messages": Column.of_messages("messages that parties sent to themselves", worse="neither"),
+        "bytes": Column(
+            "int64", "bytes", "total size of the messages that parties sent to other parties", worse="neither"
+        ),
+        "events": Column(
+            "int64", "events", "events of the run: starts, arrivals of messages and timers", worse="neither"
+        ),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column(

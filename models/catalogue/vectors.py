@@ -114,33 +114,37 @@ class Vectors(AgreementModel[VectorsScenario]):
     has: ClassVar[Collection[str]] = (Feature.NETWORK,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column.of_parties("parties in the network"),
-        "edges": Column("int64", "edges", "links in the network"),
-        "messages": Column.of_messages("opinions that honest parties sent or received"),
+        "nodes": Column.of_parties("parties in the network", worse="neither"),
+        "edges": Column("int64", "edges", "links in the network", worse="neither"),
+        "messages": Column.of_messages("opinions that honest parties sent or received", worse="neither"),
         "bytes": Column(
             "int64",
             "bytes",
             "size of all messages, with 8 bytes for each coordinate, and for the mass in push-sum",
+            worse="neither",
         ),
         "initial_disagreement": Column.of_opinion(
-            "root of the summed squared distances of the initial honest opinions to their mean"
+            "root of the summed squared distances of the initial honest opinions to their mean",
+            worse="neither",
         ),
         "final_disagreement": Column.of_opinion(
-            "root of the summed squared distances of the final honest opinions to their mean"
+            "root of the summed squared distances of the final honest opinions to their mean", worse="higher"
         ),
         "final_range": Column.of_opinion(
-            "range of the final honest opinions in the coordinate with the largest range"
+            "range of the final honest opinions in the coordinate with the largest range", worse="higher"
         ),
         "shift": Column.of_opinion(
-            "distance between the mean of the final and of the initial honest opinions"
+            "distance between the mean of the final and of the initial honest opinions", worse="higher"
         ),
         "traitor_nodes": TRAITOR_NODES,
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column.of_opinion(
-            "root of the summed squared distances of the honest opinions to their mean"
+            "root of the summed squared distances of the honest opinions to their mean", worse="higher"
         ),
-        "range": Column.of_opinion("range of the honest opinions in the coordinate with the largest range"),
+        "range": Column.of_opinion(
+            "range of the honest opinions in the coordinate with the largest range", worse="higher"
+        ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         "party": PARTY_POSITION,

@@ -256,29 +256,38 @@ class DealingModel(AgreementModel[_Scenario_co]):
     _choice: Choice | None = None  # of the traitors' nodes, if the model compares gains
 
     shared_outcomes: ClassVar[dict[str, Column]] = {
-        "nodes": Column.of_parties("number of parties", title="Number of parties"),
-        "edges": Column("int64", "edges", "number of links in the network", title="Number of links"),
+        "nodes": Column.of_parties("number of parties", title="Number of parties", worse="neither"),
+        "edges": Column(
+            "int64", "edges", "number of links in the network", title="Number of links", worse="neither"
+        ),
         "traitor_nodes": TRAITOR_NODES,
         "honest_gain": Column.of_value(
-            "mean gain of the honest parties, computed from their true values", title="Gain per honest party"
+            "mean gain of the honest parties, computed from their true values",
+            title="Gain per honest party",
+            worse="lower",
         ),
         "honest_due": Column.of_value(
             "benchmark of `honest_gain`: the value that theory predicts if no party lies; missing without a prediction",
             title="Predicted gain per honest party",
+            worse="neither",
         ),
         "traitor_gain": Column.of_value(
             "mean gain of the traitors, computed from their true values; missing without traitors",
             title="Gain per traitor",
+            worse="higher",
         ),
         "traitor_due": Column.of_value(
             "benchmark of `traitor_gain`: the value that theory predicts if no party lies; "
             "missing without traitors or without a prediction",
             title="Predicted gain per traitor",
+            worse="neither",
         ),
         "breached": Column.of_deals(
-            "number of signed deals that a party broke", title="Number of broken deals"
+            "number of signed deals that a party broke", title="Number of broken deals", worse="higher"
         ),
-        "caught": Column.of_parties("number of traitors that were caught", title="Number of traitors caught"),
+        "caught": Column.of_parties(
+            "number of traitors that were caught", title="Number of traitors caught", worse="neither"
+        ),
         "caught_by": Column.of_text(
             "ways in which traitors were caught: settlement (broken deals), silence (no offers or quotes), "
             "comparison (different quotes to parties that can compare them) or proof (a claim without a valid proof); "

@@ -55,10 +55,12 @@ CHANGES = {
     "honest_change": Column.of_value(
         f"mean change of the honest parties' own gains, against the run without traitors; {_MISSING}",
         title="Change in gain per honest party",
+        worse="lower",
     ),
     "traitor_change": Column.of_value(
         f"mean change of the traitors' own gains, against the run without traitors; {_MISSING}, and without traitors",
         title="Change in gain per traitor",
+        worse="higher",
     ),
 }
 """The changes of all honest parties and of all traitors."""

@@ -20,28 +20,33 @@ STRETCH = 10_000
 """The number of periods that are summed at once. A sweep can then forget them."""
 
 OUTCOMES: dict[str, Column] = {
-    "trades": Column("int64", "units", "units traded", title="Number of units traded"),
+    "trades": Column("int64", "units", "units traded", title="Number of units traded", worse="neither"),
     "efficiency": Column.of_number(
         "surplus as a share of the greatest surplus that is possible if every buyer can deal with every seller; "
         "gains that the price grid prevents count as lost; missing if no surplus is possible",
         title="Allocative efficiency",
+        worse="lower",
     ),
     "surplus": Column.of_value(
         "value of the units bought minus cost of the units sold; it includes the tax revenue",
         title="Total surplus (monetary units)",
+        worse="lower",
     ),
     "price": Column.of_money(
         "mean price of the deals that both parties honoured; missing if there are no such deals",
         title="Mean transaction price (monetary units)",
+        worse="neither",
     ),
     "price_at_end": Column.of_money(
         "`price` in the last tenth of the periods, rounded up to whole periods; it shows what traders have learned",
         title="Mean price in final periods (monetary units)",
+        worse="neither",
     ),
     "equilibrium_price": Column.of_money(
         "price at which supply meets demand; it includes the tax, and a ceiling, floor or reserve price limits it; "
         "if values change, mean over periods, weighted by their equilibrium quantities",
         title="Equilibrium price (monetary units)",
+        worse="neither",
     ),
     "alpha": Column(
         "float64",
@@ -49,10 +54,12 @@ OUTCOMES: dict[str, Column] = {
         "Smith's alpha: root mean squared difference between the prices of deals and the equilibrium price, in "
         "percent of the equilibrium price; missing without deals, or if the equilibrium price is not positive",
         title="Smith's α (%)",
+        worse="higher",
     ),
     "profit_dispersion": Column.of_value(
         "root mean squared difference between traders' gains and their equilibrium gains; mean over periods",
         title="Profit dispersion (monetary units)",
+        worse="higher",
     ),
     "shouts_made": Column(
         "int64",
@@ -60,37 +67,47 @@ OUTCOMES: dict[str, Column] = {
         "number of turns that traders had to name a price; the continuous double auction also counts silent turns, "
         "whereas a call auction counts the submitted orders",
         title="Number of turns to quote",
+        worse="neither",
     ),
     "revenue": Column.of_money(
         "money that the sellers received in all periods, after tax",
         title="Sellers' revenue after tax (monetary units)",
+        worse="neither",
     ),
     "tax_revenue": Column.of_money(
-        "tax on all units traded; stolen payments and units are untaxed", title="Tax revenue (monetary units)"
+        "tax on all units traded; stolen payments and units are untaxed",
+        title="Tax revenue (monetary units)",
+        worse="neither",
     ),
     "deadweight_loss": Column.of_value(
         "surplus that ceiling, floor, reserve price and tax destroy in theory, if the best units trade",
         title="Theoretical deadweight loss (monetary units)",
+        worse="neither",
     ),
     "realised_loss": Column.of_value(
         "greatest surplus without interventions minus `surplus`",
         title="Realised loss of surplus (monetary units)",
+        worse="higher",
     ),
     "network_surplus": Column.of_value(
         "greatest surplus that the links of the network permit, without interventions and bans; sum over the periods",
         title="Greatest surplus within the network (monetary units)",
+        worse="neither",
     ),
     "network_efficiency": Column.of_number(
         "`surplus` as a share of `network_surplus`; missing if the network permits no surplus",
         title="Efficiency within the network",
+        worse="lower",
     ),
     "buyer_surplus": Column.of_value(
         "gain of all buyers together in all periods, including traitors",
         title="Buyers' surplus (monetary units)",
+        worse="neither",
     ),
     "seller_surplus": Column.of_value(
         "gain of all sellers together in all periods, including traitors, after tax",
         title="Sellers' surplus (monetary units)",
+        worse="neither",
     ),
 }
 """The columns that only markets have, for the frame `runs`."""

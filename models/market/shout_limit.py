@@ -9,11 +9,13 @@ SHOUT_OUTCOMES: dict[str, Column] = {
         "surplus of the honoured deals that came after half of a period's `shouts`; sum over the periods; missing "
         "outside the continuous double auction",
         title="Surplus from late deals (monetary units)",
+        worse="neither",
     ),
     "market_units": Column(
         "int64",
         "units",
         "units of all buyers and sellers in one period; with shocks, the greatest number",
         title="Number of units in the market",
+        worse="neither",
     ),
 }

@@ -41,24 +41,33 @@ THEFT_OUTCOMES: dict[str, Column] = {
         "prices that honest buyers paid to traitors without a delivery, plus costs of the units that honest sellers "
         "delivered to traitors without a payment; 0 with escrow",
         title="Value stolen by traitors (monetary units)",
+        worse="higher",
     ),
     "cheated": Column.of_deals(
         "number of deals with honest traders that traitors broke",
         title="Number of breaches against honest traders",
+        worse="higher",
     ),
     "mishaps": Column.of_deals(
-        "number of times that an honest trader failed by accident", title="Number of accidental breaches"
+        "number of times that an honest trader failed by accident",
+        title="Number of accidental breaches",
+        worse="neither",
     ),
     "traitor_names": Column.of_integer(
-        "number of names that the traitors have used", title="Number of identities used by traitors"
+        "number of names that the traitors have used",
+        title="Number of identities used by traitors",
+        worse="neither",
     ),
     "banned_honest": Column.of_parties(
         "number of honest traders that were ever banned: by the record, or else by at least one other honest trader, "
         "even if that trader is no possible partner",
         title="Number of honest traders banned",
+        worse="higher",
     ),
     "banned_traitors": Column.of_parties(
-        "number of traitors that were ever banned, under any name", title="Number of traitors banned"
+        "number of traitors that were ever banned, under any name",
+        title="Number of traitors banned",
+        worse="neither",
     ),
 }
 

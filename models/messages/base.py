@@ -71,16 +71,25 @@ CONNECTIVITY = Column(
     "vertex connectivity of the network, which is the smallest number of nodes whose removal disconnects it or "
     "leaves one node; missing without a relay",
     title="Vertex connectivity",
+    worse="neither",
 )
 COVERED = Column.of_flag(
-    "whether the run is within the proven bounds for safety", title="Within the proven bounds (share of runs)"
+    "whether the run is within the proven bounds for safety",
+    title="Within the proven bounds (share of runs)",
+    worse="neither",
 )
 UNCOVERED = Column.of_text("reason why the run is outside the proven bounds; empty if it is within")
 EVENTS = Column(
-    "int64", "events", "events of the run: starts, arrivals of messages and timers", title="Number of events"
+    "int64",
+    "events",
+    "events of the run: starts, arrivals of messages and timers",
+    title="Number of events",
+    worse="neither",
 )
 ACCUSATIONS = Column.of_integer(
-    "number of times that an honest party accused another party of lying", title="Number of accusations"
+    "number of times that an honest party accused another party of lying",
+    title="Number of accusations",
+    worse="neither",
 )
 
 

@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 
 from ...agents.opinions.rules import Contact, Rule
 from ...core.array_types import Indices, Values
-from ..records import PARTY_POSITION, TRAITOR_NODES, Column, format_party_names
+from ..records import PARTY_POSITION, TRAITOR_NODES, Column, Worse, format_party_names
 from .setup import Setting
 
 __all__ = [
@@ -27,12 +27,12 @@ __all__ = [
 LOW, HIGH, MEAN, DISAGREEMENT = range(4)  # the places of the four statistics in `Opinions.measures`
 
 
-def sd_column(opinions: str) -> Column:
+def sd_column(opinions: str, *, worse: Worse) -> Column:
     """Return the declaration of a column with the standard deviation of some opinions."""
     meaning = (
         f"standard deviation of the {opinions}, with the divisor n - 1 for n opinions; 0 for a single one"
     )
-    return Column.of_opinion(meaning, title=f"Standard deviation of {opinions}")
+    return Column.of_opinion(meaning, title=f"Standard deviation of {opinions}", worse=worse)
 
 
 def sd(disagreement: Any, n: int) -> Any:
@@ -42,7 +42,7 @@ def sd(disagreement: Any, n: int) -> Any:
 
 def _declare_mean_and_range(time: str, *, can_be_bit: bool) -> dict[str, Column]:
     """Return the columns with the mean, the lowest and the highest honest opinion. `time` is "initial" or "final"."""
-    declare = partial(Column, "float64", "opinion", can_be_bit=can_be_bit)
+    declare = partial(Column, "float64", "opinion", can_be_bit=can_be_bit, worse="neither")
     opinion = f"{time} honest opinion"
     return {
         f"{time}_mean": declare(f"mean of the {opinion}s", title=f"Mean {opinion}"),
@@ -51,22 +51,23 @@ def _declare_mean_and_range(time: str, *, can_be_bit: bool) -> dict[str, Column]
     }
 
 
-def _declare_disagreement(time: str) -> Column:
+def _declare_disagreement(time: str, *, worse: Worse) -> Column:
     meaning = f"Euclidean norm of the {time} honest opinions' deviations from their mean"
-    return Column.of_opinion(meaning, title=f"{time.capitalize()} disagreement (Euclidean norm)")
+    return Column.of_opinion(meaning, title=f"{time.capitalize()} disagreement (Euclidean norm)", worse=worse)
 
 
 OUTCOMES: dict[str, Column] = {
-    "nodes": Column.of_parties("parties in the network", title="Number of parties"),
-    "edges": Column("int64", "edges", "links in the network", title="Number of links"),
+    "nodes": Column.of_parties("parties in the network", title="Number of parties", worse="neither"),
+    "edges": Column("int64", "edges", "links in the network", title="Number of links", worse="neither"),
     "messages": Column.of_messages(
-        "opinions that honest parties sent or received", title="Number of messages"
+        "opinions that honest parties sent or received", title="Number of messages", worse="neither"
     ),
     "bytes": Column(
         "int64",
         "bytes",
         "size of all messages, with 8 bytes for each opinion, and for the mass that push-sum sends with it",
         title="Total size of messages (bytes)",
+        worse="neither",
     ),
     "value": Column(
         "float64",
@@ -74,16 +75,18 @@ OUTCOMES: dict[str, Column] = {
         "mean of the final honest opinions; missing if they do not agree",
         can_be_bit=True,
         title="Consensus value",
+        worse="neither",
     ),
     **_declare_mean_and_range("initial", can_be_bit=False),
     **_declare_mean_and_range("final", can_be_bit=True),
-    "initial_disagreement": _declare_disagreement("initial"),
-    "final_disagreement": _declare_disagreement("final"),
-    "initial_sd": sd_column("initial honest opinions"),
-    "final_sd": sd_column("final honest opinions"),
+    "initial_disagreement": _declare_disagreement("initial", worse="neither"),
+    "final_disagreement": _declare_disagreement("final", worse="higher"),
+    "initial_sd": sd_column("initial honest opinions", worse="neither"),
+    "final_sd": sd_column("final honest opinions", worse="higher"),
     "mean_error": Column.of_opinion(
         "largest distance between the mean of the honest opinions and its initial value, over all steps",
         title="Largest drift of the honest mean",
+        worse="higher",
     ),
     "traitor_nodes": TRAITOR_NODES,
 }
@@ -135,10 +138,13 @@ STEP_OUTCOMES: dict[str, Column] = {
     "disagreement": Column.of_opinion(
         "Euclidean norm of the honest opinions' deviations from their mean",
         title="Disagreement (Euclidean norm)",
+        worse="higher",
     ),
-    "range": Column.of_opinion("range of the honest opinions", title="Range of honest opinions"),
+    "range": Column.of_opinion(
+        "range of the honest opinions", title="Range of honest opinions", worse="higher"
+    ),
     "mean": Column.of_opinion("mean of the honest opinions", title="Mean honest opinion"),
-    "sd": sd_column("honest opinions"),
+    "sd": sd_column("honest opinions", worse="higher"),
 }
 
 

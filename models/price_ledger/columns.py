@@ -13,42 +13,57 @@ __all__ = ["MEASURES", "PARTY_COLUMNS", "RUN_COLUMNS", "STEP_COLUMNS", "build_ag
 _ENTRIES = "of the entries of the honest servers that are not witnesses"
 MEASURES = {
     "true_share": Column.of_number(
-        f"share {_ENTRIES} that are within the tolerance of the true price", title="Share of true prices"
+        f"share {_ENTRIES} that are within the tolerance of the true price",
+        title="Share of true prices",
+        worse="lower",
     ),
     "false_share": Column.of_number(
-        f"share {_ENTRIES} that have a false price", title="Share of false prices"
+        f"share {_ENTRIES} that have a false price", title="Share of false prices", worse="higher"
     ),
     "missing_share": Column.of_number(
-        f"share {_ENTRIES} that have no price", title="Share of missing prices"
+        f"share {_ENTRIES} that have no price", title="Share of missing prices", worse="higher"
     ),
     "price_error": Column.of_value(
         f"mean absolute error {_ENTRIES}, in money; missing if they have recorded no price",
         title="Mean absolute price error (monetary units)",
+        worse="higher",
     ),
 }
 RUN_COLUMNS = {
-    "nodes": Column.of_parties("number of servers, including the traitors", title="Number of servers"),
-    "edges": Column("int64", "edges", "number of links in the network", title="Number of links"),
-    "witnesses": Column.of_parties("number of witnesses", title="Number of witnesses"),
+    "nodes": Column.of_parties(
+        "number of servers, including the traitors", title="Number of servers", worse="neither"
+    ),
+    "edges": Column(
+        "int64", "edges", "number of links in the network", title="Number of links", worse="neither"
+    ),
+    "witnesses": Column.of_parties("number of witnesses", title="Number of witnesses", worse="neither"),
     "traitor_witnesses": Column.of_parties(
-        "number of witnesses that are traitors", title="Number of traitors among the witnesses"
+        "number of witnesses that are traitors",
+        title="Number of traitors among the witnesses",
+        worse="neither",
     ),
     "traitor_nodes": TRAITOR_NODES,
-    "deals": Column.of_deals("number of negotiations that ended with a deal", title="Number of deals"),
+    "deals": Column.of_deals(
+        "number of negotiations that ended with a deal", title="Number of deals", worse="neither"
+    ),
     "price": Column.of_value(
-        "mean price of the deals; missing without a deal", title="Mean transaction price (monetary units)"
+        "mean price of the deals; missing without a deal",
+        title="Mean transaction price (monetary units)",
+        worse="neither",
     ),
     **MEASURES,
     "messages": Column.of_messages(
         "messages of all servers except liars, each with one price for one neighbour; lost messages count too, but not "
         "those of the final wait",
         title="Number of messages, excluding liars",
+        worse="neither",
     ),
     "rounds": Column(
         "int64",
         "rounds",
         "last round in which a server recorded or revised a price, before the final wait",
         title="Time to the last entry (rounds)",
+        worse="neither",
     ),
 }
 STEP_COLUMNS = {

@@ -64,7 +64,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
     _network_clock: int  # the step at which `_network` had the present links
     outcomes: ClassVar[dict[str, Column]] = {
         "model_seed": Column.of_integer(
-            "seed of Mesa's generators; the network and the traitors follow `seed`"
+            "seed of Mesa's generators; the network and the traitors follow `seed`", worse="neither"
         ),
         "nodes": DealingModel.shared_outcomes["nodes"],
         "edges": Column(
@@ -72,14 +72,16 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
             "edges",
             "number of links at the end, including loops and double links",
             title="Number of links at the end",
+            worse="neither",
         ),
         "traitor_nodes": DealingModel.shared_outcomes["traitor_nodes"],
         "honest_gain": Column.of_value(
-            "mean `gain` of the agents that were never traitors", title="Gain per honest agent"
+            "mean `gain` of the agents that were never traitors", title="Gain per honest agent", worse="lower"
         ),
         "traitor_gain": Column.of_value(
             "mean `gain` of the agents that were ever traitors; missing without traitors",
             title="Gain per traitor",
+            worse="higher",
         ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = MesaModel.party_outcomes | {

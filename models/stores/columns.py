@@ -6,14 +6,15 @@ from ..records import PARTY_POSITION, Column
 __all__ = ["FRAME_OUTCOMES", "OUTCOMES", "PARTY_OUTCOMES", "STEP_OUTCOMES"]
 
 OUTCOMES = {
-    "nodes": Column.of_parties("number of servers", title="Number of servers"),
-    "edges": Column("int64", "edges", "links between servers", title="Number of links"),
+    "nodes": Column.of_parties("number of servers", title="Number of servers", worse="neither"),
+    "edges": Column("int64", "edges", "links between servers", title="Number of links", worse="neither"),
     "connectivity": CONNECTIVITY,
     "f": Column(
         "int64",
         "servers",
         "number of faulty servers that the protocol is configured to tolerate",
         title="Configured fault threshold f",
+        worse="neither",
     ),
     "covered": COVERED,
     "uncovered": UNCOVERED,
@@ -22,44 +23,63 @@ OUTCOMES = {
         "answered), step-limit, event-limit, or schedule-limit (the run was repeated from a schedule, and the "
         "schedule ended)"
     ),
-    "asked": Column("int64", "commands", "commands of all honest clients", title="Number of commands"),
+    "asked": Column(
+        "int64", "commands", "commands of all honest clients", title="Number of commands", worse="neither"
+    ),
     "answered": Column(
-        "int64", "commands", "answered commands of honest clients", title="Number of answered commands"
+        "int64",
+        "commands",
+        "answered commands of honest clients",
+        title="Number of answered commands",
+        worse="lower",
     ),
     "unanswered": Column.of_number(
         "share of the commands of honest clients that got no answer; latencies omit them",
         title="Share of unanswered commands",
+        worse="higher",
     ),
     "latency": Column.of_rounds(
         "mean time from a command to its answer; missing if there are no answers, and a lower bound if some "
         "commands have none (see `unanswered`)",
         title="Mean latency (rounds)",
+        worse="neither",
     ),
     "latency_median": Column.of_rounds(
         "median time from a command to its answer; missing if there are no answers",
         title="Median latency (rounds)",
+        worse="neither",
     ),
     "latency_p95": Column.of_rounds(
         "95th percentile of the time from a command to its answer; missing if there are no answers",
         title="95th percentile of latency (rounds)",
+        worse="neither",
     ),
     "latency_p99": Column.of_rounds(
         "99th percentile of the time from a command to its answer; missing if there are no answers",
         title="99th percentile of latency (rounds)",
+        worse="neither",
     ),
     "latency_max": Column.of_rounds(
         "longest time from a command to its answer; missing if there are no answers",
         title="Maximum latency (rounds)",
+        worse="neither",
     ),
     "throughput": Column(
         "float64",
         "commands / round",
         "answered commands per round after the warm-up; missing if no time passed",
         title="Throughput (commands per round)",
+        worse="lower",
     ),
-    "messages": Column.of_messages("messages that all parties sent to others", title="Number of messages"),
+    "messages": Column.of_messages(
+        "messages that all parties sent to others", title="Number of messages", worse="neither"
+    ),
     "bytes": Column(
-        "int64", "bytes", "total size of the messages sent to others", title="Total size of messages (bytes)"
+        "int64",
+        "bytes",
+        "total size of the messages sent to others",
+        title="Total size of messages (bytes)",
+        worse="neither",
     ),
     "events": EVENTS,
     "accusations": ACCUSATIONS,
@@ -71,6 +91,7 @@ OUTCOMES = {
         "whether a waiting client cannot reach a quorum without the servers that are silent or have crashed for good; "
         "False does not prove that it can, because other faults and the channel do not count",
         title="Quorum lost (share of runs)",
+        worse="higher",
     ),
 }
 
