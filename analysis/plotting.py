@@ -85,7 +85,8 @@ def plot(
     -------
     matplotlib.figure.Figure, seaborn.FacetGrid or matplotlib.axes.Axes
         A Figure for a run or for a figure from the catalogue, and a FacetGrid for a column of a result or for
-        the table of tolerance. The grid's `caption` has a text for a paper. If you pass `ax`, it is returned instead.
+        the table of tolerance. The grid's `caption` has a text for a paper, which ``caption.latex()`` escapes. If you
+        pass `ax`, it is returned instead.
 
     Raises
     ------

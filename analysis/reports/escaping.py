@@ -1,7 +1,7 @@
 """Escape users' strings for Markdown and CSV files.
 
 The name of a node can contain HTML, a link or a formula. A reader who opens a report must see this name, and no program
-may run it. The function `accord.analysis.reports.latex.characters.escape_latex` does the same for LaTeX.
+may run it. The function `accord.analysis.styles.latex_text.escape_latex` does the same for LaTeX.
 """
 
 import csv

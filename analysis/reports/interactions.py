@@ -34,7 +34,7 @@ __all__ = ["InteractionSection", "build_interaction_section"]
 _FILE = "tables/differences-of-differences.csv"
 _BRACKETS = (
     "Brackets contain paired 95 % intervals, without a correction for the number of rows. "
-    "A number without an interval was the same in all replicates, although further replicates may differ."
+    "A finite number without an interval was the same in all replicates, although further replicates may differ."
 )
 
 

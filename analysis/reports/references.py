@@ -10,7 +10,7 @@ from inspect import cleandoc
 from pathlib import Path
 from unicodedata import normalize
 
-from .latex.characters import escape_latex
+from ..styles.latex_text import escape_latex
 
 __all__ = ["References", "cut_at_next_heading", "list_cited_works", "make_bibtex_key", "read_bibtex_entries"]
 

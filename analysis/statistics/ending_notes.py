@@ -38,7 +38,9 @@ def describe_endings(table: pd.DataFrame, name: str = "") -> str:
     return " ".join(filter(None, separate_endings(table, name)))
 
 
-def separate_endings(table: pd.DataFrame, name: str = "", *, for_paper: bool = False) -> tuple[str, str, str]:
+def separate_endings(
+    table: pd.DataFrame, name: str = "", *, for_paper: bool = False, is_difference: bool = False
+) -> tuple[str, str, str]:
     """Return the sentences of `describe_endings`: on the counts, on undecided runs, and on lower bounds."""
     # drop the settings, which precede `runs`, so that a setting called `cut` is not taken for the count
     results = table.loc[:, "runs":]
@@ -69,7 +71,11 @@ def separate_endings(table: pd.DataFrame, name: str = "", *, for_paper: bool = F
 
     bounds = ""
     if counts.get("unfinished"):
-        bounds = f"Means with unfinished durations ({plural(counts['unfinished'], 'run')}) are lower bounds."
+        durations = f"unfinished durations ({plural(counts['unfinished'], 'run')})"
+        if is_difference:  # a difference of lower bounds is no lower bound
+            bounds = f"Differences of {durations} are uncertain in both directions."
+        else:
+            bounds = f"Means with {durations} are lower bounds."
     return count_sentence, method, bounds
 
 

@@ -121,7 +121,8 @@ class Pairs(NamedTuple):
 
     def _subtract(self, left: "pd.Series[float]", right: "pd.Series[float]") -> "pd.Series[float]":
         """Return `left` at each treated run minus `right` at its partner; NaN if it has no partner."""
-        changes = left.to_numpy()[self.treated] - right.to_numpy()[self.partners]
+        with np.errstate(invalid="ignore"):  # two infinite values have no difference
+            changes = left.to_numpy()[self.treated] - right.to_numpy()[self.partners]
         return pd.Series(np.where(self.partners >= 0, changes, np.nan), index=left.index[self.treated])
 
     def _combine_gaps(self, run_gaps: Mapping[str, pd.Series], is_known: "pd.Series[bool]") -> dict[str, Any]:

@@ -53,7 +53,7 @@ def write_caption(picture: Picture, look: Look) -> str:
 def _state_subject(picture: Picture) -> str:
     """Return the first sentence, such as "Median latency by number of traitors and protocol."."""
     roles = picture.roles
-    first, *others = (estimates.title for estimates in picture.estimates.values())
+    first, *others = (estimates.label for estimates in picture.estimates.values())
     subject = join_names([first.words, *(title.phrase for title in others)])
     if roles.x == STEP:
         subject += " over time"
@@ -120,7 +120,7 @@ def _describe_combined_factors(picture: Picture) -> Iterator[str]:
         averaged = roles.combined
         if end := picture.worst_ends.get(name):
             averaged = [factor for factor in roles.combined if factor not in roles.attacks]
-            words = estimates.title.phrase.removesuffix(", worst attack")
+            words = estimates.title.phrase
             attacks = _join_factors(picture, roles.attacks)
             yield f"For the {words}, each point is the {end} mean over all levels of {attacks}."
         if averaged and roles.is_sample:

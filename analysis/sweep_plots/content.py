@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from copy import copy
+from math import inf
 from typing import Any, NamedTuple
 
 from ...core.errors import InputError, UnknownNameError
@@ -40,7 +41,7 @@ from .roles import (
     rename_step_factor,
     require_one_panel,
 )
-from .worst_attacks import keep_worst_means
+from .worst_attacks import keep_worst_means, name_attack
 
 __all__ = ["Picture", "list_step_columns", "plan_picture"]
 
@@ -112,9 +113,12 @@ def plan_picture(
             )
     for name, end in worst_ends.items():
         estimates[name] = keep_worst_means(estimates[name], shown.runs, roles.attacks, end)
+    for name in names:
+        if roles.attacks and name not in worst_ends:
+            estimates[name] = estimates[name]._replace(scope=f"mean over {name_attack(roles.attacks)}s")
+        estimates[name] = _extend_note(estimates[name], _describe_infinite_means(estimates[name]))
     if not given_names and pairs is None and _hides_changes(result, estimates[names[0]]):
-        note = f"{estimates[names[0]].note} {_HIDDEN_CHANGES}".lstrip()
-        estimates[names[0]] = estimates[names[0]]._replace(note=note)
+        estimates[names[0]] = _extend_note(estimates[names[0]], _HIDDEN_CHANGES)
 
     hints += [
         describe_composition_effect(result.runs, names).replace("`", ""),
@@ -151,6 +155,18 @@ def _choose_default_results(
     if names[0] in of_classes:
         return [name for name in names if name in of_classes], note
     return [names[0]], note
+
+
+def _extend_note(estimates: Estimates, sentence: str) -> Estimates:
+    return estimates._replace(note=f"{estimates.note} {sentence}".strip())
+
+
+def _describe_infinite_means(estimates: Estimates) -> str:
+    """Return a sentence that counts the means for which no axis has a place; usually empty."""
+    count = int(estimates.numbers["mean"].isin([inf, -inf]).sum())
+    if count == 1:
+        return "One mean is infinite, and has no mark."
+    return f"{count:,} means are infinite, and have no mark." if count else ""
 
 
 def _hides_changes(result: Result, estimates: Estimates) -> bool:
@@ -200,14 +216,9 @@ def _estimate_means(
 
     title = estimates.title
     is_change = name in list_changes(result.runs) and not has_traitors(result.runs[pairs.is_baseline])
-    # a difference of lower bounds is no lower bound
-    note = estimates.note.replace("Means with unfinished", "Differences of unfinished")
-    note = note.replace("are lower bounds", "are uncertain in both directions")
     if not is_change:
         title = Title(f"Difference in {title.phrase}", title.unit)
-    return estimates._replace(
-        numbers=estimates.numbers.assign(is_bound=False), title=title, note=note, span=(0,)
-    )
+    return estimates._replace(numbers=estimates.numbers.assign(is_bound=False), title=title, span=(0,))
 
 
 def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str]) -> bool:

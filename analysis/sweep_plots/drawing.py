@@ -10,6 +10,7 @@ import pandas as pd
 
 from ...experiments.frames.gain_changes import list_changes
 from ..styles.fitting import add_cautions, fit_axes
+from ..styles.latex_text import Caption
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import GREY, SMALL, font_size, style
 from ..vocabulary.results import name_time
@@ -54,7 +55,7 @@ def draw_picture(
     if ax is not None:
         fit_axes(ax)
         marks.drop_crowded_annotations([ax])
-    drawn.caption = write_caption(picture, look)
+    drawn.caption = Caption(write_caption(picture, look))
     return cast("FacetGrid | Axes", drawn)
 
 
@@ -73,7 +74,7 @@ def _draw_panels(
     x_label = str(name_time(picture.result.runs) if look.along is None else look.along.heading)
     if picture.estimates[first].is_by_time:
         x_label = "Time"
-    y_label = str(picture.estimates[first].title) if len(frames) == 1 else ""
+    y_label = str(picture.estimates[first].label) if len(frames) == 1 else ""
     key_title = "" if look.hue is None else str(look.hue.heading)
 
     if ax is None:
@@ -131,7 +132,7 @@ def _build_grid(
         for name, side in zip(roles.panels, sides, strict=False)
     ]
     if len(frames) > 1:
-        factors.append(Factor(RESULT, [*frames], [str(picture.estimates[y].title) for y in frames]))
+        factors.append(Factor(RESULT, [*frames], [str(picture.estimates[y].label) for y in frames]))
     data = pd.concat(frames.values(), ignore_index=True)
     return Panels(data, factors, width, options, look.along, rows_first=roles.rows_first)
 

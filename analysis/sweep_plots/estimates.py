@@ -75,7 +75,7 @@ class Estimates(NamedTuple):
     values
         The value of each run. For curves, there is a column for each step.
     title
-        The label of the vertical axis.
+        The name of the result, or of its difference.
     note
         Sentences about the runs that did not end normally; empty if all did.
     is_share
@@ -88,6 +88,8 @@ class Estimates(NamedTuple):
         Sentences on the method, for the caption.
     is_by_time
         Whether the column `step` of a curve has the times of a Mesa model.
+    scope
+        How the points combine the standard attacks, such as "worst attack"; empty if they do not.
     """
 
     levels: pd.DataFrame
@@ -100,6 +102,12 @@ class Estimates(NamedTuple):
     is_magnitude: bool = False
     remarks: tuple[str, ...] = ()
     is_by_time: bool = False
+    scope: str = ""
+
+    @property
+    def label(self) -> Title:
+        """The label of the vertical axis."""
+        return self.title._replace(words=f"{self.title.words}, {self.scope}") if self.scope else self.title
 
 
 def by_setting(
@@ -150,7 +158,7 @@ def by_setting(
         title = name_share_of_runs(title)
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
     all_runs = runs if compared_runs is None else compared_runs
-    counts, method, bounds = separate_endings(table, _SHOWN, for_paper=True)
+    counts, method, bounds = separate_endings(table, _SHOWN, for_paper=True, is_difference=is_difference)
     sentences = [
         counts,
         *describe_missing_values(all_runs, [name], for_paper=True),

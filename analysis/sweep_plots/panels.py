@@ -13,6 +13,7 @@ from matplotlib.axes import Axes
 from matplotlib.backends.backend_agg import FigureCanvasAgg
 
 from ..styles.fitting import NARROWEST, fit, panels_across
+from ..styles.latex_text import Caption
 from ..styles.lettering import keep_as_text
 from ..styles.pages import name_row
 from ..styles.style import COLUMN, PAGE, SMALL, Page, font_size
@@ -81,8 +82,8 @@ class Panels(sns.FacetGrid):
     factor on the horizontal axis, whose names need room. With `rows_first`, the first factor has the rows.
     """
 
-    caption = ""
-    """What the figure shows, with its definitions and methods, as plain text for a paper."""
+    caption = Caption()
+    """What the figure shows, with its definitions and methods, as plain text. `caption.latex()` escapes it."""
 
     _margin_titles_texts: list[Any]  # seaborn sets it
 

@@ -1,4 +1,4 @@
-"""How a picture combines the standard attacks and placements if it has no room for them: each point shows the worst."""
+"""How a picture combines the standard attacks and placements: each point shows the worst."""
 
 from collections.abc import Sequence
 
@@ -6,10 +6,10 @@ import numpy as np
 import pandas as pd
 
 from ..runs.frames import number_groups
-from ..statistics.worst_attacks import WorstEnd, find_worst_rows
+from ..statistics.worst_attacks import WorstEnd, describe_valueless_attacks, find_worst_rows
 from .estimates import STEP, Estimates
 
-__all__ = ["keep_worst_means"]
+__all__ = ["keep_worst_means", "name_attack"]
 
 
 def keep_worst_means(
@@ -18,16 +18,23 @@ def keep_worst_means(
     """Keep the worst of the points that differ only in the factors `attacks`, with its interval and its `runs`."""
     levels, numbers = estimates.levels, estimates.numbers
     others = [factor for factor in levels.columns if factor not in attacks]
-    worst = find_worst_rows(numbers, "mean", number_groups(levels, others), end)
+    groups = number_groups(levels, others)
+    worst = find_worst_rows(numbers, "mean", groups, end)
 
     is_kept = _mark_values_of_points(estimates.values, runs, levels.loc[worst])
-    title = estimates.title
+    remark = describe_valueless_attacks(numbers, ["mean"], groups)
     return estimates._replace(
         levels=levels.loc[worst, others].reset_index(drop=True),
         numbers=numbers.loc[worst].reset_index(drop=True),
         values=estimates.values.where(is_kept),
-        title=title._replace(words=f"{title.words}, worst attack"),
+        remarks=(*estimates.remarks, remark),
+        scope=f"worst {name_attack(attacks)}",
     )
+
+
+def name_attack(attacks: Sequence[str]) -> str:
+    """Return the word for one combination of the levels of these factors."""
+    return "placement" if list(attacks) == ["placement"] else "attack"
 
 
 def _mark_values_of_points(values: pd.DataFrame, runs: pd.DataFrame, points: pd.DataFrame) -> pd.DataFrame:

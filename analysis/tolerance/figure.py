@@ -11,6 +11,7 @@ from matplotlib.ticker import MaxNLocator
 from ...core.errors import InputError
 from ..labels import join_names
 from ..styles.fitting import add_cautions, check_place, fit_axes
+from ..styles.latex_text import Caption
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.style import BLACK, COLUMN, PAGE, SMALL, font_size, palette, style
 from ..sweep_plots.factors import Factor
@@ -84,7 +85,7 @@ def draw_tolerance(
     subject = "Largest number of traitors up to which all runs succeeded"
     sentences = [f"{subject}, by {join_names(varied)}." if varied else f"{subject}."]
     sentences += [explanation for label, explanation in _EXPLANATIONS.items() if label in key]
-    drawn.caption = " ".join([*sentences, method])
+    drawn.caption = Caption(" ".join([*sentences, method]))
     return drawn
 
 

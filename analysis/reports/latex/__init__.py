@@ -5,5 +5,5 @@
 2. `summary_note` writes the note, which `short_note` keeps short, and the comments with the exact `settings`. `notes`
    has the sentences that other tables need too.
 3. `layout` divides this table into parts that fit the page. It relies on `widths`, so LaTeX need not be installed.
-4. `floats` writes each part as an environment `table`, and `characters` keeps texts from becoming markup.
+4. `floats` writes each part as an environment `table`, and `styles.latex_text` keeps texts from becoming markup.
 """

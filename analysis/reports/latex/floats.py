@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import zip_longest
 
 from ....core.errors import escape_control_characters
-from .characters import escape_latex, typeset_numbers
+from ...styles.latex_text import escape_latex, typeset_numbers, typeset_prose
 from .content import Column, Table, write_in_line
 from .layout import ROW_GAP, TITLE_WIDTH, Part, divide_table
 from .proper_names import name_classes
@@ -72,8 +72,7 @@ def _typeset_comments(comments: Iterable[str]) -> Iterator[str]:
 
 
 def _typeset_prose(text: str) -> str:
-    latex = escape_latex(allow_breaks(name_classes(text), _MAX_WORD_LENGTH))
-    return re.sub(r"(?<=\d) (?=\\%)", "~", latex).replace(" = ", "~=~")
+    return typeset_prose(allow_breaks(name_classes(text), _MAX_WORD_LENGTH))
 
 
 def _typeset_note(table: Table) -> list[str]:

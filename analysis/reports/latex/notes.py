@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from math import inf
 
 import pandas as pd
 
@@ -59,10 +60,14 @@ def explain_missing_intervals(summary: pd.DataFrame, *, brief: bool = False) -> 
     """
     has_single_value = False
     has_equal_values = False
+    has_infinite_mean = False
     for name in summary.columns:
         if f"{name}_low" not in summary.columns:
             continue
         rows = summary[summary[name].notna() & summary[f"{name}_low"].isna()]
+        is_infinite = rows[name].isin([inf, -inf])
+        has_infinite_mean |= bool(is_infinite.any())
+        rows = rows[~is_infinite]
         if "against" not in summary.attrs and f"{name}_unfinished" in rows.columns:
             rows = rows[~(rows[f"{name}_unfinished"] > 0)]
         if "runs" in rows.columns:
@@ -73,12 +78,15 @@ def explain_missing_intervals(summary: pd.DataFrame, *, brief: bool = False) -> 
             has_single_value = has_equal_values = True
 
     if brief and has_equal_values and not has_single_value:
-        return ["Entries without brackets did not vary."]
+        entries = "Finite entries" if has_infinite_mean else "Entries"
+        return [f"{entries} without brackets did not vary."]
     reasons = []
     if has_equal_values:
         reasons.append("all its runs gave the same value")
     if has_single_value:
         reasons.append("only one run has a value")
+    if has_infinite_mean:
+        reasons.append("it is infinite")
     return [f"A mean has no interval if {', or if '.join(reasons)}."] if reasons else []
 
 

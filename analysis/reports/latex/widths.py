@@ -4,7 +4,7 @@ import re
 from functools import lru_cache
 from typing import NamedTuple
 
-from .characters import BREAK
+from ...styles.latex_text import BREAK
 
 __all__ = ["EM", "Box", "allow_breaks", "measure_numbers", "measure_text", "wrap_text"]
 

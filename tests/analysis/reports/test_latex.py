@@ -7,10 +7,10 @@ import mesa
 import networkx as nx
 import pandas as pd
 import pytest
-from accord.analysis.reports.latex.characters import _FORMULAS
 from accord.analysis.reports.means import build_means_section
 from accord.analysis.reports.tables import typeset_table
 from accord.analysis.runs.headlines import find_headlines
+from accord.analysis.styles.latex_text import _FORMULAS
 
 from ...latex_texts import read_comments, read_note, read_rows, remove_comments
 from ...pdflatex import compile_tables, needs_pdflatex

@@ -1,8 +1,8 @@
 """Tables of reports: values with their intervals, in Markdown and in LaTeX."""
 
 import pandas as pd
-from accord.analysis.reports.latex.characters import escape_latex
 from accord.analysis.reports.tables import format_markdown_table, typeset_table
+from accord.analysis.styles.latex_text import escape_latex
 
 
 def test_tables_have_intervals_in_brackets_and_end_somewhere() -> None:
