@@ -59,9 +59,9 @@ _TASKS = {
     "Run a model": "models.catalogue models.agreement analysis.reports.explaining",
     "Read a verdict": "models.verdict",
     "Sweep parameters": "experiments",
-    "Read and draw results": "experiments.result experiments.frames analysis",
+    "Read and draw results": "experiments.result experiments.reading analysis",
     "Ask a question": "analysis.questions experiments.model_checking",
-    "Check and share results": "experiments.sharing experiments.maintenance",
+    "Check and share results": "experiments.sharing experiments.replays experiments.maintenance",
     "Write an agent": "agents.party agents.negotiator agents.trader agents.server agents.traitor "
     "agents.merkle.ledger experiments.environments agents.language",
     "Handle errors": "core.errors",
