@@ -106,7 +106,7 @@ def successes(runs: pd.DataFrame, response: str) -> "pd.Series[Any]":
     return success_of(runs, response).values.astype("boolean")
 
 
-def success_of(runs: pd.DataFrame, response: str) -> Outcome:
+def success_of(runs: pd.DataFrame, response: str, *, noun: str = "response") -> Outcome:
     """Return whether each run had the response, and the reasons why some runs did not decide it.
 
     A condition reads the texts of verdicts as they are. It is inconclusive if its truth depends on what would have
@@ -121,6 +121,8 @@ def success_of(runs: pd.DataFrame, response: str) -> Outcome:
         column of truth values; or a condition on columns, such as "steps < 100", in the syntax of
         `accord.models.spreadsheets.conditions`. Values at a step, as in "disagreement@4 < 0.1", need the frame of
         `with_steps`.
+    noun
+        What error messages call the response.
 
     Raises
     ------
@@ -131,9 +133,9 @@ def success_of(runs: pd.DataFrame, response: str) -> Outcome:
     if not is_ok(runs).any() and "model_seed" in runs.columns:
         return Outcome(pd.Series(np.nan, index=runs.index), is_share=True, bounds=(0, 1))
     runs = add_needed_trade_names(runs, list_names(response))
-    if is_plain_name(runs, response):
+    if is_plain_name(runs, response, noun=noun):
         return read_outcome(runs, response)
-    is_true = evaluate_in_runs(runs, response)
+    is_true = evaluate_in_runs(runs, response, noun=noun)
 
     # A run is inconclusive if a later end of a duration changes the truth, or if it was stopped before a named step.
     is_inconclusive = pd.Series(False, index=runs.index)
@@ -174,7 +176,7 @@ def mark_confirmed_runs(runs: pd.DataFrame, response: str) -> "pd.Series[bool]":
     return marks(evaluate_in_runs(runs, response, keeps_gaps=True))
 
 
-def is_plain_name(runs: pd.DataFrame, response: str) -> bool:
+def is_plain_name(runs: pd.DataFrame, response: str, *, noun: str = "response") -> bool:
     """Return whether a response is the name of a result that is true or false. Otherwise, it is read as a condition.
 
     Such a result is a column, or a quantity that is derived from columns. Raise InputError for any other column.
@@ -189,7 +191,7 @@ def is_plain_name(runs: pd.DataFrame, response: str) -> bool:
     is_property = f"{response}_step" in runs.columns  # each property has such a second column
     if not (is_property or is_bool_dtype(values) or has_no_type):
         raise InputError(
-            f"the response {quote_value(response)} is not true or false; write a comparison, such as '{response} > ...'"
+            f"the {noun} {quote_value(response)} is not true or false; write a comparison, such as '{response} > ...'"
         )
     return True
 
@@ -211,7 +213,9 @@ def _extend_unfinished_durations(runs: pd.DataFrame, condition: str) -> Iterator
                 yield runs.assign(**{name: duration_so_far.mask(is_extended, end)})
 
 
-def evaluate_in_runs(runs: pd.DataFrame, response: str, *, keeps_gaps: bool = False) -> "pd.Series[Any]":
+def evaluate_in_runs(
+    runs: pd.DataFrame, response: str, *, keeps_gaps: bool = False, noun: str = "response"
+) -> "pd.Series[Any]":
     """Return whether a condition is true in each run."""
     # `evaluate_condition` takes the values of each name, and the indices at which to read them. All rows are read.
     columns = {str(name): runs[name].reset_index(drop=True) for name in runs.columns}
@@ -224,12 +228,12 @@ def evaluate_in_runs(runs: pd.DataFrame, response: str, *, keeps_gaps: bool = Fa
         property_names = [str(name) for name in runs.columns if f"{name}_step" in runs.columns]
         properties = f"a property ({', '.join(property_names)}) or " if property_names else ""
         raise InputError(
-            f"the response {quote_value(response)} cannot be evaluated ({' '.join(str(error).split())}); "
+            f"the {noun} {quote_value(response)} cannot be evaluated ({' '.join(str(error).split())}); "
             f"use {properties}a condition on columns of the results, such as 'steps < 100'"
         ) from None
     if not isinstance(is_true, pd.Series) or not is_bool_dtype(is_true):
         raise InputError(
-            f"the response {quote_value(response)} must be true or false for each run; write a comparison, such as "
+            f"the {noun} {quote_value(response)} must be true or false for each run; write a comparison, such as "
             "'steps < 100'"
         )
     return is_true.astype("boolean").set_axis(runs.index)

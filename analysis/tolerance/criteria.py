@@ -6,7 +6,7 @@ from ...experiments.frames.populations import list_gains
 from ...experiments.result import Result
 from ..questions.conditions import list_names
 from ..questions.response_names import resolve_response
-from ..runs.cautions import format_caution
+from .findings import Finding
 
 __all__ = ["list_criterion_cautions", "resolve_criterion"]
 
@@ -21,7 +21,7 @@ def resolve_criterion(result: Result, criterion: str) -> str:
     return resolve_response(result, criterion)
 
 
-def list_criterion_cautions(result: Result, criterion: str | None) -> list[str]:
+def list_criterion_cautions(result: Result, criterion: str | None) -> list[Finding]:
     """Return a caution if a criterion reads the gains of a society in which nobody has gained or lost anything."""
     runs = result.runs
     if criterion is None or "honest_gain" not in runs.columns or not is_ok(runs).any():
@@ -30,4 +30,4 @@ def list_criterion_cautions(result: Result, criterion: str | None) -> list[str]:
     gains = runs.filter(list_gains(runs))
     if set(gains.columns).isdisjoint(list_names(criterion)) or gains.fillna(0).to_numpy().any():
         return []
-    return [format_caution("the criterion compares the gains of agents, but all are 0; add to agent.gain")]
+    return [Finding("the criterion compares the gains of agents, but all are 0", "add to agent.gain")]

@@ -5,7 +5,6 @@ from collections.abc import Sequence
 import numpy as np
 import pandas as pd
 
-from ...core.errors import InputError
 from ...experiments.frames.failures import lacks_placement
 from ...experiments.frames.outcomes import has_lost_quorum, is_ok, is_stopped, marks
 from ...experiments.result import Result
@@ -16,13 +15,12 @@ from ..runs.reporters import add_reporter_means
 from ..runs.withstanding import judge_withstanding
 from .criteria import resolve_criterion
 
-__all__ = ["CRITERION", "ERROR", "LIMIT", "NO_VALUE", "UNFINISHED", "judge_by_criterion", "judge_runs"]
+__all__ = ["CRITERION", "ERROR", "LIMIT", "UNFINISHED", "judge_by_criterion", "judge_runs"]
 
 CRITERION = "criterion"
 ERROR = "error"
 LIMIT = "limit"
 UNFINISHED = "unfinished"
-NO_VALUE = "has no value"  # the end of a reason why a run counts as not tried
 
 
 def judge_runs(model: type[AgreementModel], runs: pd.DataFrame) -> pd.DataFrame:
@@ -31,7 +29,8 @@ def judge_runs(model: type[AgreementModel], runs: pd.DataFrame) -> pd.DataFrame:
     Of several failures, the one with the lowest rank tells the most: a violation of safety, then an error, then a
     stall, then any other certain failure, and last a run that may only have needed more steps.
 
-    The column `untried` says why a run counts as not tried, and is empty for all other runs.
+    The column `untried` says why a run counts as not tried, and is empty for all other runs. `lacks_value` marks
+    those whose reason is a missing value.
     """
     judged = judge_withstanding(model, runs)
     has_failed = ~judged.is_tolerated & ~judged.is_undecided
@@ -57,10 +56,7 @@ def judge_by_criterion(result: Result, criterion: str) -> pd.DataFrame:
     words = [] if criterion in result.runs.columns else list_names(criterion)
     names = list(dict.fromkeys([criterion, *words]))
     runs = with_steps(add_reporter_means(result, names), criterion)
-    try:
-        success = success_of(runs, criterion)
-    except InputError as error:
-        raise InputError(str(error).replace("the response ", "the criterion ", 1)) from None
+    success = success_of(runs, criterion, noun="criterion")
 
     is_open = success.gaps.get("inconclusive", pd.Series(False, index=runs.index))
     is_dead = _mark_dead_clusters(runs, names)
@@ -87,7 +83,9 @@ def judge_by_criterion(result: Result, criterion: str) -> pd.DataFrame:
     may_have_succeeded = is_ok(runs) & ~is_dead & ~mark_refuted_runs(runs, criterion)
     for name in runs.columns.intersection(names):
         may_lack_value = is_untested if name == criterion else may_have_succeeded
-        verdicts.loc[may_lack_value & runs[name].isna(), "untried"] = f"`{name}` {NO_VALUE}"
+        lacks_value = may_lack_value & runs[name].isna()
+        verdicts.loc[lacks_value, "untried"] = f"`{name}` has no value"
+        verdicts.loc[lacks_value, "lacks_value"] = True
     return verdicts
 
 
@@ -113,6 +111,7 @@ def _tabulate_failures(
             "untried": np.where(
                 lacks_placement(runs), "the placement `local` found no room for the traitors", ""
             ),
+            "lacks_value": False,
         },
         index=runs.index,
     )

@@ -1,6 +1,6 @@
 """The names of attacks and placements, defined for the reader of a paper.
 
-A definition is the first sentence of the name's entry in the catalogue.
+A definition is the first sentence of the name's entry in the catalogue, unless this file has a more suitable one.
 """
 
 import re
@@ -26,6 +26,21 @@ _LIES_IN_MESSAGES = {
     "colluding": "jointly tell two halves of the honest parties different things",
     "equivocating": "run two honest copies with different inputs, each for one half of the parties",
     "random": "replace each message by a random one",
+}
+# of these placements, the nodes suffice
+_NODES = {
+    "among": "random nodes of one class of agents, or with one value of an attribute",
+    "attribute": "the nodes that an attribute of the network marks",
+    "buyer": "random buyers",
+    "cut": "the fewest nodes that cut somebody off, or that stall a quorum",
+    "first": "the first nodes",
+    "given": "given nodes",
+    "highest-degree": "the nodes with the most neighbours",
+    "last": "the last nodes",
+    "named": "the parties with some names or roles",
+    "random": "random nodes, which are all equally likely",
+    "seller": "random sellers",
+    "witnesses": "the witnesses, which are the servers that know the prices at the start",
 }
 _NAME = re.compile(r"(?:^|(?<= \+ )|(?<=\(of=))[a-z][a-z-]*(?=$|[(),]| \+ )")
 
@@ -78,9 +93,9 @@ def _define_levels(
     labels_by_definition: dict[str, list[str]] = {}
     for label, cell in cell_by_label.items():
         names = [name for name in _NAME.findall(cell) if name not in own_classes]
-        definition = ", and ".join(filter(None, (_define_entry(trials, factor, name) for name in names)))
-        if f"{factor}.most" not in trials.result.factors and "local" in names and "most=" not in cell:
-            definition = definition.replace("`most`", str(Local().most))  # a label omits the default
+        definition = ", and ".join(
+            filter(None, (_define_entry(trials, factor, name, cell) for name in names))
+        )
         shown = words.get(label, label)
         if label in user_names and label != cell:
             shown += f" (`{cell}`)"
@@ -92,17 +107,21 @@ def _define_levels(
     return "; ".join(clauses)
 
 
-def _define_entry(trials: Trials, factor: str, name: str) -> str:
-    """Return what the traitors do under a built-in conduct or placement; empty for other names."""
+def _define_entry(trials: Trials, factor: str, name: str, level: str) -> str:
+    """Return what the traitors do under a built-in conduct or placement in a `level`; empty for other names."""
     if factor == "conduct" and name in _LIES_IN_MESSAGES and Feature.MESSAGES in trials.result.features:
         return _LIES_IN_MESSAGES[name]
     if factor == "conduct" and name == "honest" and issubclass(trials.model, SocietyRun):
         return "act as the society's own code prescribes for traitors"
+    if factor == "placement" and name in _NODES:
+        return _NODES[name]
+    if factor == "placement" and name == "local":
+        is_stated = "placement.most" in trials.result.factors or "most=" in level  # a label omits the default
+        most = "`most`" if is_stated else Local().most
+        return f"place random traitors so that no honest node hears more than {most} of them"
     catalogue = conducts if factor == "conduct" else placements
     if name not in catalogue:
         return ""
     summary = str(catalogue.file(name).__doc__).partition("\n")[0]
-    clause = summary.partition("; ")[0].removesuffix(".")  # a second clause gives advice
-    if factor == "placement":  # the nodes suffice
-        clause = clause.removeprefix("Place the traitors on ").removeprefix("Take ")
+    clause = summary.removesuffix(".")
     return clause[0].lower() + clause[1:]

@@ -1,8 +1,8 @@
 """What a paper says about `Result.tolerance`: the note and the comments of its table, and the caption of its figure."""
 
 import re
-from collections.abc import Iterator, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
@@ -24,15 +24,14 @@ from ..vocabulary.setting_sentences import SettingSentences, state_settings
 from ..vocabulary.settings import describe_fixed_settings, describe_named_levels
 from .criteria import list_criterion_cautions
 from .failures import LIMIT
+from .findings import Finding
 from .glossary import define_attacks_and_placements
 from .heading import write_heading
-from .notes import Trials, compare_with_proofs, list_warnings, remove_fix, summarise_trials
+from .notes import Trials, compare_with_proofs, list_warnings, summarise_trials
+from .rows import Bracket
 from .words import Words, name_factors_and_levels
 
-__all__ = ["FACTOR_OF_COLUMN", "PaperNote", "write_paper_note"]
-
-FACTOR_OF_COLUMN = {"attack": "conduct", "weak_spot": "placement"}
-"""The columns that name the level of a factor with which a run failed."""
+__all__ = ["PaperNote", "write_paper_note"]
 
 _LIMIT_FAILS = "A run that reached the step or event limit counts as a failure."
 _SIGNS = {"<=": " ≤ ", ">=": " ≥ ", "==": " = ", "!=": " ≠ ", "<": " < ", ">": " > ", "*": "×", "`": ""}
@@ -51,14 +50,13 @@ class PaperNote(NamedTuple):
     warnings: Sequence[str] = ()  # on why the numbers can be too high
     identity: str = ""  # tells the labels of different tables apart
     heading: str = ""  # names the attacks if a search could have found worse ones
+    brackets: Mapping[str, Sequence[Bracket]] | None = None  # for all rows, by column
 
 
 def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str | None) -> PaperNote:
     """Return the findings of the printed notes and cautions without their advice, and what a reader cannot look up."""
     result, rows = trials.result.without_absolute_paths(), trials.rows
-    levels: dict[str, list[Any]] = {name: [] for name in FACTOR_OF_COLUMN.values() if name in result.factors}
-    levels |= {factor: [row.levels[factor] for row in rows] for factor in rows[0].levels}
-    words = name_factors_and_levels(trials.result, levels)
+    words = name_factors_and_levels(trials.result, rows)
     varied = [factor for factor in result.factors if result.runs[factor].nunique(dropna=False) > 1]
     settings = state_settings(result, result.runs, shown=[*varied, "traitors", SHARE])
 
@@ -67,11 +65,11 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
     agents = describe_covered_agents(result, criterion or "")
     limit = _LIMIT_FAILS if any(row.failure == LIMIT for row in rows) else ""
     tried = summarise_trials(trials, words)
-    warnings = list(map(_replace_code, list_warnings(trials, words)))
+    warnings = [Finding(_replace_code(finding.clause)) for finding in list_warnings(trials, words)]
     glossary = define_attacks_and_placements(trials, words)
     threshold = write_threshold_note(result, result.runs)
 
-    scope = [re.sub(r"\.$", "; this is no proof.", tried), *warnings, *glossary]
+    scope = [tried and f"{tried}; this is no proof.", *map(str, warnings), *glossary]
     names = describe_named_levels(trials.result, varied)
     method = [success, *agents, limit, *scope, names, describe_fixed_settings(result, settings), threshold]
     method.append(write_default_note(result.runs))
@@ -91,21 +89,26 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
             *list_paper_cautions(
                 select_placed_runs(trials.result), {*result.runs} - trials.irrelevant_results
             ),
-            *map(remove_fix, list_criterion_cautions(result, criterion)),
+            *(format_caution(finding.clause) for finding in list_criterion_cautions(result, criterion)),
         ],
         words=words,
         method=" ".join(filter(None, method)).replace("`", ""),
         ranked=[
             (Rank.NEEDED, f"Traitors are tolerated if all runs succeed. {success}"),
-            (Rank.SETTING, tried),
+            (Rank.SETTING, tried and f"{tried}."),
             *((Rank.NEEDED, sentence) for sentence in agents),
             (Rank.DEFINITION, limit),
             *_rank_settings(settings, has_one_attack="conduct" not in varied),
             (Rank.DEFINITION, threshold),
         ],
-        warnings=[format_caution(warning[0].lower() + warning[1:]) for warning in warnings],
+        warnings=[format_caution(warning.clause) for warning in warnings],
         identity=repr((result.model, result.factors, criterion)),
         heading=write_heading(trials, words),
+        brackets={
+            "tolerated": [row.tolerated for row in rows],
+            "safe": [row.safe for row in rows],
+            "proven": [row.proven for row in rows],
+        },
     )
 
 

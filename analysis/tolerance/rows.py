@@ -1,6 +1,6 @@
 """Rows: the runs that each row of the table pools, and the numbers of traitors up to which they all passed."""
 
-from collections.abc import Hashable, Iterator, Mapping
+from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
@@ -72,6 +72,10 @@ class Row(NamedTuple):
     placement: str | None = None
     untried: Mapping[Hashable, str] = MappingProxyType({})
     """For each further run of the setting, by its index, why it counts as not tried."""
+    valueless: Collection[Hashable] = ()
+    """The indices of those runs that count as not tried because the criterion lacks a value."""
+    pools: Mapping[str, Sequence[str]] = MappingProxyType({})
+    """The conducts and the placements for which the levels of these two factors stand."""
 
 
 def build_rows(model: type[AgreementModel], result: Result, criterion: str | None = None) -> list[Row]:
@@ -94,6 +98,7 @@ def build_rows(model: type[AgreementModel], result: Result, criterion: str | Non
     placements = pd.Series(dtype=str)
     if "placement" in runs.columns:
         placements = label_factor(result, "placement", runs["placement"])[runs["traitors"] > 0]
+    pooled_labels = {"conduct": conducts["attack"], "placement": placements.reindex(groups.index)}
 
     rows = []
     for _, setting in runs.groupby(number_groups(runs, factors)):
@@ -104,7 +109,15 @@ def build_rows(model: type[AgreementModel], result: Result, criterion: str | Non
             own = members[is_tried[members.index]]
             attacks = conducts["attack"].reindex(own.index).dropna()
             row = _build_row(levels, own, attacks, placements, verdicts.loc[own.index])
-            row = row._replace(untried=verdicts["untried"][members.index.difference(own.index)].to_dict())
+            left_out = verdicts.loc[members.index.difference(own.index)]
+            row = row._replace(
+                untried=left_out["untried"].to_dict(),
+                valueless=set(left_out.index[left_out["lacks_value"]]),
+                pools={
+                    name: pooled_labels[name][groups[name] == group[name]].unique().tolist()
+                    for name in varied_groups
+                },
+            )
             if has_criterion or does_f_follow_traitors(model, members.drop_duplicates("traitors")):
                 row = row._replace(safe=Bracket())
             if has_proof[first] and not has_criterion:

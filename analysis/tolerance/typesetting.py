@@ -1,8 +1,8 @@
 """The table of `Result.tolerance` in LaTeX."""
 
-import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from logging import getLogger
+from typing import NamedTuple
 
 import pandas as pd
 
@@ -17,12 +17,12 @@ from ..reports.latex.proper_names import spell_classes
 from ..reports.latex.short_note import Rank, fit_note
 from ..vocabulary.text_forms import write_text_form
 from .failures import CRITERION, ERROR, LIMIT, UNFINISHED
-from .paper import FACTOR_OF_COLUMN, PaperNote
-from .words import Words
+from .paper import PaperNote
+from .rows import Bracket
+from .words import FACTOR_OF_COLUMN, Words
 
 __all__ = ["typeset_tolerance"]
 
-_NUMBERS = ("tolerated", "safe", "proven")
 _DETAILS = ("fails_at", "weak_spot", "placement", "attack")  # the first follows from the tolerated number
 _HEADINGS = {
     "safe": "Safe in the runs",
@@ -36,12 +36,17 @@ _FAILURES = {
     LIMIT: "Limit reached",
     UNFINISHED: "Did not finish",
 }
-_MEANINGS_OF_MARKS = {
-    "≥": "The sign ≥ marks the largest number tried.",
-    " to ": "In a range, only the first number was tried.",
-    "Below": "“Below” precedes the smallest number tried.",
-    "None": "“None” means a failure even without traitors.",
-}
+_LARGEST_TRIED = "The sign ≥ marks the largest number tried."
+_RANGE = "In a range, only the first number was tried."
+_BELOW = "“Below” precedes the smallest number tried."
+_NONE = "“None” means a failure even without traitors."
+
+
+class _Entry(NamedTuple):
+    """A number of traitors as a paper shows it, and the sentence of the note that explains its form."""
+
+    text: str
+    meaning: str = ""
 
 
 def typeset_tolerance(
@@ -50,14 +55,23 @@ def typeset_tolerance(
     """Return the printed cells in LaTeX. The numbers of runs mean nothing without the folder, and are left out."""
     check_caption_and_label(caption, label)
     words = note.words or {}
-    columns = {
-        name: _build_column(name, cells[name].tolist(), words) for name in cells.columns if name != "run"
-    }
+    texts = {name: cells[name].tolist() for name in cells.columns if name != "run"}
+    meanings = set()
+    for name, brackets in (note.brackets or {}).items():
+        if name in texts:
+            entries = [_write_bracket(brackets[row], name) for row in cells.index]
+            texts[name] = [entry.text for entry in entries]
+            meanings |= {entry.meaning for entry in entries}
+    columns = {name: _build_column(name, column, words) for name, column in texts.items()}
     if "placement" in columns and "placement" not in note.factors:
         columns["placement"] = columns["placement"]._replace(heading="Its placement")
     # a pickled note can have only the long sentences
     ranked = list(note.ranked) or [(Rank.NEEDED, sentence) for sentence in note.sentences]
-    ranked[1:1] = [(Rank.NEEDED, sentence) for sentence in _explain_marks(columns)]
+    ranked[1:1] = [
+        (Rank.NEEDED, sentence)
+        for sentence in (_LARGEST_TRIED, _RANGE, _BELOW, _NONE)
+        if sentence in meanings
+    ]
     if "failure" in columns and any(map(lacks_value, columns["failure"].cells)):
         ranked.insert(1, (Rank.SETTING, "A dash means no failure."))
     if len(cells) < note.row_count:
@@ -106,9 +120,6 @@ def _build_column(name: str, cells: Sequence[str], words: Words) -> Column:
             "none" if pd.isna(level) else str(level): str(text) for level, text in levels.items()
         }
         texts = spell_classes([words_by_cell.get(cell, cell) for cell in cells])
-    elif name in _NUMBERS:
-        texts = [re.sub(r"(?:all|only) (\d+) tried", r"≥ \1", cell).capitalize() for cell in cells]
-        texts = ["No proof" if (name, text) == ("proven", "None") else text for text in texts]
     elif name == "failure":
         texts = [cell and _FAILURES.get(cell, f"{heading(cell)} violated") for cell in cells]
     elif name == "attack":
@@ -118,8 +129,19 @@ def _build_column(name: str, cells: Sequence[str], words: Words) -> Column:
     return build_text_column(title, [text or NO_VALUE for text in texts])
 
 
-def _explain_marks(columns: Mapping[str, Column]) -> Iterator[str]:
-    text = "|".join("|".join(map(str, columns[name].cells)) for name in _NUMBERS if name in columns)
-    for mark, meaning in _MEANINGS_OF_MARKS.items():
-        if mark in text:
-            yield meaning
+def _write_bracket(bracket: Bracket, column: str) -> _Entry:
+    """Return the entry of a bracket.
+
+    >>> [_write_bracket(Bracket(*ends), "safe").text for ends in [(2, 3), (0, 3), (4, None), (None, 3), (None, 0)]]
+    ['2', '0 to 2', '≥ 4', 'Below 3', 'None']
+    """
+    passed, failed = bracket
+    if passed is None and failed is None:
+        return _Entry("Not tried" if column == "tolerated" else "")
+    if failed is None:
+        return _Entry(f"≥ {passed}", _LARGEST_TRIED)
+    if passed is not None:
+        return _Entry(str(bracket), _RANGE if failed > passed + 1 else "")
+    if failed:
+        return _Entry(f"Below {failed}", _BELOW)
+    return _Entry("No proof") if column == "proven" else _Entry("None", _NONE)

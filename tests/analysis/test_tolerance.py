@@ -368,7 +368,7 @@ def test_an_attack_without_traitors_was_not_tried(traitors, count):
     scenario = models["generals"].Scenario
     runs = pd.DataFrame({"conduct": [*scenario.standard_attacks, "crash"], "traitors": 2})
     runs.loc[0, "traitors"] = traitors
-    advice = list(advise_further_trials(scenario, runs, []))
+    advice = list(map(str, advise_further_trials(scenario, runs, [])))
     assert advice == ['Not all standard attacks were tried; use conduct="byzantine".'] * count
 
 
