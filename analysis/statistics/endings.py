@@ -15,7 +15,7 @@ Missing            A finished run has no value, such as a price without deals.
 
 Each table and figure says how many such runs it has. A negotiation that ended without a deal counts as no agreement,
 although its verdict is inconclusive. Over time, a run that ended keeps its last value. A run that was cut has no value
-at later steps.
+at later steps. A curve ends before kept values would look like a plateau; `step_values` explains this.
 
 The last four rows are the *gaps* of a result. `read_outcome` returns an `Outcome`, which has the values and their gaps.
 For example, if agreement held in 6 of 10 runs, and 3 were inconclusive, its share is the range from 0.6 to 0.9.

@@ -1,15 +1,33 @@
 """The values of runs at given steps, although the runs have different lengths.
 
 A run that ended by itself keeps its last value. A run that a limit cut short has no later values.
+
+A run that stops within a tolerance did not settle at its last value: its disagreement of 0.000001 would have fallen
+further. Such a last value is a *remainder*. It is too small to matter in an average with runs that go on, until these
+have fallen nearly as far. From then on, the average would show a plateau that no run has, so a curve must end there.
 """
 
 import numpy as np
 import pandas as pd
-from numpy.typing import ArrayLike
+from numpy.typing import ArrayLike, NDArray
 
 from ...experiments.frames.outcomes import is_ok, is_stopped
 
-__all__ = ["read_values_at_steps", "tabulate_steps"]
+__all__ = [
+    "MAX_REMAINDER_SHARE",
+    "drop_remainders",
+    "mark_inflated_averages",
+    "read_values_at_steps",
+    "tabulate_steps",
+]
+
+MAX_REMAINDER_SHARE = 0.1
+"""The largest share of an average that may come from remainders."""
+
+_MAX_REMAINDER = 0.05  # as a share of the run's greatest value
+# A value was still falling if it ended below 90 % of the value after three quarters of the run.
+_STILL_FALLING = 0.9
+_LATE = 0.75
 
 
 def read_values_at_steps(
@@ -58,6 +76,35 @@ def read_values_at_steps(
             is_known &= wanted_steps <= recorded_steps[-1]
         table[run_position, is_known] = recorded_values[latest[is_known]]
     return pd.DataFrame(table, index=runs.index, columns=wanted_steps)
+
+
+def drop_remainders(values: pd.DataFrame, last_steps: "pd.Series[float]") -> pd.DataFrame:
+    """Return the result of `read_values_at_steps` with 0 in place of each remainder after the end of its run.
+
+    A remainder is a small positive value that was still falling. A count, such as one last survivor, is exact.
+
+    >>> values = pd.DataFrame([[8, 0.8, 0.08, 0.08], [8, 0.08, 0.08, 0.08], [90, 9, 1, 1], [8, 4, 2.5, 2.5]])
+    >>> drop_remainders(values, pd.Series([2, 2, 2, 2]))[3].tolist()
+    [0.0, 0.08, 1.0, 2.5]
+    """
+    steps = values.columns.to_numpy(dtype=float)
+    ends = last_steps.to_numpy(dtype=float)[:, np.newaxis]
+    late_values = values.where(steps <= _LATE * ends).ffill(axis=1)
+    is_small = (values > 0) & values.lt(_MAX_REMAINDER * values.max(axis=1), axis=0)
+    was_falling = values < _STILL_FALLING * late_values
+    is_count = (values.fillna(0) == values.fillna(0).round()).all(axis=1).to_numpy()[:, np.newaxis]
+    return values.mask(is_small & was_falling & (steps > ends) & ~is_count, 0.0)
+
+
+def mark_inflated_averages(averages: ArrayLike, without_remainders: ArrayLike) -> NDArray[np.bool_]:
+    """Mark the steps from the first one at which remainders make up too much of an average. The last axis has steps.
+
+    >>> mark_inflated_averages([1, 0.1, 0.01, 0.01], [1, 0.099, 0.005, 0.01]).tolist()
+    [False, False, True, True]
+    """
+    totals = np.asarray(averages, dtype=float)
+    is_inflated = (totals > 0) & (np.asarray(without_remainders) < (1 - MAX_REMAINDER_SHARE) * totals)
+    return np.logical_or.accumulate(is_inflated, axis=-1)
 
 
 def tabulate_steps(steps: pd.DataFrame, column: str) -> pd.DataFrame:

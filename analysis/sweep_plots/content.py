@@ -41,7 +41,7 @@ from .roles import (
     rename_step_factor,
     require_one_panel,
 )
-from .worst_attacks import keep_worst_means, name_attack
+from .worst_attacks import keep_worst_means, name_attack, prefers_worst_case
 
 __all__ = ["Picture", "list_step_columns", "plan_picture"]
 
@@ -97,7 +97,8 @@ def plan_picture(
         _require_steps(result, names)
         choice = choice._replace(x=STEP)
 
-    roles = assign_roles(shown, choice, factors, has_one_panel=has_one_panel)
+    prefers_worst = prefers_worst_case(shown.runs, names, factors, against)
+    roles = assign_roles(shown, choice, factors, has_one_panel=has_one_panel, prefers_worst=prefers_worst)
     if has_one_panel:
         require_one_panel(shown.runs, roles)
     places = factors if roles.is_sample else list_separated_factors(roles)
@@ -107,9 +108,9 @@ def plan_picture(
     estimates = {}
     with watch_padding() as padding:
         for name in names:
-            separated = [*places, *roles.attacks] if name in worst_ends else places
+            attacks = roles.attacks if name in worst_ends else ()
             estimates[name] = _estimate_means(
-                result, name, separated, pairs, time_column, is_over_time=roles.x == STEP
+                result, name, places, attacks, pairs, time_column, is_over_time=roles.x == STEP
             )
     for name, end in worst_ends.items():
         estimates[name] = keep_worst_means(estimates[name], shown.runs, roles.attacks, end)
@@ -196,20 +197,22 @@ def _estimate_means(
     result: Result,
     name: str,
     places: Sequence[str],
+    attacks: Sequence[str],
     pairs: Pairs | None,
     time_column: str | None,
     *,
     is_over_time: bool,
 ) -> Estimates:
-    """Return the means of a result, or of its differences in some pairs."""
+    """Return the means of a result, or of its differences in some pairs. Each of the `attacks` has its own means."""
+    separated = [*places, *attacks]
     if is_over_time:
-        estimates = over_time(result, name, places, pairs, time_column)
+        estimates = over_time(result, name, separated, pairs, time_column, attacks=attacks)
     elif pairs is None:
-        estimates = by_setting(result.runs, name, places)
+        estimates = by_setting(result.runs, name, separated)
     else:
         change = pairs.subtract_partners(read_outcome(result.runs, name))
         estimates = by_setting(
-            result.runs.iloc[pairs.treated], name, places, change, compared_runs=result.runs
+            result.runs.iloc[pairs.treated], name, separated, change, compared_runs=result.runs
         )
     if pairs is None:
         return estimates

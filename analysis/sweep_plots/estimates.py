@@ -14,8 +14,6 @@ from ...experiments.frames.outcomes import (
     find_model_of_runs,
     find_quantity,
     has_lists,
-    is_stopped,
-    judges_termination,
 )
 from ...experiments.frames.padding import SHARE, mark_within
 from ...experiments.frames.populations import list_gains
@@ -34,7 +32,6 @@ from ..statistics.endings import (
     SpecialCase,
     find_proven_case,
     has_converged,
-    is_cut,
     read_outcome,
 )
 from ..statistics.missing_values import describe_missing_values
@@ -45,6 +42,7 @@ from ..statistics.tallies import count_gaps
 from ..vocabulary.results import name_result, name_share_of_runs, name_step_result
 from ..vocabulary.title import Title
 from .collection_steps import Curves, CurvesByStep, CurvesByTime
+from .curve_ends import find_curve_ends
 
 __all__ = ["STEP", "Estimates", "by_setting", "over_time"]
 
@@ -206,6 +204,8 @@ def over_time(
     factors: Sequence[str],
     pairs: Pairs | None = None,
     time_column: str | None = None,
+    *,
+    attacks: Sequence[str] = (),
 ) -> Estimates:
     """Return the mean of a column of the frame of steps, for each combination of levels and for up to 1,000 steps.
 
@@ -213,6 +213,7 @@ def over_time(
     were not recorded, if the column has texts, or if no run has a value.
 
     The curves have times in place of steps if the caller names a `time_column`, or if a run collects data in events.
+    Curves that differ only in the factors `attacks` end together, so that the worst of them is known at each step.
     """
     runs = result.runs
     steps = _read_steps(result, name)
@@ -246,7 +247,9 @@ def over_time(
             outcome = outcome.pad_as_fraction().add_special_case(case)
         outcomes[str(index)] = outcome if pairs is None else pairs.subtract_partners(outcome)
 
+    last_steps = runs["run"].map(curves.last_steps)
     if pairs is not None:  # only the treated runs remain, each minus its partner in the baseline
+        last_steps = np.fmax(last_steps.iloc[pairs.treated], last_steps.to_numpy()[pairs.partners])
         runs = runs.iloc[pairs.treated]
         values = values.iloc[pairs.treated] - values.to_numpy()[pairs.partners]
         is_share = False
@@ -263,19 +266,18 @@ def over_time(
     levels = group_levels.iloc[np.repeat(np.arange(len(group_levels)), len(curve_steps))]
     levels = levels.assign(**{STEP: np.tile(curve_steps, len(table))})
 
-    last_steps = runs["run"].map(curves.last_steps)
-    curve_ends = _find_curve_ends(runs, groups, last_steps)
-    is_shown = (curve_steps[np.newaxis] <= curve_ends[:, np.newaxis]).ravel()
+    has_sign = pairs is not None or _can_be_negative(runs, name, column, values)
+    is_magnitude = not (has_sign or is_share) and case is None
+    joined_groups = number_groups(runs, [factor for factor in factors if factor not in attacks])
+    ends = find_curve_ends(runs, values, last_steps, groups, joined_groups, is_magnitude=is_magnitude)
+    is_before_end = curve_steps <= ends.steps[:, np.newaxis]
+    values = values.where(is_before_end[groups.to_numpy()])
+    is_shown = is_before_end.ravel()
     is_shown &= curves.mark_joined_points(groups.to_numpy(), numbers["mean"].notna().to_numpy(), pairs)
     levels = levels[is_shown].reset_index(drop=True)
     numbers = numbers[is_shown].reset_index(drop=True)
 
-    remarks = []
-    if (last_steps[~is_cut(runs)] < curves.all_steps[-1]).any():
-        remarks.append("A run that has ended keeps its last value.")
-    if (last_steps[is_cut(runs)] < curves.all_steps[-1]).any():
-        remarks.append("A run that hit the step limit has no later values.")
-    remarks += curves.describe_method()
+    remarks = [*ends.remarks, *curves.describe_method()]
     title = name_step_result(runs, name)
     if is_share:
         title = name_share_of_runs(title)
@@ -293,21 +295,9 @@ def over_time(
         remarks=tuple(remarks),
         is_by_time=clock is not None,
     )
-    if pairs is not None or _can_be_negative(runs, name, column, values):
+    if has_sign:
         return estimates
-    return _cut_intervals_at_zero(estimates)._replace(is_magnitude=not is_share and case is None)
-
-
-def _find_curve_ends(
-    runs: pd.DataFrame, groups: "pd.Series[int]", last_steps: "pd.Series[int]"
-) -> NDArray[np.float64]:
-    """Return for each group the last step of its runs that could have gone on; infinity if it has no such run.
-
-    After this step, only the runs that finished early have values. Their mean would say nothing about the group.
-    """
-    could_go_on = is_stopped(runs) if judges_termination(runs) else last_steps.notna()
-    end_by_group = last_steps.where(could_go_on).groupby(groups).max()
-    return np.asarray(end_by_group.fillna(np.inf), dtype=np.float64)
+    return _cut_intervals_at_zero(estimates)._replace(is_magnitude=is_magnitude)
 
 
 def _read_steps(result: Result, name: str) -> pd.DataFrame:

@@ -123,19 +123,30 @@ def list_shown_factors(result: Result, shown: pd.DataFrame, choice: Choice, pair
     return factors
 
 
-def assign_roles(result: Result, choice: Choice, factors: Sequence[str], *, has_one_panel: bool) -> Roles:
+def assign_roles(
+    result: Result,
+    choice: Choice,
+    factors: Sequence[str],
+    *,
+    has_one_panel: bool,
+    prefers_worst: bool = False,
+) -> Roles:
     """Give a role to each factor for which the user has chosen none.
 
     If the picture has no room for all factors, the standard attacks and placements are the first to be combined.
+    With `prefers_worst`, they are also combined if the picture would need panels that the user has not chosen.
     """
     roles = _place_factors(result, choice, factors, has_one_panel=has_one_panel)
-    if not roles.combined or has_sampled_design(result):
+    has_unchosen_panels = any(factor not in choice for factor in roles.panels)
+    is_crowded = bool(roles.combined) or (prefers_worst and has_unchosen_panels)
+    if not is_crowded or has_sampled_design(result):
         return roles
 
     attacks = list_attack_factors(result.runs, [factor for factor in factors if factor not in choice])
     others = [factor for factor in factors if factor not in attacks]
     without_attacks = _place_factors(result, choice, others, has_one_panel=has_one_panel)
-    if without_attacks.combined == roles.combined:  # these factors have too many levels for any role
+    has_gained_nothing = without_attacks.combined == roles.combined  # these have too many levels for any role
+    if has_gained_nothing and not prefers_worst:
         return roles
     return without_attacks._replace(combined=[*attacks, *without_attacks.combined], attacks=attacks)
 

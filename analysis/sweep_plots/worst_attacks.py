@@ -1,15 +1,46 @@
 """How a picture combines the standard attacks and placements: each point shows the worst."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 import numpy as np
 import pandas as pd
 
+from ...experiments.frames.outcomes import find_model_of_runs
 from ..runs.frames import number_groups
-from ..statistics.worst_attacks import WorstEnd, describe_valueless_attacks, find_worst_rows
+from ..statistics.worst_attacks import (
+    WorstEnd,
+    describe_valueless_attacks,
+    find_worst_end,
+    find_worst_rows,
+    list_mergeable_attacks,
+)
 from .estimates import STEP, Estimates
 
-__all__ = ["keep_worst_means", "name_attack"]
+__all__ = ["keep_worst_means", "name_attack", "prefers_worst_case"]
+
+
+def prefers_worst_case(
+    runs: pd.DataFrame, names: Sequence[str], factors: Sequence[str], against: Mapping[str, Any] | None
+) -> bool:
+    """Return whether a picture of some results should show the worst attack, even if it has room for each one.
+
+    A sweep of several attacks and placements, or of all standard levels of either, asks what an adversary can do.
+    A few conducts that the user has picked are a comparison instead.
+    """
+    comparison = pd.DataFrame()
+    comparison.attrs["against"] = against or {}
+    attacks = list_mergeable_attacks(runs, factors, comparison)
+    if not attacks or not all(find_worst_end(runs, name) for name in names):
+        return False
+    return len(attacks) > 1 or _has_all_standard_levels(runs, attacks[0])
+
+
+def _has_all_standard_levels(runs: pd.DataFrame, factor: str) -> bool:
+    model = find_model_of_runs(runs)
+    return model is not None and set(model.Scenario._get_standard_levels(factor)) <= set(
+        runs[factor].unique()
+    )
 
 
 def keep_worst_means(

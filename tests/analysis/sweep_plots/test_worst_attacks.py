@@ -1,4 +1,4 @@
-"""A picture without room for all factors shows the worst of the standard attacks and placements."""
+"""A picture shows the worst of the standard attacks and placements, unless the user asks for each one."""
 
 import accord
 import pandas as pd
@@ -61,12 +61,46 @@ def test_a_result_without_a_direction_is_averaged(attacked):
     means = attacked.runs.groupby(SHOWN, sort=False)["messages"].mean()
     assert picture.estimates["messages"].numbers["mean"].tolist() == pytest.approx(means.tolist())
     assert not picture.worst_ends
+    assert picture.estimates["messages"].label.words.endswith(", mean over attacks")
     assert find_worst_end(pd.DataFrame({"model": ["mine.py:Town"], "efficiency": 1.0}), "efficiency") is None
 
 
-def test_attacks_stay_apart_if_they_are_chosen_or_have_room(attacked):
-    assert plan(attacked, "true_share", by="conduct").roles.combined == ["placement"]
-    assert plan(attacked.select(mechanism="quorum"), "true_share").roles.combined == []
+def test_the_default_shows_the_worst_case_even_if_all_attacks_have_room(attacked):
+    result = attacked.select(mechanism="quorum")
+    picture = plan(result, "true_share")
+    assert (picture.roles.x, picture.roles.by, picture.roles.panels) == ("traitors", "network", [])
+    means = result.runs.groupby(["traitors", "network", "conduct", "placement"], sort=False)[
+        "true_share"
+    ].mean()
+    worst = means.groupby(["traitors", "network"], sort=False).min()
+    assert picture.estimates["true_share"].numbers["mean"].tolist() == pytest.approx(worst.tolist())
+    assert picture.estimates["true_share"].label.words == "Share of true prices, worst attack"
+
+
+def test_attacks_stay_apart_if_they_are_chosen(attacked):
+    picture = plan(attacked, "true_share", by="conduct")
+    assert picture.roles.combined == ["placement"]
+    assert picture.estimates["true_share"].label.words == "Share of true prices, worst placement"
+    roles = plan(attacked.select(mechanism="quorum"), "true_share", col="conduct", row="placement").roles
+    assert (roles.panels, roles.combined) == (["conduct", "placement"], [])
+
+
+def test_attacks_with_room_stay_apart_if_no_worst_one_is_known(attacked):
+    result = attacked.select(mechanism="quorum")
+    assert plan(result, "messages").roles.combined == []
+    options = {"has_one_panel": False, "wraps_columns": False}
+    assert plan_picture(result, ["true_share", "messages"], Choice(), None, **options).roles.combined == []
+    # the worst difference between two networks need not come from the worst attack on either
+    against = {"network": "ring(n=9)"}
+    assert plan_picture(result, ["true_share"], Choice(), against, **options).roles.combined == []
+
+
+def test_picked_conducts_are_compared_but_all_standard_ones_are_combined():
+    factors = {"traitors": [1, 2], "network": ["ring(n=7)", "complete(n=7)"], "conduct": "byzantine"}
+    result = accord.sweep("price-ledger", factors, seed=1, workers=1)
+    assert plan(result, "true_share").roles.attacks == ["conduct"]
+    assert plan(result.select(conduct=["silent", "forging"]), "true_share").roles.combined == []
+    assert plan(result.select(network="ring(n=7)"), "true_share").roles.by == "conduct"  # one panel has room
 
 
 def test_a_report_fixes_the_attack_only_if_it_cannot_show_the_worst(attacked):

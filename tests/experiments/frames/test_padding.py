@@ -140,7 +140,7 @@ def test_plots_have_the_intervals_of_the_summary(result):
 
     for against in (None, {"traitors": 0}):
         curves = over_time(result, "true_share", factors, against and choose_baseline(result, against))
-        last = curves.numbers[curves.levels["step"] == curves.levels["step"].max()]
+        last = curves.numbers[~curves.levels.duplicated(factors, keep="last")]
         expected = result.summary("true_share", against=against)[ENDS].to_numpy()
         assert last[["low", "high"]].to_numpy() == pytest.approx(expected)
 
