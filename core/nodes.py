@@ -10,6 +10,7 @@ from typing import Annotated, Any, ClassVar, Self, TypeVar
 from pydantic import BeforeValidator, NonNegativeInt, TypeAdapter
 
 from .by_party import PerParty
+from .cautions import Caution, CautionKind
 from .errors import UnknownNameError
 from .parameters import Parameters, get_public_name
 
@@ -82,15 +83,20 @@ def find_node(node: int | str, ids: Mapping[str, int], noun: str, *, among: int 
     raise UnknownNameError(noun, node, ids or [f"0..{among - 1}"])
 
 
-def describe_ambiguity(parameter: str, nodes: Iterable[int | str], labels: Sequence[str]) -> list[str]:
+def describe_ambiguity(parameter: str, nodes: Iterable[int | str], labels: Sequence[str]) -> list[Caution]:
     """Return a warning about the first id that is also the name of another node; empty if there is no such id."""
     ids = index_labels(labels)
     for node in nodes:
         if isinstance(node, int) and ids.get(str(node), node) != node:
             meant = f"the node named {labels[node]!r}" if 0 <= node < len(labels) else "a client"
             return [
-                f"{parameter} counts the nodes from 0, so {node} means {meant}, and not the node named '{node}'; "
-                f"write names in quotes, such as '{node}'"
+                Caution(
+                    f"{parameter} counts the nodes from 0",
+                    CautionKind.DECISIVE_SETTING,
+                    consequence=f"{node} means {meant}, and not the node named '{node}'",
+                    fix=f"write names in quotes, such as '{node}'",
+                    plain="a node was chosen by its position, although another node has this number as its name",
+                )
             ]
     return []
 
@@ -115,7 +121,7 @@ class WithNodes(Parameters):
         """Return the parameter for messages, such as "partition(groups=...)"."""
         return f"{get_public_name(type(self))}({self.node_field}=...)"
 
-    def describe_ambiguity(self, labels: Sequence[str]) -> list[str]:
+    def describe_ambiguity(self, labels: Sequence[str]) -> list[Caution]:
         """Return a warning if the user gave an id that is also the name of another node."""
         nodes = self.list_nodes() if self.node_field in self.model_fields_set else []
         return describe_ambiguity(self.describe_node_field(), nodes, labels)

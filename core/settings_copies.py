@@ -16,7 +16,7 @@ from typing import Any
 
 from pydantic import BaseModel
 
-from .cautions import CautionKind, issue_caution
+from .cautions import Caution, CautionKind, issue_caution
 from .copies import is_immutable, own_copies
 from .fingerprints import take_fingerprint
 from .named_objects import named_in
@@ -50,9 +50,13 @@ def rebuild_settings(
             if take_fingerprint(wanted[key]) == before[key]:
                 raise SharedEntryError(key)
             issue_caution(
-                f"{type(settings).__name__} changes its field {key}, which accord cannot copy, so all levels share it; "
-                "if your results depend on it, let the class create a new object instead",
-                CautionKind.SHARED_STATE,
+                Caution(
+                    f"{type(settings).__name__} changes its field {key}, which accord cannot copy",
+                    CautionKind.SHARED_STATE,
+                    consequence="all levels share it",
+                    fix="if your results depend on it, let the class create a new object instead",
+                    plain="the compared settings share a value that the model changes, so one can affect another",
+                )
             )
     return rebuilt
 

@@ -180,8 +180,14 @@ def _check_other_entries_survive(name: str, settings: Any, replaced: Collection[
             raise InputError(
                 f"{start}, which would change {name}.{key} from {quote_value(old)} to {quote_value(new)}; {fix}"
             )
-        text = f"{start}, which changes {name}.{key} a second time; if your results depend on it, {fix}"
-        issue_caution(Caution.decisive(f"{name}.{key}", text))
+        caution = Caution.decisive(
+            f"{name}.{key}",
+            f"{start}, which changes {name}.{key} a second time",
+            fix=f"if your results depend on it, {fix}",
+            plain="a setting was changed a second time when the levels were built, so it can differ from its stated "
+            "value",
+        )
+        issue_caution(caution)
 
 
 def _list_changes_of_rebuild(roots: list[Any]) -> list[tuple[str, Any, Any, bool]]:

@@ -61,9 +61,6 @@ _Scenario = TypeVar("_Scenario", bound=Scenario)
 _Scenario_co = TypeVar("_Scenario_co", bound=Scenario, default=Scenario, covariant=True)
 
 _SWEEP_COLUMNS = "run model control replicate seed status results_folder seconds error traceback step"
-_SHARED_VALUE_WARNING = (
-    "the value of {} cannot be copied, so the runs share it; if runs change it, create it in your class"
-)
 
 _WHEN_MISSING = "missing if the run has no language model and no person"
 USAGE = {
@@ -304,7 +301,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         return outcome | {columns[name]: mean for name, mean in means.items()}
 
     def cautions_of_run(self) -> tuple[str, ...]:
-        """Return the sentences about this run of which a sweep warns once; usually none."""
+        """Return the cautions about this run, of which a sweep warns once; usually none."""
         return ()
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
@@ -484,7 +481,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
             record = replace(record, run={**record.run, **self._usage.counts})
         if self._reseeded_states:
             record = replace(record, run={**record.run, **self._reseeded_states})
-        cautions = (*self.cautions_of_run(), *map(_SHARED_VALUE_WARNING.format, sorted(self._uncopied)))
+        cautions = (*self.cautions_of_run(), *map(_describe_shared_value, sorted(self._uncopied)))
         if cautions:
             record = replace(record, cautions=cautions)
 
@@ -640,3 +637,13 @@ class _AnswerCountingNumbers(GlobalNumbers):
 
     def hash_reseeded_states(self, model_seed: int) -> dict[str, str]:
         return self._numbers.hash_reseeded_states(model_seed)
+
+
+def _describe_shared_value(name: str) -> Caution:
+    return Caution(
+        f"the value of {name} cannot be copied",
+        subject=name,
+        consequence="the runs share it",
+        fix="if runs change it, create it in your class",
+        plain="the runs share the value of a parameter, so one run can affect later ones if it changes this value",
+    )

@@ -12,7 +12,7 @@ from ..core.advice import COUNTS, advise_on_settings
 from ..core.agent_classes import add_advice_on_misplaced_class
 from ..core.by_party import PerParty, walk_named_parts
 from ..core.calls import count_as_one_call
-from ..core.cautions import Caution, CautionKind, Finding, issue_caution
+from ..core.cautions import Caution, CautionKind, issue_caution
 from ..core.dotted_parameters import merge_dotted_parameters
 from ..core.errors import InputError
 from ..core.fields import list_entry_names
@@ -137,7 +137,10 @@ class Scenario(Parameters):
     A sweep does not warn of such a parameter if it has one level, and some point uses it.
     """
     idle_in_baselines: ClassVar[tuple[str, ...]] = ()
-    """The subjects of sentences in `idle_settings` that a sweep shows only if they apply to all its points."""
+    """The subjects of sentences in `idle_settings` that a sweep shows only if they apply to all its points.
+
+    An entry such as "conduct=slander" also names the caution's value.
+    """
 
     def __init_subclass__(cls, **keywords: Any) -> None:
         super().__init_subclass__(**keywords)
@@ -352,26 +355,28 @@ class Scenario(Parameters):
         return self.keeps_directions
 
     def idle_settings(self) -> list[str]:
-        """Return one sentence for each setting that cannot change the runs, with a fix; usually none.
+        """Return a `Caution` or a plain sentence for each setting that cannot change the runs; usually none.
 
-        A model or a sweep issues these sentences as a `NoEffectWarning`. If several sentences of a sweep differ only in
-        their numbers, the sweep issues the first one. An example is "shouts has no effect, because ...; use ...".
+        A model or a sweep issues them as a `NoEffectWarning`. If several cautions of a sweep differ only in their
+        numbers, the sweep issues the first one.
         """
         return []
 
     def cautions(self) -> list[str]:
-        """Return one sentence for each setting that decides the results although users may not notice it, with a fix.
+        """Return a `Caution` or a plain sentence for each setting that decides the results unnoticed.
 
-        A model or a sweep issues these sentences as a `SettingWarning`, in the same way as those of `idle_settings`. By
+        A model or a sweep issues them as a `SettingWarning`, in the same way as those of `idle_settings`. By
         default, the only one says that the user has typed the usual `max_steps`, which cuts the planned steps.
         """
         limit = self.max_steps
         if limit is None or limit != type(self).model_fields["max_steps"].default:
             return []  # another limit than the usual one is a cut that the user has chosen
         return [
-            Finding(
-                f"{name}={getattr(self, name)} plans a longer run than max_steps={limit} allows; use "
-                f"max_steps={ceil(min(steps, _MAX_STEP_LIMIT))} or more",
+            Caution.decisive(
+                "max_steps",
+                f"{name}={getattr(self, name)} plans a longer run than max_steps={limit} allows",
+                value=limit,
+                fix=f"use max_steps={ceil(min(steps, _MAX_STEP_LIMIT))} or more",
                 plain="the step limit is too low for the planned length of a run",
             )
             for name, steps in self.count_planned_steps().items()
@@ -392,7 +397,7 @@ class Scenario(Parameters):
     def switched_rules(self) -> dict[str, bool]:
         """Return the rules that a setting switches as a side effect, and whether each of them applies; usually none.
 
-        The key is a sentence with a fix. A sweep issues it as a `SettingWarning` if only some points have the rule.
+        The key is a caution. A sweep issues it as a `SettingWarning` if only some points have the rule.
         """
         return {}
 
@@ -400,8 +405,15 @@ class Scenario(Parameters):
         """Return the cautions for a single run: those of `idle_settings` and those of `cautions`."""
         idle = self._list_idle_cautions()
         if has_traitor_share(type(self)) and self.__dict__[SHARE] and not self.__dict__["traitors"]:
-            sentence = f"{SHARE} has no effect, because it is rounded to 0 traitors; use a larger share"
-            idle.append(Caution.idle(SHARE, sentence))
+            idle.append(
+                Caution.idle(
+                    SHARE,
+                    f"{SHARE} has no effect",
+                    reason="it is rounded to 0 traitors",
+                    fix="use a larger share",
+                    plain="the share of traitors is so small that no party is a traitor",
+                )
+            )
         return idle + [Caution.of(sentence, CautionKind.DECISIVE_SETTING) for sentence in self.cautions()]
 
     def _list_idle_cautions(self) -> list[Caution]:
@@ -420,8 +432,15 @@ class Scenario(Parameters):
         """Warn of each conduct or placement without traitors, unless it is among the `defaults` of a user's class."""
         for name, count in self.find_missing_traitor_counts().items():
             if name not in defaults:
-                sentence = f"{name} has no effect, because the run has {count}=0; add {count}=1"
-                issue_caution(sentence, CautionKind.IDLE_SETTING)
+                issue_caution(
+                    Caution.idle(
+                        name,
+                        f"{name} has no effect",
+                        reason=f"the run has {count}=0",
+                        fix=f"add {count}=1",
+                        plain="a setting of the traitors has no effect, because the run has none",
+                    )
+                )
 
     def find_missing_traitor_counts(self) -> dict[str, str]:
         """Return the parameter that counts the traitors of each conduct or placement that was given without it.

@@ -11,7 +11,7 @@ import negmas
 import numpy as np
 from negmas.sao import ResponseType, SAOCallNegotiator, SAOMechanism, SAOResponse
 
-from ...core.cautions import issue_caution
+from ...core.cautions import Caution, issue_caution
 from ...core.errors import InputError
 from .outcomes import Issue, Space
 from .points import shown, value_points
@@ -109,9 +109,14 @@ class GuestSession:
         drawing = (negmas.MiCRONegotiator, negmas.FastMiCRONegotiator, negmas.TopFractionNegotiator)
         texts = [value for issue in space.issues for value in issue.values if isinstance(value, str)]
         if texts and issubclass(kind, drawing) and not os.getenv("PYTHONHASHSEED", "").isdigit():
-            cause = f"the NegMAS agent {self._name} draws from a set of strings, such as {texts[0]!r}"
-            fix = "set PYTHONHASHSEED=0"
-            issue_caution(f"{cause}, so other processes cannot repeat its runs; {fix}")
+            issue_caution(
+                Caution(
+                    f"the NegMAS agent {self._name} draws from a set of strings, such as {texts[0]!r}",
+                    consequence="other processes cannot repeat its runs",
+                    fix="set PYTHONHASHSEED=0",
+                    plain="a NegMAS agent's random choices cannot be reproduced from the seed",
+                )
+            )
 
     def respond(self, view: View, offer: int | None) -> Act:
         """Return the guest's move. After the last step of NegMAS, the guest is not asked, and rejects the offer."""

@@ -15,11 +15,14 @@ from .model_types import ConductScenario
 __all__ = ["NO_LIE", "Lies"]
 
 NO_LIE = Caution(
-    "no lie reached an honest agent, so these runs say nothing about liars; let the agents read self.heard or "
-    "self.inbox, give a Traitor a method quote or step, use another conduct, such as extreme (in generals, "
-    "corrupting), or wait for a late liar with a greater max_steps (in price-ledger, also patience)",
+    "no lie reached an honest agent",
     CautionKind.NO_LIES,
     subject="conduct",
+    consequence="these runs say nothing about liars",
+    fix="let the agents read self.heard or self.inbox, give a Traitor a method quote or step, use another conduct, "
+    "such as extreme (in generals, corrupting), or wait for a late liar with a greater max_steps (in price-ledger, "
+    "also patience)",
+    plain="no lie reached an honest agent, so these runs say nothing about liars",
 )
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from contextlib import suppress
 
-from ...core.errors import SettingWarning
+from ...core.cautions import Caution
 from ...core.user_line import warn_at_user_line
 from .base import Party
 from .dealing import HOOKS, unnamed_methods
@@ -19,7 +19,7 @@ class ReservedNames:
     def __init__(self, given: Sequence[str], read: Sequence[str], *, warns: bool) -> None:
         self.given = given
         self.read = ("reporters", "fixed_steps", *read)
-        self.clashes: list[str] = []
+        self.clashes: list[Caution] = []
         self._warns = warns
 
     def check_class(self, kind: type[Party], honest: object) -> None:
@@ -50,11 +50,18 @@ class ReservedNames:
         """Warn once that a class uses a name of accord."""
         other = "set it in the class, and not on self, or " if name in self.read else _INSTEAD.get(name, "")
         fix = fix or f"{other}rename your attribute"
-        self.tell(f"{kind.__name__} sets {name}, but accord uses this name itself; {fix}")
+        self.tell(
+            Caution(
+                f"{kind.__name__} sets {name}, but accord uses this name itself",
+                fix=fix,
+                plain="an attribute of the agents has a name that the model also uses, so it may not have had its "
+                "intended effect",
+            )
+        )
 
-    def tell(self, sentence: str, category: type[Warning] = SettingWarning) -> None:
-        """Warn once. A sweep collects the sentences, and warns itself."""
-        if sentence not in self.clashes:
-            self.clashes.append(sentence)
+    def tell(self, caution: Caution) -> None:
+        """Warn once. A sweep collects the cautions, and warns itself."""
+        if caution not in self.clashes:
+            self.clashes.append(caution)
             if self._warns:
-                warn_at_user_line(sentence, category)
+                warn_at_user_line(caution.to_warning())

@@ -16,6 +16,7 @@ import mesa
 import numpy as np
 from typing_extensions import TypeVar
 
+from ...core.cautions import Caution
 from ...core.copies import own_copies
 from ...core.debugging import interrupt_on_quit
 from ...core.errors import InputError
@@ -99,8 +100,11 @@ class Stage(Generic[Model_co]):
             names.check_class(kind, honest)
             if issubclass(kind, Traitor) and not any(map(kind.defines, ("quote", "step", *HOOKS))):
                 names.tell(
-                    f"{kind.__name__} acts like an honest party after its __init__; give it a method "
-                    "quote(self, listener) that returns its lie, or a method step"
+                    Caution(
+                        f"{kind.__name__} acts like an honest party after its __init__",
+                        fix="give it a method quote(self, listener) that returns its lie, or a method step",
+                        plain="a class of traitors behaves like an honest party after its creation",
+                    )
                 )
 
         labels = model.network.node_labels
@@ -218,8 +222,8 @@ class Stage(Generic[Model_co]):
             raise InputError(f"{self.names.clashes[-1]} ({type(error).__name__}: {error})") from error
 
     @property
-    def cautions(self) -> tuple[str, ...]:
-        """The sentences about this run for the warnings of a sweep."""
+    def cautions(self) -> tuple[Caution, ...]:
+        """The cautions about this run, of which a sweep warns."""
         return (*self.names.clashes, NO_LIE) if self.lies.are_missing else tuple(self.names.clashes)
 
     def quote(self, speaker: int, listener: int, opinion: Any) -> Any:
@@ -271,8 +275,7 @@ class Stage(Generic[Model_co]):
                 with interrupt_on_quit():
                     values = self._values(name)
             except Exception as error:  # a property of the user can raise anything
-                problem = f"the reporter {name} has no mean in runs where it raises {type(error).__name__}"
-                self.names.tell(str(error) if isinstance(error, InputError) else problem)
+                self.names.tell(_describe_failed_reporter(name, error))
                 values = [None] * self.size
             if all(isinstance(value, Real | np.bool_ | None) for value in values):
                 with suppress(OverflowError), np.errstate(all="ignore"):  # a long key is no quantity
@@ -301,4 +304,15 @@ def _value(agent: Party | None, reporter: str) -> Any:
 def _refuse_step() -> NoReturn:
     raise InputError(
         "the model calls the step of all agents itself, so that they act at once; call model.step()"
+    )
+
+
+def _describe_failed_reporter(name: str, error: Exception) -> Caution:
+    plain = "a quantity that the agents report could not be read, so its mean is missing"
+    if isinstance(error, InputError):  # its message has a fix of its own
+        return Caution(str(error), plain=plain)
+    return Caution(
+        f"the reporter {name} has no mean in runs where it raises {type(error).__name__}",
+        fix="let it return None if it has no value",
+        plain=plain,
     )

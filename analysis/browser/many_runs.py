@@ -226,7 +226,7 @@ def _SweepChart(
     title = titles[shown_result]
     PlainText("h3", title)
     for caution in cautions:
-        solara.Warning(format_caution(caution.caption), dense=True)
+        solara.Warning(format_caution(caution.plain), dense=True)
     for note in filter(None, [endings, *population_notes]):
         PlainText("p", note)
     is_heat_map = len(sweep.levels) > 1

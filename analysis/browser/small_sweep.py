@@ -18,7 +18,7 @@ from ...core.text_form import written
 from ...experiments.designs.attack_levels import expand_attacks
 from ...experiments.designs.levels import read_levels
 from ...experiments.designs.run_cautions import merge_run_cautions
-from ...experiments.designs.shared_seeds import SEED_COLUMNS, describe_shared_seeds
+from ...experiments.designs.shared_seeds import SEED_COLUMNS, build_seed_caution, describe_shared_seeds
 from ...experiments.frames.bounds import declare_shares
 from ...experiments.frames.gain_changes import add_gain_changes, find_baselines
 from ...experiments.frames.honest_means import append_honest_means
@@ -280,7 +280,7 @@ class SmallSweep:
             fix = "remove the fixed seed from your code"
             if "model_seed" in plan.design.levels:
                 fix = "set model_seed to None"
-            warnings.append(f"{shared_seeds}; {fix}")
+            warnings.append(build_seed_caution(shared_seeds, fix))
         return [*dict.fromkeys(map(str, warnings))]
 
     def compute(self) -> Iterator[int]:

@@ -58,7 +58,7 @@ def explain_idle_conduct(scenario: Scenario) -> str:
     if not getattr(scenario, "traitors", 0):
         return ""
     for caution in scenario.list_all_cautions():
-        if caution.kind == CautionKind.IDLE_SETTING and caution.subject.partition("=")[0] == "conduct":
+        if caution.kind == CautionKind.IDLE_SETTING and caution.subject == "conduct":
             return str(caution)
     return ""
 

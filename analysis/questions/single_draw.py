@@ -12,10 +12,6 @@ from ...experiments.plans.plan import Plan
 __all__ = ["warn_of_single_draw"]
 
 _TRIAL_RUNS = 32
-_CONSEQUENCE = (
-    "the indices describe a single random draw, so another seed can change the ranking, and the intervals are too "
-    "narrow; use replicates=10 (on the command line, --replicates 10)"
-)
 
 Trial = Callable[[list[int], int], NDArray[np.float64]]
 """Runs some points with another seed and a number of replicates, and returns their responses, (points, replicates)."""
@@ -31,9 +27,7 @@ def warn_of_single_draw(plan: Plan, responses: NDArray[np.float64], run_trial: T
         return []
     is_built_in = len(plan.points.scenarios) == len(plan.design)
     if not is_built_in or plan.points.speakers:
-        caution = Caution(
-            f"each point has one run; if the model is random, {_CONSEQUENCE}", CautionKind.FEW_REPLICATES
-        )
+        caution = _describe_single_draw("each point has one run; if the model is random,")
         getLogger(__name__).warning(caution)
         return [caution]
 
@@ -41,8 +35,17 @@ def warn_of_single_draw(plan: Plan, responses: NDArray[np.float64], run_trial: T
     other_draws = run_trial(points, _TRIAL_RUNS // len(points))
     if np.allclose(other_draws, responses[points], rtol=1e-9, atol=0):
         return []
-    caution = Caution(
-        f"the response is random, but each point has one run: {_CONSEQUENCE}", CautionKind.FEW_REPLICATES
-    )
+    caution = _describe_single_draw("the response is random, but each point has one run:")
     issue_caution(caution)
     return [caution]
+
+
+def _describe_single_draw(opening: str) -> Caution:
+    return Caution(
+        f"{opening} the indices describe a single random draw",
+        CautionKind.FEW_REPLICATES,
+        subject="replicates",
+        consequence="another seed can change the ranking, and the intervals are too narrow",
+        fix="use replicates=10 (on the command line, --replicates 10)",
+        plain="each point has only one run, so chance can change the ranking, and the intervals can be too narrow",
+    )

@@ -1,6 +1,5 @@
 """What a reader must know about the runs of a variant: how they ended, and which cautions are new."""
 
-import re
 from collections.abc import Iterator
 
 import pandas as pd
@@ -47,11 +46,10 @@ def _calls_other_setting_idle(original: Original, variant: Variant, caution: Cau
     """Return whether a caution says that a parameter that the variant leaves alone has no effect."""
     if caution.kind != CautionKind.IDLE_SETTING:
         return False
-    parameter = re.split("[.=]", caution.subject)[0]  # a subject can be "rule.f" or "conduct=slander"
+    parameter = caution.subject.partition(".")[0]  # a subject can be "rule.f"
     return parameter in original.model.Scenario.model_fields and parameter not in variant.parameter.split(".")
 
 
 def _identify_caution(caution: Caution) -> tuple[str, str]:
     """Return what stays the same if a caution recurs with other numbers, or in other runs."""
-    text = caution.partition(" (seen in ")[0]
-    return caution.kind, caution.subject or re.sub(r"[\d.,]+", "", text)
+    return caution.kind, caution.subject or caution.topic

@@ -51,9 +51,15 @@ def list_election_cautions(
         return []
 
     finding = "the wait for Raft's first election distorts"
-    text = f"{finding} {join_names(affected)}; {_suggest_warmup(early)}"
-    caption = f"{finding} {join_results(runs, affected)}"
-    return [Caution(text, CautionKind.UNFAIR_COMPARISON, results=affected, caption=caption)]
+    plain = f"{finding} {join_results(runs, affected)}"
+    caution = Caution(
+        f"{finding} {join_names(affected)}",
+        CautionKind.UNFAIR_COMPARISON,
+        fix=_suggest_warmup(early),
+        results=affected,
+        plain=plain,
+    )
+    return [caution]
 
 
 def _suggest_warmup(stores: Sequence[StoreScenario]) -> str:

@@ -144,11 +144,18 @@ def list_selection_cautions(
     cautions = []
     statistics = "changes" if are_changes else "means"
     for (scope, short_scope, fix), names in names_by_finding.items():
-        finding = f"the {statistics} of {join_names(names)} cover only {scope}, so a trend could be due to selection"
+        finding = f"the {statistics} of {join_names(names)} cover only {scope}"
         titles = join_results(runs, names)
-        caption = f"the {statistics} of {titles} cover only {short_scope}, which risks selection bias"
+        plain = f"the {statistics} of {titles} cover only {short_scope}, which risks selection bias"
         cautions.append(
-            Caution(f"{finding}; {fix}", CautionKind.UNFAIR_COMPARISON, results=names, caption=caption)
+            Caution(
+                finding,
+                CautionKind.UNFAIR_COMPARISON,
+                consequence="a trend could be due to selection",
+                fix=fix,
+                results=names,
+                plain=plain,
+            )
         )
     return cautions
 

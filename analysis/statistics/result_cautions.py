@@ -1,13 +1,12 @@
 """The cautions about single results. They appear only where such a result is shown, and not in `Result.cautions`.
 
-The console prints them in full. Figures and tables for papers show their `caption`, which has no fix.
+The console prints them in full. Figures and tables for papers show their `plain` sentence, which has no fix.
 """
 
 from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ...core.cautions import Caution
-from ...core.errors import escape_control_characters
 from ...experiments.expected_cautions import read_expected_cautions
 from ...experiments.result import Result
 from ..runs.cautions import format_caution, make_shareable
@@ -59,4 +58,4 @@ def list_result_captions(
 ) -> list[str]:
     """Return the same cautions as lines for a figure or a table."""
     cautions = list_result_cautions(result, names, against, versus)
-    return [format_caution(escape_control_characters(caution.caption)) for caution in cautions]
+    return [format_caution(caution.plain) for caution in cautions]

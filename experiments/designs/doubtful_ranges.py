@@ -30,11 +30,14 @@ def describe_doubtful_range(
         return []
 
     scale = "..log" if span.is_log else ""
-    text = (
-        f"{factor} is declared as a float, but its range has integer bounds, so only whole numbers are drawn; write "
-        f'"{span.low:.1f}..{span.high:.1f}{scale}" to draw fractions, or list the whole numbers'
+    caution = Caution.decisive(
+        factor,
+        f"{factor} is declared as a float, but its range has integer bounds",
+        consequence="only whole numbers are drawn",
+        fix=f'write "{span.low:.1f}..{span.high:.1f}{scale}" to draw fractions, or list the whole numbers',
+        plain="only whole numbers were drawn for a parameter that can also have fractions",
     )
-    return [Caution.decisive(factor, text)]
+    return [caution]
 
 
 def describe_range_of_two_values(
@@ -56,11 +59,14 @@ def describe_range_of_two_values(
     low, high = levels
     # only the parameters of a conduct are searched continuously
     finer = f"{low}.0..{high}.0" if factor.startswith("conduct.") else f"{low}..{high}..0.1"
-    text = (
-        f"the range of {factor} has integer bounds, so the search tries only {low} and {high}; write "
-        f'"{finer}" to try fractions, or list the two values'
+    caution = Caution.decisive(
+        factor,
+        f"the range of {factor} has integer bounds",
+        consequence=f"the search tries only {low} and {high}",
+        fix=f'write "{finer}" to try fractions, or list the two values',
+        plain="the search tried only the two ends of a range, although the parameter can also have fractions",
     )
-    return [Caution.decisive(factor, text)]
+    return [caution]
 
 
 def _has_float_annotation(model: type[AgreementModel], listed: Design, factor: str) -> bool:

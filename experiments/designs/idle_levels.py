@@ -4,7 +4,6 @@ A single scenario only says "conduct=ring has no effect". In a sweep of three au
 of them, so the sweep says "conduct=ring has no effect with institution=first-price or dutch".
 """
 
-import re
 from collections.abc import Sequence
 from typing import Any
 
@@ -17,16 +16,14 @@ from .design import Design
 
 __all__ = ["add_idle_levels", "find_idle_conduct"]
 
-_CONDUCT_PARAMETER = re.compile(r"(client_|server_)?conduct\b")
-_NO_EFFECT = re.compile("has no effect( here)?")
+_CONDUCT_PARAMETERS = ("conduct", "client_conduct", "server_conduct")
 _MAX_LISTED_LEVELS = 6
 
 
 def find_idle_conduct(caution: Caution) -> str:
     """Return the parameter, such as "client_conduct", whose conduct a caution calls idle; empty if there is none."""
-    # a subject can also be conduct.reach or conduct=slander
-    match = _CONDUCT_PARAMETER.match(caution.subject)
-    return match[0] if match and caution.kind == CautionKind.IDLE_SETTING else ""
+    parameter = caution.subject.partition(".")[0]  # a subject can also be conduct.reach
+    return parameter if parameter in _CONDUCT_PARAMETERS and caution.kind == CautionKind.IDLE_SETTING else ""
 
 
 def add_idle_levels(
@@ -35,26 +32,25 @@ def add_idle_levels(
     """Return a caution that names the levels of its points, unless its conduct is idle wherever there are traitors."""
     candidates = np.union1d(points, points_with_traitors)
     is_idle = np.isin(candidates, points)
-    where = _describe_points(candidates, is_idle, design.merge_equal_levels(), find_idle_conduct(caution))
-    if not where:
-        return caution
-
-    def insert_levels(text: str) -> str:
-        return _NO_EFFECT.sub(lambda _: f"has no effect {where}", text, count=1)
-
-    named = caution.reword(insert_levels(caution))
-    named.caption = insert_levels(caution.caption)
-    return named
+    scope, levels = _describe_points(
+        candidates, is_idle, design.merge_equal_levels(), find_idle_conduct(caution)
+    )
+    return caution.but(scope=scope, levels=levels)
 
 
-def _describe_points(points: Indices, is_idle: Flags, design: Design, conduct_parameter: str) -> str:
-    """Return words such as "with traitors=1 or 2" that single out the idle points; empty if none are needed."""
+def _describe_points(
+    points: Indices, is_idle: Flags, design: Design, conduct_parameter: str
+) -> tuple[str, dict[str, list[str]]]:
+    """Return words such as "with traitors=1 or 2" that single out the idle points, and the levels that they list.
+
+    Both are empty if no words are needed. The levels are also empty if only some of their combinations are idle.
+    """
     indices = design.find_level_indices(points)
     # In a sample, a range has its own level at each point, and could explain any point. So such factors come last.
     factors = sorted(indices, key=lambda factor: len(np.unique(indices[factor])))
 
     is_described = np.ones(len(points), dtype=np.bool_)
-    clauses = []
+    levels = {}
     for factor in factors:
         idle_indices = np.unique(indices[factor][is_idle])
         has_idle_level = np.isin(indices[factor], idle_indices)
@@ -63,34 +59,35 @@ def _describe_points(points: Indices, is_idle: Flags, design: Design, conduct_pa
         else:
             is_needed = not has_idle_level[is_described].all()
 
-        labels = _join_levels(design.levels[factor], idle_indices)
+        labels = _label_levels(design.levels[factor], idle_indices)
         if labels:
             is_described &= has_idle_level
         if labels and is_needed:
-            clauses.append(f"{factor}={labels}")
+            levels[factor] = labels
 
     if is_described.sum() == is_idle.sum():
-        return f"with {' and '.join(clauses)}" if clauses else ""
+        clauses = [f"{factor}={' or '.join(map(shorten_text, labels))}" for factor, labels in levels.items()]
+        return (f"with {' and '.join(clauses)}" if clauses else ""), levels
 
     # only some combinations of the levels are idle
     first = design.point(int(points[is_idle][0]))
     example = [
         f"{factor}={shorten_text(first[factor])}" for factor in first if len(design.levels[factor]) > 1
     ]
-    return f"in {is_idle.sum():,} settings of the sweep, first with {' and '.join(example)}"
+    return f"in {is_idle.sum():,} settings of the sweep, first with {' and '.join(example)}", {}
 
 
-def _join_levels(levels: Sequence[Any], indices: Indices) -> str:
-    """Return some levels of a factor as a list or a range; empty if they are too many.
+def _label_levels(levels: Sequence[Any], indices: Indices) -> list[str]:
+    """Return the labels of some levels of a factor, or one label for their range; empty if they are too many.
 
-    >>> _join_levels(range(10), np.array([1, 2])), _join_levels(range(10), np.arange(1, 9))
-    ('1 or 2', '1 to 8')
+    >>> _label_levels(range(10), np.array([1, 2])), _label_levels(range(10), np.arange(1, 9))
+    (['1', '2'], ['1 to 8'])
     """
     chosen = [levels[index] for index in indices]
     if len(chosen) <= _MAX_LISTED_LEVELS:
-        return " or ".join(map(shorten_text, chosen))
+        return list(map(str, chosen))
     if not all(isinstance(level, int | float) for level in levels):
-        return ""
+        return []
     low, high = min(chosen), max(chosen)
     is_range = sum(low <= level <= high for level in levels) == len(chosen)
-    return f"{low:g} to {high:g}" if is_range else ""
+    return [f"{low:g} to {high:g}"] if is_range else []

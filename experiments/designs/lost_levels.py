@@ -162,5 +162,7 @@ def _describe_lost_pair(factor: str, pair: tuple[Any, ...], factors: Sequence[st
     else:
         fix = "check whether your class overwrites or limits the value, and vary an entry that it keeps"
     scope = " in at least one combination" if len(factors) > 1 else ""
-    text = f"the levels {first} and {second} of {factor} give your model equal settings{scope}; {fix}"
-    return Caution.idle(factor, text, plain="two of the compared levels give the model equal settings")
+    finding = f"the levels {first} and {second} of {factor} give your model equal settings{scope}"
+    return Caution.idle(
+        factor, finding, fix=fix, plain="two of the compared levels give the model equal settings"
+    )

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from itertools import product
 from typing import Any, Self
 
-from ...core.cautions import Finding
+from ...core.cautions import Caution
 from ...core.errors import InputError, shorten_text
 from ...core.parameters import Parameters, list_changed_parameters
 from ...models.agreement import AgreementModel
@@ -37,7 +37,7 @@ class Reach:
 
     factors: dict[str, tuple[Any, ...]] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
-    warnings: list[str] = field(default_factory=list)
+    warnings: list[Caution] = field(default_factory=list)
     _networks: Sequence[Any] = ()
 
     @classmethod
@@ -113,7 +113,7 @@ class Reach:
                 name: values for name, values in dotted.items() if name in {SIZE, *own} or is_plain
             }
             for network in controls:
-                self._warn(network, dotted[SIZE], "it is the control; write its size into its level")
+                self._warn(network, dotted[SIZE], "it is the control", "write its size into its level")
 
     def at(self, point: Mapping[str, Any]) -> list[dict[str, Any]]:
         """Return the combinations of levels of `factors` that apply to a point of the other factors."""
@@ -148,7 +148,7 @@ class Reach:
                 if is_stated
                 else f"{shorten_text(level_to_label(source))} has a fixed size"
             )
-            self._warn(network, self.factors[SIZE], f"{reason}; compare it only with networks of its size")
+            self._warn(network, self.factors[SIZE], reason, "compare it only with networks of its size")
             return False
         given = {factor: (value,) for factor, value in combination.items()}
         try:
@@ -156,21 +156,25 @@ class Reach:
         except InputError as error:
             if not any(_fits(other, given) for other in filter(_is_free, self._networks)):
                 raise
-            self._warn(network, (size,), str(error))
+            self._warn(network, (size,), str(error), fix="")  # the error has a fix of its own
             return False
         return True
 
-    def _warn(self, network: Any, sizes: Sequence[Any], reason: str) -> None:
+    def _warn(self, network: Any, sizes: Sequence[Any], reason: str, fix: str) -> None:
         size = getattr(network, "size", None)
         if size is not None and all(size[0] == asked for asked in sizes):
             return
         kept = "its size" if size is None else f"its {size[0]:.0f} nodes"
-        sentence = Finding(
-            f"{SIZE} does not apply to {shorten_text(level_to_label(network))}, which keeps {kept}: {reason}",
+        name = shorten_text(level_to_label(network))
+        caution = Caution.decisive(
+            SIZE,
+            f"{SIZE} does not apply to {name}, which keeps {kept}: {reason}",
+            fix=fix,
+            caption=f"{SIZE} does not apply to {name}",
             plain="one of the networks keeps its own size, whatever number of nodes is stated",
         )
-        if sentence not in self.warnings:
-            self.warnings.append(sentence)
+        if caution not in self.warnings:
+            self.warnings.append(caution)
 
 
 def _obstacle(level: Any, parameter: str) -> str:

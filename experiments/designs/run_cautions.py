@@ -40,21 +40,17 @@ def merge_run_cautions(
             if tried and set(attacks) <= tried | LATER_ATTACKS:
                 settings = _pool_idle_attacks(settings, tried)
             if settings:
-                located = caution.reword(f"with {_describe_settings(settings)}, {caution}")
+                finding = f"with {_describe_settings(settings)}, {caution.finding}"
                 scope = "these runs" if has_caution.all() else "some settings"
-                located.plain = f"no lie reached an honest agent in {scope}, so they say nothing about liars"
-                merged.append(located)
+                plain = f"no lie reached an honest agent in {scope}, so they say nothing about liars"
+                merged.append(caution.but(finding=finding, plain=plain))
         elif has_caution.all():
             merged.append(caution)
         else:
             runs = _describe_runs(finished[has_caution].tolist(), design, replicates)
-            counted = caution.reword(f"{caution} ({runs})")
-            finding = caution.caption or caution.partition("; ")[0]
-            scope = f"in {has_caution.sum():,} of {len(finished):,} runs"
-            counted.caption = f"{scope}, {finding}"
-            if caution.plain:
-                counted.plain = f"{scope}, {caution.plain}"
-            merged.append(counted)
+            share = f"in {has_caution.sum():,} of {len(finished):,} runs"
+            plain = f"{share}, {caution.plain}" if caution.plain else ""
+            merged.append(caution.but(occurrence=runs, caption=f"{share}, {caution.short_text}", plain=plain))
     return merged
 
 

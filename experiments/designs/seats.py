@@ -66,10 +66,12 @@ def list_seating_notes(design: Design) -> list[str]:
         return []
     return [
         Caution(
-            f"conduct={seating[0]} chooses its own traitors, so runs with another conduct can have other traitors; to "
-            "compare the same parties, use the control conduct=honest",
+            f"conduct={seating[0]} chooses its own traitors",
             CautionKind.UNFAIR_COMPARISON,
             subject="conduct",
+            value=seating[0],
+            consequence="runs with another conduct can have other traitors",
+            fix="to compare the same parties, use the control conduct=honest",
             plain="one conduct chooses its own traitors, so the compared runs can have different traitors",
         )
     ]

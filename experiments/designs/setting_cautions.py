@@ -30,7 +30,6 @@ from .level_forms import levels_to_cells
 
 __all__ = ["SettingCautions", "describe_unmatched_texts", "is_about_network_sizes"]
 
-_NUMBER = re.compile(r"-?\d+(\.\d+)?(e[-+]?\d+)?")  # such as 3, -0.5 or 1e-06
 # The first group matches a text in single quotes, and the second group a text in double quotes.
 _QUOTED_TEXT = re.compile(r"""'([^']*)'|"([^"]*)\"""")
 
@@ -41,7 +40,7 @@ class SettingCautions:
     def __init__(self) -> None:
         self._point_count = 0
 
-        # The cautions so far, by their text without numbers, and the points at which each of them arose.
+        # The cautions so far, by their topic, and the points at which each of them arose.
         self._idle_cautions: dict[str, Caution] = {}
         self._decisive_cautions: dict[str, Caution] = {}
         self._points_by_caution: dict[Caution, list[int]] = {}
@@ -69,10 +68,10 @@ class SettingCautions:
     def add(self, scenario: Scenario) -> None:
         """Add the scenario of the next point."""
         point = self._point_count
-        hook_sentences = self._note_called_hooks(scenario)
-        # A later point may call a hook that this one ignores, so `_list_idle_sentences` judges the hooks at the end.
+        hook_cautions = self._note_called_hooks(scenario)
+        # A later point may call a hook that this one ignores, so `_list_idle_cautions` judges the hooks at the end.
         idle_cautions = [
-            caution for caution in scenario._list_idle_cautions() if caution not in hook_sentences
+            caution for caution in scenario._list_idle_cautions() if caution not in hook_cautions
         ]
         self._add_cautions(self._idle_cautions, idle_cautions, point)
         self._add_cautions(self._decisive_cautions, scenario.cautions(), point)
@@ -85,19 +84,17 @@ class SettingCautions:
         self._note_network_size(scenario)
 
     def _add_cautions(
-        self, cautions_by_text: dict[str, Caution], sentences: Iterable[str], point: int
+        self, cautions_by_topic: dict[str, Caution], sentences: Iterable[str], point: int
     ) -> None:
         """Record the cautions of a point. If several differ only in their numbers, the first stands for all of them."""
         for sentence in sentences:
-            text_without_numbers = _NUMBER.sub("", sentence)
-            if text_without_numbers not in cautions_by_text:
-                # `Caution.of` gives this kind only to a plain string. A caution keeps its own kind.
-                cautions_by_text[text_without_numbers] = Caution.of(sentence, CautionKind.DECISIVE_SETTING)
-            caution = cautions_by_text[text_without_numbers]
+            # `Caution.of` gives this kind only to a plain string. A caution keeps its own kind.
+            caution = Caution.of(sentence, CautionKind.DECISIVE_SETTING)
+            caution = cautions_by_topic.setdefault(caution.topic, caution)
             self._points_by_caution.setdefault(caution, []).append(point)
 
-    def _note_called_hooks(self, scenario: Scenario) -> list[str]:
-        """Record the hooks that a scenario calls, and return the sentences about those that it ignores."""
+    def _note_called_hooks(self, scenario: Scenario) -> list[Caution]:
+        """Record the hooks that a scenario calls, and return the cautions about those that it ignores."""
         called_hooks: list[tuple[type, str]] = []
         if has_own_code(scenario) and isinstance(scenario, PartyScenario):  # "own code" is that of the user
             called_hooks += scenario.list_called_hooks()
@@ -129,7 +126,7 @@ class SettingCautions:
         The scenario lists the parameters that can be excused in this way. Those in `sometimes_idle` are excused only if
         the sweep does not vary them, and those in `idle_in_baselines` always.
         """
-        idle_parameters = {caution.subject for caution in idle_cautions}
+        idle_parameters = set().union(*map(_name_idle_setting, idle_cautions))
         self._excused_unless_varied |= set(scenario.sometimes_idle) - idle_parameters
         self._always_excused |= set(scenario.idle_in_baselines) - idle_parameters
 
@@ -180,53 +177,43 @@ class SettingCautions:
     def accept_defaults_of_parts(self, stored: Iterable[Caution]) -> None:
         """Treat parameters such as `domain.steps` as chosen by the user, unless a stored caution is about them."""
         subjects = {caution.subject for caution in stored}
-        for text, caution in list(self._decisive_cautions.items()):
+        for topic, caution in list(self._decisive_cautions.items()):
             is_about_part = "." in caution.subject
             if is_about_part and caution.subject not in subjects:
-                del self._decisive_cautions[text]
+                del self._decisive_cautions[topic]
 
     def of_default_sizes(self) -> list[Caution]:
         """Return a caution if a topology has its default size, and another topology has a different size."""
-        sentence = self._describe_unequal_sizes()
-        plain = "the networks differ in size, so the results mix the effects of size and topology"
-        caution = Caution.decisive("network", sentence, plain=plain)
-        return [caution] if sentence else []
-
-    def _describe_unequal_sizes(self) -> str:
-        """Return the sentence for `of_default_sizes`; empty if no caution is needed."""
         if not self._default_sizes:
-            return ""
+            return []
         if len(set(self._default_sizes.values())) > 1:
             sizes = ", ".join(f"{name} {nodes}" for name, nodes in self._default_sizes.items())
-            return (
-                f"the networks have different default numbers of nodes ({sizes}), so the results mix the effects of "
-                "size and topology; give them one size, such as network.n=64"
-            )
+            finding = f"the networks have different default numbers of nodes ({sizes})"
+            return [_describe_unequal_sizes(finding, "give them one size, such as network.n=64")]
 
         # all defaults are equal, so look for another topology that never has this size
         name, nodes = next(iter(self._default_sizes.items()))
         for other, sizes_of_other in self._stated_sizes.items():
             if other not in self._default_sizes and nodes not in sizes_of_other:
-                return (
-                    f"{name} has its default of {nodes} nodes, but {other} has {min(sizes_of_other)}, so the results "
-                    "mix the effects of size and topology; state both sizes, or give them one size with network.n"
-                )
-        return ""
+                finding = f"{name} has its default of {nodes} nodes, but {other} has {min(sizes_of_other)}"
+                return [
+                    _describe_unequal_sizes(finding, "state both sizes, or give them one size with network.n")
+                ]
+        return []
 
     def of_sweep(self, levels: Mapping[str, Sized]) -> list[Caution]:
         """Return the cautions for a sweep whose factors have these levels."""
         # these rules are on at some points, and off at others
         switched = [sentence for sentence, states in self._rule_states.items() if len(states) > 1]
         decisive = [*self._decisive_cautions.values(), *switched]
-        idle = self._list_idle_sentences(levels)
-        cautions = [Caution.of(sentence, CautionKind.IDLE_SETTING) for sentence in idle]
+        cautions = self._list_idle_cautions(levels)
         cautions += [Caution.of(sentence, CautionKind.DECISIVE_SETTING) for sentence in decisive]
         return cautions
 
-    def _list_idle_sentences(self, levels: Mapping[str, Sized]) -> list[str]:
-        """Return the sentences about settings without effect.
+    def _list_idle_cautions(self, levels: Mapping[str, Sized]) -> list[Caution]:
+        """Return the cautions about settings without effect.
 
-        A setting with one level needs no sentence if some point uses it. For example, a comparison of institutions can
+        A setting with one level needs no caution if some point uses it. For example, a comparison of institutions can
         set `shouts` for the one institution that needs them. Conducts and placements need some point with traitors.
         """
         # A factor such as "network.n" belongs to the parameter "network".
@@ -235,21 +222,25 @@ class SettingCautions:
 
         excused_subjects = (self._excused_unless_varied - varied) | self._always_excused
         idle = [
-            caution for caution in self._idle_cautions.values() if caution.subject not in excused_subjects
+            caution
+            for caution in self._idle_cautions.values()
+            if excused_subjects.isdisjoint(_name_idle_setting(caution))
         ]
 
-        sentences: list[str] = [*ignored_hooks(self._called_hooks)]
-        sentences += [caution for caution in idle if not self._is_caused_by_byzantine(caution)]
+        cautions = ignored_hooks(self._called_hooks)
+        cautions += [caution for caution in idle if not self._is_caused_by_byzantine(caution)]
         # `TRAITOR_COUNTS` maps a parameter such as "conduct" to the one that counts its parties, such as "traitors"
         for name, count_parameter in TRAITOR_COUNTS.items():
             if name in parameters and self._max_traitors.get(count_parameter) == 0:
                 advice = self._advise_adding_traitors(count_parameter, has_share=SHARE in parameters)
-                sentence = f"{name} has no effect, because all runs have {count_parameter}=0; {advice}"
+                reason = f"all runs have {count_parameter}=0"
                 side, _, choice = name.rpartition("_")  # as in client_conduct
                 parties = f"faulty {side}s" if side else "traitors"
                 plain = f"no run has {parties}, so their {choice} has no effect"
-                sentences.append(Caution.idle(name, sentence, plain=plain))
-        return sentences
+                cautions.append(
+                    Caution.idle(name, f"{name} has no effect", reason=reason, fix=advice, plain=plain)
+                )
+        return cautions
 
     def _advise_adding_traitors(self, count_parameter: str, *, has_share: bool) -> str:
         if count_parameter == "traitors" and self._unmarked_column:
@@ -272,12 +263,22 @@ class SettingCautions:
 
 def is_about_network_sizes(caution: Caution) -> bool:
     """Return whether a caution says that the networks of a sweep have different sizes."""
-    has_default_sizes = caution.kind == CautionKind.DECISIVE_SETTING and caution.subject == "network"
-    return has_default_sizes or caution.startswith("network.n does not apply")
+    return caution.kind == CautionKind.DECISIVE_SETTING and caution.subject in ("network", "network.n")
 
 
-def describe_unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[str]:
-    """Yield a sentence for each text in `where` that means a level, but differs from the label of this level.
+def _describe_unequal_sizes(finding: str, fix: str) -> Caution:
+    consequence = "the results mix the effects of size and topology"
+    plain = f"the networks differ in size, so {consequence}"
+    return Caution.decisive("network", finding, consequence=consequence, fix=fix, plain=plain)
+
+
+def _name_idle_setting(caution: Caution) -> set[str]:
+    """Return the names under which a scenario can excuse an idle setting, such as "conduct" and "conduct=slander"."""
+    return {caution.subject, f"{caution.subject}={caution.value}"}
+
+
+def describe_unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[Caution]:
+    """Yield a caution for each text in `where` that means a level, but differs from the label of this level.
 
     Such a text matches no point. It cannot be given another meaning, because folders store the condition.
     """
@@ -294,7 +295,7 @@ def describe_unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[s
         for level in levels:
             if isinstance(level, tuple) and str(level) in texts:
                 label = levels_to_cells([level])[0]
-                yield f"where: no level of {factor} is written as {str(level)!r}; write {label!r}"
+                yield _describe_unmatched_text(factor, str(level), f"write {label!r}")
 
         # a user can write an object in several ways, such as ring(30) for the label ring(n=30)
         if factor not in kind.model_fields or not any(isinstance(level, Parameters) for level in levels):
@@ -305,15 +306,26 @@ def describe_unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[s
         for text in texts:
             is_searched = re.search(rf"""\(\s*['"]{re.escape(text)}['"]\s*[,)]""", where)
             if text in refined and text not in labels and not is_searched:
-                yield (
-                    f"where: no level of {factor} is written as {text!r}, because other factors have added parameters; "
-                    f"write levels such as {refined[text]!r}, or {factor}.str.startswith({text.partition('(')[0]!r})"
+                name = text.partition("(")[0]
+                fix = f"write levels such as {refined[text]!r}, or {factor}.str.startswith({name!r})"
+                yield _describe_unmatched_text(
+                    factor, text, fix, reason="other factors have added parameters"
                 )
             if text in labels or "(" not in text:
                 continue
             meant_label = str(build_part(kind.model_fields[factor], text))
             if meant_label in labels:
-                yield f"where: no level of {factor} is written as {text!r}; write {meant_label!r}"
+                yield _describe_unmatched_text(factor, text, f"write {meant_label!r}")
+
+
+def _describe_unmatched_text(factor: str, text: str, fix: str, reason: str = "") -> Caution:
+    return Caution.idle(
+        "where",
+        f"where: no level of {factor} is written as {text!r}",
+        reason=reason,
+        fix=fix,
+        plain="the condition that selects the settings names a level that it does not match",
+    )
 
 
 def _find_unmarked_column(scenario: Scenario) -> str:

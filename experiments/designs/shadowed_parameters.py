@@ -17,11 +17,13 @@ def describe_shadowed_parameters(levels: Mapping[str, Sequence[Any]]) -> list[Ca
             for factor in _list_unset_parameters(part):
                 dotted = f"{name}.{factor}"
                 if factor in levels and factor != name and dotted not in levels:
-                    text = (
-                        f"{factor} sets the parameter of the model, and not that of {type(part).__name__}; write "
-                        f"{dotted} for your class, or set both to confirm that you mean the model"
+                    cautions[dotted] = Caution.decisive(
+                        factor,
+                        f"{factor} sets the parameter of the model, and not that of {type(part).__name__}",
+                        fix=f"write {dotted} for your class, or set both to confirm that you mean the model",
+                        plain="a setting applies to the model, and not to the parameter of the same name in a custom "
+                        "class",
                     )
-                    cautions[dotted] = Caution.decisive(factor, text)
     return list(cautions.values())
 
 

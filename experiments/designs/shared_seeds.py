@@ -11,14 +11,20 @@ from ...core.cautions import Caution, CautionKind
 from ...core.generator_states import STATE_COLUMNS
 from .design import Design
 
-__all__ = ["SEED_COLUMNS", "describe_shared_seeds", "list_sample_cautions", "list_seed_cautions"]
+__all__ = [
+    "SEED_COLUMNS",
+    "build_seed_caution",
+    "describe_shared_seeds",
+    "list_sample_cautions",
+    "list_seed_cautions",
+]
 
 SEED_COLUMNS = ("run", "model_seed", *STATE_COLUMNS.values())
 """The columns that show whether replicates share a seed."""
 
 _Columns = Mapping[Any, Sequence[Any]]
-_CONSEQUENCE = "so they are not independent and intervals are too narrow"
-_PLAIN = f"some runs use the same random numbers, {_CONSEQUENCE}"
+_CONSEQUENCE = "they are not independent and intervals are too narrow"
+_PLAIN = f"some runs use the same random numbers, so {_CONSEQUENCE}"
 
 
 def list_seed_cautions(columns: _Columns, replicates: int, design: Design) -> list[Caution]:
@@ -30,10 +36,10 @@ def list_seed_cautions(columns: _Columns, replicates: int, design: Design) -> li
         listing = (
             "to choose the seeds, list them in place of replicates, as in accord.sweep(..., seed=[3, 7])"
         )
-        return [Caution(f"{finding}; {fix}; {listing}", CautionKind.SHARED_SEEDS, plain=_PLAIN)]
+        return [build_seed_caution(finding, f"{fix}; {listing}")]
     if finding := _describe_shared_global_seed(columns, replicates):
         fix = "remove the fixed seed from the constructor of your model or agent, because accord seeds each run itself"
-        return [Caution(f"{finding}; {fix}", CautionKind.SHARED_SEEDS, plain=_PLAIN)]
+        return [build_seed_caution(finding, fix)]
     return []
 
 
@@ -47,11 +53,13 @@ def list_sample_cautions(design: Design) -> list[Caution]:
         return []
 
     seeds = "one seed" if control_count == 1 else f"{control_count} seeds"
-    text = (
-        f"the {point_count} points of the sample share {seeds} with their control runs, {_CONSEQUENCE}; "
-        "remove control, or use a grid with replicates"
-    )
-    return [Caution(text, CautionKind.SHARED_SEEDS, plain=_PLAIN)]
+    finding = f"the {point_count} points of the sample share {seeds} with their control runs"
+    return [build_seed_caution(finding, "remove control, or use a grid with replicates")]
+
+
+def build_seed_caution(finding: str, fix: str) -> Caution:
+    """Return the caution about runs that share their seeds."""
+    return Caution(finding, CautionKind.SHARED_SEEDS, consequence=_CONSEQUENCE, fix=fix, plain=_PLAIN)
 
 
 def describe_shared_seeds(columns: _Columns, replicates: int) -> str:
@@ -68,10 +76,7 @@ def _describe_shared_mesa_seed(columns: _Columns, replicates: int) -> str:
             continue
         if count > 1 and 2 * count >= counts.total():  # a few drawn seeds can be equal by chance
             shared = f"the seed {int(seed)}" if seed >= 0 else "one seed"
-            return (
-                f"{count} of {counts.total()} replicates of a setting share {shared} in Mesa's generators, "
-                f"{_CONSEQUENCE}"
-            )
+            return f"{count} of {counts.total()} replicates of a setting share {shared} in Mesa's generators"
     return ""
 
 
@@ -81,10 +86,7 @@ def _describe_shared_global_seed(columns: _Columns, replicates: int) -> str:
             # one seed leads to several states if the number of draws varies
             sharing = sum(count for count in counts.values() if count > 1)
             if 2 * sharing >= counts.total():
-                return (
-                    f"{sharing} of {counts.total()} replicates of a setting share a seed in the module {module}, "
-                    f"{_CONSEQUENCE}"
-                )
+                return f"{sharing} of {counts.total()} replicates of a setting share a seed in the module {module}"
     return ""
 
 

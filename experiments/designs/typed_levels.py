@@ -9,6 +9,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...core.by_party import walk_named_parts
+from ...core.cautions import Caution
 from ...core.errors import shorten_text
 from ...core.parameters import Parameters, has_own_code, is_of_accord, list_changed_parameters
 from ...core.typed_text import format_as_typed, keeps_given_type
@@ -45,21 +46,26 @@ def describe_typed_levels(model: type[AgreementModel], levels: Mapping[str, Sequ
     return {"typed": typed, "ambiguous": ambiguous}
 
 
-def describe_shared_labels(model: type[AgreementModel], levels: Mapping[str, Sequence[Any]]) -> list[str]:
-    """Return a sentence for each factor with two levels that give other runs, but that tables cannot tell apart."""
+def describe_shared_labels(model: type[AgreementModel], levels: Mapping[str, Sequence[Any]]) -> list[Caution]:
+    """Return a caution for each factor with two levels that give other runs, but that tables cannot tell apart."""
     entries = describe_typed_levels(model, levels)
-    sentences = []
+    cautions = []
     for factor in entries["ambiguous"]:
         first_forms: dict[Any, Any] = {}
         cells = levels_to_cells(levels[factor])
         for cell, form in zip(cells, entries["typed"][factor], strict=True):
             if first_forms.setdefault(cell, form) != form:
-                sentences.append(
-                    f"{factor} has two levels with the label {shorten_text(cell)}; they can give different runs, but "
-                    "tables and measures merge them; write the level in one way, or make two sweeps"
+                cautions.append(
+                    Caution.decisive(
+                        factor,
+                        f"{factor} has two levels with the label {shorten_text(cell)}",
+                        consequence="tables and measures merge them, although they can give different runs",
+                        fix="write the level in one way, or make two sweeps",
+                        plain="two different levels of a factor have the same label, so the results merge them",
+                    )
                 )
                 break
-    return sentences
+    return cautions
 
 
 def is_label_ambiguous(model: type[AgreementModel], factors: Mapping[str, Any], level: Any) -> bool:

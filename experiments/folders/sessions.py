@@ -12,6 +12,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from ...core.cautions import Caution, CautionKind
 from .manifest_keys import Manifest, Session
 
 __all__ = [
@@ -74,26 +75,41 @@ def count_finished(manifest: Manifest) -> int:
     return max(listed_total, counted_total)
 
 
-def describe_differing_repeat(manifest: Manifest) -> str:
-    """Return a caution if the latest session, or one that added runs, doubted the earlier runs; else an empty text.
+def describe_differing_repeat(manifest: Manifest) -> Caution | None:
+    """Return a caution if the latest session, or one that added runs, doubted the earlier runs; else None.
 
     Only sessions of revision 0 continued a folder in spite of such doubts.
     """
     # A session with an empty list added no runs. A killed session has no list at all, and may have added some.
     adding_sessions = [session for session in manifest["sessions"] if session.get("runs") != []]
     if any(session.get("repeat_differed") for session in adding_sessions):
-        return (
-            "Runs were added although a repeat of an earlier run gave different results, as it can after a change of a "
-            "data file. Earlier and later runs may not be comparable, so repeat the sweep in another folder."
+        finding = (
+            "runs were added although a repeat of an earlier run gave different results, as it can after a change "
+            "of a data file"
+        )
+        return _doubt_earlier_runs(
+            finding,
+            "repeat the sweep in another folder",
+            consequence="earlier and later runs may not be comparable",
         )
 
     for session in [*adding_sessions, *manifest["sessions"][-1:]]:
         if inputs := session.get("changed_inputs"):
-            change = _describe_changed_inputs(inputs)
-            return f"{change}; if the runs read this input, repeat the sweep in another folder"
+            fix = "if the runs read this input, repeat the sweep in another folder"
+            return _doubt_earlier_runs(_describe_changed_inputs(inputs), fix)
         if session.get("repeat_differed"):
-            return "a repeated run gave different results, so the runs may be out of date; use another folder"
-    return ""
+            finding = "a repeated run gave different results"
+            return _doubt_earlier_runs(
+                finding, "use another folder", consequence="the runs may be out of date"
+            )
+    return None
+
+
+def _doubt_earlier_runs(finding: str, fix: str, consequence: str = "") -> Caution:
+    plain = "the runs were made in several batches, which may not be comparable"
+    return Caution(
+        finding, CautionKind.DIFFERING_REPEAT, consequence=consequence, fix=fix, caption=plain, plain=plain
+    )
 
 
 def _describe_changed_inputs(names: Sequence[str]) -> str:

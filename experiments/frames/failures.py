@@ -14,12 +14,17 @@ from .outcomes import is_ok
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["describe_failed_settings", "describe_first_error", "lacks_placement"]
+__all__ = ["describe_failed_settings", "describe_first_error", "format_failed_share", "lacks_placement"]
 
 _MAX_LISTED_SETTINGS = 5
 
 Words = Mapping[str, Mapping[str, str]]
 """For each factor that a message names, the user's words for its levels."""
+
+
+def format_failed_share(runs: "pd.DataFrame") -> str:
+    """Return words such as "1 of 4 runs" for the runs that failed."""
+    return f"{(~is_ok(runs)).sum():,} of {len(runs):,} {'run' if len(runs) == 1 else 'runs'}"
 
 
 def describe_failed_settings(runs: "pd.DataFrame", words: Words, replicates: int) -> str:
@@ -31,7 +36,7 @@ def describe_failed_settings(runs: "pd.DataFrame", words: Words, replicates: int
     '1 of 4 runs failed: 1 of 2 with traitors=3'
     """
     failed = runs[~is_ok(runs)]
-    text = f"{len(failed):,} of {len(runs):,} {'run' if len(runs) == 1 else 'runs'} failed"
+    text = f"{format_failed_share(runs)} failed"
 
     statuses = failed["status"].value_counts().sort_index()
     if set(statuses.index) != {"failed"}:

@@ -1,6 +1,6 @@
 """The cautions that are known before the runs of a plan start."""
 
-from ...core.cautions import Caution, CautionKind
+from ...core.cautions import Caution
 from ...core.user_line import warn_at_user_line
 from ..designs.lost_levels import describe_lost_levels
 from ..designs.setting_cautions import describe_unmatched_texts, is_about_network_sizes
@@ -21,7 +21,7 @@ def warn_of_settings(plan: Plan) -> None:
 def list_plan_cautions(plan: Plan) -> list[Caution]:
     """Return the cautions that `warn_of_settings` issues."""
     unreached = plan.origin.reach.warnings
-    cautions = [Caution.of(sentence, CautionKind.DECISIVE_SETTING) for sentence in unreached]
+    cautions = list(unreached)
     # a level that network.n has missed keeps its default size, and already has its caution
     if not any(map(is_about_network_sizes, cautions)):
         cautions += plan.points.cautions.of_default_sizes()
@@ -34,7 +34,6 @@ def list_plan_cautions(plan: Plan) -> list[Caution]:
     cautions += [caution for caution in lost if caution not in unreached]
     cautions += describe_shadowed_parameters(plan.design.levels)
     cautions += list_sample_cautions(plan.design)
-    shared = describe_shared_labels(plan.model, plan.design.levels)
-    cautions += [Caution.of(sentence, CautionKind.DECISIVE_SETTING) for sentence in shared]
-    unmatched = describe_unmatched_texts(plan.model.Scenario, plan.design)
-    return cautions + [Caution.idle("where", sentence) for sentence in unmatched]
+    cautions += describe_shared_labels(plan.model, plan.design.levels)
+    cautions += describe_unmatched_texts(plan.model.Scenario, plan.design)
+    return cautions

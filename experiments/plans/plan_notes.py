@@ -57,10 +57,12 @@ def list_scenario_notes(plan: Plan) -> list[str]:
     if design.control and any(isinstance(placement, Worst) for placement in placements):
         cautions.append(
             Caution(
-                "placement=worst chooses the traitors of each run anew, so a control run can have other traitors; "
-                "compare the column traitor_nodes, or use placement=given(nodes=...)",
+                "placement=worst chooses the traitors of each run anew",
                 CautionKind.UNFAIR_COMPARISON,
                 subject="placement",
+                value="worst",
+                consequence="a control run can have other traitors",
+                fix="compare the column traitor_nodes, or use placement=given(nodes=...)",
                 plain="the worst placement is chosen anew in each run, so a control run can have other traitors",
             )
         )
@@ -70,10 +72,12 @@ def list_scenario_notes(plan: Plan) -> list[str]:
         if twice is not None:
             cautions.append(
                 Caution(
-                    f"{factor} has {shorten_text(twice)} as a string and as another value, "
-                    "but the results show both as one level; change the string",
+                    f"{factor} has {shorten_text(twice)} as a string and as another value, but the results show both "
+                    "as one level",
                     CautionKind.UNFAIR_COMPARISON,
                     subject=factor,
+                    fix="change the string",
+                    plain="two different levels of a factor have the same label, so the results merge them",
                 )
             )
     return [*plan.origin.reach.notes, *notes.values(), *cautions, *list_seating_notes(design)]

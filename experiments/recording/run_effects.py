@@ -81,18 +81,20 @@ class RunEffects:
             names = shorten_text(", ".join(sorted(self._changed_values)))
             cautions.append(
                 Caution(
-                    f"the runs change {names}; if later runs read {names}, results depend on the number of workers; "
-                    "create this state in __init__, use functools.cache for a cache, and result.runs for a log",
+                    f"the runs change {names}",
                     CautionKind.SHARED_STATE,
+                    consequence=f"if later runs read {names}, results depend on the number of workers",
+                    fix="create this state in __init__, use functools.cache for a cache, and result.runs for a log",
                     plain="the runs change values that they share, so one run can affect later ones",
                 )
             )
         if edited := self._opened.list_edited_inputs():
             cautions.append(
                 Caution(
-                    f"the file {Path(edited[0]).name} changed during the sweep, so the runs may have read different "
-                    "data; repeat the sweep with overwrite=True",
+                    f"the file {Path(edited[0]).name} changed during the sweep",
                     CautionKind.DIFFERING_REPEAT,
+                    consequence="the runs may have read different data",
+                    fix="repeat the sweep with overwrite=True",
                     plain="an input file changed while the runs were made",
                 )
             )

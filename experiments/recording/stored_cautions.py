@@ -35,8 +35,8 @@ def serialise_plan_cautions(plan: Plan) -> list[dict[str, Any]]:
     stored = []
     for caution in [*list_plan_cautions(plan), *logged]:
         points = np.array(plan.points.cautions.get_points(caution), dtype=np.int64)
-        shared = caution.reword(without_folders(caution))
-        stored.append({**shared.to_json(), "plain": shared.plain, "points": join_into_ranges(points)})
+        shared = caution.convert_texts(without_folders)
+        stored.append({**shared.to_json(), "points": join_into_ranges(points)})
     return stored
 
 

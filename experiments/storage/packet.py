@@ -258,7 +258,7 @@ def _build_row(record: Record | None) -> Mapping[str, Any]:
         return row
     cautions = [Caution.of(sentence, CautionKind.RUN) for sentence in record.cautions]
     # the stored sentences must not reveal the folders of the user's paths
-    stored = [caution.reword(without_folders(caution)).to_json() for caution in cautions]
+    stored = [caution.convert_texts(without_folders).to_json() for caution in cautions]
     return {**row, CAUTIONS_COLUMN: json.dumps(stored)}
 
 

@@ -79,8 +79,13 @@ def build_revision_caution(manifest: Mapping[str, Any], subject: str = "this fol
     """Return the caution about a folder of another revision."""
     return Caution(
         f"{subject} was begun with {name_first_version(manifest)}, and today's version may compute some runs "
-        "differently; see CHANGELOG.md",
+        "differently",
         CautionKind.OUTDATED_RUNS,
+        fix="see CHANGELOG.md",
+        caption="the runs come from another version of the software, and the present one may compute some of them "
+        "differently (see its changelog)",
+        plain="the runs come from another version of the software, and the present one may compute some of them "
+        "differently",
     )
 
 

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.view import Act, Answer, View
 from ...agents.party.dealing import TableTurn, call
-from ...core.cautions import CautionKind, issue_caution
+from ...core.cautions import Caution, CautionKind, issue_caution
 from ...core.errors import InputError, quote_value
 from .liars import Lying
 from .session import Table
@@ -27,9 +27,13 @@ class Asking(Tactic):
         move = call(self.agent, "answer_offer", turn)
         if isinstance(move, Mapping):
             if turn.gain(move) < 0:
-                fix = "check turn.gain(offer), or use turn.asking(gain)"
                 issue_caution(
-                    f"{name} offered a loss, which became a gain of 0; {fix}", CautionKind.IDLE_SETTING
+                    Caution(
+                        f"{name} offered a loss, which became a gain of 0",
+                        CautionKind.IDLE_SETTING,
+                        fix="check turn.gain(offer), or use turn.asking(gain)",
+                        plain="offers by which an agent would have lost were replaced by offers with a gain of 0",
+                    )
                 )
             return turn.index(move)
 

@@ -21,13 +21,16 @@ __all__ = ["generate_claim_cautions"]
 _WEAK_BLUFF = Caution.decisive(
     "conduct",
     "a bluff changes only the reservation utility if it has your own class, or if a language model or a person takes "
-    "part, so under discounting it does not act like a false price; use conduct=misreport",
+    "part",
+    consequence="under discounting it does not act like a false price",
+    fix="use conduct=misreport",
     plain="a bluff changes only the reservation utility, so under discounting it does not act like a false price",
 )
 _MISSED_PARTNER = Caution.decisive(
     "conduct",
-    "the member of a ring bargained only with its first partners and missed a better one, so the order of the parties "
-    "decides the gains; set conduct.active to the number of a member's partners",
+    "the member of a ring bargained only with its first partners and missed a better one",
+    consequence="the order of the parties decides the gains",
+    fix="set conduct.active to the number of a member's partners",
     plain="a member of the bidding ring missed a better partner, so the order of the parties decides the gains",
 )
 

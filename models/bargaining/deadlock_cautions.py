@@ -123,8 +123,8 @@ def _describe_early_deadline(outcome_count: int, step_limit: float) -> Caution:
         fix += f" and max_steps={rounds}"
     return Caution.decisive(
         "deadline",
-        "the default deadline stopped parties that concede step by step, although a deal was possible; to give each "
-        f"party time to offer every outcome, use {fix}",
+        "the default deadline stopped parties that concede step by step, although a deal was possible",
+        fix=f"to give each party time to offer every outcome, use {fix}",
         results=_RESULTS,
         caption="the default deadline prevented deals",
         plain="the deadline stopped parties that concede step by step, although a deal was possible",
@@ -137,8 +137,9 @@ def _describe_sealed_hagglers(*, has_other_procedures: bool) -> Caution:
         fix += " only for this procedure, in a separate sweep or with nested"
     return Caution.decisive(
         "tactic",
-        "sealed offers led to no deal, because a tactic that haggles opens with its highest demand "
-        f"and gets no second round; use {fix}",
+        "sealed offers led to no deal",
+        reason="a tactic that haggles opens with its highest demand and gets no second round",
+        fix=f"use {fix}",
         results=_RESULTS,
         caption="tactics that haggle make no deal with sealed offers",
         plain="sealed offers led to no deal, because a tactic made for haggling submits its highest demand",

@@ -12,6 +12,7 @@ from ...agents.conducts.drift import Drift
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.silent import Silent
 from ...agents.conducts.stubborn import Stubborn
+from ...core.cautions import Hindrance
 from .domains.random import Random as RandomDomain
 from .domains.trade import Trade
 from .procedures.sealed_offers import SealedOffers
@@ -24,37 +25,43 @@ if TYPE_CHECKING:
 __all__ = ["explain_idle_conduct", "find_idle_demands"]
 
 
-def explain_idle_conduct(scenario: NegotiationScenario, conduct: Conduct) -> str:
-    """Return why the domain or the procedure keeps a single conduct from acting, with a fix; empty if neither does."""
+def explain_idle_conduct(scenario: NegotiationScenario, conduct: Conduct) -> Hindrance | None:
+    """Return why the domain or the procedure keeps a single conduct from acting, with a fix; None if neither does."""
     if isinstance(conduct, Misreport):
         lying = _list_traitor_profiles(scenario)
         fix = 'for broken deals, use conduct="breach", and for lies, domain="trade" with conduct="bluff(share=0.6)"'
         if isinstance(scenario.domain, Trade):
             if not any(map(scenario.domain.limit, lying)):
-                return f"it multiplies the traitor's value or cost, which is 0; {fix}"
+                return Hindrance("it multiplies the traitor's value or cost, which is 0", fix)
         elif not any(profile.reservation for profile in lying):
-            return f"it multiplies the traitor's reservation value, which is 0 in this domain; {fix}"
+            return Hindrance("it multiplies the traitor's reservation value, which is 0 in this domain", fix)
 
     if type(scenario.procedure) is SingleText and conduct.quotes and not isinstance(conduct, Silent | Crash):
-        return (
-            f"it changes offers, and parties only vote with procedure={scenario.procedure}; use conduct=bluff"
+        return Hindrance(
+            f"it changes offers, and parties only vote with procedure={scenario.procedure}",
+            "use conduct=bluff",
         )
     if type(scenario.procedure) is SealedOffers and type(conduct) is Crash and not conduct.is_down(1):
-        return f"procedure={scenario.procedure} ends after one round, before the crash; use conduct='crash(at=0)'"
-    return ""
+        return Hindrance(
+            f"procedure={scenario.procedure} ends after one round, before the crash",
+            "use conduct='crash(at=0)'",
+        )
+    return None
 
 
-def find_idle_demands(scenario: NegotiationScenario, conduct: Conduct) -> dict[str, str]:
+def find_idle_demands(scenario: NegotiationScenario, conduct: Conduct) -> dict[str, Hindrance]:
     """Return the parameters that only raise a demand beyond the traitor's best outcome, each with the reason."""
     never_concedes = "the traitor always asks for its best outcome"
     if isinstance(conduct, Drift) and not conduct.can_fall:
-        return {"swing" if conduct.swing else "rate": f"{never_concedes}; use a negative rate"}
+        return {"swing" if conduct.swing else "rate": Hindrance(never_concedes, "use a negative rate")}
 
     # a false claim that is joined to the conduct could change the best utility
     if isinstance(conduct, Stubborn) and conduct is scenario.conduct:
         best = _find_best_utility(scenario)
         if isinstance(conduct.value, float) and conduct.value >= best:
-            return {"value": f"it is a utility, and {never_concedes}; use a value below {best:g}"}
+            return {
+                "value": Hindrance(f"it is a utility, and {never_concedes}", f"use a value below {best:g}")
+            }
     return {}
 
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.stubborn import Stubborn
 from ...core.by_party import PerParty
-from ...core.cautions import Caution, Finding
+from ...core.cautions import Caution
 from ...core.parameters import list_changed_parameters
 from .checks import suggest_roles
 from .procedures.deferred_acceptance import DeferredAcceptance
@@ -23,8 +23,8 @@ if TYPE_CHECKING:
 __all__ = ["generate_idle_settings"]
 
 
-def generate_idle_settings(scenario: NegotiationScenario) -> Iterator[str]:
-    """Yield one sentence for each setting that has no effect, with a fix."""
+def generate_idle_settings(scenario: NegotiationScenario) -> Iterator[Caution]:
+    """Yield a caution for each setting that has no effect."""
     seating = Seating(scenario)
     if isinstance(scenario.procedure, DeferredAcceptance):
         yield from scenario.procedure.idle_settings(scenario, seating)
@@ -34,8 +34,10 @@ def generate_idle_settings(scenario: NegotiationScenario) -> Iterator[str]:
             fix += f" with roles, such as {suggest_roles(scenario)}"
         yield Caution.idle(
             "rival_offers",
-            f"rival_offers={scenario.rival_offers} has no effect, "
-            f"because a party that can sign all its deals has no rival offers; use {fix}",
+            f"rival_offers={scenario.rival_offers} has no effect",
+            value=scenario.rival_offers,
+            reason="a party that can sign all its deals has no rival offers",
+            fix=f"use {fix}",
             plain="a party that can sign all its deals has no rival offers, so disclosing them has no effect",
         )
 
@@ -45,10 +47,13 @@ def generate_idle_settings(scenario: NegotiationScenario) -> Iterator[str]:
         yield unclear
 
     if type(scenario.procedure) is SealedOffers and len(seating.whole.space.shape) > 1:
-        yield Finding(
-            f"tactics and conducts have no effect, because procedure={scenario.procedure} ends without a deal if "
-            "there are several issues; use domain=trade with tactic=chatterjee-samuelson and "
-            "rivals=chatterjee-samuelson, or procedure=alternating-offers",
+        yield Caution.idle(
+            "procedure",
+            "tactics and conducts have no effect",
+            value=scenario.procedure,
+            reason=f"procedure={scenario.procedure} ends without a deal if there are several issues",
+            fix="use domain=trade with tactic=chatterjee-samuelson and rivals=chatterjee-samuelson, or "
+            "procedure=alternating-offers",
             plain="sealed offers never lead to a deal on several issues, whatever the tactics and conducts",
         )
     if type(scenario.procedure) is SingleText:
@@ -63,8 +68,10 @@ def _generate_idle_tactics(scenario: NegotiationScenario) -> Iterator[Caution]:
         if not isinstance(tactic, PerParty | Stubborn) and type(tactic).approves is Tactic.approves:
             yield Caution.idle(
                 name,
-                f"{name}={tactic} has no effect, because parties only vote with "
-                f"procedure={scenario.procedure}; use {name}=annealing, or procedure=alternating-offers",
-                plain="parties only vote on a single negotiating text, so their tactic for making offers has no "
-                "effect there",
+                f"{name}={tactic} has no effect",
+                value=tactic,
+                reason=f"parties only vote with procedure={scenario.procedure}",
+                fix=f"use {name}=annealing, or procedure=alternating-offers",
+                plain="parties only vote on a single negotiating text, so their tactic for making offers has no effect "
+                "there",
             )

@@ -13,7 +13,7 @@ import numpy as np
 from pydantic import BeforeValidator, PlainSerializer, WithJsonSchema
 
 from ...core.by_party import FromAttribute, name_in
-from ...core.cautions import Finding
+from ...core.cautions import Caution
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...core.parameters import Parameters
 from ...core.text_form import text_to_value, written
@@ -166,11 +166,11 @@ def seats_of(network: Network, roles: Sequence[int], parties: int) -> list[tuple
     ]
 
 
-def unclear_roles(network: Network, domain: Domain) -> str:
-    """Return who plays what, if the nodes have no roles although their names or attributes suggest some; else empty."""
+def unclear_roles(network: Network, domain: Domain) -> Caution | None:
+    """Return who plays what, if the nodes have no roles although their names or attributes suggest some."""
     names, labels = domain.role_names, network.node_labels
     if len(names) != 2:
-        return ""
+        return None
 
     suggested = [_match_role(label, names) for label in labels]
     alike = [label for label, role in zip(labels, suggested, strict=True) if role in names]
@@ -181,22 +181,26 @@ def unclear_roles(network: Network, domain: Domain) -> str:
         reason = f"only some of them ({listed(alike)}) are roles of the domain"
         if len(alike) == len(labels):
             reason = f"the domain spells its roles {' and '.join(names)}"
-        return Finding(
-            f"the names of the nodes have no effect on their roles, because {reason}; "
-            f"{_describe_sessions(network, names, suggested)}; use "
-            f'roles="{roles}", or roles=attribute(name=COLUMN)',
+        return Caution.idle(
+            "roles",
+            "the names of the nodes have no effect on their roles",
+            reason=f"{reason}; {_describe_sessions(network, names, suggested)}",
+            fix=f'use roles="{roles}", or roles=attribute(name=COLUMN)',
             plain="the parties do not play the roles that their names suggest",
         )
 
     for column, cells in (network.attributes or {}).items():
         suggested = [_match_role(str(cell), names) for cell in cells]
         if {*suggested} == {*names} and suggested != [*names]:
-            return Finding(
+            return Caution.idle(
+                "roles",
                 f"the column {quote_value(column)} has no effect on the roles; "
-                f"{_describe_sessions(network, names, suggested)}; use roles=attribute(name={written(column)})",
+                f"{_describe_sessions(network, names, suggested)}",
+                fix=f"use roles=attribute(name={written(column)})",
+                caption=f"the column {quote_value(column)} has no effect on the roles",
                 plain="the parties do not play the roles that the data give them",
             )
-    return ""
+    return None
 
 
 def _describe_sessions(network: Network, names: Sequence[str], suggested: Sequence[str]) -> str:

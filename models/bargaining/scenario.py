@@ -13,7 +13,7 @@ from ...agents.bargaining.tactics import Tactic, tactics
 from ...agents.conducts import Conduct
 from ...agents.conducts.inventing import Inventing
 from ...core.by_party import FromAttribute, PerParty, numbers_in, serialised
-from ...core.cautions import Finding
+from ...core.cautions import Caution, Hindrance
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord, list_changed_parameters
 from ...core.row_labels import USE_DICT
@@ -322,9 +322,12 @@ class NegotiationScenario(TradingScenario, RoleScenario):
         of_domain = self.domain.cautions()
         sentences = [*super().cautions(), *of_domain, *list_split_cautions(self), *sealed_cautions(self)]
         if self._replaced_rivals not in (None, self.tactic) and "rivals" in self.model_fields_set:
-            sentence = Finding(
-                f"rivals={self._replaced_rivals} does not play, because all parties use tactic if they have a "
-                "capacity and no roles; omit rivals, or add roles, or use tactics={NAME: TACTIC} for single parties",
+            sentence = Caution.decisive(
+                "rivals",
+                f"rivals={self._replaced_rivals} does not play",
+                value=self._replaced_rivals,
+                reason="all parties use tactic if they have a capacity and no roles",
+                fix="omit rivals, or add roles, or use tactics={NAME: TACTIC} for single parties",
                 plain="all parties use the same tactic, so the rivals' stated tactic has no effect",
             )
             sentences.append(sentence)
@@ -334,9 +337,11 @@ class NegotiationScenario(TradingScenario, RoleScenario):
         """Return whether a capacity gives `tactic` to the rivals, if they have another tactic without it."""
         rules = super().switched_rules()
         if self.rivals != self.tactic if self.capacity is None else self._replaced_rivals:
-            sentence = Finding(
-                "capacity also changes the tactics, because all parties use tactic if they have a capacity and no "
-                "roles; give rivals the same level as tactic, or add roles",
+            sentence = Caution.decisive(
+                "capacity",
+                "capacity also changes the tactics",
+                reason="all parties use tactic if they have a capacity and no roles",
+                fix="give rivals the same level as tactic, or add roles",
                 plain="the settings with a limit on deals also differ in the rivals' tactic",
             )
             rules[sentence] = self.capacity is not None
@@ -363,11 +368,11 @@ class NegotiationScenario(TradingScenario, RoleScenario):
         """Return a sentence for each conduct that cannot act, and for tactics that the procedure does not use."""
         return [*super().idle_settings(), *generate_idle_settings(self)]
 
-    def hinders(self, conduct: Conduct) -> str:
-        """Return why a single conduct cannot act, with a fix; empty if it can act."""
+    def hinders(self, conduct: Conduct) -> Hindrance | None:
+        """Return why a single conduct cannot act, with a fix; None if it can act."""
         return explain_idle_conduct(self, conduct) or super().hinders(conduct)
 
-    def find_idle_parameters(self, conduct: Conduct) -> dict[str, str]:
+    def find_idle_parameters(self, conduct: Conduct) -> dict[str, Hindrance]:
         """Also return the parameters that only raise a demand beyond the traitor's best outcome."""
         return find_idle_demands(self, conduct) or super().find_idle_parameters(conduct)
 

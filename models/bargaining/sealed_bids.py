@@ -6,7 +6,7 @@ import numpy as np
 
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.chatterjee_samuelson import ChatterjeeSamuelson
-from ...core.cautions import Finding
+from ...core.cautions import Caution
 from ..networks.built import build
 from .bargain import Bargain
 from .domains.trade import Trade
@@ -27,16 +27,19 @@ def with_weight(tactic: Tactic, scenario: "NegotiationScenario") -> Tactic:
     return tactic
 
 
-def sealed_cautions(scenario: "NegotiationScenario") -> list[str]:
-    """Return a sentence for a tactic that expects another k, and for an issue whose values have no order."""
+def sealed_cautions(scenario: "NegotiationScenario") -> list[Caution]:
+    """Return a caution for a tactic that expects another k, and for an issue whose values have no order."""
     if not isinstance(scenario.procedure, SealedOffers):
         return []
 
-    sentences = [
-        Finding(
-            f"the tactic {tactic} does not play the equilibrium, because the buyer's bid has the weight "
-            f"{_find_buyer_weight(scenario, scenario.procedure.k):g} with procedure={scenario.procedure}; "
-            "omit the k of the tactic",
+    cautions = [
+        Caution.decisive(
+            "tactic",
+            f"the tactic {tactic} does not play the equilibrium",
+            value=tactic,
+            reason=f"the buyer's bid has the weight {_find_buyer_weight(scenario, scenario.procedure.k):g} with "
+            f"procedure={scenario.procedure}",
+            fix="omit the k of the tactic",
             plain="a tactic assumes another pricing rule than the procedure has, so its offers are not in equilibrium",
         )
         for tactic in _list_bidders(scenario)
@@ -45,14 +48,17 @@ def sealed_cautions(scenario: "NegotiationScenario") -> list[str]:
 
     issues = () if isinstance(scenario.domain, Trade) else _build_example_bargain(scenario).space.issues
     if len(issues) == 1 and not issues[0].is_ordered and 0 < scenario.procedure.k < 1:
-        sentences.append(
-            Finding(
-                f"procedure={scenario.procedure} takes a value between two offers, so the order in which the values of "
-                f"{issues[0].name} are listed decides the deal; use ordered values, or procedure=alternating-offers",
+        cautions.append(
+            Caution.decisive(
+                "procedure",
+                f"procedure={scenario.procedure} takes a value between two offers",
+                value=scenario.procedure,
+                consequence=f"the order in which the values of {issues[0].name} are listed decides the deal",
+                fix="use ordered values, or procedure=alternating-offers",
                 plain="the deal lies between two offers, so it depends on the arbitrary order of the issue's values",
             )
         )
-    return list(dict.fromkeys(sentences))
+    return list(dict.fromkeys(cautions))
 
 
 def _list_bidders(scenario: "NegotiationScenario") -> list[ChatterjeeSamuelson]:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ...core.cautions import Finding
+from ...core.cautions import Caution
 from ..records import Column
 from .alternatives import has_binding_capacity
 from .deal_quality import solve_bargain
@@ -39,10 +39,10 @@ _RANGE = (
     f"stable results can lie outside; {_MISSING}, or without two sides, or above {_MOST_OUTCOMES:,} efficient "
     f"outcomes without a loss, or above a mean of {_MOST_PER_SESSION:,} for each session"
 )
-_PRICE_WAR = Finding(
-    "parties undercut each other's rival offers until they kept less than a quarter of their lowest stable gain, "
-    "because the deadline and the price range decide which side competes, even if it is the scarce side; for "
-    "competitive prices, use procedure=deferred-acceptance",
+_PRICE_WAR = Caution(
+    "parties undercut each other's rival offers until they kept less than a quarter of their lowest stable gain",
+    reason="the deadline and the price range decide which side competes, even if it is the scarce side",
+    fix="for competitive prices, use procedure=deferred-acceptance",
     plain="the deadline and the price range made parties undercut each other until they kept far less than in any "
     "stable outcome",
 )
@@ -124,7 +124,7 @@ def stability(model: "Negotiation") -> dict[str, float]:
     }
 
 
-def list_price_war_warnings(model: "Negotiation") -> tuple[str, ...]:
+def list_price_war_warnings(model: "Negotiation") -> tuple[Caution, ...]:
     """Return a warning if the parties of one side have undercut each other far below their stable gains."""
     fought = [
         table

@@ -285,7 +285,7 @@ class Averaging(AgreementModel[AveragingScenario]):
             return []
         finding = f"{', '.join(undeclared)}: runs reached the step limit although the opinions were at rest"
         plain = "the step limit was reached although the opinions were already at rest"
-        return [Caution(f"{finding}; {SETTLES_ADVICE}", CautionKind.CUT_RUNS, plain=plain)]
+        return [Caution(finding, CautionKind.CUT_RUNS, fix=SETTLES_ADVICE, plain=plain)]
 
     def outcome(self) -> dict[str, Any]:
         return self.add_reporter_means(

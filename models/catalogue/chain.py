@@ -27,6 +27,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import BeforeValidator, Field, model_validator
 
+from ...core.cautions import Caution
 from ...core.compiled import is_worthwhile
 from ...core.errors import InputError
 from ...core.fields import Proportion
@@ -128,7 +129,7 @@ class ChainScenario(Scenario):
         return self
 
     def cautions(self) -> list[str]:
-        """Add a sentence if the attacker could divide the other miners, which its attack does not use."""
+        """Add a caution if the attacker could divide the other miners, which its attack does not use."""
         if self.attack == "none" or self.network.is_random:
             return super().cautions()
         network = build_undirected_network(self.network, np.random.default_rng(0))
@@ -136,8 +137,15 @@ class ChainScenario(Scenario):
             return super().cautions()
         return [
             *super().cautions(),
-            f"in network={self.network}, miner 0 could partition the network, but it forwards all blocks, so the "
-            "results understate its power; use the model ledgers for this attack, or a network such as ring",
+            Caution.decisive(
+                "attack",
+                f"in network={self.network}, miner 0 could partition the network, but it forwards all blocks",
+                value=self.attack,
+                consequence="the results understate its power",
+                fix="use the model ledgers for this attack, or a network such as ring",
+                plain="the attacker could partition the network but forwards all blocks, so the results understate its "
+                "power",
+            ),
         ]
 
     def _check(self, nodes: int) -> None:

@@ -23,6 +23,7 @@ from pydantic import BeforeValidator, Field, field_serializer, field_validator, 
 
 from ...agents.negotiator import Negotiator
 from ...core.by_party import PerParty, numbers_in, serialised
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...core.row_labels import USE_DICT, get_row_labels
 from ...core.text_form import text_to_value
@@ -140,8 +141,13 @@ class CoalitionScenario(PartyScenario):
         indexes = [row_labels.labels for row_labels in get_row_labels(self).values()]
         if self.parties is None and len(indexes) == 2 and is_reordering(*indexes):
             sentences.append(
-                "benefits and costs are paired by position, but their indexes have different orders; use "
-                "costs.loc[benefits.index]"
+                Caution.decisive(
+                    "costs",
+                    "benefits and costs are paired by position, but their indexes have different orders",
+                    fix="use costs.loc[benefits.index]",
+                    plain="benefits and costs are paired by position, although the data list the countries in "
+                    "different orders",
+                )
             )
         return sentences
 

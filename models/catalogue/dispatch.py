@@ -60,9 +60,12 @@ _ROUNDS_BEFORE_SHORTCUT = 50
 
 _UNBALANCED_VCG = Caution.decisive(
     "payment",
-    "with payment=vcg, the schedule missed the demand, so even idle units are paid for a shortage or charged for a "
-    "surplus; use payment=uniform",
+    "with payment=vcg, the schedule missed the demand",
+    value="vcg",
+    consequence="even idle units are paid for a shortage or charged for a surplus",
+    fix="use payment=uniform",
     results=("paid", "honest_gain", "traitor_gain"),
+    plain="the schedule missed the demand, so the VCG payments also pay or charge idle units",
 )
 
 Values = NDArray[np.float64]

@@ -26,7 +26,7 @@ from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.conducts.extreme import Extreme
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.negotiator import Negotiator
-from ...core.cautions import Caution
+from ...core.cautions import Caution, Hindrance
 from ...core.errors import InputError
 from ..deals.assumptions import DealingAssumptions, declare_wider_rings
 from ..deals.base import DealingModel, DealingScenario
@@ -55,8 +55,11 @@ _ROUNDING = 1e-9
 
 _TIES = Caution.decisive(
     "network",
-    "ties between matchings kept the parties from a stable outcome, so their gains can hide their bargaining power; "
-    "let the weights of the links differ by a few per cent, or record the parties and read their column due",
+    "ties between matchings kept the parties from a stable outcome",
+    consequence="their gains can hide their bargaining power",
+    fix="let the weights of the links differ by a few per cent, or record the parties and read their column due",
+    plain="ties between matchings kept the parties from a stable outcome, so their gains can hide their bargaining "
+    "power",
 )
 
 
@@ -97,17 +100,17 @@ class MatchingScenario(DealingScenario):
         """Return one step for each round, if the institution has a fixed number of them."""
         return {"matching": self.matching.rounds} if isinstance(self.matching, Replacement) else {}
 
-    def hinders(self, conduct: Conduct) -> str:
-        """Return why a single conduct cannot act, with a fix; empty if it can act."""
+    def hinders(self, conduct: Conduct) -> Hindrance | None:
+        """Return why a single conduct cannot act, with a fix; None if it can act."""
         repeats_first_quote = isinstance(conduct, Stubborn) and conduct.value is None
         if repeats_first_quote and type(self.matching) is Replacement:
-            return (
-                "it repeats its first quote, which stays true if parties are replaced after a deal; use "
-                "conduct='stubborn(value=0.9)', or conduct=bluff"
+            return Hindrance(
+                "it repeats its first quote, which stays true if parties are replaced after a deal",
+                "use conduct='stubborn(value=0.9)', or conduct=bluff",
             )
         return super().hinders(conduct)
 
-    def find_idle_parameters(self, conduct: Conduct) -> dict[str, str]:
+    def find_idle_parameters(self, conduct: Conduct) -> dict[str, Hindrance]:
         """Return the parameters of a single conduct that change no run, each with the reason and a fix."""
         if isinstance(conduct, Extreme) and conduct.side == "low" and not conduct.reach:
             return {}  # only this lie is the same on links of different values, so no comparison exposes it

@@ -164,8 +164,8 @@ class Negotiation(DealingModel[NegotiationScenario]):
             if self.stage is not None:
                 self.stage.check_names()
             if self.issues_warnings:
-                for sentence in list_price_war_warnings(self):
-                    issue_caution(sentence)
+                for caution in list_price_war_warnings(self):
+                    issue_caution(caution)
 
     def cautions_of_run(self) -> tuple[str, ...]:
         return (*super().cautions_of_run(), *list_price_war_warnings(self), *generate_claim_cautions(self))

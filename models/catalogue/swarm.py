@@ -75,7 +75,7 @@ class SwarmScenario(Scenario):
 
     def idle_settings(self) -> list[str]:
         """Return a sentence if the user's conduct has hooks that robots never call."""
-        return ignored_hooks(conduct_calls(self.conduct, "check", "quote")) if self.traitors else []
+        return [*ignored_hooks(conduct_calls(self.conduct, "check", "quote"))] if self.traitors else []
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:

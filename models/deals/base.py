@@ -25,7 +25,7 @@ from ...agents.conducts.named import Named
 from ...agents.conducts.ring import Ring
 from ...agents.party.deal_stage import DealStage
 from ...agents.party.parts import Agents
-from ...core.cautions import Caution, CautionKind, issue_caution
+from ...core.cautions import Caution, Hindrance, issue_caution
 from ...core.errors import InputError
 from ...core.parameters import has_own_code, is_of_accord, list_changed_parameters
 from ..agreement import AgreementModel
@@ -141,60 +141,58 @@ class DealingScenario(PartyScenario):
         if not has_own_code(self.conduct):
             sentences += self._describe_idle_parameters()
         elif not self.conduct.lies:
-            reason = "its property lies is False; derive it from Conduct"
-            sentences.append(
-                Caution.idle("conduct", f"conduct={self.conduct} has no effect, because {reason}")
-            )
+            hindrance = Hindrance("its property lies is False", "derive it from Conduct")
+            sentences.append(Caution.of_idle_conduct("conduct", self.conduct, hindrance))
         return sentences
 
     def _describe_idle_conducts(self) -> Iterator[Caution]:
-        advice = "" if "conduct" in self.model_fields_set else '; try conduct="breach"'
         changed = set[str]()
         for single in self.conduct.singles:
             methods = {method for method in ("quote", "claim", "honours") if single.defines(method)}
             # a later conduct changes the lie of an earlier one, which these checks do not know
             is_first = not methods & changed
             changed |= methods
-            if is_first and single.lies and is_of_accord(type(single)) and (reason := self.hinders(single)):
-                yield Caution(
-                    f"conduct={single} has no effect, because {reason}",
-                    CautionKind.IDLE_SETTING,
-                    subject="conduct",
-                    caption=f"conduct={single} has no effect here{advice}",
-                )
+            can_be_hindered = is_first and single.lies and is_of_accord(type(single))
+            if can_be_hindered and (hindrance := self.hinders(single)):
+                yield Caution.of_idle_conduct("conduct", single, hindrance)
 
     def _describe_idle_parameters(self) -> Iterator[Caution]:
         for single in self.conduct.singles:
             changed = list_changed_parameters(single)
             if not changed:
                 continue
-            for name, reason in self.find_idle_parameters(single).items():
+            for name, hindrance in self.find_idle_parameters(single).items():
                 if name in changed and not self.hinders(single):
                     finding = f"conduct={single}: {name} has no effect"
-                    yield Caution.idle(f"conduct.{name}", f"{finding}, because {reason}")
+                    yield Caution.idle(
+                        f"conduct.{name}", finding, value=single, reason=hindrance.reason, fix=hindrance.fix
+                    )
 
-    def hinders(self, conduct: Conduct) -> str:
-        """Return why a single conduct cannot act in any run, with a fix; empty if it can act."""
+    def hinders(self, conduct: Conduct) -> Hindrance | None:
+        """Return why a single conduct cannot act in any run, with a fix; None if it can act."""
         if isinstance(conduct, Ring) and (members := self.largest_ring()) <= conduct.active:
-            return (
+            return Hindrance(
                 f"a ring claims its best values truthfully (active={conduct.active}), and the traitors on one side "
-                f"have no more than {members:g}; use more traitors, or conduct=bluff"
+                f"have no more than {members:g}",
+                "use more traitors, or conduct=bluff",
             )
-        return ""
+        return None
 
-    def find_idle_parameters(self, conduct: Conduct) -> dict[str, str]:
+    def find_idle_parameters(self, conduct: Conduct) -> dict[str, Hindrance]:
         """Return the parameters of a single conduct that change no run, each with the reason and a fix."""
         quote_range = self.describe_quote_range()
         if not quote_range:
             return {}
         reason = f"a false quote stays {quote_range}"
         if isinstance(conduct, Extreme):
-            return {"reach": f"{reason}; omit reach, or choose the quote with the value of stubborn"}
+            return {"reach": Hindrance(reason, "omit reach, or choose the quote with the value of stubborn")}
         if isinstance(conduct, Equivocating):
             keeps_middle = 0.5 * (1 + 2 * conduct.reach) - conduct.reach == 0.5  # rounding can move it
             if self.count_listeners() <= (3 if keeps_middle else 2):
                 return {
-                    "reach": f"{reason}, and up to three listeners hear only the ends and the middle; omit reach"
+                    "reach": Hindrance(
+                        f"{reason}, and up to three listeners hear only the ends and the middle", "omit reach"
+                    )
                 }
         return {}
 

@@ -22,15 +22,6 @@ if TYPE_CHECKING:
 
 __all__ = ["Choice", "choose_nodes_by_loss"]
 
-_FALLBACK = (
-    "placement=worst cannot measure what the same parties lose, because the run without traitors {}; it took the "
-    "lowest honest gain instead, which can merely remove the best earners; {}"
-)
-_HAS_FAILED = _FALLBACK.format("failed", "sweep traitors=0 to see the error")
-_HAS_OTHER_PARTIES = _FALLBACK.format(
-    "has other nodes, links, classes or roles", "keep these the same, or use another placement"
-)
-
 
 class Choice(NamedTuple):
     """The traitors' nodes in ascending order, and the cautions about their choice.
@@ -59,14 +50,29 @@ def choose_nodes_by_loss(model: "DealingModel[Any]", placement: Placement) -> Ch
         return Choice(np.sort(candidates[losses.index(max(losses))]), has_gains=bool(baseline.gains().any()))
 
     other_harms = [harm for _, harm in measures]
-    text = _HAS_FAILED if baseline is None else _HAS_OTHER_PARTIES
-    caution = Caution.decisive(
+    caution = _describe_fallback(has_failed=baseline is None)
+    return Choice(np.sort(candidates[other_harms.index(max(other_harms))]), (caution,))
+
+
+def _describe_fallback(*, has_failed: bool) -> Caution:
+    """Return the caution that the placement could not compare its trials with the run without traitors."""
+    if has_failed:
+        problem, fix = "failed", "sweep traitors=0 to see the error"
+    else:
+        problem, fix = (
+            "has other nodes, links, classes or roles",
+            "keep these the same, or use another placement",
+        )
+    return Caution.decisive(
         "placement",
-        text,
+        "placement=worst cannot measure what the same parties lose",
+        value="worst",
+        reason=f"the run without traitors {problem}; it took the lowest honest gain instead, which can merely remove "
+        "the best earners",
+        fix=fix,
         plain="the worst placement minimises the honest parties' gain, so it may merely turn the best earners into "
         "traitors",
     )
-    return Choice(np.sort(candidates[other_harms.index(max(other_harms))]), (caution,))
 
 
 def _run_without_traitors(model: "DealingModel[Any]") -> "DealingModel[Any] | None":

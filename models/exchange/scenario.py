@@ -10,7 +10,7 @@ from ...agents.conducts import Conduct
 from ...agents.conducts.crash import Crash
 from ...agents.conducts.silent import Silent
 from ...agents.exchange.exchanges import ExchangeRule, exchanges
-from ...core.cautions import Caution
+from ...core.cautions import Caution, Hindrance
 from ...core.errors import InputError
 from ...core.fields import Proportion
 from ..deals.base import DealingScenario
@@ -74,11 +74,14 @@ class ExchangeScenario(DealingScenario):
         sentences = super().idle_settings()
         if self.exchange.priced or self.tolerance == self.default_of("tolerance"):
             return sentences
-        sentence = (
-            "tolerance has no effect if parties exchange money, because they have no prices to agree on; omit "
-            "tolerance, or use exchange=barter"
+        caution = Caution.idle(
+            "tolerance",
+            "tolerance has no effect if parties exchange money",
+            reason="they have no prices to agree on",
+            fix="omit tolerance, or use exchange=barter",
+            plain="the tolerance for differences between prices has no effect if parties only exchange money",
         )
-        return [*sentences, Caution.idle("tolerance", sentence)]
+        return [*sentences, caution]
 
     @model_validator(mode="after")
     def _suits_the_rule(self) -> "ExchangeScenario":
@@ -110,13 +113,13 @@ class ExchangeScenario(DealingScenario):
             self.check_parties_fit_network(network)
         return self
 
-    def hinders(self, conduct: Conduct) -> str:
-        """Return why a single conduct cannot act, with a fix; empty if it can act."""
+    def hinders(self, conduct: Conduct) -> Hindrance | None:
+        """Return why a single conduct cannot act, with a fix; None if it can act."""
         needs_prices = not isinstance(conduct, Silent | Crash) and not conduct.defines("honours")
         if needs_prices and not self.exchange.priced:
-            return (
-                f"parties claim and quote nothing with exchange={self.exchange}; use conduct=breach, or "
-                "conduct=silent"
+            return Hindrance(
+                f"parties claim and quote nothing with exchange={self.exchange}",
+                "use conduct=breach, or conduct=silent",
             )
         return super().hinders(conduct)
 

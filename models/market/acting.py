@@ -12,7 +12,8 @@ from ...agents.market.traders import ROUNDING, Asked, Seats, Unlearning, in_tick
 from ...agents.party.deal_stage import DealStage
 from ...agents.party.dealing import KnownDeal, MarketTurn, call, sold
 from ...agents.trader import Buyer, Seller
-from ...core.errors import InputError, NoEffectWarning, quote_value
+from ...core.cautions import Caution, CautionKind
+from ...core.errors import InputError, quote_value
 from ..deals.deal import Catch, new_tuple
 from ..networks.network import Network
 from .back_office import Match
@@ -97,8 +98,14 @@ class ActingSession(Session):
     def _warn_of_silent_classes(self) -> None:
         for kind, has_quoted in self._mind.has_quoted.items():
             if not has_quoted:
-                sentence = f"{kind.__name__}.name_price never returned a price; return an amount of money"
-                self.stage.names.tell(sentence, NoEffectWarning)
+                self.stage.names.tell(
+                    Caution(
+                        f"{kind.__name__}.name_price never returned a price",
+                        CautionKind.IDLE_SETTING,
+                        fix="return an amount of money",
+                        plain="a class of traders never named a price",
+                    )
+                )
 
     def _describe_deal(self, node: int, partner: int, price: float, broken: Sequence[int] = ()) -> KnownDeal:
         """Return the sale of a trader's next unit as this trader knows it."""

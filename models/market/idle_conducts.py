@@ -19,7 +19,7 @@ from ...agents.market.traders.truthful import Truthful
 from ...agents.market.traders.zero_intelligence import ZeroIntelligence
 from ...agents.reputation.rules import Reputation
 from ...agents.reputation.rules.accusers import Accusers
-from ...core.cautions import Caution
+from ...core.cautions import Caution, Hindrance
 from ...core.parameters import is_of_accord
 from ..networks.built import build_undirected_network
 from ..seeds import UNUSED
@@ -33,35 +33,49 @@ if TYPE_CHECKING:
 
 __all__ = ["can_deals_break", "count_listeners", "hinders", "idle_defences", "largest_ring", "sells_one_lot"]
 
+_MISSING_IN_WORDS = {
+    "accusations": "a reputation system that takes accusations",
+    "tallies": "visible counts of accusations",
+    "a quota": "a limit on accusations",
+}
 
-def hinders(scenario: MarketScenario, conduct: Conduct) -> str:
-    """Return why a single conduct cannot act in any run, with a fix; empty if it can act."""
+
+def hinders(scenario: MarketScenario, conduct: Conduct) -> Hindrance | None:
+    """Return why a single conduct cannot act in any run, with a fix; None if it can act."""
     only_claims = conduct.defines("claim") and not conduct.quotes and not conduct.defines("honours")
     if only_claims and all(
         type(strategy) is ZeroIntelligence and not strategy.constrained
         for strategy in scenario.used_strategies
     ):
-        return "it changes values and costs, which traders without a constraint ignore; use conduct=extreme"
+        return Hindrance(
+            "it changes values and costs, which traders without a constraint ignore", "use conduct=extreme"
+        )
     if type(scenario.conduct) is Ring and _ignores_losing_bids(scenario):
-        return 'it only withdraws losing bids; for a ring that also bids less, use conduct="ring + bluff(share=0.5)"'
+        return Hindrance(
+            "it only withdraws losing bids",
+            'for a ring that also bids less, use conduct="ring + bluff(share=0.5)"',
+        )
     if isinstance(conduct, Misreport) and scenario.placement.is_fixed:
         values, costs = _possible_units(scenario)
         if not any(map(any, (*values, *costs))):
-            return "it multiplies the traitors' values or costs, which are 0; use conduct=bluff"
+            return Hindrance("it multiplies the traitors' values or costs, which are 0", "use conduct=bluff")
     if isinstance(conduct, Stubborn) and conduct.value is None and _repeats_its_quote(scenario):
-        return "it repeats the first quote, as an honest trader does here; use conduct=extreme, or give it a value"
+        return Hindrance(
+            "it repeats the first quote, as an honest trader does here",
+            "use conduct=extreme, or give it a value",
+        )
     if isinstance(conduct, Breach) and conduct.drain and _has_quota(scenario):
-        return ""  # it avoids deals, even if it never breaks one
+        return None  # it avoids deals, even if it never breaks one
     if isinstance(conduct, Breach | Slander) and conduct.start > scenario.held_periods:
-        return "the run ends before the period `start`; lower it, or add periods"
+        return Hindrance("the run ends before the period `start`", "lower it, or add periods")
     if (
         isinstance(conduct, Breach)
         and not conduct.lure  # a lure changes the prices, even if no deal is broken
         and conduct.above is not None
         and conduct.above > scenario.valuation.build_example().stages[-1].high
     ):
-        return "no price reaches `above`; lower it"
-    return ""
+        return Hindrance("no price reaches `above`", "lower it")
+    return None
 
 
 def count_listeners(scenario: MarketScenario) -> float:
@@ -89,32 +103,49 @@ def can_deals_break(scenario: MarketScenario) -> bool:
     )
 
 
-def idle_defences(scenario: MarketScenario) -> Iterator[str]:
-    """Yield a sentence for each defence without an attack, and for each attack on a defence that is not there."""
+def idle_defences(scenario: MarketScenario) -> Iterator[Caution]:
+    """Yield a caution for each defence without an attack, and for each attack on a defence that is not there."""
     rule, singles = scenario.reputation, scenario.conduct.singles
     active = singles if scenario.traitors else ()
     if not can_deals_break(scenario):
         fix = "add traitors with conduct=breach, or accidents"
         is_baseline_of_thefts = any(conduct.defines("honours") for conduct in singles)
         if not scenario.escrow and not is_baseline_of_thefts:
-            yield Caution.idle("escrow", f"escrow has no effect if nobody breaks a deal; {fix}")
+            yield Caution.idle(
+                "escrow",
+                "escrow has no effect if nobody breaks a deal",
+                fix=fix,
+                plain="the setting “escrow” has no effect if nobody breaks a deal",
+            )
         is_known = scenario.remembers and is_of_accord(type(rule))  # a user's rule can refuse for any reason
         if is_known and not any(conduct.defines("accuses") for conduct in active):
-            yield Caution.idle("reputation", f"reputation has no effect if nobody breaks a deal; {fix}")
+            yield Caution.idle(
+                "reputation",
+                "reputation has no effect if nobody breaks a deal",
+                fix=fix,
+                plain="the reputation system has no effect if nobody breaks a deal",
+            )
     network = ""
     if scenario.topology is None:  # a reputation system needs one
         network = f' with network="complete(n={scenario.count_parties()})"'
     if not rule.takes_accusations and any(isinstance(conduct, Slander) for conduct in singles):
         yield Caution.idle(
-            "conduct=slander",
-            f"conduct=slander has no effect without accusations; use reputation=accusers{network} or conduct=breach",
+            "conduct",
+            "conduct=slander has no effect without accusations",
+            value="slander",
+            fix=f"use reputation=accusers{network} or conduct=breach",
+            plain="slander has no effect without a reputation system that takes accusations",
         )
     is_unlimited = isinstance(rule, Accusers) and rule.quota is None
     lacks_tallies = rule.takes_accusations and type(rule).tallies is Reputation.tallies
     tallies_fix = f"define the property tallies in {type(rule).__name__}"
     if lacks_tallies and any(isinstance(single, Slander) and single.patient for single in singles):
         yield Caution.idle(
-            "patient", f"patient has no effect without tallies; {tallies_fix}, or omit patient"
+            "patient",
+            "patient has no effect without tallies",
+            fix=f"{tallies_fix}, or omit patient",
+            plain="the slanderers' patience has no effect, because the reputation system does not show them its counts "
+            "of accusations",
         )
     for option in ("prey", "careful", "defenceless", "drain"):
         if not any(isinstance(single, Breach) and getattr(single, option) for single in singles):
@@ -128,23 +159,35 @@ def idle_defences(scenario: MarketScenario) -> Iterator[str]:
         else:
             continue
         fault = "finds no victim" if option == "defenceless" else "has no effect"
-        yield Caution.idle(option, f"{option} {fault} without {missing}; {fix}, or omit {option}")
+        title = Breach.model_fields[option].title
+        yield Caution.idle(
+            option,
+            f"{option} {fault} without {missing}",
+            fix=f"{fix}, or omit {option}",
+            plain=f"the setting “{title}” cannot work as intended without {_MISSING_IN_WORDS[missing]}",
+        )
     if isinstance(rule, Accusers) and rule.forfeit != "ban" and not rule.deposit:
         yield Caution.idle(
             "forfeit",
-            f"forfeit has no effect without a deposit; add one, as in accusers(deposit=2, forfeit={rule.forfeit})",
+            "forfeit has no effect without a deposit",
+            fix=f"add one, as in accusers(deposit=2, forfeit={rule.forfeit})",
+            plain="the rule for forfeiting deposits has no effect without a deposit",
         )
     if not (scenario.gang or scenario.remembers or scenario.conduct.schemes):
         yield Caution.idle(
             "gang",
-            "gang has no effect if traitors choose no partners and nobody remembers; add a reputation, or omit gang",
+            "gang has no effect if traitors choose no partners and nobody remembers",
+            fix="add a reputation, or omit gang",
+            plain="collusion among traitors has no effect if they choose no partners and nobody remembers broken deals",
         )
     remembers = scenario.remembers or scenario.agent_classes
     renames = any(isinstance(conduct, Breach) and conduct.rename is not None for conduct in singles)
     if renames and not remembers:
         yield Caution.idle(
             "rename",
-            f"rename has no effect if traders remember nothing; use reputation=own{network}, or omit rename",
+            "rename has no effect if traders remember nothing",
+            fix=f"use reputation=own{network}, or omit rename",
+            plain="whitewashing has no effect if traders remember nothing",
         )
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from ...agents.market.traders import Trader, traders
 from ...core.by_party import PerParty
-from ...core.cautions import Caution, Finding
+from ...core.cautions import Caution
 from ..seeds import UNUSED
 from .institutions.call_auction import CallAuction
 from .institutions.uniform_price import UniformPrice
@@ -19,27 +19,31 @@ if TYPE_CHECKING:
 __all__ = ["idle_settings"]
 
 
-def idle_settings(scenario: MarketScenario) -> Iterator[str]:
-    """Yield one sentence for each setting of a `MarketScenario` that has no effect, with a fix."""
+def idle_settings(scenario: MarketScenario) -> Iterator[Caution]:
+    """Yield a caution for each setting of a `MarketScenario` that has no effect."""
     if not scenario.institution.counts_shouts and scenario.shouts != scenario.default_of("shouts"):
         yield Caution.idle(
             "shouts",
-            "shouts has no effect outside the continuous double auction, because other institutions ask all traders "
-            "for their prices; omit shouts, or use institution=continuous-double-auction",
+            "shouts has no effect outside the continuous double auction",
+            reason="other institutions ask all traders for their prices",
+            fix="omit shouts, or use institution=continuous-double-auction",
             plain="the limit on bids and asks has no effect outside the continuous double auction",
         )
     has_mix, has_tolerance = bool(scenario.mix.shares), scenario.tolerance != scenario.default_of("tolerance")
     if scenario.mix_side != "both" and not has_mix:
         yield Caution.idle(
             "mix_side",
-            "mix_side has no effect without a mix; give one, such as mix={zip: 0.5}, or omit mix_side",
+            "mix_side has no effect without a mix",
+            fix="give one, such as mix={zip: 0.5}, or omit mix_side",
             plain="without a mix of strategies, the choice of the mixed side has no effect",
         )
     later, valuation = range(2, scenario.held_periods + 1), scenario.valuation
     if valuation.redraws and not any(valuation.redrawn(period, UNUSED) for period in later):
         yield Caution.idle(
             "redraw",
-            "redraw has no effect if its valuation applies only in the first period; add periods, or omit redraw",
+            "redraw has no effect if its valuation applies only in the first period",
+            fix="add periods, or omit redraw",
+            plain="values and costs are never redrawn, because their distribution applies only in the first period",
         )
     is_mixed = has_mix or bool(scenario.traders.by_name)
     limits = scenario.interventions
@@ -49,20 +53,29 @@ def idle_settings(scenario: MarketScenario) -> Iterator[str]:
     if has_tolerance and _has_one_price(scenario, schedules):
         yield Caution.idle(
             "tolerance",
-            "tolerance has no effect if a period has only one price, "
-            "as in a call auction or with a single unit; omit tolerance",
+            "tolerance has no effect if a period has only one price, as in a call auction or with a single unit",
+            fix="omit tolerance",
             plain="the tolerance for differences between prices has no effect if a period has only one price",
         )
     widest = schedules.stages[-1]
     # 0 is the usual first level of a sweep, even if prices begin higher
-    for name, price in (("floor", limits.floor), ("reserve", limits.reserve)):
+    for name, title, price in (
+        ("floor", "price floor", limits.floor),
+        ("reserve", "reserve price", limits.reserve),
+    ):
         if price and price < widest.low:
             yield Caution.idle(
-                name, f"{name} has no effect below the lowest price of the valuation; raise or omit it"
+                name,
+                f"{name} has no effect below the lowest price of the valuation",
+                fix="raise or omit it",
+                plain=f"the {title} has no effect, because it is below the lowest possible price",
             )
     if limits.ceiling is not None and limits.ceiling > widest.high:
         yield Caution.idle(
-            "ceiling", "ceiling has no effect above the highest price of the valuation; lower or omit it"
+            "ceiling",
+            "ceiling has no effect above the highest price of the valuation",
+            fix="lower or omit it",
+            plain="the price ceiling has no effect, because it is above the highest possible price",
         )
     if is_mixed and not isinstance(scenario.trader, PerParty):
         yield from _strategies(scenario, schedules)
@@ -80,8 +93,8 @@ def _has_one_price(scenario: MarketScenario, schedules: Schedules) -> bool:
     return min(len(last.demand), len(last.supply)) == 1
 
 
-def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[str]:
-    """Yield the sentences about strategies that `mix` and `traders` replace, and about shares without a trader."""
+def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[Caution]:
+    """Yield the cautions about strategies that `mix` and `traders` replace, and about shares without a trader."""
     own = scenario.traders.by_name
     labels = _labels(scenario, schedules)
     if not own.keys() <= set(labels):
@@ -102,15 +115,19 @@ def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[str]
         share and strategy not in buyers + sellers
         for strategy, share in zip(mix.strategies, mix.shares, strict=True)
     ):
-        yield Finding(
-            "a share of mix has no effect, because it is rounded to no trader; raise it, or add traders",
+        yield Caution.idle(
+            "mix",
+            "a share of mix has no effect",
+            reason="it is rounded to no trader",
+            fix="raise it, or add traders",
             plain="a share in the mix of strategies is so small that no trader has this strategy",
         )
     if scenario.sellers is not None and scenario.sellers not in sellers:
         yield Caution.idle(
             "sellers",
-            "sellers has no effect, because mix or traders gives all sellers other strategies; omit sellers, use "
-            "mix_side=buyers, or name fewer traders",
+            "sellers has no effect",
+            reason="mix or traders gives all sellers other strategies",
+            fix="omit sellers, use mix_side=buyers, or name fewer traders",
             plain="where other strategies replace it for all sellers, the sellers' stated strategy has no effect",
         )
     if scenario.trader == traders.choose(scenario.default_of("trader")):
@@ -118,8 +135,9 @@ def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[str]
     if scenario.trader not in (buyers + sellers if scenario.sellers is None else buyers):
         yield Caution.idle(
             "trader",
-            "trader has no effect, because mix or traders gives all its traders other strategies; "
-            "omit trader, lower the shares, or name fewer traders",
+            "trader has no effect",
+            reason="mix or traders gives all its traders other strategies",
+            fix="omit trader, lower the shares, or name fewer traders",
             plain="where other strategies replace it for all traders, the stated strategy has no effect",
         )
     elif scenario.mix_side == "both" and scenario.sellers is None:
@@ -130,8 +148,9 @@ def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[str]
             if count == 1 and name not in own and scenario.trader not in strategies:
                 yield Caution.idle(
                     "mix",
-                    f"mix replaces the strategy of the only {side}, so trader has no effect on it; use "
-                    f"mix_side={other}, or give the {side} its strategy in traders",
+                    f"mix replaces the strategy of the only {side}",
+                    consequence="trader has no effect on it",
+                    fix=f"use mix_side={other}, or give the {side} its strategy in traders",
                     plain=f"the only {side} has a strategy from the mix, and not the stated one",
                 )
 

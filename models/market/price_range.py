@@ -33,7 +33,7 @@ import numpy as np
 from ...agents.market.traders import ROUNDING
 from ...agents.market.traders.truthful import Truthful
 from ...agents.market.traders.zip import Zip
-from ...core.cautions import Caution, Finding
+from ...core.cautions import Caution
 from ..deals.ranges import range_text
 from ..networks.built import Same, build
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
@@ -134,24 +134,28 @@ def price_ranges(scenario: MarketScenario) -> list[str]:
     ]
 
 
-def range_cautions(scenario: MarketScenario) -> Iterator[str]:
-    """Yield a sentence if the price range of a `MarketScenario` is too wide, and one if its tick is too coarse."""
+def range_cautions(scenario: MarketScenario) -> Iterator[Caution]:
+    """Yield a caution if the price range of a `MarketScenario` is too wide, and one if its tick is too coarse."""
     tick, stages = scenario.tick, [stage for stage in spreads(scenario.valuation) if stage.span > 0]
     if not stages:
         return
     few = _FEW_TICKS if tick == scenario.default_of("tick") else _FEW_CHOSEN_TICKS
     coarse = min(stages, key=lambda stage: stage.span)
     if coarse.span / tick < few + ROUNDING and not (is_truthful(scenario) and _is_on_grid(scenario)):
-        yield Finding(
-            f"{coarse.text} span only {coarse.span / tick:.2g} times the tick of {tick:g}, so rounding can "
-            f"decide the results; use tick={10.0 ** floor(log10(coarse.span / 100)):g}",
+        yield Caution.decisive(
+            "tick",
+            f"{coarse.text} span only {coarse.span / tick:.2g} times the tick of {tick:g}",
+            value=f"{tick:g}",
+            consequence="rounding can decide the results",
+            fix=f"use tick={10.0 ** floor(log10(coarse.span / 100)):g}",
             plain="the tick size is large for the spread of values and costs, so rounding can decide the results",
         )
     elif coarse.span / tick < _FEW_TICKS + ROUNDING and _has_slow_zip_traders(scenario):
         yield Caution.decisive(
             "trader",
-            f"zip traders with the default nudge can miss many trades, because {coarse.text} span only "
-            f"{coarse.span / tick:.2g} ticks; use zip(nudge=5), or a smaller tick",
+            "zip traders with the default nudge can miss many trades",
+            reason=f"{coarse.text} span only {coarse.span / tick:.2g} ticks",
+            fix="use zip(nudge=5), or a smaller tick",
             plain="ZIP traders can miss many trades, because the values and costs span only a few ticks",
         )
     for stage in stages:
@@ -159,9 +163,10 @@ def range_cautions(scenario: MarketScenario) -> Iterator[str]:
         if stage.span < LEAST_SHARE * (high - low) * (1 - ROUNDING) and not is_truthful(scenario):
             yield Caution.decisive(
                 "valuation",
-                f"{stage.text} fill only {100 * stage.span / (high - low):.2g} % of the price range "
-                f"from {low:.12g} to {high:.12g}; traders start from its ends, so the range can decide the "
-                f"results; {_narrower(scenario.valuation, tick)}",
+                f"{stage.text} fill only {100 * stage.span / (high - low):.2g} % of the price range from {low:.12g} to "
+                f"{high:.12g}",
+                consequence="the range can decide the results, because traders start from its ends",
+                fix=_narrower(scenario.valuation, tick),
                 plain="the price range is much wider than the spread of values and costs, which can decide the results",
             )
             return

@@ -17,7 +17,7 @@ from ...agents.market.traders.equilibrium import Equilibrium
 from ...agents.reputation.rules import Reputation, reputations
 from ...agents.reputation.rules.none import NoMemory
 from ...core.by_party import PerParty
-from ...core.cautions import Finding
+from ...core.cautions import Caution, Hindrance
 from ...core.errors import InputError
 from ...core.fields import Proportion
 from ...core.loop_cache import Loops
@@ -55,9 +55,11 @@ from .valuations._table import Tabulated
 
 __all__ = ["MarketScenario"]
 
-_FEWER_PERIODS = Finding(
-    "only some settings have equilibrium bids and therefore a single period, so totals such as revenue and gains are "
-    "not comparable; set periods, as in periods=1",
+_FEWER_PERIODS = Caution.decisive(
+    "periods",
+    "only some settings have equilibrium bids and therefore a single period",
+    consequence="totals such as revenue and gains are not comparable",
+    fix="set periods, as in periods=1",
     plain="the settings differ in their number of periods, so totals such as revenue are not comparable",
 )
 
@@ -385,7 +387,7 @@ class MarketScenario(TradingScenario, ValuationScenario):
             rules[_FEWER_PERIODS] = self.periods == 1
         return rules
 
-    def _generate_table_cautions(self) -> Iterator[str]:
+    def _generate_table_cautions(self) -> Iterator[Caution]:
         if self.table is not None and "valuation" not in self.model_fields_set:
             yield from generate_value_cautions(self._unread([*self._joined().columns], ()))
 
@@ -444,10 +446,13 @@ class MarketScenario(TradingScenario, ValuationScenario):
         if self.traders.by_name:
             self.traders.check(network.node_labels)
 
-    def hinders(self, conduct: Conduct) -> str:
-        """Return why a single conduct cannot act, with a fix; empty if it can act."""
+    def hinders(self, conduct: Conduct) -> Hindrance | None:
+        """Return why a single conduct cannot act, with a fix; None if it can act."""
         if type(conduct) is Crash and not conduct.is_down(self.held_periods):
-            return f"the market closes after period {self.held_periods}, before the crash; use conduct='crash(at=0)'"
+            return Hindrance(
+                f"the market closes after period {self.held_periods}, before the crash",
+                "use conduct='crash(at=0)'",
+            )
         return hinders(self, conduct) or super().hinders(conduct)
 
     def describe_quote_range(self) -> str:

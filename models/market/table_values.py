@@ -17,6 +17,7 @@ def generate_value_cautions(unread_columns: Sequence[str]) -> Iterator[Caution]:
     if ignored:
         yield Caution.decisive(
             "valuation",
-            f"the market uses the default valuation, and ignores the column {ignored[0]} of parties; {USE_VALUATION}",
+            f"the market uses the default valuation, and ignores the column {ignored[0]} of parties",
+            fix=USE_VALUATION,
             plain="the traders have default values and costs, and not those in the data",
         )

@@ -52,8 +52,10 @@ def _generate_zero_cost_cautions(scenario: MarketScenario) -> Iterator[Caution]:
         fix = f"give these sellers the strategy {better}"
     yield Caution.decisive(
         "sellers",
-        "zip sellers with a cost of 0 or less never learn to ask for more, because their margin is a share of the "
-        f"cost, so prices can stay far below the equilibrium; {fix}",
+        "zip sellers with a cost of 0 or less never learn to ask for more",
+        reason="their margin is a share of the cost",
+        consequence="prices can stay far below the equilibrium",
+        fix=fix,
         results=("price", "price_at_end", "alpha", "revenue", "buyer_surplus", "seller_surplus"),
         caption="zip sellers with a cost of 0 never learn",
         plain="ZIP sellers without a positive cost never raise their asks, so prices can stay far below equilibrium",
@@ -109,9 +111,10 @@ def _generate_belief_cautions(scenario: MarketScenario) -> Iterator[Caution]:
         yield Caution.decisive(
             "trader",
             "gjerstad-dickhaut traders learn from the open quotes of a continuous double auction, and can miss most "
-            "trades in other institutions; use institution=continuous-double-auction, or the strategy shaded",
-            plain="Gjerstad-Dickhaut traders are designed for the continuous double auction, and can miss most "
             "trades in other institutions",
+            fix="use institution=continuous-double-auction, or the strategy shaded",
+            plain="Gjerstad-Dickhaut traders are designed for the continuous double auction, and can miss most trades "
+            "in other institutions",
         )
 
 
@@ -132,8 +135,9 @@ def _generate_sealed_zip_cautions(scenario: MarketScenario) -> Iterator[Caution]
     if lowest_cost + scenario.tax > 0:  # a seller without costs never raises its ask
         yield Caution.decisive(
             "trader",
-            "zip traders do not learn from the rejected orders of a call auction, so their margins can grow until "
-            "trade stops for good; use institution=continuous-double-auction, or the strategy shaded",
+            "zip traders do not learn from the rejected orders of a call auction",
+            consequence="their margins can grow until trade stops for good",
+            fix="use institution=continuous-double-auction, or the strategy shaded",
             plain="ZIP traders do not learn from rejected orders in a call auction, so their margins can grow until "
             "trade stops",
         )

@@ -13,7 +13,7 @@ from mesa import Agent
 
 from ...agents.party.base import Party
 from ...agents.traitor import Traitor
-from ...core.cautions import CautionKind, issue_caution
+from ...core.cautions import Caution, CautionKind, issue_caution
 from ...core.code_owners import is_own_definition
 from ...core.errors import InputError
 from ...core.parameters import Parameters, is_of_accord
@@ -83,8 +83,14 @@ class HabitChecks(mesa.Model):
         model_name = type(self).__name__
         # Mesa counts the calls of `step` in `steps`, while only accord's own `step` advances `clock`.
         if self.steps == 1 and self.clock == 0:
-            _warn_of_habit(
-                f"{model_name}.step does not call super().step(), so the clock stands still; name the method advance"
+            issue_caution(
+                Caution(
+                    f"{model_name}.step does not call super().step()",
+                    CautionKind.IDLE_SETTING,
+                    consequence="the clock stands still",
+                    fix="name the method advance",
+                    plain="the model's clock stood still during the run",
+                )
             )
         if not self._looked_at and not is_of_accord(type(self).parties):
             self._look()  # the user's own `parties` may create agents whose methods must be watched
@@ -93,13 +99,22 @@ class HabitChecks(mesa.Model):
                 continue
             if not self._may_call(agent_class, name, since):
                 self._stop_watching(agent_class, name)
-                _warn_of_habit(
-                    f"{model_name} does not call {agent_class.__name__}.{name}; {self._advice_on(agent_class, name)}"
+                issue_caution(
+                    Caution(
+                        f"{model_name} does not call {agent_class.__name__}.{name}",
+                        CautionKind.IDLE_SETTING,
+                        fix=self._advice_on(agent_class, name),
+                        plain="the model never called a method that its agents define",
+                    )
                 )
         if not self.running and is_unused_collector(self.__dict__.get("datacollector")):
-            _warn_of_habit(
-                "the run has ended, but your DataCollector has no data; call datacollector.collect(model) after each "
-                "step(), or in the method advance of a subclass"
+            issue_caution(
+                Caution(
+                    "the run has ended, but your DataCollector has no data",
+                    CautionKind.IDLE_SETTING,
+                    fix="call datacollector.collect(model) after each step(), or in the method advance of a subclass",
+                    plain="the model collected no data",
+                )
             )
 
     def _may_call(self, agent_class: type, name: str, since: int) -> bool:
@@ -147,7 +162,14 @@ class HabitChecks(mesa.Model):
         if self._is_fixed:
             raise InputError(f"{reason}; call model.step()")
         if self._has_engine():
-            _warn_of_habit(f"{reason}; call only super().advance()")
+            issue_caution(
+                Caution(
+                    reason,
+                    CautionKind.IDLE_SETTING,
+                    fix="call only super().advance()",
+                    plain="a call that should have moved the parties had no effect",
+                )
+            )
 
     def _advice_on(self, agent_class: type, name: str) -> str:
         """Return how the user can give parties of this model a behaviour, in place of a method that nobody calls."""
@@ -199,7 +221,3 @@ def is_unused_collector(collector: Any) -> bool:
     has_reporters = collector.model_reporters or collector.agent_reporters or collector.agenttype_reporters
     has_data = any(collector.model_vars.values()) or any(agent_records(collector))
     return bool(has_reporters and not has_data)
-
-
-def _warn_of_habit(sentence: str) -> None:
-    issue_caution(sentence, CautionKind.IDLE_SETTING)

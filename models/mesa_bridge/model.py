@@ -17,7 +17,7 @@ from numpy.typing import NDArray
 from ...agents.negotiator import Negotiator
 from ...agents.party.base import Party
 from ...agents.traitor import Traitor
-from ...core.cautions import CautionKind, issue_caution
+from ...core.cautions import Caution, CautionKind, issue_caution
 from ...core.errors import InputError, quote_value
 from ...core.parameters import is_of_accord
 from ..records import Record
@@ -389,16 +389,21 @@ class MesaBridge(HabitChecks):
     def _check_newcomer(self, party: Party) -> None:
         """Refuse a party that is added to a model with fixed parties. Only warn if its node already has an agent."""
         node = getattr(party, "node", None)
-        message = (
-            f"a new {type(party).__name__} cannot join the run, because the parties of {type(self).__name__} are "
-            "fixed; choose their number with the parameters of the model"
-        )
+        finding = f"a new {type(party).__name__} cannot join the run"
+        reason = f"the parties of {type(self).__name__} are fixed"
+        fix = "choose their number with the parameters of the model"
         if is_own(type(party).step):
-            message += f". For its step, {self._advice_on(type(party), 'step')}"
+            fix += f". For its step, {self._advice_on(type(party), 'step')}"
         if node not in self._agent_of_node:
-            raise InputError(message)
+            raise InputError(f"{finding}, because {reason}; {fix}")
         issue_caution(
-            f"{message}. The new agent only shows the state of node {node}", CautionKind.IDLE_SETTING
+            Caution(
+                finding,
+                CautionKind.IDLE_SETTING,
+                reason=reason,
+                fix=f"{fix}. The new agent only shows the state of node {node}",
+                plain="an agent that was added to the model took no part in the run",
+            )
         )
 
     def deregister_agent(self, agent: Agent) -> None:

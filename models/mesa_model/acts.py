@@ -13,7 +13,7 @@ from ...agents.conducts.forging import Forging
 from ...agents.conducts.replaying import Replaying
 from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
-from ...core.cautions import Finding
+from ...core.cautions import Caution
 from ...core.parameters import get_public_name
 from ..dissemination.lies import can_server_follow_conduct
 from ..mesa_bridge.versions import count_steps_begun
@@ -68,9 +68,14 @@ class Acts:
             name = get_public_name(type(self._offering))
             get_caution_counts(society).tell(
                 "lies_in_talk",
-                f"conduct={name} also changes a traitor's offers in bargain; to let it lie only in talk, set "
-                "lies_in_talk = True in your Society, or False to keep these results",
-                plain="the traitors lie in their offers as well as in what they tell their neighbours",
+                Caution(
+                    f"conduct={name} also changes a traitor's offers in bargain",
+                    subject="conduct",
+                    value=name,
+                    fix="to let it lie only in talk, set lies_in_talk = True in your Society, or False to keep these "
+                    "results",
+                    plain="the traitors lie in their offers as well as in what they tell their neighbours",
+                ),
             )
 
     def count(self, agent: mesa.Agent, method: str) -> None:
@@ -106,29 +111,39 @@ class Acts:
         self.stop_watching_methods(agent)
         return getattr(type(agent), method)(agent, *args, **kwargs)
 
-    def describe_idle(self, part: Conduct, *, lies_in_talk: bool = False) -> str:
-        """Return the warning for a single conduct that was never called; otherwise an empty text."""
+    def describe_idle(self, part: Conduct, *, lies_in_talk: bool = False) -> Caution | None:
+        """Return the caution about a single conduct that was never called; otherwise None."""
         kinds = part.classes if isinstance(part, Agents) else [type(part)]
         if not part.lies or any(self._calls[kind] for kind in kinds):
-            return ""
+            return None
         if isinstance(part, Agents):
-            return Finding(
-                f"conduct={kinds[0].__name__} did not act, because none of its methods was called; hear and spread "
-                "call quote, and your model must call step, as in self.agents.do('step')",
+            return Caution.idle(
+                "conduct",
+                f"conduct={kinds[0].__name__} did not act",
+                value=kinds[0].__name__,
+                reason="none of its methods was called",
+                fix="hear and spread call quote, and your model must call step, as in self.agents.do('step')",
                 plain=_NEVER_ACTED,
             )
 
-        start = f"conduct={get_public_name(type(part))} did not act, because"
+        name = get_public_name(type(part))
         if can_act(part, self.occasions):
             deed = "spoke" if lies_in_talk and quotes_lies(part) else "spoke or traded"
-            return Finding(
-                f"{start} no such traitor {deed}; check that your model gives traitors a turn",
+            return Caution.idle(
+                "conduct",
+                f"conduct={name} did not act",
+                value=name,
+                reason=f"no such traitor {deed}",
+                fix="check that your model gives traitors a turn",
                 plain=_NEVER_ACTED,
             )
         calls = _name_needed_calls(part, lies_in_talk)
-        return Finding(
-            f"{start} it needs a call of {calls}; choose another conduct, or honest if your own code plays the "
-            "traitors",
+        return Caution.idle(
+            "conduct",
+            f"conduct={name} did not act",
+            value=name,
+            reason=f"it needs a call of {calls}",
+            fix="choose another conduct, or honest if your own code plays the traitors",
             plain=_NEVER_ACTED,
         )
 

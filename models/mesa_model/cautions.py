@@ -11,7 +11,7 @@ from typing import Any
 
 import numpy as np
 
-from ...core.cautions import Finding, issue_caution
+from ...core.cautions import Caution, issue_caution
 from ...core.parameters import is_of_accord
 from ..bargaining.procedures.alternating_offers import AlternatingOffers
 from ..bargaining.session import Table
@@ -51,11 +51,11 @@ class Cautions:
         self._probes: Counter[int] = Counter()  # by deadline
         self._reversals: Counter[int] = Counter()
 
-    def tell(self, kind: str, sentence: str, *, plain: str = "") -> None:
-        """Warn, unless the model has had a warning of this kind. `Caution` explains `plain`."""
-        if kind not in self._told:
-            self._told.add(kind)
-            issue_caution(Finding(sentence, plain=plain) if plain else sentence)
+    def tell(self, key: str, caution: Caution) -> None:
+        """Issue a caution, unless the model has had one with this key."""
+        if key not in self._told:
+            self._told.add(key)
+            issue_caution(caution)
 
     def passes(self, price: float | None, last_round: int, deadline: int) -> bool:
         """Count a bargain if `bargained` would not examine its offers, and return whether it was counted."""
@@ -81,13 +81,7 @@ class Cautions:
                 # in a narrow zone, the last concessions are large at any deadline
                 is_wide = prices is None or value - cost >= LEAST_SHARE * (prices[1] - prices[0])
                 if is_wide or 2 * self._reversals[deadline] >= _PROBES:
-                    self.tell(
-                        "parity",
-                        f"with {deadline=} in bargain, an odd or even deadline decides who gains more; compare "
-                        f"with deadline={deadline + 1}, or {'' if is_wide else 'omit prices, or '}use a much "
-                        "longer one",
-                        plain="who gains more from a bargain depends on whether the deadline is odd or even",
-                    )
+                    self.tell("parity", _describe_parity(deadline, is_wide=is_wide))
         elif table.ending is Ending.DEADLINE and "range" not in self._told and _was_prevented(table):
             deal = (*table.nodes, value, cost)
             if deal in self._failed and self._lost_bargains < self._bargains - 1:
@@ -98,13 +92,7 @@ class Cautions:
             # a few deals with small gains can be lost by chance
             margin = 0 if value - cost > 0.1 * abs(value) else 2 + sqrt(self._bargains) / 2
             if self._lost_bargains >= _NOTICEABLE * self._bargains + margin:
-                text = (
-                    f"{deadline=} in bargain has cost {_LOSS}; use a longer one"
-                    if prices is None
-                    else f"the price range, its number of steps and {deadline=} in bargain have cost {_LOSS}; "
-                    "omit prices, or use more steps and a longer deadline"
-                )
-                self.tell("range", text, plain=f"the rules of bargaining cost {_LOSS}")
+                self.tell("range", _describe_lost_bargains(deadline, has_prices=prices is not None))
 
     def cleared(self, values: Sequence[float], costs: Sequence[float], tick: float) -> None:
         """Count the units of honest agents that trade in a competitive market, and those that the tick excludes."""
@@ -114,8 +102,31 @@ class Cautions:
         self._units += len(bids)
         self._lost_units += (lost := int(np.count_nonzero(bids < asks)))
         if lost and self._lost_units >= _NOTICEABLE * self._units:
-            text = f"{tick=:g} in clear has cost {_LOSS}; use a smaller tick, such as {tick / 100:g}"
-            self.tell("tick", text, plain=f"the tick size cost {_LOSS}")
+            caution = Caution(
+                f"{tick=:g} in clear has cost {_LOSS}",
+                fix=f"use a smaller tick, such as {tick / 100:g}",
+                plain=f"the tick size cost {_LOSS}",
+            )
+            self.tell("tick", caution)
+
+
+def _describe_parity(deadline: int, *, is_wide: bool) -> Caution:
+    other_fixes = "use a much longer one" if is_wide else "omit prices, or use a much longer one"
+    return Caution(
+        f"with {deadline=} in bargain, an odd or even deadline decides who gains more",
+        fix=f"compare with deadline={deadline + 1}, or {other_fixes}",
+        plain="who gains more from a bargain depends on whether the deadline is odd or even",
+    )
+
+
+def _describe_lost_bargains(deadline: int, *, has_prices: bool) -> Caution:
+    if has_prices:
+        finding = f"the price range, its number of steps and {deadline=} in bargain have cost {_LOSS}"
+        fix = "omit prices, or use more steps and a longer deadline"
+    else:
+        finding = f"{deadline=} in bargain has cost {_LOSS}"
+        fix = "use a longer one"
+    return Caution(finding, fix=fix, plain=f"the rules of bargaining cost {_LOSS}")
 
 
 def _was_prevented(table: Table) -> bool:

@@ -7,7 +7,7 @@ from typing import Any, ClassVar
 
 import mesa
 
-from ...core.cautions import CautionKind, issue_caution
+from ...core.cautions import Caution, CautionKind, issue_caution
 from ...core.errors import InputError, quote_value
 from ..agreement import AgreementModel
 
@@ -61,9 +61,13 @@ def observed(
             )
     if reporters and issubclass(kind, AgreementModel):
         issue_caution(
-            f"reporters ({', '.join(map(str, reporters))}) have no effect on the results, because {kind.__name__} "
-            "records only its own columns; derive a class from it, and add your columns to outcomes and outcome()",
-            CautionKind.IDLE_SETTING,
+            Caution(
+                f"reporters ({', '.join(map(str, reporters))}) have no effect on the results",
+                CautionKind.IDLE_SETTING,
+                reason=f"{kind.__name__} records only its own columns",
+                fix="derive a class from it, and add your columns to outcomes and outcome()",
+                plain="the additional reporters were not recorded",
+            )
         )
 
     # The subclass adds the reporters to the model's DataCollector, which it creates if necessary. All columns of a

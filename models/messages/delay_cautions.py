@@ -6,7 +6,7 @@ from math import ceil, inf
 from typing import TYPE_CHECKING
 
 from ...agents.messages.protocols import Timing
-from ...core.cautions import Finding
+from ...core.cautions import Caution
 from ...core.parameters import get_public_name
 from ..networks.network import Network
 from .channels import Channel, Row
@@ -39,34 +39,39 @@ def describe_channel_use_of_weights(channel: Channel) -> str:
     return "weights not used (channel=link-delay reads them as delays)"
 
 
-def describe_doubtful_weights(network: Network) -> Iterator[str]:
-    """Yield a sentence if the weights of a network are probably not the delays that the user means."""
+def describe_doubtful_weights(network: Network) -> Iterator[Caution]:
+    """Yield a caution if the weights of a network are probably not the delays that the user means."""
     if network.lengths is None:
-        yield Finding(
-            "link-delay gives all links the same delay, because the network has no weights; name the column or "
-            "attribute with the delays, as in network.weight=latency",
+        yield Caution.decisive(
+            "channel",
+            "link-delay gives all links the same delay",
+            reason="the network has no weights",
+            fix="name the column or attribute with the delays, as in network.weight=latency",
             plain="all links have the same delay, because the network has no weights",
         )
     elif network.has_zero_entries or any(" without a link in " in note for note in network.notes):
-        yield Finding(
-            "link-delay reads zeros off the diagonal of a matrix, or in a list of all pairs, as missing links; give "
-            "sites that are close a small delay, such as 0.01, or list only the links that exist",
+        yield Caution.decisive(
+            "channel",
+            "link-delay reads zeros off the diagonal of a matrix, or in a list of all pairs, as missing links",
+            fix="give sites that are close a small delay, such as 0.01, or list only the links that exist",
             plain="pairs of nodes with a delay of 0 were treated as having no link",
         )
 
 
-def describe_delay_rounding(channel: Channel, network: Network) -> Iterator[str]:
-    """Yield a sentence if whole rounds hide all differences between the links."""
+def describe_delay_rounding(channel: Channel, network: Network) -> Iterator[Caution]:
+    """Yield a caution if whole rounds hide all differences between the links."""
     if network.lengths is not None and Row.of(channel.with_network(network)).worst() <= 1:
-        yield Finding(
-            "link-delay gives all links the same delay, because delays are rounded up to whole rounds; use a "
-            f"smaller per_round, such as {network.lengths.min():g}",
+        yield Caution.decisive(
+            "channel",
+            "link-delay gives all links the same delay",
+            reason="delays are rounded up to whole rounds",
+            fix=f"use a smaller per_round, such as {network.lengths.min():g}",
             plain="all links have the same delay, because delays are rounded up to whole rounds",
         )
 
 
-def warn_of_timeouts(setup: "MessageSetup") -> Iterator[str]:
-    """Yield a sentence if the protocol of a `MessageSetup` does not wait long enough for the slowest messages."""
+def warn_of_timeouts(setup: "MessageSetup") -> Iterator[Caution]:
+    """Yield a caution if the protocol of a `MessageSetup` does not wait long enough for the slowest messages."""
     protocol, pace = setup.scenario.protocol, setup.scenario.pace
     name = get_public_name(type(protocol))
     timeout = getattr(protocol, "patience", None) or getattr(protocol, "timeout", None)
@@ -86,9 +91,11 @@ def warn_of_timeouts(setup: "MessageSetup") -> Iterator[str]:
 
     excess = round(needed / allowed, 9)
     if excess > 1:
-        yield Finding(
-            f"the delays of the links outlast the timeouts of {name}: its messages can need {needed:g} rounds, but "
-            f"it waits only {allowed:g}; use a greater per_round in link-delay, or pace={ceil(pace * excess)} or more",
+        yield Caution.decisive(
+            "channel",
+            f"the delays of the links outlast the timeouts of {name}: its messages can need {needed:g} rounds, but it "
+            f"waits only {allowed:g}",
+            fix=f"use a greater per_round in link-delay, or pace={ceil(pace * excess)} or more",
             plain="messages on the slowest links can take longer than the protocol waits for them",
         )
 

@@ -13,7 +13,7 @@ from ...agents.messages.machine import Seat
 from ...agents.messages.protocols import Problem
 from ...agents.party.base import Party
 from ...agents.party.parts import Agents
-from ...core.cautions import Caution, Finding
+from ...core.cautions import Caution
 from ...core.errors import InputError, shorten_text
 from ...core.parameters import has_own_code, is_of_accord
 from ..agreement import AnyScenario
@@ -152,9 +152,10 @@ class GeneralsScenario(MessageScenario):
             sentences.append(
                 Caution.idle(
                     "initial",
-                    f"initial={shorten_text(self.initial)}: only the input of party 0 has an effect, because "
-                    f"protocol={self.protocol} broadcasts it; give all parties the same input, or use a protocol for "
-                    "consensus, such as phase-king",
+                    f"initial={shorten_text(self.initial)}: only the input of party 0 has an effect",
+                    value=shorten_text(self.initial),
+                    reason=f"protocol={self.protocol} broadcasts it",
+                    fix="give all parties the same input, or use a protocol for consensus, such as phase-king",
                     plain="in a broadcast, only the sender's input has an effect",
                 )
             )
@@ -164,9 +165,11 @@ class GeneralsScenario(MessageScenario):
         """Return whether the default relays messages, which it does for all protocols except classes of agents."""
         if "relay" in self.model_fields_set or not self._may_lack_links():
             return {}
-        sentence = Finding(
+        sentence = Caution.decisive(
+            "relay",
             "a class of agents reaches only its neighbours, but the other protocols relay messages where links are "
-            "missing; set relay=True for all",
+            "missing",
+            fix="set relay=True for all",
             plain="only some of the compared protocols relay messages where links are missing",
         )
         return {sentence: bool(self.relay)}

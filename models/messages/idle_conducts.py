@@ -28,7 +28,7 @@ from ...agents.messages.outage import Outage
 from ...agents.messages.protocols import Problem
 from ...agents.messages.protocols.ben_or import BenOr
 from ...agents.messages.protocols.minimum import Minimum
-from ...core.cautions import Caution
+from ...core.cautions import Caution, Hindrance
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord
 from ..networks.routes import is_complete
@@ -51,55 +51,59 @@ _TWINS = Equivocating, Colluding
 _MOST_EVENTS = 2_000  # of the run that finds out when a protocol ends
 
 
-def idle_traitors(scenario: MessageScenario) -> Iterator[str]:
-    """Yield a sentence for each part of `conduct` that cannot act, or that does not do what it says."""
+def idle_traitors(scenario: MessageScenario) -> Iterator[Caution]:
+    """Yield a caution for each part of `conduct` that cannot act, or that does not do what it says."""
     if not scenario.traitors:
         return
     conduct, is_known = scenario.conduct, is_of_accord(type(scenario.protocol))
     for single in conduct.singles:
         yield from misread("conduct", single, scenario)
-        reason = _never(single, scenario) if is_known else ""
-        if not reason and is_known and _is_alone(conduct):
-            reason = _not_alone(single, scenario)
-        if reason:
-            yield Caution.idle("conduct", f"conduct={single} has no effect, because {reason}")
+        hindrance = _never(single, scenario) if is_known else None
+        if not hindrance and is_known and _is_alone(conduct):
+            hindrance = _not_alone(single, scenario)
+        if hindrance:
+            yield Caution.of_idle_conduct("conduct", single, hindrance)
     ignores_placement = conduct.adaptive and not scenario.placement.spares_sender
     if ignores_placement and str(scenario.placement) != "random":
         yield Caution.idle(
             "placement",
-            f"placement={scenario.placement} has no effect, because conduct={conduct} chooses the traitors during the "
-            "run; leave the placement out",
+            f"placement={scenario.placement} has no effect",
+            value=scenario.placement,
+            reason=f"conduct={conduct} chooses the traitors during the run",
+            fix="leave the placement out",
+            plain="the placement has no effect, because the traitors are chosen during the run",
         )
 
 
-def idle_clients(scenario: MessageScenario) -> Iterator[str]:
-    """Yield the same sentences for `client_conduct`."""
+def idle_clients(scenario: MessageScenario) -> Iterator[Caution]:
+    """Yield the same cautions for `client_conduct`."""
     if not scenario.liars:
         return
     for single in scenario.client_conduct.singles:
         yield from misread("client_conduct", single, scenario)
         if type(single) in _TWINS and single is scenario.client_conduct:
-            yield Caution.idle(
-                "client_conduct",
-                f"client_conduct={single} has no effect, "
-                "because both copies of a client send the same commands; use client_conduct=forging",
+            hindrance = Hindrance(
+                "both copies of a client send the same commands", "use client_conduct=forging"
             )
+            yield Caution.of_idle_conduct("client_conduct", single, hindrance)
 
 
-def describe_broken_collusion(scenario: MessageScenario) -> Iterator[str]:
+def describe_broken_collusion(scenario: MessageScenario) -> Iterator[Caution]:
     """Yield a caution if colluders are corrupted one after another, because each knows only the earlier ones."""
     conduct = scenario.conduct
     colludes = any(isinstance(single, Colluding) for single in conduct.singles)
     if colludes and conduct.adaptive and scenario.traitors > 1:
         yield Caution.decisive(
             "conduct",
-            f"conduct={conduct} can be weaker than colluding, because a traitor does not cooperate with those that "
-            "are corrupted later; also try conduct=colluding with placement=first",
+            f"conduct={conduct} can be weaker than colluding",
+            value=conduct,
+            reason="a traitor does not cooperate with those that are corrupted later",
+            fix="also try conduct=colluding with placement=first",
             plain="traitors do not cooperate with those that are corrupted later, which can weaken their collusion",
         )
 
 
-def describe_crash_order(scenario: MessageScenario) -> Iterator[str]:
+def describe_crash_order(scenario: MessageScenario) -> Iterator[Caution]:
     """Yield a caution if a crash is joined before one that loses data, whose restart also restarts the first."""
     conduct = scenario.conduct
     kinds = conduct.kinds if isinstance(conduct, Several) else (conduct,)
@@ -108,19 +112,24 @@ def describe_crash_order(scenario: MessageScenario) -> Iterator[str]:
         if isinstance(inner, Crash) and isinstance(outer, Outage) and outer.loses != "nothing":
             yield Caution.decisive(
                 "conduct",
-                f"conduct={inner} begins again at each restart of {outer}, so its crash can come late, twice or "
-                "never; let only the first of the joined conducts lose data, or use a single crash with every=...",
+                f"conduct={inner} begins again at each restart of {outer}",
+                value=inner,
+                consequence="its crash can come late, twice or never",
+                fix="let only the first of the joined conducts lose data, or use a single crash with every=...",
                 plain="one kind of crash restarts another, which can therefore come late, twice or never",
             )
 
 
-def misread(field: str, conduct: Conduct, scenario: MessageScenario) -> Iterator[str]:
-    """Yield a sentence if a parameter of a conduct names a lie that no message can contain."""
+def misread(field: str, conduct: Conduct, scenario: MessageScenario) -> Iterator[Caution]:
+    """Yield a caution if a parameter of a conduct names a lie that no message can contain."""
     if (type(conduct) is Equivocating or type(conduct) is Random) and conduct.reach:
         yield Caution.idle(
             field,
-            f"{field}={conduct}: reach has no effect, because a lie in a message is 0, 1 or the input of a party; "
-            "remove reach",
+            f"{field}={conduct}: reach has no effect",
+            value=conduct,
+            reason="a lie in a message is 0, 1 or the input of a party",
+            fix="remove reach",
+            plain="the reach of a lie has no effect, because a lie in a message is 0, 1 or a party's input",
         )
     if type(conduct) is Stubborn and isinstance(conduct.value, float) and conduct.value not in (0, 1):
         value, inputs = conduct.value, list[float]()
@@ -131,34 +140,41 @@ def misread(field: str, conduct: Conduct, scenario: MessageScenario) -> Iterator
             nearest = min(sorted({0, 1, *inputs}), key=lambda candidate: abs(candidate - value))
             yield Caution.idle(
                 field,
-                f"{field}={conduct} does not say {value:g}, because a lie in a message is 0, 1 or the input of a "
-                f"party; the traitor says the nearest of these, such as {nearest:g}; use one of them as value",
-                plain="stubborn traitors do not send their stated value, but the nearest of 0, 1 and the "
-                "parties' inputs",
+                f"{field}={conduct} does not say {value:g}",
+                value=conduct,
+                reason="a lie in a message is 0, 1 or the input of a party; the traitor says the nearest of these, "
+                f"such as {nearest:g}",
+                fix="use one of them as value",
+                plain="stubborn traitors do not send their stated value, but the nearest of 0, 1 and the parties' "
+                "inputs",
             )
 
 
-def _never(conduct: Conduct, scenario: MessageScenario) -> str:
-    """Return why a conduct cannot act under the protocol, with a fix; empty if it can act."""
+def _never(conduct: Conduct, scenario: MessageScenario) -> Hindrance | None:
+    """Return why a conduct cannot act under the protocol, with a fix; None if it can act."""
     protocol = scenario.protocol
     if type(conduct) is Hunting and protocol.problem is not Problem.LEDGER:
-        return f"protocol={protocol} has no terms or views with a leader; use conduct='crash(at=0)'"
+        return Hindrance(
+            f"protocol={protocol} has no terms or views with a leader", "use conduct='crash(at=0)'"
+        )
     if type(conduct) in _TWINS and protocol.problem is Problem.BROADCAST and _has_honest_sender(scenario):
-        return (
+        return Hindrance(
             "it changes only a party's input, only party 0 has an input, and this party is honest with "
-            f"placement={scenario.placement}; use conduct=corrupting"
+            f"placement={scenario.placement}",
+            "use conduct=corrupting",
         )
     if protocol.problem not in _ANSWERING:
-        return ""
+        return None
     servers = scenario.network.size[0] if scenario.network.size else None
     if type(conduct) is Adaptive and servers and conduct.share * (servers - 1) >= 1:
-        return (
-            "a server answers one client at a time, and is therefore never corrupted; use conduct=corrupting"
+        return Hindrance(
+            "a server answers one client at a time, and is therefore never corrupted",
+            "use conduct=corrupting",
         )
     if type(conduct) in _TWINS and (protocol.problem is Problem.DISK or scenario.clients == 1):
-        return (
-            "a server has no input, and each of its copies tells a client only what it was told; use "
-            "conduct=corrupting"
+        return Hindrance(
+            "a server has no input, and each of its copies tells a client only what it was told",
+            "use conduct=corrupting",
         )
     if type(conduct) is Selective and servers:
         if conduct.nodes is None:
@@ -166,12 +182,14 @@ def _never(conduct: Conduct, scenario: MessageScenario) -> str:
         else:
             reaches_all = max(conduct.find_ids(conduct.nodes), default=0) < servers
         if reaches_all:
-            return "servers send only to clients, and it leaves out no client; use conduct=silent"
-    return ""
+            return Hindrance(
+                "servers send only to clients, and it leaves out no client", "use conduct=silent"
+            )
+    return None
 
 
-def _not_alone(conduct: Conduct, scenario: MessageScenario) -> str:
-    """Return why the only conduct of the traitors cannot act at their nodes or at its time; empty if it can act."""
+def _not_alone(conduct: Conduct, scenario: MessageScenario) -> Hindrance | None:
+    """Return why the only conduct of the traitors cannot act at their nodes or at its time; None if it can act."""
     protocol = scenario.protocol
     is_broadcast = protocol.problem is Problem.BROADCAST
     if type(conduct) is Stubborn:
@@ -179,14 +197,14 @@ def _not_alone(conduct: Conduct, scenario: MessageScenario) -> str:
         is_agreed = is_broadcast and not hasattr(scenario, "initial") and conduct.value in (None, 0)
         is_sender = is_broadcast and conduct.value is None and _nodes(scenario) == [0]
         if is_agreed or is_sender or (type(protocol) is Minimum and conduct.value is None):
-            return "an honest party would send the same value; use conduct=corrupting"
+            return Hindrance("an honest party would send the same value", "use conduct=corrupting")
     if (type(conduct) is Stale or type(conduct) is Crash) and _is_too_late(conduct, scenario):
         other = "corrupting" if type(conduct) is Stale else "'crash(at=0)'"
-        return (
-            f"protocol={protocol} has ended when the conduct begins (at={conduct.at:g}); use an earlier time, or "
-            f"conduct={other}"
+        return Hindrance(
+            f"protocol={protocol} has ended when the conduct begins (at={conduct.at:g})",
+            f"use an earlier time, or conduct={other}",
         )
-    return ""
+    return None
 
 
 def _is_alone(conduct: Conduct) -> bool:

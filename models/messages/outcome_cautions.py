@@ -37,10 +37,10 @@ def list_attack_cautions(
         return []
     settings = "1 setting" if count == 1 else f"{count:,} settings"
     caution = Caution(
-        f"safety held in {settings} outside the proven bounds or with lossy links, but these traitors may be too weak; "
-        f'sweep with conduct="{BYZANTINE}" to try {", ".join(scenario_class.standard_attacks)}',
+        f"safety held in {settings} outside the proven bounds or with lossy links, but these traitors may be too weak",
         CautionKind.MILD_CONDUCT,
         subject="conduct",
+        fix=f'sweep with conduct="{BYZANTINE}" to try {", ".join(scenario_class.standard_attacks)}',
         caption="these traitors may be too weak",
         plain=f"in {settings}, the protocol may only seem safe, because not all standard attacks were tried",
     )
@@ -86,9 +86,9 @@ def list_sender_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -
     if mark_runs_within_bounds(refusals).nunique() < 2:
         return []
     caution = Caution(
-        "if nobody follows a lying sender, succeeded is 1 within the proven bounds and 0 beyond them; also read "
-        "agreement and decided",
+        "if nobody follows a lying sender, succeeded is 1 within the proven bounds and 0 beyond them",
         CautionKind.UNFAIR_COMPARISON,
+        fix="also read agreement and decided",
         results=("succeeded",),
         caption="refusing a lying sender is a success only within the proven bounds",
         plain="a run in which nobody follows a lying sender counts as a success only within the proven bounds",
@@ -141,10 +141,11 @@ def list_tolerance_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]
     if not settings.assign(f="").duplicated().any():
         return []
     caution = Caution(
-        "f varies, but no run has traitors, because f only configures the protocol; to test what it tolerates, "
-        "also vary traitors",
+        "f varies, but no run has traitors",
         CautionKind.NO_TRAITORS,
         subject="f",
+        reason="f only configures the protocol",
+        fix="to test what it tolerates, also vary traitors",
         results=("succeeded", "solved", "served_share", "all_answered", "consistent", "one_deal"),
         caption="f varies, but no run has traitors",
         plain="the protocol is configured for different numbers of faults, but no run has traitors",
@@ -161,11 +162,13 @@ def list_quorum_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -
     count = int((has_failed_later & runs["quorum_lost"].eq(True) & runs["served_share"].gt(0)).sum())
     if not count:
         return []
-    text = (
-        f"{count:,} of {len(runs):,} runs served some commands but lost a quorum for good, so served_share and "
-        "throughput can be work from before the loss; to see which clusters survive, use quorum_lost"
+    share = f"{count:,} of {len(runs):,} runs"
+    caution = Caution(
+        f"{share} served some commands but lost a quorum for good",
+        CautionKind.UNFAIR_COMPARISON,
+        consequence="served_share and throughput can be work from before the loss",
+        fix="to see which clusters survive, use quorum_lost",
+        results=("served_share", "throughput"),
+        plain=f"in {share}, commands count as served although a quorum was lost for good",
     )
-    plain = (
-        f"in {count:,} of {len(runs):,} runs, commands count as served although a quorum was lost for good"
-    )
-    return [Caution(text, CautionKind.UNFAIR_COMPARISON, results=("served_share", "throughput"), plain=plain)]
+    return [caution]

@@ -100,8 +100,9 @@ def _list_equal_input_cautions(cases: "pd.DataFrame") -> list[Caution]:
     if not is_easy.any():
         return []
     caution = Caution(
-        f"runs outside the proven bounds succeeded with equal inputs, which hardly test agreement; use {_THREE_INPUTS}",
+        "runs outside the proven bounds succeeded with equal inputs, which hardly test agreement",
         CautionKind.UNTESTED_VALIDITY,
+        fix=f"use {_THREE_INPUTS}",
         results=("succeeded", "solved"),
         caption="equal inputs hardly test agreement",
         plain="runs outside the proven bounds succeeded with equal inputs, which make agreement easy",
@@ -199,8 +200,10 @@ def _describe_untested_successes(
     finding = f"{successes} outside the proven bounds did not test validity"
     subject = f"1 successful {noun} was" if count == 1 else f"{count:,} successful {noun}s were"
     caution = Caution(
-        f"{finding}, because {reason}; to test it, use {fix}",
+        finding,
         CautionKind.UNTESTED_VALIDITY,
+        reason=reason,
+        fix=f"to test it, use {fix}",
         results=("succeeded", "solved"),
         caption=f"{successes} {problem} did not test validity",
         plain=f"outside the proven bounds, {subject} so easy that the parties could have agreed without any messages",

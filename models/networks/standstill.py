@@ -9,11 +9,11 @@ from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from typing import Literal
 
-from ...core.cautions import CautionKind, Finding, issue_caution
+from ...core.cautions import Caution, CautionKind, issue_caution
 from ...core.context_variables import set_in_block
 from ...core.user_line import walk_user_frames
 
-__all__ = ["Standing", "note_advanced", "note_built", "note_read", "sentence", "watching"]
+__all__ = ["Standing", "describe_standstill", "note_advanced", "note_built", "note_read", "watching"]
 
 Standing = dict[str, Literal["built", "read"]]
 """The names of the networks that stand still, and what the model has done with each."""
@@ -21,11 +21,13 @@ Standing = dict[str, Literal["built", "read"]]
 _watched: ContextVar[Standing | None] = ContextVar("standing", default=None)
 
 
-def sentence(name: str) -> str:
-    """Return the warning about a network that stands still."""
-    return Finding(
-        f"the links of {name} do not change, because the model does not advance the network; begin each step with a "
-        "line such as self.links = self.links.advanced(self.rng)",
+def describe_standstill(name: str) -> Caution:
+    """Return the caution about a network that stands still."""
+    return Caution(
+        f"the links of {name} do not change",
+        CautionKind.IDLE_SETTING,
+        reason="the model does not advance the network",
+        fix="begin each step with a line such as self.links = self.links.advanced(self.rng)",
         plain="the links of a network that was meant to change stayed fixed",
     )
 
@@ -55,6 +57,6 @@ def note_read(name: str) -> None:
     if getattr(model, "steps", 0) < 2:
         return
     if (standing := _watched.get()) is None:
-        issue_caution(sentence(name), CautionKind.IDLE_SETTING)
+        issue_caution(describe_standstill(name))
     else:
         standing[name] = "read"

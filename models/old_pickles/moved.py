@@ -9,6 +9,8 @@ from importlib import import_module
 from types import ModuleType
 from typing import Any
 
+from ...core import cautions
+
 __all__ = ["MOVED", "Padding", "add_moved_modules"]
 
 _SOCIETY = (
@@ -53,3 +55,4 @@ def add_moved_modules() -> None:
     for path, member in _REMOVED.items():
         name = f"accord.models.{path}"
         vars(sys.modules.setdefault(name, ModuleType(name)))[member] = Padding
+    vars(cautions)["Finding"] = cautions.Caution  # up to 0.14.0, the record of a run could have this class

@@ -10,7 +10,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.opinions.rules import Contact, Coordinates, Rule, rules
 from ...agents.opinions.rules.sznajd import Sznajd
 from ...agents.party.stage import find_parts_with_agents
-from ...core.cautions import Finding
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ..agreement import AnyScenario
 from ..declarations import ToleranceCriterion
@@ -268,10 +268,12 @@ class AveragingScenario(PartyScenario):
         is_one_way = self._is_declared_directed() if fixed is None else not fixed.is_mutual
         if is_one_way and self.weights.keeps_directions and not isinstance(self.network, ChangingTopology):
             sentences.append(
-                Finding(
+                Caution.decisive(
+                    "rule",
                     f"with rule={self.rule} on a directed network, a run can end without agreement although a party "
-                    "may still adopt an opinion that it hears through a traitor; use divided=false, or an "
-                    "undirected network",
+                    "may still adopt an opinion that it hears through a traitor",
+                    value=self.rule,
+                    fix="use divided=false, or an undirected network",
                     plain="on a directed network, a run can end without agreement although an opinion could still "
                     "spread through a traitor",
                 )
@@ -285,15 +287,17 @@ class AveragingScenario(PartyScenario):
             sentences += self._describe_links_that_groups_ignore()
         if any(inner.high for inner in list_delay_wrappers(self.network)[1:]):
             sentences.append(
-                Finding(
-                    "the inner delays have no effect, because an outer delayed replaces them; use delayed only once, "
-                    "with the total delays as low and high",
+                Caution.idle(
+                    "network",
+                    "the inner delays have no effect",
+                    reason="an outer delayed replaces them",
+                    fix="use delayed only once, with the total delays as low and high",
                     plain="two delays were stated for the same links, but only one of them applies",
                 )
             )
         return sentences
 
-    def _describe_links_that_groups_ignore(self) -> list[str]:
+    def _describe_links_that_groups_ignore(self) -> list[Caution]:
         network, _ = build_fixed_network_and_weights(self.topology, self.weights)
         ignored = []
         if not is_complete(network) or network.edge_weights is not None or isinstance(self.weights, Trust):
@@ -302,8 +306,11 @@ class AveragingScenario(PartyScenario):
         if period != 1 or links is None or links.m < network.m:
             ignored.append("failed or inactive links have no effect on who meets")
         return [
-            Finding(
-                f"{finding}, because the rule divides all parties into random groups; use rule='galam(shared=false)'",
+            Caution.idle(
+                "network",
+                finding,
+                reason="the rule divides all parties into random groups",
+                fix="use rule='galam(shared=false)'",
                 plain=f"{finding} if a rule divides all parties into random groups",
             )
             for finding in ignored

@@ -11,6 +11,7 @@ from ...agents.market.traders import Trader, Unlearning
 from ...agents.party.base import Party
 from ...agents.party.dealing import HOOKS, unnamed_methods
 from ...agents.traitor import Traitor
+from ...core.cautions import Caution, CautionKind
 from ...core.parameters import is_of_accord
 
 __all__ = ["Calls", "conduct_calls", "ignored_hooks", "list_agent_calls", "list_hook_calls"]
@@ -44,25 +45,37 @@ def conduct_calls(conduct: Conduct, *hooks: str) -> Calls:
     return [call for single in conduct.singles for call in list_hook_calls(single, *used)]
 
 
-def ignored_hooks(called: Collection[tuple[type, str]]) -> list[str]:
-    """Return a sentence for each class with hooks that are not among these calls, and for each with reporters."""
-    sentences = []
+def ignored_hooks(called: Collection[tuple[type, str]]) -> list[Caution]:
+    """Return a caution for each class with hooks that are not among these calls, and for each with reporters."""
+    cautions = []
     for kind in dict.fromkeys(kind for kind, _ in called):
         used, name = sorted({hook for owner, hook in called if owner is kind}), kind.__name__
         if ignored := [f"{name}.{hook}" for hook in _unnamed_hooks(kind) if hook not in used]:
             others = ", ".join(hook for hook in used if not hook.startswith("check"))
             is_deaf = ignored == [f"{name}.hear"] and "mind" in used
             fix = "set learns = True" if is_deaf else "move the code to one of those"
-            sentences.append(
-                f"{', '.join(ignored)} {'have' if ignored[1:] else 'has'} no effect, because the model calls other "
-                f"methods with these settings ({others}); {fix}, or remove it for this model"
+            cautions.append(
+                Caution(
+                    f"{', '.join(ignored)} {'have' if ignored[1:] else 'has'} no effect",
+                    CautionKind.IDLE_SETTING,
+                    reason=f"the model calls other methods with these settings ({others})",
+                    fix=f"{fix}, or remove it for this model",
+                    plain="the model never calls some methods of a custom class with these settings, so they have no "
+                    "effect",
+                )
             )
         has_reporters = hasattr(kind, "reporters") or "reporters" in getattr(kind, "model_fields", ())
         if has_reporters and not issubclass(kind, Party):
-            sentences.append(
-                f"{name}.reporters is not recorded, because only acting agents have reporters; remove or rename it"
+            cautions.append(
+                Caution(
+                    f"{name}.reporters is not recorded",
+                    CautionKind.IDLE_SETTING,
+                    reason="only acting agents have reporters",
+                    fix="remove or rename it",
+                    plain="the quantities that a custom class reports were not recorded",
+                )
             )
-    return sentences
+    return cautions
 
 
 def _unnamed_hooks(kind: type) -> list[str]:

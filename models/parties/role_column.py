@@ -81,7 +81,7 @@ class RoleScenario(PartyScenario):
         """Also warn of a column `role` that has no effect because only some of its entries are roles."""
         return [*super().idle_settings(), *self._describe_mixed_roles()]
 
-    def _describe_mixed_roles(self) -> list[str]:
+    def _describe_mixed_roles(self) -> list[Caution]:
         column = find_column(_ROLE, self.table, self.network) if self._has_no_roles_by_default else None
         if column is None:
             return []
@@ -91,13 +91,14 @@ class RoleScenario(PartyScenario):
             return []
 
         shown = dict.fromkeys("an empty entry" if entry is None else quote_value(entry) for entry in others)
-        sentence = (
-            f"the column {quote_value(column.name)} does not assign the roles, because it has {listed(shown, 5)}; "
-            f"give each party one of the roles {listed(roles)}, or ignore the column with roles=None"
+        caution = Caution.idle(
+            "roles",
+            f"the column {quote_value(column.name)} does not assign the roles",
+            reason=f"it has {listed(shown, 5)}",
+            fix=f"give each party one of the roles {listed(roles)}, or ignore the column with roles=None",
+            plain="the parties do not play the roles that the data give them",
         )
-        return [
-            Caution.idle("roles", sentence, plain="the parties do not play the roles that the data give them")
-        ]
+        return [caution]
 
 
 def normalise_role(entry: object) -> str:

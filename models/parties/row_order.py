@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ...core.by_party import GivenNumbers, walk_named_parts
+from ...core.cautions import Caution
 from ...core.parameters import Parameters
 from ...core.row_labels import get_row_labels
 from ..networks.names import spelled_like
@@ -21,9 +22,9 @@ __all__ = ["Mismatch", "describe_ignored_index", "find_mismatches", "is_reorderi
 
 
 class Mismatch(NamedTuple):
-    """A message about an index that contradicts the order of the nodes, and whether its labels are surely ids."""
+    """A caution about an index that contradicts the order of the nodes, and whether its labels are surely ids."""
 
-    text: str
+    caution: Caution
     is_certain: bool
 
 
@@ -41,16 +42,19 @@ def find_mismatches(scenario: PartyScenario) -> Iterator[Mismatch]:
                 continue
 
             parameter = f"{part_name}.{field}" if part_name else field
-            text = (
+            caution = Caution.decisive(
+                parameter,
                 f"{parameter} is read by position, but its index ({listed(labels, 6)}) is not in the order of the "
-                f"nodes ({listed(recipients, 6)}); to follow these ids, {part._advice_on_ids[field]}; to keep the "
-                "positions, use .to_numpy().tolist()"
+                f"nodes ({listed(recipients, 6)})",
+                fix=f"to follow these ids, {part._advice_on_ids[field]}; to keep the positions, use "
+                ".to_numpy().tolist()",
+                plain="some data were assigned to the parties by position, although their labels are in another order",
             )
-            yield Mismatch(text, is_certain=not row_labels.could_be_row_numbers)
+            yield Mismatch(caution, is_certain=not row_labels.could_be_row_numbers)
 
 
-def describe_ignored_index(scenario: PartyScenario) -> list[str]:
-    """Return a warning if `parties` is joined by a column that could be an answer, although its index would fit too."""
+def describe_ignored_index(scenario: PartyScenario) -> list[Caution]:
+    """Return a caution if `parties` is joined by a column that could be an answer, although its index would fit too."""
     table: Any = scenario.table
     row_labels = None if table is None else get_row_labels(table).get("frame")
     if row_labels is None or table.names is not None:
@@ -64,8 +68,12 @@ def describe_ignored_index(scenario: PartyScenario) -> list[str]:
     if not is_reordering(spelled_like(row_labels.labels, keys), keys):
         return []
     return [
-        f"parties is joined to the nodes by the column {key!r}, but its index has the same ids in another order; to "
-        f"follow the index, {table._advice_on_ids['frame']}; to keep the column, set parties.names={key!r}"
+        Caution.decisive(
+            "parties",
+            f"parties is joined to the nodes by the column {key!r}, but its index has the same ids in another order",
+            fix=f"to follow the index, {table._advice_on_ids['frame']}; to keep the column, set parties.names={key!r}",
+            plain="the data were joined to the nodes by a column, although their row labels give another order",
+        )
     ]
 
 

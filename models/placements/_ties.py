@@ -7,7 +7,7 @@ from functools import lru_cache
 import numpy as np
 from numpy.typing import NDArray
 
-from ...core.cautions import Finding
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ..networks.built import Same, build, count_nodes_and_edges
 from .highest_degree import HighestDegree
@@ -36,15 +36,17 @@ def draw_degrees(topology: Same) -> list[NDArray[np.integer]]:
     return degrees
 
 
-def describe_ties(places: int, draws: Sequence[NDArray[np.integer]]) -> list[str]:
-    """Return a sentence if ties decide most of the places, given the degrees in each draw of the network."""
+def describe_ties(places: int, draws: Sequence[NDArray[np.integer]]) -> list[Caution]:
+    """Return a caution if ties decide most of the places, given the degrees in each draw of the network."""
     tied = sum(_count_tied_places(degrees, places) for degrees in draws)
     if 2 * tied <= places * len(draws):
         return []
     return [
-        Finding(
-            "placement: the numbering of the nodes decides most of the places, because ties=first takes the first "
-            "of the nodes with equal degrees; use highest-degree(ties=random)",
+        Caution.decisive(
+            "placement",
+            "placement: the numbering of the nodes decides most of the places",
+            reason="ties=first takes the first of the nodes with equal degrees",
+            fix="use highest-degree(ties=random)",
             plain="many nodes have equal degrees, so their numbering decides most of the placement",
         )
     ]

@@ -17,14 +17,14 @@ from math import nan
 import numpy as np
 
 from ...agents.mechanisms.averaging import Averaging
-from ...core.cautions import Finding, issue_caution
+from ...core.cautions import Caution, issue_caution
 from ...core.errors import InputError
 from ...core.notes import log_note_once
 from ...core.parameters import is_of_accord
 from ..dissemination.arrays.choice import are_arrays_worthwhile
 from ..dissemination.arrays.playing import play_on_arrays
 from ..dissemination.arrays.rounds import ArrayRounds
-from ..dissemination.cautions import FAILED_DOUBLE
+from ..dissemination.cautions import describe_failed_double
 from ..dissemination.history import Ending, History
 from ..dissemination.own_servers.rounds import ServerRounds
 from ..dissemination.playing import can_use_array_rounds
@@ -34,8 +34,8 @@ from ..records import Detail
 from .agents import LedgerServer, LyingServer
 from .base import LedgerModel
 from .negotiation import (
-    NO_DEAL,
     create_negotiators,
+    describe_missing_deal,
     negotiate_deals,
     negotiate_without_model_agents,
     register_own_negotiators,
@@ -126,7 +126,7 @@ class LedgerEngine(LedgerModel):
         self.prices = list(task.prices)
         self.guesses = task.guesses
         if not self.prices and self.issues_warnings:
-            issue_caution(NO_DEAL.format(self.scenario.tactic))
+            issue_caution(describe_missing_deal(self.scenario.tactic))
 
     def _begin_round(self) -> Iterable[LedgerServer | LyingServer | _OwnTurn]:
         """Begin a round, and return the servers that act in it; none if arrays act for them."""
@@ -185,8 +185,8 @@ class LedgerEngine(LedgerModel):
             return
 
         if self.issues_warnings:
-            for sentence in self._describe_failed_double():
-                issue_caution(sentence)
+            for caution in self._describe_failed_double():
+                issue_caution(caution)
         if self.stage is not None:
             self.stage.check_names()
         if has_deadline:
@@ -197,18 +197,14 @@ class LedgerEngine(LedgerModel):
 
     def cautions_of_run(self) -> tuple[str, ...]:
         if self.clock and not self.prices:
-            plain = "the negotiators closed no deal, so there was no price to record"
-            return (Finding(NO_DEAL.format(self.scenario.tactic), plain=plain),)
+            return (describe_missing_deal(self.scenario.tactic),)
         of_agents = () if self.stage is None else self.stage.cautions
         of_ending = describe_noisy_ending(self.scenario, self._history)
         return (*of_agents, *self._describe_failed_double(), *of_ending)
 
-    def _describe_failed_double(self) -> list[str]:
+    def _describe_failed_double(self) -> list[Caution]:
         error = self._history.error_of_double
-        if not error:
-            return []
-        plain = "the mechanism's code failed while it composed the traitors' lies, so these may be too weak"
-        return [Finding(FAILED_DOUBLE.format(self.scenario.mechanism, error), plain=plain)]
+        return [describe_failed_double(self.scenario.mechanism, error)] if error else []
 
     # The choice among the four ways -------------------------------------------------------------
 

@@ -6,6 +6,7 @@ from typing import TypeGuard
 from ...agents.conducts.bluff import Bluff
 from ...agents.party.base import Party
 from ...agents.party.parts import Agents
+from ...core.cautions import Caution
 from ..mesa_bridge.versions import remove_agent_id_counter
 from ..mesa_model.calls import Sale
 from ..mesa_model.deal_records import RECORD
@@ -15,17 +16,12 @@ from .base import LedgerModel, NegotiationRoom
 from .scenario import PriceLedgerScenario
 
 __all__ = [
-    "NO_DEAL",
     "create_negotiators",
+    "describe_missing_deal",
     "negotiate_deals",
     "negotiate_without_model_agents",
     "register_own_negotiators",
 ]
-
-NO_DEAL = (
-    "with tactic={}, the negotiators closed no deal in at least one run, which therefore has no shares and tests "
-    "nothing (see the column deals); use a tactic that concedes by itself, such as time-dependent, and smaller bluffs"
-)
 
 
 def create_negotiators(model: LedgerModel | NegotiationRoom) -> list[PriceNegotiator]:
@@ -90,3 +86,15 @@ def _draw_values_and_costs(model: LedgerModel | NegotiationRoom) -> list[list[fl
     rng = model.seed.stream(Purpose.DATA)
     limits: list[list[float]] = rng.uniform((60, 10), (100, 50), (model.scenario.pairs, 2)).tolist()
     return limits
+
+
+def describe_missing_deal(tactic: object) -> Caution:
+    """Return the caution about a run in which the negotiators closed no deal."""
+    return Caution(
+        f"with tactic={tactic}, the negotiators closed no deal in at least one run, which therefore has no shares and "
+        "tests nothing (see the column deals)",
+        subject="tactic",
+        value=tactic,
+        fix="use a tactic that concedes by itself, such as time-dependent, and smaller bluffs",
+        plain="the negotiators closed no deal, so there was no price to record",
+    )

@@ -32,10 +32,11 @@ def generate_scenario_notes(
     may_repeat = any(mechanism.converges or has_own_code(mechanism) for mechanism in mechanisms_of_sweep)
     if is_comparison and is_lossy and may_repeat and "resends" not in scenario.model_fields_set:
         yield Caution(
-            "resends: the built-in mechanisms send votes, proofs and announcements only once, so lost messages "
-            "favour any mechanism that repeats itself; for a fair comparison, also try resends=10",
+            "resends: the built-in mechanisms send votes, proofs and announcements only once",
             CautionKind.UNFAIR_COMPARISON,
             subject="resends",
+            consequence="lost messages favour any mechanism that repeats itself",
+            fix="for a fair comparison, also try resends=10",
             plain="some mechanisms send each message only once, so lost messages favour those that repeat theirs",
         )
 

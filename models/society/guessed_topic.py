@@ -8,6 +8,7 @@ from typing import Any
 import numpy as np
 
 from ...agents.conducts import Conduct
+from ...core.cautions import Caution
 from ...core.errors import InputError, quote_value
 from ..mesa_model.cautions import get_caution_counts
 from ..mesa_model.values import is_finite
@@ -93,9 +94,12 @@ class GuessedTopic(Topic):
             self.checks_honest = False
             get_caution_counts(self._society).tell(
                 f"range of {self._name}",
-                f"lies about {self._name} use the range that was guessed at the first call of hear, but honest "
-                f"values have left it; declare the range with says = accord.Says({self._name}=(low, high))",
-                plain="lies stay within the initial range of values, although honest values have left it",
+                Caution(
+                    f"lies about {self._name} use the range that was guessed at the first call of hear, but honest "
+                    "values have left it",
+                    fix=f"declare the range with says = accord.Says({self._name}=(low, high))",
+                    plain="lies stay within the initial range of values, although honest values have left it",
+                ),
             )
 
     def has_multiples(self, truth: Any) -> bool:

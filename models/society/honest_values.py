@@ -18,7 +18,7 @@ from typing import Any
 
 import numpy as np
 
-from ...core.cautions import issue_caution
+from ...core.cautions import Caution, issue_caution
 from ...core.notebook_errors import shorten_traceback
 from ..deals.quotes import Values
 from .conduct_attribute import STORED_NAME
@@ -161,8 +161,12 @@ class HonestValues:
         """Warn if a value has changed without an assignment, because lies may then have used the earlier one."""
         if self._read_changes() and not self._confirm_values():
             issue_caution(
-                f"{self.name} changed without an assignment, so the lies of one step may have used earlier values; "
-                f"write agent.{self.name} = ... instead of changing __dict__"
+                Caution(
+                    f"{self.name} changed without an assignment",
+                    consequence="the lies of one step may have used earlier values",
+                    fix=f"write agent.{self.name} = ... instead of changing __dict__",
+                    plain="the lies of one step may have been based on outdated honest values",
+                )
             )
 
     def _read_all(self) -> Values:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import mesa
 
 from ...agents.party.base import Party
-from ...core.cautions import issue_caution
+from ...core.cautions import Caution, issue_caution
 from .state import SocietyState
 
 __all__ = ["warn_of_missed_reports"]
@@ -15,8 +15,12 @@ def warn_of_missed_reports(society: SocietyState) -> None:
     """Warn if a class has `reporters` that nothing records, or if `agenttype_reporters` miss traitors."""
     for fault, name in (*_find_ignored_reporters(society), *_find_missed_traitors(society)):
         issue_caution(
-            f"{fault}; give your DataCollector agent_reporters, such as "
-            f"{{{name!r}: lambda agent: getattr(agent, {name!r}, None)}}"
+            Caution(
+                fault,
+                fix="give your DataCollector agent_reporters, such as "
+                f"{{{name!r}: lambda agent: getattr(agent, {name!r}, None)}}",
+                plain="a quantity that the agents report was not recorded for some or all of them",
+            )
         )
 
 

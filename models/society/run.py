@@ -15,7 +15,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ...core.cautions import Finding
+from ...core.cautions import Caution
 from ...core.copies import make_field_with_default
 from ...core.errors import InputError
 from ...core.nodes import find_parts_with_nodes
@@ -399,8 +399,11 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
 
         if society._channel_of_accord != PERFECT and not society._has_used_channel:
             sentences.append(
-                Finding(
-                    "channel has no effect, because it needs a call of hear or spread; leave it out",
+                Caution.idle(
+                    "channel",
+                    "channel has no effect",
+                    reason="it needs a call of hear or spread",
+                    fix="leave it out",
                     plain="the agents send no messages through the channel, so it has no effect",
                 )
             )
@@ -411,8 +414,11 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         has_gains = self.gains().any() or (self._choice is not None and self._choice.has_gains)
         if len(self.traitors) and self.scenario.placement.tried > 1 and not has_gains:
             sentences.append(
-                Finding(
-                    "placement=worst compares the gains of honest agents, but all are 0; add to agent.gain",
+                Caution(
+                    "placement=worst compares the gains of honest agents, but all are 0",
+                    subject="placement",
+                    value="worst",
+                    fix="add to agent.gain",
                     plain="all gains are 0, so the worst placement of the traitors could not be found",
                 )
             )

@@ -11,7 +11,7 @@ from ...agents.conducts import Conduct
 from ...agents.conducts.forging import Forging
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.party.parts import Agents
-from ...core.cautions import Finding
+from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ...core.notes import Note
 from ..deals.base import DealingScenario
@@ -142,8 +142,11 @@ class SocietyScenario(DealingScenario):
         sentences = [*super().cautions()]
         if self._is_directed:
             sentences.append(
-                Finding(
-                    "a society ignores directions, so each arc of the network is a link; give an undirected network",
+                Caution(
+                    "a society ignores directions",
+                    CautionKind.DECISIVE_SETTING,
+                    consequence="each arc of the network is a link",
+                    fix="give an undirected network",
                     plain="the directions of the links were ignored",
                 )
             )

@@ -10,6 +10,7 @@ import numpy as np
 
 from ...agents.conducts import Conduct
 from ...agents.party.base import Party
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ..dissemination.history import Ending, History
 from ..dissemination.lies import USUAL_LIE
@@ -21,10 +22,6 @@ from ..seeds import Purpose, Seed
 from .state import SocietyState
 
 __all__ = ["ServerRoom"]
-
-_SHARED_VALUE = (
-    "the value of {} cannot be copied, so the servers share it; if they change it, create it in your class"
-)
 
 
 class _NoActingTraitors(NamedTuple):
@@ -77,9 +74,9 @@ class ServerRoom:
             self.rounds.history.ending = Ending.AT_REST
         return self.rounds.history
 
-    def list_cautions(self) -> list[str]:
+    def list_cautions(self) -> list[Caution]:
         """Return the warnings about the servers."""
-        return [*self.stage.cautions, *map(_SHARED_VALUE.format, sorted(self._uncopied))]
+        return [*self.stage.cautions, *map(_describe_shared_value, sorted(self._uncopied))]
 
     def _play_round(self) -> None:
         self.clock += 1
@@ -143,3 +140,12 @@ class ServerRoom:
         """The entries of all servers, which no server may read."""
         self.stage.refuse_honest_read_of_true_state()
         return list(self.rounds.history.ledgers[:, 0])
+
+
+def _describe_shared_value(name: str) -> Caution:
+    return Caution(
+        f"the value of {name} cannot be copied",
+        consequence="the servers share it",
+        fix="if they change it, create it in your class",
+        plain="the servers share the value of a parameter, so one can affect the others if it changes this value",
+    )

@@ -15,10 +15,11 @@ from ...agents.mechanisms import Mechanism, mechanisms
 from ...agents.party.own_traitors import ask_traitor_for_quote, exclude_conduct_played_by_agent
 from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
+from ...core.cautions import Caution
 from ...core.errors import InputError, quote_value
 from ...core.notebook_errors import shorten_tracebacks
 from ...core.parameters import has_own_code
-from ..dissemination.cautions import FAILED_DOUBLE
+from ..dissemination.cautions import describe_failed_double
 from ..dissemination.history import History
 from ..dissemination.lies import Question, check_lie_parameters, freeze_first_round_lies
 from ..dissemination.playing import simulate_dissemination
@@ -55,9 +56,11 @@ _SECRET = b"society"  # conducts never see it, so it need not be random
 # of the 0.01 % that we promise.
 _TOLERANCE = 1e-3
 
-_IGNORED_VALUES = (
-    "spread ignores the values of a mapping that is given as witnesses; to let each witness announce its value, also "
-    "pass the mapping as observations, and otherwise give a list of the witnesses"
+_IGNORED_VALUES = Caution(
+    "spread ignores the values of a mapping that is given as witnesses",
+    fix="to let each witness announce its value, also pass the mapping as observations, and otherwise give a list of "
+    "the witnesses",
+    plain="all witnesses announced the same price, and not their individual values",
 )
 
 
@@ -119,13 +122,17 @@ def spread_price(
 
     history, source = _play_task(society, task)
     if history.error_of_double:
-        sentence = FAILED_DOUBLE.format(task.mechanism, history.error_of_double)
-        get_caution_counts(society).tell(sentence, sentence)
+        caution = describe_failed_double(task.mechanism, history.error_of_double)
+        get_caution_counts(society).tell(caution, caution)
     if history.ending is None:
         get_caution_counts(society).tell(
             "spread",
-            f"spread has stopped after {_MAX_ROUNDS:,} rounds, before the entries of mechanism={task.mechanism} had "
-            "settled; use more witnesses, more links or a faster channel",
+            Caution(
+                f"spread has stopped after {_MAX_ROUNDS:,} rounds, before the entries of mechanism={task.mechanism} "
+                "had settled",
+                fix="use more witnesses, more links or a faster channel",
+                plain="the spreading of a price reached its limit of rounds before the entries had settled",
+            ),
         )
 
     entries = history.ledgers[:, 0].tolist()
@@ -161,8 +168,8 @@ def _play_own_servers(society: SocietyState, task: Task) -> tuple[History, Arriv
     seed = Seed(int(society._server_luck.integers(2**63)))
     room = RecordingRoom(society, task, seed, _MAX_ROUNDS)
     history = room.play_rounds()
-    for sentence in room.list_cautions():
-        get_caution_counts(society).tell(sentence, sentence)
+    for caution in room.list_cautions():
+        get_caution_counts(society).tell(caution, caution)
     return history, room.arrivals
 
 

@@ -11,6 +11,7 @@ from ...agents.conducts import Conduct, Joined, conducts
 from ...agents.conducts.colluding import Colluding
 from ...agents.conducts.plausible import Plausible
 from ...agents.party.own_traitors import ask_traitor_for_quote, exclude_conduct_played_by_agent
+from ...core.cautions import Caution
 from ...core.parameters import is_of_accord
 from ..deals import quotes
 from ..deals.interleaving import interleave_classes
@@ -23,11 +24,6 @@ from .honest_values import HonestValues
 from .state import Member, SocietyState
 
 __all__ = ["Topic"]
-
-_NO_MULTIPLES = (
-    "conduct=misreport tells the truth in hear about {0}, because it can only multiply amounts; "
-    "use stubborn(value=...) with a choice from says = accord.Says({0}=[...])"
-)
 
 
 class Topic(ABC):
@@ -86,7 +82,7 @@ class Topic(ABC):
         if not self.has_multiples(truth):
             if not any(map(quotes_lies, parts)):
                 cautions = get_caution_counts(self._society)
-                cautions.tell(f"misreport of {self._name}", _NO_MULTIPLES.format(self._name))
+                cautions.tell(f"misreport of {self._name}", _describe_true_misreport(self._name))
             return conduct
 
         self._society._acts_of_accord.count(speaker, "misreport")
@@ -167,3 +163,14 @@ class Topic(ABC):
         )
         self._audiences[speaker.node] = neighbours, places
         return places
+
+
+def _describe_true_misreport(topic: str) -> Caution:
+    return Caution(
+        f"conduct=misreport tells the truth in hear about {topic}",
+        subject="conduct",
+        value="misreport",
+        reason="it can only multiply amounts",
+        fix=f"use stubborn(value=...) with a choice from says = accord.Says({topic}=[...])",
+        plain="traitors that misreport amounts told the truth about a topic that is not an amount",
+    )

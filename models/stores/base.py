@@ -31,7 +31,7 @@ from ...agents.messages.machine import Value
 from ...agents.party.base import Party
 from ...agents.server import Client, Server
 from ...agents.stores.command import Command
-from ...core.cautions import Finding
+from ...core.cautions import Caution
 from ...core.errors import InputError
 from ..declarations import Feature
 from ..messages.base import MessageModel
@@ -290,9 +290,12 @@ class StoreModel(MessageModel[_Scenario_co]):
         cautions = super().cautions_of_run()
         if not (self._traitors and self.is_done() and self._is_before_first_fault):
             return cautions
-        late_fault = Finding(
-            f"some runs had answered all commands before conduct={self.scenario.conduct} began, so they do not test "
-            "it; use an earlier time, or more commands",
+        late_fault = Caution(
+            f"some runs had answered all commands before conduct={self.scenario.conduct} began",
+            subject="conduct",
+            value=self.scenario.conduct,
+            consequence="they do not test it",
+            fix="use an earlier time, or more commands",
             plain="all commands were answered before the first fault, so the faults were not tested",
         )
         return (*cautions, late_fault)

@@ -36,8 +36,10 @@ def describe_cut_clients(scenario: "StoreScenario", partition: Partition) -> Ite
     if linked and linked <= grouped and not has_grouped_client:
         yield Caution.decisive(
             "channel",
-            f"channel={partition} also cuts off all clients, because they are in none of its groups; add their ids, "
-            f"which begin at {server_count}, or leave out the group that they should reach",
+            f"channel={partition} also cuts off all clients",
+            value=partition,
+            reason="they are in none of its groups",
+            fix=f"add their ids, which begin at {server_count}, or leave out the group that they should reach",
             plain="the partition also cuts off all clients from the servers",
         )
 

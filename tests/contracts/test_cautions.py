@@ -178,7 +178,7 @@ def test_a_large_sweep_still_warns_of_its_runs(factors, monkeypatch, caplog):
 
 
 def test_a_caption_has_the_cautions_about_its_result(monkeypatch):
-    caution = Caution("prices mislead; try again", results=["price"])
+    caution = Caution("prices mislead", fix="try again", results=["price"])
     monkeypatch.setattr(accord.models.Market.Scenario, "cautions", lambda self: [caution])
     result = accord.sweep("market", periods=[1, 2])
     assert result.plot("price").figure.get_suptitle() == "Caution: prices mislead."

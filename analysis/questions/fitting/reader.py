@@ -216,7 +216,7 @@ def _stack_tables(tables: list[Export]) -> Export:
         columns += [column for column in table.columns if column.lower() not in earlier]
     rows, origins, seen = list[list[str]](), list[tuple[str, str]](), dict[str, str]()
     notes = [
-        note.reword(f"{name}: {note}") if isinstance(note, Caution) else f"{name}: {note}"
+        note.but(finding=f"{name}: {note.finding}") if isinstance(note, Caution) else f"{name}: {note}"
         for name, table in zip(names, tables, strict=True)
         for note in table.notes
     ]

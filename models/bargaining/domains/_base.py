@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Self
 import numpy as np
 from pydantic import Field
 
+from ....core.cautions import Caution
 from ....core.errors import InputError
 from ....core.parameters import Parameters
 from ...networks.built import build
@@ -63,13 +64,19 @@ class Domain(Parameters, ABC):
         """Return the price range and the tick size in words; by default, those of the first numerical issues."""
         return [] if self.is_random else [*build(self, UNUSED).ranges.values()][:3]
 
-    def cautions(self) -> list[str]:
-        """Return a sentence with a fix if the price range or the tick size decides the results unnoticed."""
+    def cautions(self) -> list[Caution]:
+        """Return a caution if the price range or the tick size decides the results unnoticed."""
         if self.is_random or not (prices := build(self, UNUSED).blocking_range):
             return []
         return [
-            f"both parties could gain, but domain={self} permits no deal, because it has only {prices}; use a domain "
-            "with a wider range or smaller steps"
+            Caution.decisive(
+                "domain",
+                f"both parties could gain, but domain={self} permits no deal",
+                value=self,
+                reason=f"it has only {prices}",
+                fix="use a domain with a wider range or smaller steps",
+                plain="the range of possible prices permits no deal, although both parties could gain",
+            )
         ]
 
     @abstractmethod

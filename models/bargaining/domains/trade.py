@@ -40,7 +40,7 @@ from ....agents.bargaining.outcomes import MOST_OUTCOMES, Continuous, Space
 from ....agents.bargaining.preferences.quasi_linear import QuasiLinear
 from ....agents.bargaining.profile import Profile
 from ....core.by_party import AttributeNumbers, numbers_in, serialised
-from ....core.cautions import Finding
+from ....core.cautions import Caution
 from ....core.errors import InputError
 from ....core.parameters import Derived, is_complete
 from ...deals.ranges import OWN_RANGES, range_text
@@ -154,7 +154,7 @@ class Trade(GridDomain):
         low, high = self.ends
         return [range_text("prices", low, high, (high - low) / self.steps)]
 
-    def cautions(self) -> list[str]:
+    def cautions(self) -> list[Caution]:
         (cost, value), ends = self.zone, self.ends
         limits = [limit for limit in (cost, value, *ends) if not isnan(limit)]
         low, high = min(limits), max(limits)
@@ -179,9 +179,12 @@ class Trade(GridDomain):
         else:
             return []
         return [
-            Finding(
-                f"domain={self} has {self.price_ranges()[0]}, {fault}; set the range, such as domain.low={low:.12g} "
-                f"and domain.high={high:.12g} ({OWN_RANGES})",
+            Caution.decisive(
+                "domain",
+                f"domain={self} has {self.price_ranges()[0]}, {fault}",
+                value=self,
+                fix=f"set the range, such as domain.low={low:.12g} and domain.high={high:.12g} ({OWN_RANGES})",
+                caption=f"domain={self} has {self.price_ranges()[0]}",
                 plain="the range of possible prices fits the buyer's value and the seller's cost poorly, which can "
                 "decide the results",
             )

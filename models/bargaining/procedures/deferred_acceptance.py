@@ -68,17 +68,20 @@ class DeferredAcceptance(Stepwise):
             if isinstance(lie, Inventing) or (lie.lies and lie.quotes and type(lie) not in (Silent, Crash)):
                 raise InputError(f"conduct={lie} changes offers, but procedure={self} makes them; use bluff")
 
-    def idle_settings(self, scenario: "NegotiationScenario", seating: "Seating") -> list[str]:
-        """Return a sentence for each setting that matters only if parties haggle."""
+    def idle_settings(self, scenario: "NegotiationScenario", seating: "Seating") -> list[Caution]:
+        """Return a caution for each setting that matters only if parties haggle."""
         idle = [name for name in _IDLE if name in scenario.find_changed()]
         if any(profile.discount < 1 for profile in seating.whole.profiles):
             idle.append("discount")
         if scenario.traitors and any(isinstance(lie, Crash) and lie.at for lie in scenario.conduct.singles):
             idle.append("a crash after the start")
 
-        reason = f"procedure={self} makes all offers in one step; omit it, or use alternating-offers"
+        reason = f"procedure={self} makes all offers in one step"
+        fix = "omit it, or use alternating-offers"
         plain = "deferred acceptance involves no haggling, so tactics, information and timing have no effect on it"
-        return [Caution.idle(name, f"{name} has no effect, because {reason}", plain=plain) for name in idle]
+        return [
+            Caution.idle(name, f"{name} has no effect", reason=reason, fix=fix, plain=plain) for name in idle
+        ]
 
     def play(self, table: Table) -> None:
         """Close a session that has no rivals."""

@@ -4,31 +4,13 @@ from numbers import Real
 
 from ....agents.party.base import Party
 from ....agents.party.stage import Stage
+from ....core.cautions import Caution
 from ..task import Task
 from .entries import does_ledger_hold_opinion, read_ledger_price
 
 __all__ = ["ServerWarnings"]
 
-_NO_DECISION = (
-    "{} revised its opinion but never decided, so its ledger is empty; call self.decide(price), or set "
-    "converges = True in the class to record the opinion"
-)
-_SEVERAL_DECISIONS = (
-    "{} decided different prices in one step, and only the last one is judged; call decide only while self.decision is "
-    "None"
-)
-_FALSE_WITNESS = (
-    "a witness of the class {} ended with a false price, but the results assume that honest witnesses keep the true "
-    "one; let only servers without is_witness change their price"
-)
-_ABANDONED_OBSERVATION = (
-    "a witness of the class {} ended with a price other than its observation, but spread returns the observation as "
-    "its entry; let only servers without is_witness change their price"
-)
-_ENDED_TOO_EARLY = (
-    "settles = True in {} ended the rounds with missing entries, although a server was still drawing random numbers or "
-    "changing a numeric attribute; remove settles, so that the servers have time to act"
-)
+_KEEP_PRICE = "let only servers without is_witness change their price"
 
 
 class ServerWarnings:
@@ -42,23 +24,25 @@ class ServerWarnings:
     def warn_of_several_decisions(self, agent: Party) -> None:
         """Warn that a server has decided repeatedly in one step, provided that its decision is judged."""
         if agent.node in self._honest and not does_ledger_hold_opinion(agent):
-            self._names.tell(_SEVERAL_DECISIONS.format(type(agent).__name__))
+            self._names.tell(_describe_several_decisions(type(agent).__name__))
 
     def warn_of_early_end(self) -> None:
         """Warn that `settles` has stopped active servers. Servers that never decide get a more precise warning."""
         if not self._list_servers_with_only_opinions():
             classes = sorted({type(agent).__name__ for agent in self._honest.values()})
-            self._names.tell(_ENDED_TOO_EARLY.format(" and ".join(classes)))
+            self._names.tell(_describe_early_end(" and ".join(classes)))
 
     def warn_of_unrecorded_prices(self, tolerance: float) -> None:
         """Warn of witnesses with a false price, and of opinions that never became decisions."""
-        sentence = _ABANDONED_OBSERVATION if self._task.observations else _FALSE_WITNESS
+        describe_witness = (
+            _describe_abandoned_observation if self._task.observations else _describe_false_witness
+        )
         for node, agent in self._honest.items():
             price = self._task.get_observed_prices(node)[0]
             if node in self._task.witnesses and abs(read_ledger_price(agent) - price) > tolerance:
-                self._names.tell(sentence.format(type(agent).__name__))
+                self._names.tell(describe_witness(type(agent).__name__))
         for agent in self._list_servers_with_only_opinions():
-            self._names.tell(_NO_DECISION.format(type(agent).__name__))
+            self._names.tell(_describe_missing_decision(type(agent).__name__))
 
     def _list_servers_with_only_opinions(self) -> list[Party]:
         """Return the learners that have revised an opinion which is not recorded, provided that nobody has decided."""
@@ -73,3 +57,47 @@ class ServerWarnings:
             if isinstance(opinion, Real) and opinion != self._task.guesses[node, 0]:
                 servers.append(agent)
         return servers
+
+
+def _describe_missing_decision(class_name: str) -> Caution:
+    return Caution(
+        f"{class_name} revised its opinion but never decided",
+        consequence="its ledger is empty",
+        fix="call self.decide(price), or set converges = True in the class to record the opinion",
+        plain="the servers revised their opinions but never decided, so their ledgers are empty",
+    )
+
+
+def _describe_several_decisions(class_name: str) -> Caution:
+    return Caution(
+        f"{class_name} decided different prices in one step, and only the last one is judged",
+        fix="call decide only while self.decision is None",
+        plain="a server decided different prices in one step, and only the last one was judged",
+    )
+
+
+def _describe_false_witness(class_name: str) -> Caution:
+    return Caution(
+        f"a witness of the class {class_name} ended with a false price, but the results assume that honest witnesses "
+        "keep the true one",
+        fix=_KEEP_PRICE,
+        plain="an honest witness ended with a false price, although the results assume that it keeps the true one",
+    )
+
+
+def _describe_abandoned_observation(class_name: str) -> Caution:
+    return Caution(
+        f"a witness of the class {class_name} ended with a price other than its observation, but spread returns the "
+        "observation as its entry",
+        fix=_KEEP_PRICE,
+        plain="an honest witness changed its price, but its first observation counts as its entry",
+    )
+
+
+def _describe_early_end(class_names: str) -> Caution:
+    return Caution(
+        f"settles = True in {class_names} ended the rounds with missing entries, although a server was still drawing "
+        "random numbers or changing a numeric attribute",
+        fix="remove settles, so that the servers have time to act",
+        plain="the rounds ended with missing entries, although a server was still active",
+    )

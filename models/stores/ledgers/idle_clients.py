@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ....agents.conducts.selective import Selective
 from ....agents.stores.protocols.raft import Raft
-from ....core.cautions import Caution
+from ....core.cautions import Caution, Hindrance
 from ....core.parameters import list_changed_parameters
 from ...messages.channels.constant import Constant
 from ...messages.schedulers.earliest import Earliest
@@ -19,11 +19,11 @@ def describe_idle_selection(scenario: StoreScenario) -> Iterator[Caution]:
     if not scenario.liars or type(conduct) is not Selective or not _keeps_first_leader(scenario):
         return
     if _reaches_first_server(conduct, scenario.count_parties()):
-        yield Caution.idle(
-            "client_conduct",
-            f"client_conduct={conduct} has no effect, because clients ask only server 0, which stays the leader and "
-            "is not left out; use client_conduct=silent",
+        hindrance = Hindrance(
+            "clients ask only server 0, which stays the leader and is not left out",
+            "use client_conduct=silent",
         )
+        yield Caution.of_idle_conduct("client_conduct", conduct, hindrance)
 
 
 def _keeps_first_leader(scenario: StoreScenario) -> bool:

@@ -86,13 +86,13 @@ def test_missing_values_and_refused_settings_are_explained(original):
 
 def test_a_caution_is_new_unless_only_its_numbers_or_runs_differ(original):
     idle = [Caution(f"{name} is idle", "idle-setting", subject=name) for name in ("cap", "fee", "tax")]
-    known = [*idle, Caution("3 banks closed (seen in run 1)", "run")]
+    known = [*idle, Caution("3 banks closed", "run", occurrence="seen in run 1")]
     cautions = [
         *idle,
         Caution("tax is unused", "idle-setting", subject="tax"),
-        Caution("1,200 banks closed (seen in all runs)", "run"),
-        Caution("3 banks opened (seen in run 1)", "run"),
-        Caution.idle("slope=3", "slope=3 is idle"),
+        Caution("1,200 banks closed", "run", occurrence="seen in all runs"),
+        Caution("3 banks opened", "run", occurrence="seen in run 1"),
+        Caution.idle("slope", "slope=3 is idle", value=3),
         Caution("2 runs failed", "failed-runs"),
         Caution("2 runs were cut", "cut-runs"),
     ]

@@ -135,7 +135,7 @@ def test_a_tiny_difference_to_a_baseline_fills_the_axis(drift):
 
 
 def test_the_short_form_of_a_caution_keeps_its_number_of_runs():
-    caution = Caution("the conduct did not act; give traitors a turn", plain="nobody lied")
+    caution = Caution("the conduct did not act", fix="give traitors a turn", plain="nobody lied")
     (merged,) = merge_run_cautions(
         {caution: {1, 4}}, np.arange(20), Design({"traitors": (2,)}), replicates=20
     )

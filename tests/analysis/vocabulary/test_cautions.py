@@ -287,14 +287,16 @@ class Doubted(accord.models.Market):
         return [
             Caution("tick=0.05 hides small_gains; use a smaller one", "decisive-setting", subject="tick"),
             Caution("a long text; with a fix", caption="a short text; with a fix"),
+            Caution("gains are low", reason="the tax is high", fix="lower it"),
             Caution("max_price is low; raise it", plain="prices are capped"),
         ]
 
 
-def test_a_users_caution_loses_only_its_fix():
+def test_a_users_text_is_never_cut():
     assert list_paper_cautions(accord.sweep(Doubted, periods=1), []) == [
-        "Caution: tick=0.05 hides small_gains.",
-        "Caution: a short text.",
+        "Caution: tick=0.05 hides small_gains; use a smaller one.",
+        "Caution: a short text; with a fix.",
+        "Caution: gains are low.",
         "Caution: prices are capped.",
     ]
 
@@ -305,43 +307,20 @@ def test_the_console_keeps_its_short_names():
 
 
 @pytest.mark.parametrize(
-    ("model", "factors", "sentence"),
+    ("short_forms", "sentence"),
     [
-        (
-            "price-ledger",
-            {"guess_error": 0.3},
-            "the setting “maximum relative error of guesses” has no effect in some or all of these runs",
-        ),
-        (
-            "negotiation",
-            {"domain": "trade(value=500)"},
-            "some settings may not have had their intended effect",
-        ),
-        (
-            "negotiation",
-            {"traitors": 1, "conduct": "misreport"},
-            "the conduct “Misreport” has no effect in some or all of these runs",
-        ),
-        (
-            "negotiation",
-            {"domain": "pie", "tactic": "equilibrium", "rivals": "equilibrium", "information": "complete"},
-            "a default shifts the split",
-        ),
-        (
-            "servers",
-            {
-                "commands": 1,
-                "network": "complete(n=3)",
-                "channel": "partition(groups=[[0], [1, 2]], until=30)",
-            },
-            "the setting “channel” can decide these results",
-        ),
+        ({}, "conduct=ring has no effect, because it is alone; use conduct=bluff"),
+        ({"caption": "conduct=ring has no effect here; try it"}, "conduct=ring has no effect here; try it"),
+        ({"caption": "a short name", "plain": "a ring of one does nothing"}, "a ring of one does nothing"),
     ],
 )
-def test_a_folder_without_plain_sentences_shows_no_code(model, factors, sentence, tmp_path):
-    path = accord.sweep(model, factors, out=tmp_path / "runs").folder / "manifest.json"
-    manifest = json.loads(path.read_text())
-    for stored in manifest["cautions"]:
-        del stored["plain"]
-    path.write_text(json.dumps(manifest))
-    assert read_sentences(accord.Result.open(path.parent)) == [sentence]
+def test_a_caution_of_an_old_folder_is_shown_as_it_was_stored(short_forms, sentence, tmp_path):
+    text = "conduct=ring has no effect, because it is alone; use conduct=bluff"
+    stored = {"text": text, "kind": "idle-setting", "subject": "conduct", "results": [], "points": []}
+    path = accord.sweep("market", periods=1, out=tmp_path / "runs").folder / "manifest.json"
+    path.write_text(json.dumps(json.loads(path.read_text()) | {"cautions": [stored | short_forms]}))
+
+    result = accord.Result.open(path.parent)
+    assert result.cautions == [text]
+    assert list_table_cautions(result) == [f"Caution: {text}."]
+    assert list_paper_cautions(result, []) == [f"Caution: {sentence}."]
