@@ -168,9 +168,13 @@ class DealCounts(NamedTuple):
         )
 
     def __str__(self) -> str:
+        return self.describe()
+
+    def describe(self, *, is_running: bool = False) -> str:
+        """Return a clause such as "there were 3 deals"."""
         n_signed = self.kept + self.broken + self.unsettled
         if n_signed == 0:
-            text = "there was no deal"
+            text = "there was no deal yet" if is_running else "there was no deal"
         elif n_signed == 1:
             text = "there was 1 deal"
         else:

@@ -9,7 +9,7 @@ import pandas as pd
 from ...experiments.frames.bounds import has_declared_share
 from ...experiments.frames.outcomes import find_quantity
 from ..labels import number, share
-from ..questions.tally import describe_tally
+from ..questions.tally import describe_tally, list_tally_sentences
 from ..runs.quantities import quantities
 from ..statistics.endings import read_outcome
 from ..vocabulary.results import SHARE_OF_RUNS, is_built_in_quantity, name_result
@@ -23,6 +23,7 @@ __all__ = [
     "format_estimate",
     "is_fraction",
     "is_share",
+    "list_tally_lines",
     "name_result_of_run",
     "run_texts",
 ]
@@ -95,9 +96,14 @@ def format_estimate(value: float, margin_of_error: float, *, could_be_share: boo
     return f"{rounded:z,.{max(decimals, 0)}f}"
 
 
-def describe_tally_of_cells(counts: Mapping[str, int], *, advice: bool = True) -> str:
+def describe_tally_of_cells(counts: Mapping[str, int]) -> str:
     """Return how many runs did not end normally. Unlike a question, a map has upper ends, which the text explains."""
-    return describe_tally({**counts, "value_upper": 0}, advice=advice)
+    return describe_tally({**counts, "value_upper": 0})
+
+
+def list_tally_lines(counts: Mapping[str, int]) -> list[str]:
+    """Return the same sentences for a tooltip, without the advice."""
+    return list_tally_sentences({**counts, "value_upper": 0})
 
 
 def is_fraction(runs: pd.DataFrame, name: str) -> bool:

@@ -26,7 +26,15 @@ from ..statistics.summary import summarise
 from ..statistics.tallies import negate_share
 from ..styles.style import VERMILION
 from ..vocabulary.factors import name_factor
-from .cell_texts import AT_LEAST, NO_VALUE, cell_label, choose_format, describe_tally_of_cells, is_share
+from .cell_texts import (
+    AT_LEAST,
+    NO_VALUE,
+    cell_label,
+    choose_format,
+    describe_tally_of_cells,
+    is_share,
+    list_tally_lines,
+)
 from .scale import gradient
 from .selection import Selection, describe_level, level_texts, outcomes, places, worst
 from .sweep_charts import draw_heat_map, measure_heat_map
@@ -217,7 +225,7 @@ class Cells:
         if cell.open:
             lines.append(f"no result in {plural(cell.open, 'run')} with other harmful settings")
         if cell.counts["cut"] or has_gaps(cell.counts):
-            lines += describe_tally_of_cells(cell.counts, advice=False).replace(". ", ".\n").splitlines()
+            lines += list_tally_lines(cell.counts)
         elif cell.unfinished:
             lines.append(f"{plural(cell.unfinished, 'run')} did not finish")
         return lines

@@ -17,9 +17,9 @@ from .cell_texts import (
     NO_VALUE,
     cell_label,
     choose_format,
-    describe_tally_of_cells,
     is_fraction,
     is_share,
+    list_tally_lines,
 )
 from .scale import gradient
 from .sweep_charts import draw_curve, draw_heat_map
@@ -111,19 +111,18 @@ def _draw_cell(cell: Cell, name: str, summary: _Summary, *, is_a_share: bool) ->
     prefix = AT_LEAST if tally["unfinished"] else ""
     runs_text = plural(run_count, "run")
     finding = f"{value_text} of {runs_text}" if is_a_share else f"{value_text}, the mean of {runs_text}"
-    lines = [f"{name}: {prefix}{finding}" if run_count else f"{name}: no result"]
-    tally_text = describe_tally_of_cells(tally, advice=False)
-    if tally_text:
-        lines.append(tally_text)
+    first_line = f"{name}: {prefix}{finding}" if run_count else f"{name}: no result"
+    tally_lines = list_tally_lines(tally)
 
     column, row = cell if is_in_map else (cell[0], 0)
     lowest_mean, _ = mean_range
+    table_text = f"{first_line}. {' '.join(tally_lines)}" if has_gaps(tally) and tally_lines else first_line
     item: dict[str, Any] = {
-        "name": ". ".join(lines) if has_gaps(tally) else lines[0],  # for the table of the map
+        "name": table_text,
         "value": [column, row, lowest_mean],
         "go": list(cell),  # what a click reports
         "label": {"formatter": cell_label(value_text, run_count, tally)},
-        "tooltip": {"formatter": "<br>".join(map(escape, lines)).replace(". ", ".<br>")},
+        "tooltip": {"formatter": "<br>".join(map(escape, [first_line, *tally_lines]))},
     }
     if interval and not is_in_map:
         words = f"95 % interval {' to '.join(map(format_value, interval))}"

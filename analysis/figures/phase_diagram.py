@@ -54,7 +54,8 @@ def _add_key(page: Page, drawn: Sequence[Axes]) -> None:
     handles: dict[str, Artist] = {}
     for ax in drawn:
         lines = {str(line.get_label()): line for line in ax.lines}
-        handles |= {label: line for label, line in lines.items() if label.startswith("Proven bound")}
+        # only the bound has a label of its own, and those from matplotlib begin with an underscore
+        handles |= {label: line for label, line in lines.items() if not label.startswith("_")}
     handles["Safety violated"] = Line2D([], [], **_UNSAFE_LOOK, path_effects=_OUTLINE)
     drawn_labels = {patch.get_label() for ax in drawn for patch in ax.patches}
     cell_looks = {**_EMPTY_CELL_LOOKS, UNDECIDED_LABEL: UNDECIDED_LOOK}

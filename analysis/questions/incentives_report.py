@@ -12,6 +12,7 @@ from ..reports.document import Report, write_document
 from ..reports.escaping import format_code
 from ..reports.first_screen import FirstScreen
 from ..reports.line_kinds import Heading
+from ..reports.table_captions import TableCaption, read_documented_caption
 from ..reports.tables import shorten_paths, write_csv
 from ..styles.style import style
 from .incentives import Incentives
@@ -57,9 +58,15 @@ def _write_draft(found: Incentives, folder: Path) -> Report:
     lines = []
     if has_roles:  # the equilibria of the measure pool the roles
         table = table[table["kind"] == "one more liar"].dropna(axis=1, how="all")
-        caption = "The share of liars in each role, in each equilibrium between honesty and the best lie."
+        caption = TableCaption(
+            "The share of liars in each role, in each equilibrium between honesty and the best lie."
+        )
         lines += [Heading("Equilibria"), "", *table_lines(found.equilibria, caption, folder, "equilibria")]
-    lines += [Heading("The curve"), "", *table_lines(table, measure.caption, folder, "incentives")]
+    lines += [
+        Heading("The curve"),
+        "",
+        *table_lines(table, read_documented_caption(measure.caption), folder, "incentives"),
+    ]
     lines += ["[strategies.csv](strategies.csv) lists all lies.", "", *reproduction_lines(found.check)]
     first = FirstScreen(
         question,

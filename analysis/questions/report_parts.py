@@ -18,6 +18,7 @@ from ..reports.escaping import format_code
 from ..reports.exhibits import SavedFigure, save_figure, save_table
 from ..reports.line_kinds import Heading
 from ..reports.methods import describe_provenance
+from ..reports.table_captions import TableCaption
 from ..reports.tables import format_markdown_table
 from ..statistics.excerpts import select_excerpt
 from ..styles.style import recolour
@@ -36,7 +37,9 @@ def save_report_figure(
     return save_figure(page, title, caption, folder / "figures" / f"{name}.png")
 
 
-def table_lines(table: pd.DataFrame, caption: str, folder: Path, name: str, *, shown: int = 0) -> list[str]:
+def table_lines(
+    table: pd.DataFrame, caption: TableCaption, folder: Path, name: str, *, shown: int = 0
+) -> list[str]:
     """Save a table with `save_table`, and return its Markdown.
 
     If the first screen has this table too, `shown` is its limit on the rows. A table that fits there is not repeated.

@@ -25,6 +25,7 @@ from ..reports.escaping import format_code
 from ..reports.first_screen import MAX_ROWS, FirstScreen
 from ..reports.line_kinds import Heading
 from ..reports.references import list_cited_works
+from ..reports.table_captions import read_documented_caption
 from ..runs.cautions import format_caution
 from ..statistics.cells import format_plain_table
 from ..styles.fitting import wrap_rows
@@ -251,7 +252,7 @@ class Sensitivity(ReturnsFrameCopies):
         lines = [
             Heading("What was run"),
             "",
-            *table_lines(self.table, meaning, folder, report.stem, shown=MAX_ROWS),
+            *table_lines(self.table, read_documented_caption(meaning), folder, report.stem, shown=MAX_ROWS),
             f"{plural(len(self.result.runs), 'run')} of the model {format_code(plan['model_name'])}: "
             f"{plural(self.samples, 'sample')} for the method {format_code(self.method)}, with "
             f"{plural(len(self.result.design), 'different point')}, {plural(self.result.replicates, 'replicate')} and "

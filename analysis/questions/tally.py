@@ -6,10 +6,10 @@ from collections.abc import Mapping
 import pandas as pd
 
 from ...experiments.frames.outcomes import is_cut, is_ok, may_end_later
-from ..statistics.ending_notes import describe_endings
+from ..statistics.ending_notes import separate_endings
 from ..statistics.endings import GAPS, Outcome
 
-__all__ = ["count_undecided", "describe_tally", "has_gaps", "marks_of", "tally_of"]
+__all__ = ["count_undecided", "describe_tally", "has_gaps", "list_tally_sentences", "marks_of", "tally_of"]
 
 
 def marks_of(runs: pd.DataFrame, outcome: Outcome) -> pd.DataFrame:
@@ -38,14 +38,20 @@ def has_gaps(tally: Mapping[str, int]) -> bool:
     return any(tally.get(gap) for gap in GAPS)
 
 
+def list_tally_sentences(tally: Mapping[str, int]) -> list[str]:
+    """Return the sentences of `describe_tally` without its advice."""
+    row = {f"value_{name}" if name in GAPS else name: count for name, count in tally.items()}
+    sentences = separate_endings(pd.DataFrame([{"runs": tally.get("ok", 0), **row}]), "value")
+    return list(filter(None, sentences))
+
+
 def describe_tally(tally: Mapping[str, int], *, advice: bool = True) -> str:
     """Return how many runs did not end normally, with advice if longer runs would help; empty if all ended normally.
 
     >>> describe_tally({"ok": 10, "cut": 2, "missing": 2, "too_short": 2})
     'Of 10 runs, 2 hit the step or event limit, and 2 have no value. Use a greater max_steps, so that more runs end.'
     """
-    row = {f"value_{name}" if name in GAPS else name: count for name, count in tally.items()}
-    text = describe_endings(pd.DataFrame([{"runs": tally.get("ok", 0), **row}]), "value")
+    text = " ".join(list_tally_sentences(tally))
     if advice and tally.get("too_short"):
         return f"{text} Use a greater max_steps, so that more runs end."
     return text

@@ -15,6 +15,7 @@ from ..reports.document import Report, write_document
 from ..reports.escaping import format_code
 from ..reports.first_screen import MAX_ROWS, FirstScreen
 from ..reports.line_kinds import Heading
+from ..reports.table_captions import TableCaption
 from ..reports.tables import shorten_paths, write_csv
 from ..statistics.summary_tables import name_row
 from .report_parts import reproduction_lines, save_report_figure, table_lines
@@ -96,10 +97,10 @@ def _write_draft(found: Threshold, folder: Path, by: str | None) -> Report:
     table, shares = shorten_paths(found.table, found.shares)
     found = replace(found, table=table, shares=shares)
     figure = save_report_figure(draw_search(found, by), "Threshold", folder, "threshold")
-    caption = (
+    caption = TableCaption(
         f"Threshold of `{found.factor}`: the level at which the share of runs with {found.response} crosses "
-        f"{100 * found.target:g} %. `theory` is the threshold that theory guarantees or predicts."
-    )
+        f"{100 * found.target:g} %."
+    ).explain("`theory` is the threshold that theory guarantees or predicts.")
     write_csv(shares, folder / "tables" / "shares.csv")
     lines: list[str] = [
         Heading("What was run"),

@@ -10,6 +10,7 @@ from pandas import DataFrame
 from ..statistics.excerpts import describe_excerpt
 from ..styles.style import save
 from .escaping import escape_markdown, format_image, format_link
+from .table_captions import TableCaption
 from .tables import format_markdown_table, typeset_table, write_csv, write_latex
 
 __all__ = ["SavedFigure", "SavedTable", "save_figure", "save_table"]
@@ -67,7 +68,7 @@ def save_figure(page: Figure, title: str, caption: str, file: Path) -> SavedFigu
 
 def save_table(
     table: DataFrame,
-    caption: str,
+    caption: TableCaption,
     folder: Path,
     name: str,
     complete: DataFrame | None = None,
@@ -82,4 +83,4 @@ def save_table(
     write_csv(table if complete is None else complete, folder / "tables" / f"{name}.csv")
     latex = typeset_table(table, caption, name, complete=complete, assumptions=assumptions, cautions=cautions)
     write_latex(latex, folder / "tables" / f"{name}.tex")
-    return SavedTable(table, caption, name, is_condensed=complete is not None)
+    return SavedTable(table, str(caption), name, is_condensed=complete is not None)

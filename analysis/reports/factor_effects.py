@@ -26,16 +26,16 @@ from .exhibits import SavedTable, save_table
 from .first_screen import FirstScreen
 from .line_kinds import Heading
 from .summary_labels import word_summary
+from .table_captions import TableCaption
 from .tables import format_markdown_table
 
 __all__ = ["EffectsSection", "answer_with_effects", "build_effects_section"]
 
 _MAX_OUTCOMES = 4  # largest number of outcomes in the table of means
-_EFFECTS_CAPTION = (
-    "Effect of each factor on the results. "
-    "`explains` is the share of the differences between runs that a factor explains alone, corrected for chance. "
+_EFFECTS_CAPTION = TableCaption("Effect of each factor on the results.").explain(
+    "`explains` is the share of the differences between runs that a factor explains alone, corrected for chance.",
     "`least` and `most` are the smallest and the largest mean over the levels of the factor, without the runs that "
-    "lack the result."
+    "lack the result.",
 )
 
 

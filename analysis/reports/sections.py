@@ -38,6 +38,7 @@ from .latex.notes import remove_advice, split_sentences
 from .latex.short_note import Rank, fit_note, rank_settings
 from .line_kinds import Heading
 from .parallel import call_in_parallel
+from .table_captions import Explanation, read_documented_caption
 
 __all__ = ["BUG", "Failure", "FigureSection", "MeasureSection", "Sections", "compute_sections"]
 
@@ -167,12 +168,12 @@ def _write_measure(
             named_table = name_text_columns(result, labelled_table)
             answer = measure.answer(_escape_texts(named_table))
         contradictions = None if measure.check is None else int(measure.check(table).sum())
-        caption = measure.caption
+        caption = read_documented_caption(measure.caption)
 
         figure: SavedFigure | None = None
         if by_factor.should_show_by_factor(result, labelled_table):
             digest, figure = _condense_sample(result, labelled_table, name, folder)
-            caption = f"{caption} {by_factor.MAIN_EFFECTS_CAPTION}"
+            caption = caption.explain(by_factor.MAIN_EFFECTS, Explanation(by_factor.ALL_POINTS, for_paper=""))
             if len(answer) >= _MAX_ANSWER_LENGTH:  # it probably lists every setting
                 answer = ""
         else:
@@ -185,10 +186,10 @@ def _write_measure(
     except Exception as error:  # the report still shows the other measures
         return MeasureSection(name, failure=_record_failure(error))
 
-    if any(f"{column}_low" in digest.columns for column in digest.columns):
-        caption = padding.extend_caption(caption)
-    caption = " ".join([caption, *describe_populations(result, [*measure.needs, *digest.columns])])
-    caption = " ".join([caption, *list_result_captions(result, digest.columns)])
+    if padding.note and any(f"{column}_low" in digest.columns for column in digest.columns):
+        caption = caption.add_padding()
+    caption = caption.explain(*describe_populations(result, [*measure.needs, *digest.columns]))
+    caption = caption.explain(*list_result_captions(result, digest.columns))
     cautions = list_paper_cautions(result, [*measure.needs, *table.columns])
     csv_table = name_text_columns(result, table)
     saved = save_table(

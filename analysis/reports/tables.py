@@ -12,7 +12,6 @@ import pandas as pd
 from pandas.api.types import is_numeric_dtype
 
 from ...core.files_in_use import write_text_file
-from ...experiments.frames.interval_choice import PADDED
 from ...experiments.stored_code.stored_files import StoredFiles
 from ..statistics.cells import drop_empty_columns, format_cells, round_to_intervals
 from ..statistics.excerpts import select_excerpt
@@ -23,8 +22,9 @@ from .escaping import escape_markdown, format_csv
 from .latex.content import Table, contain_intervals, write_in_line
 from .latex.floats import typeset_floats
 from .latex.listing import build_listing
-from .latex.notes import PADDING_METHOD, explain_missing_intervals, select_explanations, split_sentences
+from .latex.notes import PADDING_METHOD, explain_missing_intervals
 from .line_kinds import TableLine
+from .table_captions import TableCaption, select_explanations
 
 __all__ = [
     "format_markdown_row",
@@ -129,7 +129,7 @@ def format_markdown_row(cells: Iterable[str]) -> str:
 
 def typeset_table(
     table: pd.DataFrame,
-    caption: str,
+    caption: TableCaption | str,
     name: str,
     *,
     equal_decimals: bool = False,
@@ -140,7 +140,7 @@ def typeset_table(
 ) -> str:
     r"""Return the excerpt of a table in LaTeX. The document needs the package booktabs.
 
-    The first sentence of `caption` stands above the table. The note below it has the other sentences, unless they
+    The title of the `caption` stands above the table. The note below it has the explanations, unless they
     concern only the `complete` table that this one condenses. It ends with the `assumptions` and the `cautions`.
     Assumptions with code become comments.
 
@@ -165,17 +165,18 @@ def typeset_table(
     """
     if complete is None:
         complete = table
-    title, *explanations = split_sentences(caption.replace(f" {PADDED}", ""))
-    content = build_listing(table, title, equal_decimals=equal_decimals)
+    if isinstance(caption, str):
+        caption = TableCaption(caption)
+    content = build_listing(table, caption.title, equal_decimals=equal_decimals)
 
     headings = write_headings(table, format_cells(drop_empty_columns(table)))
     shown = {str(column): heading for column, heading in headings.items()}
-    notes = list(select_explanations(explanations, shown, known=[*table.columns, *complete.columns]))
+    notes = list(select_explanations(caption.explanations, shown, known=[*table.columns, *complete.columns]))
     comments = [sentence for sentence in assumptions if "`" in sentence]
-    if not re.search("95 % (credible|range)", title):  # a fit has other kinds of intervals
+    if not caption.names_intervals:
         if contain_intervals([*content.keys, *content.values]):
             notes.append("Brackets contain 95 % confidence intervals.")
-            comments += [PADDING_METHOD] if PADDED in caption else []
+            comments += [PADDING_METHOD] if caption.is_padded else []
         notes += explain_missing_intervals(select_excerpt(table))
 
     # a row with columns such as "traitors=1" or "latency: Raft" holds several rows of the complete table

@@ -9,7 +9,7 @@ kind of a model is recognised by these names. A party's *due* is the gain that t
 
 from collections.abc import Mapping
 from math import isfinite
-from typing import TYPE_CHECKING, Any, TypeGuard
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard
 
 from ...models.agreement import AgreementModel
 from ...models.records import find_price_column
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from ...models.deals.base import DealingModel
 
 
-__all__ = ["SHARE_TITLES", "TITLES", "collect_deal_numbers", "find_sides", "has_gains"]
+__all__ = ["SHARE_TITLES", "TITLES", "Side", "collect_deal_numbers", "find_sides", "has_gains"]
 
 _MAX_SIDES = 4  # largest number of parties or roles whose gains are shown separately
 _MAX_SHORTAGE = 0.05  # largest unmet demand for power, in MW, at which the excess cost is shown
@@ -43,7 +43,7 @@ TITLES = {
 
 
 def collect_deal_numbers(model: AgreementModel) -> dict[str, float]:
-    """Return the results so far, under the keys of `TITLES` and `find_sides`, and the price. All are finite."""
+    """Return the results so far, under the keys of `TITLES` and the sides' titles, and the price. All are finite."""
     counts = model.count_deals()
     assert counts is not None
     has_sessions = bool(counts.sessions)  # the separate talks of a negotiation
@@ -81,7 +81,8 @@ def _select_meaningful_outcomes(outcomes: Mapping[str, Any], *, has_sessions: bo
 def _summarise_gains(model: "DealingModel") -> dict[str, float]:
     """Return the mean gain of each group. Without a recorded efficiency, add the share of the predicted gains."""
     gains = model.gains()
-    nodes_by_group = {"honest": [*model.honest], "traitors": [*model.traitors]} | find_sides(model)
+    nodes_by_group = {"honest": [*model.honest], "traitors": [*model.traitors]}
+    nodes_by_group |= {side.title: side.nodes for side in find_sides(model)}
     results = {group: gains[nodes].mean() for group, nodes in nodes_by_group.items() if len(nodes)}
 
     records_efficiency = any(name in model.outcomes for name in SHARE_TITLES)
@@ -92,23 +93,35 @@ def _summarise_gains(model: "DealingModel") -> dict[str, float]:
     return results
 
 
-def find_sides(model: AgreementModel) -> dict[str, list[int]]:
-    """Return the nodes on each side of a negotiation, as in ``{"Gain per buyer": [0, 1], "Gain of seller": [2]}``.
+class Side(NamedTuple):
+    """A side of a negotiation."""
+
+    name: str
+    nodes: list[int]
+
+    @property
+    def title(self) -> str:
+        """The title of its gain, such as "Gain per buyer" or "Gain of Ann"."""
+        return f"Gain {'of' if len(self.nodes) == 1 else 'per'} {self.name}"
+
+
+def find_sides(model: AgreementModel) -> list[Side]:
+    """Return the sides of a negotiation.
 
     The sides are the roles, or the single parties if there are no roles. The result is empty if there are too many.
     """
     if not _is_negotiation(model):
-        return {}
+        return []
     if model.network.n == 2 and len(model.traitors) == 1:
-        return {}  # the sides would repeat the groups "honest" and "traitors"
+        return []  # the sides would repeat the groups "honest" and "traitors"
 
     side_of_node = model.node_roles or map(party_name, model.network.node_labels)
     sides: dict[str, list[int]] = {}
     for node, side in enumerate(side_of_node):
         sides.setdefault(side, []).append(node)
     if len(sides) > _MAX_SIDES:
-        return {}
-    return {f"Gain {'of' if len(nodes) == 1 else 'per'} {side}": nodes for side, nodes in sides.items()}
+        return []
+    return [Side(name, nodes) for name, nodes in sides.items()]
 
 
 def has_gains(model: AgreementModel) -> TypeGuard["DealingModel"]:

@@ -62,7 +62,7 @@ def _find_column(model: AgreementModel, name: str) -> str:
 def _choose_titles(model: AgreementModel, results: Mapping[str, float]) -> dict[str, str]:
     """Map the names of the results to the titles of their tiles, in the order of display."""
     # the gain of each side of a negotiation has its title as its name, such as "Gain per buyer"
-    side_titles = {title: title for title in find_sides(model)}
+    side_titles = {side.title: side.title for side in find_sides(model)}
     # at most one negotiated issue is the price: "issue_rent" gets the title "Agreed rent"
     price_titles = {name: f"Agreed {name.removeprefix('issue_')}" for name in find_price_column(results)}
     titles = TITLES | price_titles | side_titles
@@ -83,15 +83,17 @@ def _choose_titles(model: AgreementModel, results: Mapping[str, float]) -> dict[
 
 def describe_tiles(model: AgreementModel, shown: list[Tile]) -> str:
     """Return a sentence about the deals, and one about the other tiles."""
-    other_results = ", ".join(_describe_tile(tile) for tile in shown if not tile.counts_deals)
+    gainers = {side.title: side.name for side in find_sides(model) if len(side.nodes) == 1}
+    other_tiles = [tile for tile in shown if not tile.counts_deals]
+    other_results = ", ".join(_describe_tile(tile, gainers.get(tile.title, "")) for tile in other_tiles)
     if not shown[0].counts_deals:  # the kept deals come first if they are present
         # This happens only in the model `dispatch`, while its power plants still negotiate their output.
         # They have a provisional schedule, but no deal yet.
         return f"If the schedule of step {model.clock} were delivered: {other_results}."
 
-    deals_in_words = str(model.count_deals())
-    if model.running:
-        deals_in_words = deals_in_words.replace("no deal", "no deal yet")
+    counts = model.count_deals()
+    assert counts is not None, "only a model with deals has a tile that counts them"
+    deals_in_words = counts.describe(is_running=model.running)
     kept_deals = shown[0]
     if _differs_without_lies(kept_deals):
         deals_in_words += f" (without lies: {kept_deals.usual} kept)"
@@ -106,21 +108,12 @@ def _differs_without_lies(tile: Tile) -> bool:
     return tile.usual not in ("", tile.value)
 
 
-def _describe_tile(tile: Tile) -> str:
-    """Return a tile as a part of a sentence.
+def _describe_tile(tile: Tile, gainer: str) -> str:
+    """Return a tile as a part of a sentence. `gainer` is empty unless the tile has the gain of a single party.
 
-    >>> _describe_tile(Tile("Gain of Ann", value="7", usual="9"))
+    >>> _describe_tile(Tile("Gain of Ann", value="7", usual="9"), gainer="Ann")
     'Ann gains 7 instead of 9'
     """
-    text = f"{_introduce_value(tile.title)} {tile.value}"
+    introduction = f"{gainer} gains" if gainer else tile.title[0].lower() + tile.title[1:]
+    text = f"{introduction} {tile.value}"
     return f"{text} instead of {tile.usual}" if _differs_without_lies(tile) else text
-
-
-def _introduce_value(title: str) -> str:
-    """Return the words before the value of a tile.
-
-    "Excess cost" becomes "excess cost", and "Gain of Ann" becomes "Ann gains".
-    """
-    if title.startswith("Gain of "):
-        return f"{title.removeprefix('Gain of ')} gains"
-    return title[0].lower() + title[1:]

@@ -25,6 +25,8 @@ if TYPE_CHECKING:
     from ...experiments.result import Result
 
 __all__ = [
+    "ALL_POINTS",
+    "MAIN_EFFECTS",
     "MAIN_EFFECTS_CAPTION",
     "MAX_LISTED_LEVELS",
     "are_many_numbers",
@@ -36,10 +38,11 @@ __all__ = [
     "summarise_by_factor",
 ]
 
-MAIN_EFFECTS_CAPTION = (
-    "Each row has the mean over all points with these levels of one factor, while the other factors vary. The CSV file "
-    "has all points."
+MAIN_EFFECTS = (
+    "Each row has the mean over all points with these levels of one factor, while the other factors vary."
 )
+ALL_POINTS = "The CSV file has all points."
+MAIN_EFFECTS_CAPTION = f"{MAIN_EFFECTS} {ALL_POINTS}"
 """The explanation of the tables that `summarise_by_factor` returns."""
 
 MAX_LISTED_LEVELS = 12

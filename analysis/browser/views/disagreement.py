@@ -33,6 +33,8 @@ _MAX_PARTIES = 5_000  # with more parties, the spectrum for a prediction would t
 _MAX_EVENT_STEP = 200  # the axis is not extended to predicted events after this step
 # settings with which each message takes one round
 _ONE_ROUND_SETTINGS = {"channel": "constant", "scheduler": "earliest", "pace": "1.0"}
+_CHANGE_OF_GAINS = "the greatest change of a node's mean gain in the round"
+_CHANGE_OF_MESSAGES = "the greatest change of a message about a party's alternatives"
 _PROBLEMS_WITH_ONE_DECISION = (Problem.BROADCAST, Problem.CONSENSUS, Problem.APPROXIMATE, Problem.COMMIT)
 
 
@@ -85,10 +87,8 @@ def _name_axis(model: AgreementModel, column: Column) -> str:
     """Return the part of a column's description that applies to the run. Some descriptions cover several settings."""
     text, _, _ = column.meaning.partition(":")
     if isinstance(model, Matching):
-        # the description has the form "if parties are replaced ..., A; otherwise, B; ...", and the axis shows A or B
-        with_replacement, otherwise, *_ = text.split("; ")
-        clause = with_replacement if isinstance(model.scenario.matching, Replacement) else otherwise
-        _, _, text = clause.partition(", ")
+        is_replacing = isinstance(model.scenario.matching, Replacement)
+        text = _CHANGE_OF_GAINS if is_replacing else _CHANGE_OF_MESSAGES
     return meaning(replace(column, meaning=text))
 
 

@@ -16,6 +16,7 @@ from ...reports.escaping import escape_markdown, format_code, format_code_block
 from ...reports.exhibits import SavedFigure
 from ...reports.first_screen import MAX_ROWS, FirstScreen
 from ...reports.line_kinds import Heading
+from ...reports.table_captions import TableCaption
 from ...reports.tables import shorten_paths, write_csv
 from ..report_parts import range_lines, reproduction_lines, save_report_figure, table_lines
 from .diagnosis import FITS, UNBIASED
@@ -24,10 +25,10 @@ from .fit import Fit
 
 __all__ = ["write_fit"]
 
-_SETTINGS = (
-    "The probabilities assume that one of the settings is true. A setting fits if its p-value is at least "
-    f"{FITS:g}: the probability that its own data are at least as far from their best prediction. "
-    f"Also, `p_bias` must be at least {UNBIASED:g}: it tests whether the errors of a column share a sign."
+_SETTINGS = TableCaption("The probabilities assume that one of the settings is true.").explain(
+    "A setting fits if its p-value is at least "
+    f"{FITS:g}: the probability that its own data are at least as far from their best prediction.",
+    f"Also, `p_bias` must be at least {UNBIASED:g}: it tests whether the errors of a column share a sign.",
 )
 
 
@@ -36,7 +37,7 @@ class _Exhibit(NamedTuple):
 
     figure: SavedFigure
     table: pd.DataFrame
-    caption: str  # of the table
+    caption: TableCaption  # of the table
     name: str  # of the table's files
 
 
@@ -161,7 +162,7 @@ def _build_first_screen(found: Fit, chosen: Fit, main: _Exhibit) -> FirstScreen:
         [answer],
         figure=main.figure,
         table=main.table,
-        title=main.caption,
+        title=str(main.caption),
         cautions=[*chosen.warnings, *chosen.notes],
     )
 
@@ -180,17 +181,19 @@ def _draw_check(found: Fit, folder: Path, suffix: str) -> _Exhibit:
     name = f"check{suffix}"
     if (table := found.persons) is not None:
         drawn = persons_figure(table)
-        caption = "Each answer, that in the first wave, and the prediction with its 95 % range."
+        title = "Each answer, that in the first wave, and the prediction with its 95 % range."
         marks = (
             "Larger dots are equal answers. Exact predictions are on the line. Errors are root mean squares."
         )
     else:
         (table,) = shorten_paths(found.check)
         drawn = check_figure(found.check, found.observed, found.model)
-        caption = "The observed means, and the predicted means with their 95 % ranges."
+        title = "The observed means, and the predicted means with their 95 % ranges."
         marks = "The fitted model expects each observed mean in its range with a probability of 95 %."
     figure = save_report_figure(drawn, "Observed and predicted values", folder, name, marks)
-    return _Exhibit(figure, _attach_interval(table, "predicted"), caption, name)
+    return _Exhibit(
+        figure, _attach_interval(table, "predicted"), TableCaption(title, names_intervals=True), name
+    )
 
 
 def _draw_posterior(found: Fit, folder: Path, suffix: str) -> _Exhibit:
@@ -202,9 +205,10 @@ def _draw_posterior(found: Fit, folder: Path, suffix: str) -> _Exhibit:
         f"darker cells are more probable. [tables/{name}.csv](tables/{name}.csv) has the draws."
     )
     figure = save_report_figure(found._draw_figure(), "Posterior of the parameters", folder, name, marks)
-    caption = "Medians with 95 % credible intervals. `determined` is the share of the range that the interval excludes."
+    caption = TableCaption("Medians with 95 % credible intervals.", names_intervals=True)
+    caption = caption.explain("`determined` is the share of the range that the interval excludes.")
     if not found.fits:
-        caption += " The setting does not fit, so these numbers are not reliable."
+        caption = caption.explain("The setting does not fit, so these numbers are not reliable.")
     return _Exhibit(figure, _attach_interval(found.table, "median"), caption, f"parameters{suffix}")
 
 

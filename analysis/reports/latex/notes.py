@@ -1,7 +1,7 @@
 """The caption and the note of a table. They speak to the reader of a paper, who has neither accord nor its report."""
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Iterable
 from math import inf
 
 import pandas as pd
@@ -14,7 +14,6 @@ __all__ = [
     "check_caption_and_label",
     "explain_missing_intervals",
     "remove_advice",
-    "select_explanations",
     "split_sentences",
 ]
 
@@ -26,9 +25,6 @@ PADDING_METHOD = (
 
 _MARKUP_CHARACTERS = set("\\{}%#~\n")
 _END_OF_SENTENCE = re.compile(r"(?<=[.?])(?<!\.\w\.)(?<!\bvs\.)(?<!\bal\.) (?=[A-Z`\"])")
-_NAME = re.compile(r"`(\w+)`(?: \(headed \w+\))?")
-_OUTSIDE_THE_PAPER = re.compile(r"complete table|CSV file|`accord\.|`--|the measure `")
-_CONTINUATION = re.compile(r"(It|They|This|These)\b")
 # Folders store some of these sentences, so the advice is removed from the finished text.
 _ADVICE = re.compile(r"; (also try|a cartel is) `[^`]*`| \(see `covered`\); `runs\.uncovered` says why")
 
@@ -97,29 +93,3 @@ def split_sentences(text: str) -> list[str]:
     ['Raft vs. PBFT in the U.S. Senate.', '`gain` is a share.']
     """
     return _END_OF_SENTENCE.split(text)
-
-
-def select_explanations(
-    sentences: Iterable[str], shown: Mapping[str, str], known: Collection[str] = ()
-) -> Iterator[str]:
-    """Yield the sentences that apply to a table with the columns `shown`, with their headings in place of names.
-
-    A name in backquotes is a column if it is `known` as one, or begins its sentence. A sentence that names an absent
-    column is left out, and so is one that continues it with a pronoun.
-
-    >>> sentences = ["`slope` is a change.", "It can be negative.", "`top_share` is a share."]
-    >>> list(select_explanations(sentences, shown={"top_share": "Top share"}))
-    ['"Top share" is a share.']
-    """
-    titles = {name: f'"{title}"' for name, title in shown.items()}
-    present = {re.split("=|: ", name)[0] for name in shown}  # as in "traitors=1" and "latency: Raft"
-
-    is_kept = True
-    for sentence in sentences:
-        columns = {name[1] for name in _NAME.finditer(sentence) if name[1] in known}
-        if subject := _NAME.match(sentence):
-            columns.add(subject[1])
-        has_lost_subject = not is_kept and _CONTINUATION.match(sentence)
-        is_kept = columns <= present and not has_lost_subject and not _OUTSIDE_THE_PAPER.search(sentence)
-        if is_kept:
-            yield _NAME.sub(lambda name: titles.get(name[1], name[0]), sentence)

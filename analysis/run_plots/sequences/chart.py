@@ -128,7 +128,7 @@ class SequenceChart(Content):
         """Yield notes on the leader and the partition that a part of the chart begins with."""
         for kind in ("leader", "partition"):
             earlier = [line for line in self.lines if line.time < first.time and line.kind == kind]
-            if not earlier or earlier[-1].text.endswith(" ends"):
+            if not earlier or earlier[-1].is_end:
                 continue
             latest = earlier[-1]
             if not any(party in first.down for party in latest.parties):

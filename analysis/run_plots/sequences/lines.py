@@ -57,6 +57,10 @@ class Line(NamedTuple):
         Sender of the message. None if the line is not a message.
     down
         The parties that are down after this event.
+    detail
+        The part of the text that the line's marker does not show, such as the decided value; None if this is all.
+    is_end
+        Whether a partition ends here.
     """
 
     time: float
@@ -65,16 +69,15 @@ class Line(NamedTuple):
     text: str = ""
     sender: int | None = None
     down: tuple[int, ...] = ()
+    detail: str | None = None
+    is_end: bool = False
 
     @property
     def brief(self) -> str:
         """The text without the words that repeat the meaning of the line's marker, such as "decides"."""
         if self.kind in (*FALLS, "restart"):
             return ""
-        for word in ("timer ", "decides ", "enters ", "leads "):
-            if self.text.startswith(word):
-                return self.text.removeprefix(word)
-        return self.text
+        return self.text if self.detail is None else self.detail
 
 
 def lines_of(run: "MessageModel", lost: bool) -> tuple[Line, ...]:
@@ -135,27 +138,31 @@ def _build_cause_line(event: Choice) -> Line:
     if event.sender == START:
         return Line(event.time, "start", (event.node,), "start")
     if event.sender == TIMER:
-        return Line(event.time, "timer", (event.node,), f"timer {event.what}")
+        return Line(event.time, "timer", (event.node,), f"timer {event.what}", detail=str(event.what))
     return Line(event.time, "message", (event.node,), str(event.what), event.sender)
 
 
 def _build_result_line(event: Choice, effect: Effect) -> Line | None:
     """Return the line for a result of an event; None for other effects."""
+    detail = None
     if isinstance(effect, Decide):
-        kind, text = "decision", f"decides {number(effect.value)}"
+        detail = number(effect.value)
+        kind, text = "decision", f"decides {detail}"
     elif isinstance(effect, Commit) and effect.command is not None:
-        kind, text = "entry", f"enters {effect.command}"
+        detail = str(effect.command)
+        kind, text = "entry", f"enters {detail}"
     elif isinstance(effect, Return):
         kind, text = "answer", f"{effect.command} is {number(effect.result)}"
     elif isinstance(effect, Lead):
-        kind, text = "leader", f"leads term {effect.reign}"
+        detail = f"term {effect.reign}"
+        kind, text = "leader", f"leads {detail}"
     elif isinstance(effect, Stop):
         kind, text = ("lost disk", "loses its disk") if effect.loses == "disk" else ("crash", "crashes")
     elif isinstance(effect, Restart):
         kind, text = "restart", "restarts"
     else:
         return None
-    return Line(event.time, kind, (event.node,), text)
+    return Line(event.time, kind, (event.node,), text, detail=detail)
 
 
 def _find_lost_messages(run: "MessageModel") -> dict[int, list[Line]]:
@@ -231,7 +238,7 @@ def _add_partitions(lines: Sequence[Line], run: "MessageModel") -> Iterable[Line
             for begin, end in stage.spans(now):
                 changes += [
                     Line(begin, "partition", (), f"{name}: {sides}" if sides else f"{name} begins"),
-                    Line(end, "partition", (), f"{name} ends"),
+                    Line(end, "partition", (), f"{name} ends", is_end=True),
                 ]
 
     shown = sorted((line for line in changes if since <= line.time <= now), key=attrgetter("time"))

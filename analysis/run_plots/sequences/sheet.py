@@ -123,8 +123,8 @@ class Sheet:
     def _mark(self, ax: Axes, y: float, line: Line) -> None:
         at = [self.place[party] for party in line.parties]
         ax.plot(at, [y] * len(at), **_mark(line.kind), zorder=3)
-        text = "" if line.kind == "start" else line.text.removeprefix("timer ")
-        if _width(text) + 0.2 > self.step:
+        text = "" if line.kind == "start" else line.text
+        if line.kind == "timer" or _width(text) + 0.2 > self.step:
             text = line.brief
         while len(text) > 1 and _width(text) + 0.15 > self.step:
             text = shortened(text, len(text) - 1)

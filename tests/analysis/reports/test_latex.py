@@ -8,6 +8,7 @@ import networkx as nx
 import pandas as pd
 import pytest
 from accord.analysis.reports.means import build_means_section
+from accord.analysis.reports.table_captions import read_documented_caption
 from accord.analysis.reports.tables import typeset_table
 from accord.analysis.runs.headlines import find_headlines
 from accord.analysis.styles.latex_text import _FORMULAS
@@ -123,10 +124,8 @@ def test_a_wide_table_repeats_its_keys_and_loses_no_cell():
 
 def test_a_note_explains_only_what_the_table_shows():
     complete = pd.DataFrame({"rule": ["a", "b"], "net_gain": [1, 2], "loss": [3, 4]})
-    caption = (
-        "Gains. The `loss` is large. It grows. `net_gain` is small. The complete table has more. "
-        "Intervals of shares are padded to allow for a rare collapse."
-    )
+    description = "Gains. The `loss` is large. It grows. `net_gain` is small. The complete table has more."
+    caption = read_documented_caption(description).add_padding()
     latex = typeset_table(complete.iloc[:1, :2], caption, "gains", complete=complete)
     assert r"\caption{Gains.}" in latex
     assert (

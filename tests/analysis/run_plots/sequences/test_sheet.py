@@ -27,7 +27,7 @@ def test_figures_are_as_wide_as_a_column_or_up_to_a_page(split: Any) -> None:
 LONG = Line(2.0, "message", (1,), "chain(1, s0, s1, s2, s3, s4, s5)", 0)
 BOTH = Line(1.0, "message", (0, 1, 3), "proposal(1, None)", 2)
 LOST = Line(1.0, "lost", (0, 1, 3), "proposal(1, None)", 2)
-LAST = Line(2.0, "decision", (12,), "decides 1")
+LAST = Line(2.0, "decision", (12,), "decides 1", detail="1")
 CROWD = SequenceChart((LONG, BOTH, LOST, BOTH, LAST), tuple(range(13)), (1,))
 
 

@@ -39,9 +39,9 @@ def test_arrows_go_from_sender_to_receivers() -> None:
 
 def test_traitors_decisions_timers_and_losses_are_marked() -> None:
     assert drawn(
-        Line(0.5, "timer", (0, 1), "timer 1"),
+        Line(0.5, "timer", (0, 1), "timer 1", detail="1"),
         Line(1, "lost", (0,), "ok()", 1),
-        Line(1.25, "decision", (0,), "decides 1"),
+        Line(1.25, "decision", (0,), "decides 1", detail="1"),
         Line(1.25, "gap", (), "7 lines left out"),
         parties=(0, 1),
         traitors=(1,),
@@ -59,7 +59,7 @@ def test_traitors_decisions_timers_and_losses_are_marked() -> None:
 
 def test_crashes_leaders_and_partitions_are_marked() -> None:
     assert drawn(
-        Line(1, "leader", (1,), "leads term 2"),
+        Line(1, "leader", (1,), "leads term 2", detail="term 2"),
         Line(2, "partition", (), "partition: 0 | 1"),
         Line(3, "crash", (1,), "crashes", down=(1,)),
         Line(4, "message", (1,), "ok()", 0, down=(1,)),
@@ -83,7 +83,7 @@ def test_crashes_leaders_and_partitions_are_marked() -> None:
 def test_where_there_is_no_room_texts_stand_aside() -> None:
     rows = drawn(
         Line(0, "message", (1,), "a-very-long-message(1)", 0),
-        Line(0, "decision", (1,), "decides 1"),
+        Line(0, "decision", (1,), "decides 1", detail="1"),
         parties=tuple(range(12)),
         traitors=(1,),
         width=70,
