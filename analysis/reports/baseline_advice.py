@@ -17,9 +17,9 @@ from ...experiments.result import Result
 from ..statistics.pairs import Pairs, list_varied_factors, pair_with_baseline
 from .escaping import format_code
 
-__all__ = ["PAIRED_EFFECTS", "describe_compared_factors", "suggest_paired_command", "suggest_paired_summary"]
+__all__ = ["describe_compared_factors", "suggest_paired_command", "suggest_paired_summary"]
 
-PAIRED_EFFECTS = "For paired effects, use"
+_PAIRED_EFFECTS = "For paired effects, use"
 
 
 def suggest_paired_summary(result: Result, *names: str) -> list[str]:
@@ -35,7 +35,7 @@ def suggest_paired_summary(result: Result, *names: str) -> list[str]:
     if names and not usable_names:
         return []
     arguments = [*map(_format_literal, usable_names), _format_argument(result, control)]
-    return [f"{PAIRED_EFFECTS} result.summary({', '.join(arguments)})"]
+    return [f"{_PAIRED_EFFECTS} result.summary({', '.join(arguments)})"]
 
 
 def suggest_paired_command(result: Result) -> list[str]:
@@ -43,7 +43,7 @@ def suggest_paired_command(result: Result) -> list[str]:
     control = _find_control(result)
     if not control:
         return []
-    return [f"{PAIRED_EFFECTS} {_format_command(result.folder, control)}"]
+    return [f"{_PAIRED_EFFECTS} {_format_command(result.folder, control)}"]
 
 
 def describe_compared_factors(result: Result, pairs: Pairs) -> str:

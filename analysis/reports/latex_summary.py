@@ -204,16 +204,16 @@ def _select_shown_runs(result: Result, summary: pd.DataFrame, means: Means) -> p
 def _write_caption(means: Means, arrangement: Arrangement) -> str:
     """Return a sentence such as "Share of true prices by network."."""
     runs, attrs = means.result.runs, means.rows.attrs
-    lead, *others = [name_mean(name_result(runs, name)) for name in arrangement.names]
-    is_clear_list = len(others) < _MAX_RESULTS_IN_CAPTION and not re.search(
-        " and |of runs", " ".join([*others, lead] if others else [])
-    )
+    titles = [name_result(runs, name) for name in arrangement.names]
+    lead, *others = map(name_mean, titles)
+    has_long_title = any(title.unit == SHARE_OF_RUNS or "and" in title.words.split() for title in titles)
+    is_clear_list = not others or (len(others) < _MAX_RESULTS_IN_CAPTION and not has_long_title)
     model = lower_first_word(name_model(means.result))
     caption = join_names([lead, *others]) if is_clear_list else f"results of the {model} model"
-    unit = name_result(runs, arrangement.names[0]).unit
+    unit = titles[0].unit
     if arrangement.across and not others and unit not in ("", SHARE_OF_RUNS):  # no heading has it
         caption += f" ({unit})"
-    is_long = bool(others) or "of runs" in lead
+    is_long = bool(others) or unit == SHARE_OF_RUNS
     separator = "," if is_clear_list and is_long else ""
     if "versus" in attrs:
         caption = f"differences in differences of {caption}"

@@ -89,16 +89,14 @@ class SummaryLayout:
         ]
         return Printout([grid.block], legend, shown=names, with_intervals=with_intervals)
 
-    def shorten_note(self, note: str, printout: Printout) -> str:
-        """Return the summary's note without the sentences on results and intervals that are not printed."""
+    def shorten_note(self, parts: Sequence[str], printout: Printout) -> str:
+        """Return the summary's note without its `parts` on results and intervals that are not printed."""
         warnings = self.warnings or {}
         idle = {sentence for sentences in warnings.values() for sentence in sentences}
         idle -= {sentence for name in printout.shown for sentence in warnings.get(name, ())}
         if self.padded is not None and set(self.padded).isdisjoint(printout.with_intervals):
             idle.add(PADDED)
-        for sentence in idle:
-            note = note.replace(f"{sentence} ", "").replace(sentence, "")
-        return note.strip()
+        return " ".join(part for part in parts if part not in idle)
 
     def build_rows(self, rows: pd.DataFrame, width: float) -> Printout:
         """Return the blocks that show some rows within `width` characters, and the sentences that explain them."""

@@ -119,7 +119,8 @@ def _build_summary(
         table.attrs["padding"] = padding.note
         table.attrs["padded"] = list(padding.results)
     if any(notes):
-        table.attrs["note"] = " ".join(filter(None, notes))
+        table.attrs["note_parts"] = list(filter(None, notes))
+        table.attrs["note"] = " ".join(table.attrs["note_parts"])
     return table
 
 

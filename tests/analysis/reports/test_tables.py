@@ -1,6 +1,7 @@
 """Tables of reports: values with their intervals, in Markdown and in LaTeX."""
 
 import pandas as pd
+from accord.analysis.reports.table_captions import TableCaption
 from accord.analysis.reports.tables import format_markdown_table, typeset_table
 from accord.analysis.styles.latex_text import escape_latex
 
@@ -47,3 +48,10 @@ def test_texts_have_no_effects() -> None:
 def test_long_texts_are_wrapped() -> None:
     assert r"\parbox" in typeset_table(pd.DataFrame({"levels": ["x" * 80]}), "", "x")
     assert r"\parbox" not in typeset_table(pd.DataFrame({"levels": ["x" * 60]}), "", "x")
+
+
+def test_the_title_of_a_caption_stays_whole():
+    caption = TableCaption("Runs with `name == 'St. Paul'`. Or none.").explain("The CSV file of the survey.")
+    latex = typeset_table(pd.DataFrame({"n": [1]}), caption, "x")
+    assert "Or none.}\n" in latex
+    assert "The CSV file of the survey." in latex
