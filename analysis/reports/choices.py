@@ -1,6 +1,7 @@
 """The line with the conduct and the assumptions of a sweep, and its copy for readers who lack the user's class."""
 
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -9,12 +10,12 @@ import pyarrow as pa
 from ...core.errors import escape_control_characters
 from ...experiments.folders.layout import Layout
 from ...experiments.result import Result
+from ..runs.assumptions import read_stored_assumptions, serialise_assumptions
 from ..runs.fault_thresholds import describe_fault_threshold
-from ..runs.moves import revise_stored_lines
 from ..runs.setting_columns import find_model_class
-from .assumptions import describe_assumptions
+from .assumptions import describe_assumptions, write_assumptions
 from .call_settings import describe_call_settings
-from .traitor_conducts import describe_conducts
+from .traitor_conducts import describe_conducts, write_conducts
 
 __all__ = ["describe_choices", "find_choices", "read_stored_choices", "serialise_choices"]
 
@@ -38,8 +39,8 @@ def describe_choices(runs: pd.DataFrame, *, brief: bool = False) -> list[str]:
     return [" ".join(sentences)] if sentences else []
 
 
-def serialise_choices(folder: Path, layout: Layout) -> dict[str, list[str]]:
-    """Return both forms of the line for a manifest, and any remark on the fault threshold.
+def serialise_choices(folder: Path, layout: Layout) -> dict[str, list[Any]]:
+    """Return the assumptions for a manifest, and any remark on the fault threshold.
 
     They describe all planned points, so the parts of a sweep agree.
     """
@@ -47,18 +48,15 @@ def serialise_choices(folder: Path, layout: Layout) -> dict[str, list[str]]:
     runs = pa.table(layout.settings_of(first_runs)).to_pandas()
     runs = runs.assign(model=layout.model, status="ok", results_folder=str(folder.resolve()))
     model = find_model_class(runs)
-    full = describe_choices(runs)
-    if model is None or not full:
+    assumptions = serialise_assumptions(runs)
+    if model is None or not assumptions:
         return {}
-    return {
-        "full": full,
-        "brief": describe_choices(runs, brief=True),
-        "threshold": [describe_fault_threshold(model, runs)],
-    }
+    return {"assumptions": assumptions, "threshold": [describe_fault_threshold(model, runs)]}
 
 
 def read_stored_choices(result: Result, *, brief: bool) -> list[str]:
-    """Return the line that a folder has stored; empty if its manifest has none."""
-    lines = result.manifest.get("choices", {}).get("brief" if brief else "full", ())
+    """Return the line on the assumptions that a folder has stored; empty if its manifest has none."""
+    assumptions = read_stored_assumptions(result, result.runs)
+    sentences = [*write_conducts(assumptions, result.runs), *write_assumptions(assumptions, brief=brief)]
     scope = "" if result._find_whole() is result else "In the whole sweep: "
-    return [scope + escape_control_characters(line) for line in revise_stored_lines(lines, result.runs)]
+    return [scope + escape_control_characters(" ".join(sentences))] if sentences else []

@@ -18,6 +18,7 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
+from ...core.assumptions import Assumption
 from ...core.by_party import walk_named_parts
 from ...models.declarations import Assumptions
 from ...models.placements.given import Given
@@ -41,6 +42,11 @@ class DependentDefault(NamedTuple):
     factors: tuple[str, ...]  # empty if they are unknown, as they can be in a sample
     values: tuple[object, ...]  # empty if they are many or long, or if only the runs compute them
     is_requested: bool = False  # as with f="traitors"
+
+    @classmethod
+    def of(cls, assumption: Assumption) -> "DependentDefault":
+        """Return the default that an assumption describes. Its values are texts."""
+        return cls(assumption.setting, assumption.factors, assumption.values, not assumption.is_default)
 
 
 class _Parameter(NamedTuple):

@@ -118,10 +118,8 @@ def _read_stored_dependence(result: Result, runs: pd.DataFrame) -> _Dependence |
     has_varied_traitors = (runs.filter(["traitors", SHARE]).nunique() > 1).any()
     if not has_varied_traitors:
         return None
-    # in version 0.13.0, the clause was part of a longer line
-    stored = str(result.manifest.get("choices", ""))
-    kinds = (_Dependence.UNLESS_SET, _Dependence.ALWAYS)
-    return next((kind for kind in kinds if kind.clause in stored), None)
+    stored = result.manifest.get("choices", {}).get("threshold", ())
+    return next((kind for kind in _Dependence if kind.clause in stored), None)
 
 
 def _uses_threshold(scenario: Scenario, unknown: Collection[str]) -> bool:

@@ -1,6 +1,5 @@
 """The sentences on a society that has changed conducts: which of them acted, and how many agents stayed honest."""
 
-import re
 import shlex
 from collections.abc import Callable, Iterable
 
@@ -14,12 +13,9 @@ from ..labels import join_names, plural
 __all__ = [
     "are_all_conducts_changed",
     "describe_moves",
-    "revise_stored_lines",
     "was_conduct_replaced",
     "write_move_sentence",
 ]
-
-_STORED_CONDUCTS = re.compile(r"^Traitors: (?:`[^`]*`|[^`.])*\. ?")
 
 
 def are_all_conducts_changed(runs: pd.DataFrame) -> bool:
@@ -57,19 +53,6 @@ def write_move_sentence(consequence: str, *, scope: str = "", is_running: bool =
     """Return the sentence that a model has changed conducts, with a clause on what followed."""
     verb = "has changed" if is_running else "changed"
     return f"The model {verb} the conduct of agents{scope}, and {consequence}."
-
-
-def revise_stored_lines(lines: Iterable[object], runs: pd.DataFrame) -> list[str]:
-    """Bring up to date the line on the conduct and the assumptions, which a folder may store before its runs."""
-    stored = [*map(str, lines)]
-    moves = describe_moves(runs)
-    if not moves:
-        return stored
-    line = " ".join(stored)
-    conducts = _STORED_CONDUCTS.match(line)
-    start = "" if conducts is None else conducts[0]
-    kept = "" if are_all_conducts_changed(runs) else start.strip()
-    return [" ".join(filter(None, [kept, moves, line.removeprefix(start)]))]
 
 
 def _mark_runs_with_traitors(runs: pd.DataFrame) -> "pd.Series[bool]":

@@ -6,8 +6,10 @@ The cautions and the counts of unusual runs stand in the picture itself, so the 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from ...experiments.result import Result
 from ..labels import join_names, plural
 from ..runs.fault_thresholds import write_threshold_note
+from ..runs.frames import number_groups
 from ..runs.missing_runs import describe_missing_runs
 from ..runs.replicates import describe_replicates, describe_single_replicate
 from ..runs.traitor_effects import explain_changes
@@ -16,7 +18,7 @@ from ..statistics.population_notes import describe_populations
 from ..vocabulary.default_notes import write_default_note
 from ..vocabulary.definitions import define_in_words
 from ..vocabulary.factors import name_factor
-from ..vocabulary.settings import describe_named_levels
+from ..vocabulary.settings import list_levels
 from .content import Picture
 from .estimates import STEP, Estimates
 from .look import Look
@@ -24,6 +26,11 @@ from .seaborn_marks import can_draw_rings
 
 __all__ = ["write_caption"]
 
+_SINGLE_RUN_MARKS = {
+    **dict.fromkeys(("scatter", "strip", "swarm"), "Each point shows a single run."),
+    **dict.fromkeys(("box", "boxen"), "The boxes show the distribution of the single runs."),
+    "violin": "The violins show the distribution of the single runs.",
+}
 _SPREADS = {"sd": "standard deviation", "se": "standard error"}
 _PERCENTILES = {"ci": "bootstrap confidence", "pi": "percentile"}
 
@@ -34,7 +41,6 @@ def write_caption(picture: Picture, look: Look) -> str:
     sentences = [
         _state_subject(picture),
         *_define_results(picture),
-        describe_named_levels(result, _list_shown_factors(picture)),
         picture.fixed_settings,
         *_describe_means(picture, look),
         describe_missing_runs(result),
@@ -70,6 +76,14 @@ def _join_factors(picture: Picture, factors: Sequence[str]) -> str:
     return join_names([name_factor(picture.result.runs, factor).phrase for factor in factors])
 
 
+def _join_levels(picture: Picture, factors: Sequence[str]) -> str:
+    """Return words such as "tick size (0.01 and 0.05)" for factors whose levels the picture does not show."""
+    result = picture.result
+    return join_names(
+        [f"{name_factor(result.runs, name).phrase} ({list_levels(result, name)})" for name in factors]
+    )
+
+
 def _define_results(picture: Picture) -> Iterator[str]:
     result = picture.result
     if change_definition := explain_changes(result.runs, picture.estimates):
@@ -89,10 +103,17 @@ def _describe_means(picture: Picture, look: Look) -> Iterator[str]:
         for estimates in picture.estimates.values()
     )
     shows_intervals = has_intervals and look.shows_intervals and not picture.roles.is_sample
-    if describe_single_replicate(result):
-        yield "Each setting has only one run."
+    if _has_single_runs(result):
+        marks = "line" if picture.roles.x == STEP else "point"
+        are_pooled = bool(picture.roles.combined) and not picture.roles.is_sample
+        yield (
+            "Each setting has only one run."
+            if are_pooled
+            else f"Each setting has only one run, so each {marks} shows a single run."
+        )
     elif not look.shows_means:
         yield f"Each setting has {describe_replicates(result)}."
+        yield _describe_seaborn_marks(look.seaborn_options)
     elif shows_intervals:
         yield f"Means with 95 % confidence intervals, from {describe_replicates(result)}."
         if picture.padding_note:
@@ -101,6 +122,25 @@ def _describe_means(picture: Picture, look: Look) -> Iterator[str]:
     else:
         yield f"Means of {describe_replicates(result)}."
         yield _describe_chosen_intervals(look.seaborn_options.get("errorbar"))
+
+
+def _has_single_runs(result: Result) -> bool:
+    """Return whether no setting has a second run. A selection can have fewer runs than its sweep."""
+    is_selection = result._find_whole() is not result
+    are_distinct = is_selection and not number_groups(result.runs, result.factors).duplicated().any()
+    return are_distinct or bool(describe_single_replicate(result))
+
+
+def _describe_seaborn_marks(options: Mapping[str, Any]) -> str:
+    """Return what the marks show if they are not means."""
+    kind = options.get("kind", "line")
+    if kind in _SINGLE_RUN_MARKS:
+        return _SINGLE_RUN_MARKS[kind]
+    estimator = options.get("estimator")
+    if estimator is None:
+        return "The lines show single runs, and not means."
+    name = estimator if isinstance(estimator, str) else getattr(estimator, "__name__", "")
+    return f"The marks show the statistic “{name}” of these runs." if name.isidentifier() else ""
 
 
 def _describe_chosen_intervals(errorbar: Any) -> str:
@@ -121,12 +161,12 @@ def _describe_combined_factors(picture: Picture) -> Iterator[str]:
         if end := picture.worst_ends.get(name):
             averaged = [factor for factor in roles.combined if factor not in roles.attacks]
             words = estimates.title.phrase
-            attacks = _join_factors(picture, roles.attacks)
+            attacks = _join_levels(picture, roles.attacks)
             yield f"For the {words}, each point is the {end} mean over all levels of {attacks}."
         if averaged and roles.is_sample:
-            yield f"The points of the sample also differ in {_join_factors(picture, averaged)}."
+            yield f"The points of the sample also differ in {_join_levels(picture, averaged)}."
         elif averaged:
-            yield f"Means are taken over all levels of {_join_factors(picture, averaged)}."
+            yield f"Means are taken over all levels of {_join_levels(picture, averaged)}."
 
 
 def _describe_axes(picture: Picture, look: Look) -> Iterator[str]:

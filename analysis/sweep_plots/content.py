@@ -27,7 +27,7 @@ from ..statistics.misleading_means import describe_composition_effect
 from ..statistics.pairs import Pairs, pair_with_baseline
 from ..statistics.worst_attacks import WorstEnd, find_worst_end
 from ..vocabulary.setting_sentences import state_settings
-from ..vocabulary.settings import describe_fixed_settings, name_setting
+from ..vocabulary.settings import name_setting
 from ..vocabulary.title import Title
 from .estimates import STEP, Estimates, by_setting, over_time
 from .hints import refer_to_selection, refer_to_tolerance
@@ -135,7 +135,7 @@ def plan_picture(
         worst_ends,
         baseline,
         padding_note=padding.note,
-        fixed_settings=describe_fixed_settings(shown, settings),
+        fixed_settings=settings.write(),
         hints=[*filter(None, hints)],
     )
 

@@ -1,7 +1,7 @@
 """What a paper says about `Result.tolerance`: the note and the comments of its table, and the caption of its figure."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from ...experiments.result import Result
@@ -20,8 +20,7 @@ from ..runs.withstanding import list_success_columns
 from ..vocabulary.cautions import list_paper_cautions
 from ..vocabulary.default_notes import write_default_note
 from ..vocabulary.results import name_result
-from ..vocabulary.setting_sentences import SettingSentences, state_settings
-from ..vocabulary.settings import describe_fixed_settings, describe_named_levels
+from ..vocabulary.setting_sentences import state_settings
 from .criteria import list_criterion_cautions
 from .failures import LIMIT
 from .findings import Finding
@@ -68,11 +67,11 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
     warnings = [Finding(_replace_code(finding.clause)) for finding in list_warnings(trials, words)]
     glossary = define_attacks_and_placements(trials, words)
     threshold = write_threshold_note(result, result.runs)
+    default_note = write_default_note(result.runs)
 
     scope = [tried and f"{tried}; this is no proof.", *map(str, warnings), *glossary]
-    names = describe_named_levels(trials.result, varied)
-    method = [success, *agents, limit, *scope, names, describe_fixed_settings(result, settings), threshold]
-    method.append(write_default_note(result.runs))
+    method = [success, *agents, limit, *scope, settings.write(), threshold]
+    method.append(default_note)
     return PaperNote(
         factors=list(rows[0].levels),
         row_count=len(rows),
@@ -95,11 +94,12 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
         method=" ".join(filter(None, method)).replace("`", ""),
         ranked=[
             (Rank.NEEDED, f"Traitors are tolerated if all runs succeed. {success}"),
-            (Rank.SETTING, tried and f"{tried}."),
+            (Rank.NEEDED, tried and f"{tried}."),
             *((Rank.NEEDED, sentence) for sentence in agents),
             (Rank.DEFINITION, limit),
-            *_rank_settings(settings, has_one_attack="conduct" not in varied),
-            (Rank.DEFINITION, threshold),
+            *rank_settings(settings),
+            (Rank.NEEDED, threshold),
+            (Rank.NEEDED, default_note),
         ],
         warnings=[format_caution(warning.clause) for warning in warnings],
         identity=repr((result.model, result.factors, criterion)),
@@ -110,13 +110,6 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
             "proven": [row.proven for row in rows],
         },
     )
-
-
-def _rank_settings(settings: SettingSentences, *, has_one_attack: bool) -> Iterator[tuple[Rank, str]]:
-    """Yield the sentences on the fixed settings. Only the one on a single attack must stay in the note."""
-    for rank, text in rank_settings(settings):
-        is_needed = has_one_attack and text == settings.traitors
-        yield rank if is_needed else max(rank, Rank.SETTING), text
 
 
 def _state_criterion(result: Result, criterion: str) -> str:

@@ -73,17 +73,13 @@ def write_call_value(value: Any) -> str:
     return f"({value[0]:.12g}, {value[1]:.12g})" if isinstance(value, tuple) else str(value)
 
 
-def write_call_clauses(result: Result) -> tuple[list[str], list[str]]:
-    """Return the clauses of a caption: the main ones, and those on the defaults of `bargain`."""
-    main: list[str] = []
-    minor: list[str] = []
-    for name, setting in select_stated_settings(result).items():
-        if _is_factor(result, name, setting):  # it has its own clause
-            continue
-        is_minor = setting.is_default and name.startswith("bargain.")
-        group = minor if is_minor else main
-        group.append(_write_clause(name, setting.values))
-    return main, minor
+def write_call_clauses(result: Result) -> list[str]:
+    """Return the clauses of a caption. A setting that passes on a factor already has one."""
+    return [
+        _write_clause(name, setting.values)
+        for name, setting in select_stated_settings(result).items()
+        if not _is_factor(result, name, setting)
+    ]
 
 
 def _write_clause(name: str, values: list[Any]) -> str:

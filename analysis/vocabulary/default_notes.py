@@ -1,5 +1,6 @@
 """The note of a caption on the defaults that change with a factor, whose effects readers would ascribe to it."""
 
+from collections.abc import Sequence
 from numbers import Integral
 
 import pandas as pd
@@ -13,7 +14,7 @@ from .factors import name_factor
 from .levels import write_value
 from .title import lower_first_word
 
-__all__ = ["write_default_note"]
+__all__ = ["describe_defaults", "write_default_note"]
 
 
 def write_default_note(runs: pd.DataFrame) -> str:
@@ -26,9 +27,17 @@ def write_default_note(runs: pd.DataFrame) -> str:
     model = find_model_class(runs)
     if model is None or runs.empty:
         return ""
+    return describe_defaults(
+        runs, find_dependent_defaults(model.reported_assumptions, rebuild_points(model, runs))
+    )
+
+
+def describe_defaults(runs: pd.DataFrame, defaults: Sequence[DependentDefault]) -> str:
+    """Return the sentences of `write_default_note` for some defaults."""
     phrases_by_factors: dict[tuple[str, ...], list[str]] = {}
-    for default in find_dependent_defaults(model.reported_assumptions, rebuild_points(model, runs)):
-        if not _has_threshold_note(default):
+    for default in defaults:
+        counts_share = default.name == "traitors" and SHARE in default.factors  # this is no surprise
+        if not _has_threshold_note(default) and not counts_share:
             phrases_by_factors.setdefault(default.factors, []).append(_name_default(runs, default))
 
     sentences = []

@@ -16,7 +16,14 @@ from ..labels import heading
 from ..runs.stored_fields import read_field_values
 from .title import Title, read_title, write_own_name
 
-__all__ = ["find_built_in_fields", "find_declaring_model", "list_catalogue_names", "name_factor"]
+__all__ = [
+    "find_built_in_fields",
+    "find_built_in_title",
+    "find_declaring_model",
+    "list_catalogue_names",
+    "name_factor",
+    "read_parameter_title",
+]
 
 _MAX_SYMBOL_LENGTH = 3  # a parameter with so few letters, such as `p` or `eps`, needs the name of its part
 
@@ -54,6 +61,13 @@ def find_built_in_fields(runs: pd.DataFrame, factor: str) -> list[FieldInfo]:
     return fields
 
 
+def find_built_in_title(runs: pd.DataFrame, factor: str) -> Title | None:
+    """Return the title of a factor if accord has declared one, so that its grammar is known."""
+    titles = {_find_title(kind, name) for kind, name in _find_declarations(runs, factor)}
+    is_declared = len(titles) == 1 and None not in titles and bool(find_built_in_fields(runs, factor))
+    return name_factor(runs, factor) if is_declared else None
+
+
 def list_catalogue_names(runs: pd.DataFrame, factor: str) -> list[str]:
     """Return accord's names for the values of a factor: the entries of its catalogue, or its fixed words."""
     fields = [kind.model_fields[name] for kind, name in _find_declarations(runs, factor)]
@@ -78,6 +92,12 @@ def find_declaring_model(runs: pd.DataFrame) -> type[AgreementModel] | None:
     built_in: list[type[AgreementModel]] = [*models.values(), SocietyRun]
     bases = [base for base in built_in if base.outcomes.keys() <= inherited]
     return max(bases, key=lambda base: len(base.outcomes), default=None)
+
+
+def read_parameter_title(kind: type[Parameters] | None, name: str) -> Title | None:
+    """Return the declared title of a parameter of a part; None if it has none, or if the class is unknown."""
+    declared = _find_title(kind, name) if kind is not None and name in kind.model_fields else None
+    return read_title(declared) if declared else None
 
 
 def _add_owner(title: Title, part: Title) -> Title:

@@ -1,86 +1,201 @@
-"""The settings that are the same in some runs: those that the user has set, and the main defaults."""
+"""The settings that are the same in some runs: those that the user has typed, the assumptions, and a few defaults."""
 
-import re
 from collections.abc import Collection, Sequence
-from typing import Any
+from contextlib import suppress
+from typing import Any, NamedTuple
 
 import pandas as pd
 
-from ...agents.conducts import conducts
-from ...core.parameters import Parameters, is_of_accord
-from ...experiments.frames.outcomes import find_model_of_runs
+from ...core.assumptions import Assumption, AssumptionKind
+from ...core.errors import InputError
+from ...core.fields import list_entry_names
+from ...core.parameters import Parameters
+from ...core.text_form import text_to_value
+from ...experiments.designs.factors import build_part
 from ...experiments.result import Result
 from ...models.declarations import TRAITOR_COUNTS
 from ...models.records import has_traitors
 from ...models.society.run import SocietyRun
 from ..runs.moves import are_all_conducts_changed
-from ..runs.points import rebuild_points
-from .text_forms import write_text_form
+from ..runs.points import Points, rebuild_points
+from ..runs.setting_columns import find_model_class, get_field_name
+from .factors import find_declaring_model
 
-__all__ = ["read_fixed_values"]
+__all__ = [
+    "FixedSetting",
+    "build_stored_value",
+    "read_fixed_settings",
+    "read_level_setting",
+    "read_typed_level",
+]
 
-_MINOR_DEFAULTS = ("channel", "head_start", "relative_tolerance", "shouts", "weights")
-_FURTHER_DEFAULTS = ("valuation", "initial", "clients", "commands")  # reports do not list them as assumptions
+_FURTHER_DEFAULTS = ("traitors", "valuation", "initial", "clients", "commands")  # these are no assumptions
+_OF_FIELDS = (AssumptionKind.CHOICE, AssumptionKind.CONDUCT)
 
 
-def read_fixed_values(result: Result, runs: pd.DataFrame, shown: Collection[str]) -> dict[str, list[Any]]:
-    """Return the values that each unvaried field has at the points where it matters.
+class FixedSetting(NamedTuple):
+    """A field of the scenarios, or a factor such as "conduct.at" whose field varies."""
 
-    If the scenarios do not have the field, the list has the one level of its factor. A conduct is left out if the
-    model has changed it in all runs.
+    name: str
+    values: list[Any]
+    """Its values at the points where it matters. They differ if a sweep varies a parameter of a part.
+
+    A part that cannot be built again is a text.
     """
-    values = _read_fixed_settings(result, runs, shown)
-    if not are_all_conducts_changed(runs):
-        return values
-    return {name: found for name, found in values.items() if name.partition(".")[0] != "conduct"}
+    typed: Any = ""
+    """The level as the user has typed it."""
+    is_typed: bool = False
+    dotted: tuple[str, ...] = ()
+    """The parameters of its parts that are fixed factors."""
+    assumption: Assumption | None = None
+
+    @property
+    def is_needed(self) -> bool:
+        """Whether a caption must state the setting, however long it becomes."""
+        return self.is_typed or (self.assumption is not None and not self.assumption.is_neutral)
 
 
-def _read_fixed_settings(result: Result, runs: pd.DataFrame, shown: Collection[str]) -> dict[str, list[Any]]:
+def read_fixed_settings(
+    result: Result, runs: pd.DataFrame, shown: Collection[str], assumptions: Sequence[Assumption]
+) -> dict[str, FixedSetting]:
+    """Return the settings that some runs share, except those that are `shown` anyway.
+
+    The settings of traitors are left out if there are none, and a conduct if the model has changed it in all runs.
+    """
     fixed = [factor for factor in result.factors if runs[factor].nunique(dropna=False) == 1]
-    values = {factor: runs[factor].head(1).tolist() for factor in fixed if factor not in shown}
-    model = find_model_of_runs(runs)
-    if model is None or runs.empty:
-        return values | _read_stored_conduct(result, runs)
+    varied = {*shown, *(factor for factor in result.factors if factor not in fixed)}
+    assumed = {
+        assumption.setting: assumption
+        for assumption in assumptions
+        if assumption.kind in _OF_FIELDS and assumption.setting
+        # a paper needs a neutral value only to understand a result
+        if not assumption.is_neutral or assumption.explanation.clause
+    }
+    model = find_model_class(runs)
+    points = None if model is None or runs.empty else rebuild_points(model, runs)
 
-    declared = model.reported_assumptions
-    points = rebuild_points(model, runs)
-    unknown = {field for fields in points.unknown.values() for field in fields}
-    set_fields = [factor.partition(".")[0] for factor in result.factors]
-    main_defaults = [field for field in declared.list_choices() if field not in _MINOR_DEFAULTS]
-    for field in dict.fromkeys([*set_fields, "traitors", "conduct", *main_defaults, *_FURTHER_DEFAULTS]):
-        is_varied = field in shown or (field in result.factors and field not in fixed)
-        if is_varied or field in unknown or field not in model.Scenario.model_fields or not points.scenarios:
+    settings = {}
+    for name in dict.fromkeys([*map(get_field_name, result.factors), *assumed, *_FURTHER_DEFAULTS]):
+        if name in varied:
             continue
-        affected = points.list_affected_scenarios(declared, field)
-        found = [getattr(scenario, field) for scenario in affected]
-        if field in set_fields:
-            is_stated = bool(found) or field not in TRAITOR_COUNTS
-        else:
-            is_stated = _is_notable(found, declared.neutral_values.get(field))
-            is_stated = is_stated and declared.is_worth_stating(field, affected)
-        has_only_own_parts = any(
-            isinstance(value, Parameters) and not is_of_accord(type(value)) for value in found
+        dotted = [factor.removeprefix(f"{name}.") for factor in fixed if factor.startswith(f"{name}.")]
+        setting = FixedSetting(
+            name,
+            _read_scenario_values(runs, points, name),
+            typed=read_typed_level(result, name, runs[name].iloc[0]) if name in fixed else "",
+            is_typed=name in map(get_field_name, result.factors),
+            dotted=tuple(parameter for parameter in dotted if f"{name}.{parameter}" not in shown),
+            assumption=assumed.get(name),
         )
-        if not is_stated:
-            values.pop(field, None)
-        elif found and not has_only_own_parts:
-            # the clause of a part also has its parameters, such as "channel.p"
-            values = {name: kept for name, kept in values.items() if not name.startswith(f"{field}.")}
-            values[field] = found
-    if issubclass(model, SocietyRun) and str(values.get("conduct", [""])[0]) == "honest":
-        del values["conduct"]  # the society's own code says what traitors do
-    return values
+        setting = _complete_values(runs, setting, is_factor=name in fixed)
+        if setting.values and (setting.is_typed or setting.assumption or _is_notable(setting.values)):
+            settings[name] = setting
+
+    for factor in fixed:
+        owner = settings.get(get_field_name(factor))
+        if "." in factor and factor not in shown and not (owner and _has_parameter(owner, factor)):
+            level = read_typed_level(result, factor, runs[factor].iloc[0])
+            settings[factor] = FixedSetting(factor, [level], level, is_typed=True)
+    return {name: setting for name, setting in settings.items() if not _is_idle(runs, points, setting)}
 
 
-def _read_stored_conduct(result: Result, runs: pd.DataFrame) -> dict[str, list[Any]]:
-    """Return the default conduct that a folder has stored for readers who lack the model's class."""
-    lines = result.manifest.get("choices", {}).get("full", ())
-    stored = re.search(r"Traitors: `([^`]+)` \(default\)\.", str(lines))
-    is_needed = has_traitors(runs) and not any(factor.startswith("conduct") for factor in result.factors)
-    return {"conduct": [write_text_form(stored[1], list(conducts))]} if stored and is_needed else {}
+def read_level_setting(result: Result, runs: pd.DataFrame, factor: str) -> FixedSetting:
+    """Return the level that a factor has in all these runs."""
+    model = find_model_class(runs)
+    points = None if model is None else rebuild_points(model, runs)
+    typed = read_typed_level(result, factor, runs[factor].iloc[0])
+    setting = FixedSetting(factor, _read_scenario_values(runs, points, factor), typed, is_typed=True)
+    return _complete_values(runs, setting, is_factor=True)
 
 
-def _is_notable(defaults: Sequence[Any], neutral_value: object) -> bool:
-    if not defaults or str(defaults[0]) in ("0", "0.0", "none", str(neutral_value)):
+def read_typed_level(result: Result, factor: str, cell: Any) -> Any:
+    """Return the level in a cell of the runs. The text of a part also has the typed parameters that are defaults."""
+    if pd.isna(cell):
+        return None
+    plan = result.manifest["plan"]
+    labels = plan["factors"].get(factor, ())
+    forms = plan.get("typed", {}).get(factor, ())
+    for place, label in enumerate(labels):
+        if not isinstance(label, str):
+            if str(label) == str(cell):
+                return label
+        elif cell in (label, result._layout.shown(label)):
+            form = forms[place] if len(forms) == len(labels) else None
+            return form if isinstance(form, str) else label
+    return cell.item() if hasattr(cell, "item") else cell
+
+
+def build_stored_value(runs: pd.DataFrame, field: str, text: str) -> Any:
+    """Return the built-in part that a text describes, or else the text. This reads no file and runs no user's code."""
+    model = find_declaring_model(runs)
+    info = None if model is None else model.Scenario.model_fields.get(field)
+    if info is None or not list_entry_names(info) or ".py:" in text or "path=" in text:
+        return text
+    with suppress(InputError):  # a later version can have other parameters
+        return build_part(info, text)
+    return text
+
+
+def _read_scenario_values(runs: pd.DataFrame, points: Points | None, field: str) -> list[Any]:
+    """Return the values of a field where it matters, or else at all points; empty if they are unknown."""
+    model = find_model_class(runs)
+    if model is None or points is None or field not in model.Scenario.model_fields:
+        return []
+    if any(field in unknown for unknown in points.unknown.values()):
+        return []
+    scenarios = points.list_affected_scenarios(model.reported_assumptions, field) or points.scenarios.values()
+    return [getattr(scenario, field) for scenario in scenarios]
+
+
+def _complete_values(runs: pd.DataFrame, setting: FixedSetting, *, is_factor: bool) -> FixedSetting:
+    """Use the typed level or the assumption, unless the scenarios have parts, which also know their defaults."""
+    assumption = setting.assumption
+    if setting.values and all(isinstance(value, Parameters) for value in setting.values):
+        return setting
+    if is_factor:
+        typed = setting.typed
+        is_resolved = assumption is not None and assumption.resolved and isinstance(typed, str)
+        text = assumption.resolved if assumption and is_resolved else typed
+        value = build_stored_value(runs, setting.name, text) if isinstance(text, str) else text
+        return setting._replace(values=[value if isinstance(value, Parameters) else typed])
+    if assumption is None or len(assumption.values) != 1:
+        return setting
+    value = build_stored_value(runs, setting.name, assumption.resolved or assumption.values[0])
+    if not isinstance(value, Parameters):
+        with suppress(InputError):
+            value = text_to_value(assumption.values[0])
+    return setting._replace(values=[value])
+
+
+def _has_parameter(setting: FixedSetting, factor: str) -> bool:
+    """Return whether the words for the parts of a setting cover a factor such as "channel.p"."""
+    parameter = factor.partition(".")[2]
+    kinds = {tuple(map(type, value.joined)) for value in setting.values if isinstance(value, Parameters)}
+    if len(kinds) != 1:
         return False
-    return isinstance(defaults[0], Parameters) or type(defaults[0]) in (int, float)
+    value = setting.values[0]
+    is_declared = any(parameter in type(part).model_fields for part in value.joined)
+    return is_declared or parameter in (value.model_extra or ()) or setting.name == "mix"
+
+
+def _is_idle(runs: pd.DataFrame, points: Points | None, setting: FixedSetting) -> bool:
+    """Return whether a setting describes traitors that do not exist, or a conduct that did not act."""
+    field = get_field_name(setting.name)
+    model = find_declaring_model(runs)
+    if field not in TRAITOR_COUNTS or model is None:
+        return False
+    if field == "conduct" and are_all_conducts_changed(runs):
+        return True
+    is_society = issubclass(model, SocietyRun)
+    if is_society and setting.name == "conduct" and str(setting.values[0]) == "honest":
+        return True  # the society's own code says what traitors do
+    if points is None or not points.scenarios:
+        return TRAITOR_COUNTS[field] == "traitors" and not has_traitors(runs)
+    return not points.list_affected_scenarios(model.reported_assumptions, field)
+
+
+def _is_notable(defaults: Sequence[Any]) -> bool:
+    """Return whether a default is a part or a positive number, and the same at all points."""
+    first = defaults[0]
+    has_words = isinstance(first, Parameters) or (type(first) in (int, float) and first != 0)
+    return has_words and all(default == first for default in defaults)

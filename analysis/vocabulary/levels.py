@@ -15,10 +15,10 @@ from ..runs.level_names import find_level_names
 from ..runs.spelling import spell_out_texts
 from .factor_labels import factor_labels
 from .factors import find_built_in_fields, list_catalogue_names
-from .text_forms import show_names, write_text_form
+from .text_forms import name_objects, show_names, write_text_form
 from .title import Title
 
-__all__ = ["name_levels_in_words", "show_level_words", "write_setting", "write_value"]
+__all__ = ["name_levels_in_words", "name_none", "show_level_words", "write_setting", "write_value"]
 
 _MAX_EXACT_LENGTH = 8  # a longer number is rounded
 # For all other built-in parameters, None is the default, and lets accord choose a value.
@@ -52,13 +52,25 @@ def name_levels_in_words(result: Result, factor: str) -> dict[Any, str]:
         if str(level) in named:
             words[level] = label
         elif typed is None:
-            words[level] = _WORDS_FOR_NONE.get(factor.rpartition(".")[2], "Default") if fields else "None"
+            words[level] = name_none(factor.rpartition(".")[2]) if fields else "None"
         else:
             words[level] = _write_level(typed, label, choices)
-    nameless = [level for level in words if str(level).startswith("given(given#") and str(level) not in named]
-    if len(nameless) > 1:
-        words |= {level: f"Graph {place}" for place, level in enumerate(nameless, start=1)}
+    unnamed = [level for level in words if str(level) not in named]
+    nameless_graphs = [level for level in unnamed if str(level).startswith("given(given#")]
+    for place, level in enumerate(nameless_graphs, start=1):
+        words[level] = f"Graph {place}" if len(nameless_graphs) > 1 else "Given graph"
+
+    # only a checksum may tell some objects apart, so they get numbers instead
+    objects = {level: name_objects(words[level]) for level in unnamed if "#" in str(level)}
+    for level, name in objects.items():
+        namesakes = [other for other in objects if objects[other] == name]
+        words[level] = f"{name} {namesakes.index(level) + 1}" if len(namesakes) > 1 else name
     return words if len(set(words.values())) == len(words) else labels
+
+
+def name_none(parameter: str) -> str:
+    """Return what None means for a built-in parameter: "None", "Default", "Unlimited" or other words."""
+    return _WORDS_FOR_NONE.get(parameter, "Default")
 
 
 def write_setting(factor: Title, level: str) -> str:

@@ -1,44 +1,59 @@
 """What is the same in all runs of a sweep, in the sentences that an author would write below a table."""
 
-import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import pandas as pd
 
-from ...core.parameters import Parameters, get_public_name, is_of_accord, list_changed_parameters
-from ...experiments.frames.outcomes import find_model_of_runs
+from ...core.assumptions import Assumption, AssumptionKind
+from ...core.parameters import Parameters
 from ...experiments.result import Result
 from ...models.shares import SHARE
-from ..labels import join_names, number, share
+from ..labels import join_names, plural
+from ..runs.assumptions import find_assumptions
+from ..runs.dependent_defaults import DependentDefault
 from ..runs.fault_thresholds import find_fixed_threshold
 from ..runs.moves import was_conduct_replaced
-from ..runs.stored_fields import read_field_values
+from ..runs.setting_columns import find_model_class, get_field_name
 from .call_settings import write_call_clauses
-from .clauses import name_part, put_in_singular, write_decisive_clause, write_part_clause, write_value_clause
-from .factor_labels import factor_labels, find_level_label
-from .factors import name_factor
-from .fixed_values import read_fixed_values
-from .levels import name_levels_in_words, write_value
+from .clauses import Clause, write_decisive_clause
+from .default_notes import describe_defaults
+from .factor_labels import factor_labels
+from .factors import find_built_in_fields, find_declaring_model, name_factor
+from .fixed_values import FixedSetting, build_stored_value, read_fixed_settings
 from .move_sentences import state_moves
-from .results import name_time
-from .size_sentence import count_nodes, count_traitors, state_size
+from .named_levels import define_levels
+from .parts import read_parts
+from .plain_values import read_calls
+from .setting_clauses import find_parts, join_deeds, write_clauses, write_part_clauses
+from .size_sentence import state_size
 
-__all__ = ["SettingSentences", "state_settings", "write_sentence"]
+__all__ = ["SettingSentences", "form_sentences", "state_settings"]
 
-# as important as the user's settings
-_MECHANISMS = ("institution", "mechanism", "protocol", "rule", "rivals")
-_IN_OWN_SENTENCES = ("network", "traitors", SHARE, "conduct", "placement")
+_MECHANISMS = ("institution", "mechanism", "protocol", "rule", "procedure")  # they come first
+_IN_SIZE_SENTENCE = ("network", "traitors", SHARE)
+_OF_TRAITORS = {
+    "traitors": ("placement", "conduct"),
+    "faulty clients": ("client_conduct",),
+    "faulty servers": ("server_placement", "server_conduct"),
+}
+_MAX_CLAUSES = 3  # in one sentence
 
 
 class SettingSentences(NamedTuple):
-    """The fixed settings, in the order of their importance. Each text can be empty."""
+    """The fixed settings. All but the `defaults` are typed or assumed, and must be stated. Each text can be empty."""
 
+    names: str  # what the user's names of levels mean
     size: str
+    chosen: list[str]  # clauses on what the user has set, and on the assumptions
+    defaults: list[str]  # clauses on further defaults
     traitors: str
-    chosen: list[str]  # clauses on the mechanism, and on what the user has set
-    defaults: list[str]  # clauses on the main defaults
-    lists: list[str]  # the factors without a clause, because their level is a list
+    others: str  # the settings that have no wording of their own
+
+    def write(self) -> str:
+        """Return all sentences."""
+        clauses = form_sentences([*self.chosen, *self.defaults])
+        return " ".join(filter(None, [self.names, self.size, *clauses, self.traitors, self.others]))
 
 
 def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = ()) -> SettingSentences:
@@ -51,197 +66,196 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     'There are 4 parties on a complete network, including 1 traitor.'
     >>> sentences.traitors
     'The traitor is placed at random and crashes after 2 rounds.'
-    >>> sentences.chosen, sentences.defaults  # doctest: +ELLIPSIS
-    (['the protocol is Bracha', 'messages are lost with probability 0.2'], ['the fault threshold is f = 1', ...])
+    >>> sentences.chosen[:2]
+    ['the protocol is Bracha', 'messages are lost with probability 0.2']
     """
-    values_by_field = read_fixed_values(result, runs, shown)
-    clauses = {
-        field: _write_clauses(
-            result, runs, field, values, _find_users(field, values_by_field, result.factors)
-        )
-        for field, values in values_by_field.items()
+    assumptions = find_assumptions(result, runs)
+    settings = read_fixed_settings(result, runs, shown, assumptions)
+    # a user's Mesa model can give these names any meaning
+    own_sentences = [*_IN_SIZE_SENTENCE, *(name for names in _OF_TRAITORS.values() for name in names)]
+    special = {
+        name: settings.pop(name)
+        for name in own_sentences
+        if name in settings and find_built_in_fields(runs, name)
     }
-    if clauses.get("clients") and clauses.get("commands") and (count := values_by_field["clients"][0]) > 1:
-        clauses["commands"] = [clauses["commands"][0].replace("each client", f"each of {count} clients")]
-        del clauses["clients"]
-    set_fields = {*_MECHANISMS, *(factor.partition(".")[0] for factor in result.factors)}
-    others = [field for field in clauses if field not in _IN_OWN_SENTENCES]
-    others.sort(key=lambda field: field not in _MECHANISMS or field == "rivals")
+    clauses = _write_clauses_by_setting(result, runs, settings)
 
-    chosen = _describe_sessions(runs)
-    defaults = list(_list_derived_settings(result, runs))
-    for field in others:
-        group = chosen if field in set_fields else defaults
-        group += clauses[field]
-    main_calls, minor_calls = write_call_clauses(result)
-    chosen += main_calls
-    defaults += minor_calls
+    chosen: list[Clause] = []
+    defaults: list[Clause] = []
+    for name in sorted(clauses, key=lambda name: name not in _MECHANISMS):
+        group = defaults if name in settings and not settings[name].is_needed else chosen
+        group += clauses[name]
+    chosen += map(Clause, _list_assumed_clauses(result, runs, assumptions, shown))
+    defaults += map(Clause, _list_decisive_conducts(result, runs, shown))
 
     noun = name_factor(runs, "traitors").phrase.removeprefix("number of ")
-    deeds = [*clauses.get("placement", ()), *clauses.get("conduct", ())]
+    traitors = [*_state_deeds(runs, noun, special), *_state_conduct_notes(assumptions), state_moves(runs)]
+    equations = [clause.text for clause in (*chosen, *defaults) if clause.is_equation]
+    others = [_state_equations(equations), _state_stored_dependencies(runs, assumptions)]
     return SettingSentences(
-        size=state_size(result, runs, clauses.get("network", []), count_traitors(values_by_field, noun)),
-        traitors=" ".join(filter(None, [_state_deeds(runs, noun, deeds), state_moves(runs)])),
-        chosen=chosen,
-        defaults=[*defaults, *filter(None, _list_decisive_defaults(result, runs, shown))],
-        lists=[field for field in others if not clauses[field] and _is_typed_list(result, runs, field)],
+        names=define_levels(result, runs, shown),
+        size=state_size(result, runs, special, noun),
+        chosen=_list_texts(chosen),
+        defaults=[text for text in _list_texts(defaults) if text not in _list_texts(chosen)],
+        traitors=" ".join(filter(None, traitors)),
+        others=" ".join(filter(None, others)),
     )
 
 
-def write_sentence(clauses: Sequence[str]) -> str:
-    """Return some clauses as a sentence; empty if there are none.
+def form_sentences(clauses: Sequence[str]) -> list[str]:
+    """Return sentences of a few clauses each. No clause is left alone.
 
-    >>> write_sentence(["there is no escrow", "prices are posted"]), write_sentence(["k = 4"])
-    ('There is no escrow, and prices are posted.', 'k = 4.')
+    >>> form_sentences(["there is no escrow", "prices are posted", "bids are shaded", "traitors collude"])
+    ['There is no escrow, and prices are posted.', 'Bids are shaded, and traitors collude.']
     """
-    if not clauses:
-        return ""
+    sentences = []
+    rest = list(clauses)
+    while rest:
+        size = 2 if len(rest) == _MAX_CLAUSES + 1 else _MAX_CLAUSES
+        sentences.append(_write_sentence(rest[:size]))
+        del rest[:size]
+    return sentences
+
+
+def _write_sentence(clauses: Sequence[str]) -> str:
     *others, last = clauses
-    has_inner_joints = any(re.search(", | and ", clause) for clause in others)
-    text = "; ".join(clauses) + "." if has_inner_joints or not others else f"{', '.join(others)}, and {last}."
-    return text if re.match(r"\S+ = ", text) else text[0].upper() + text[1:]
+    has_inner_joints = any(", " in clause or " and " in clause for clause in others)
+    text = "; ".join(clauses) if has_inner_joints or not others else f"{', '.join(others)}, and {last}"
+    return f"{text[0].upper()}{text[1:]}."
 
 
-def _write_clauses(
-    result: Result, runs: pd.DataFrame, field: str, values: Sequence[Any], users: str
-) -> list[str]:
-    """Return a clause for a plain value, or one for each component of a part; none if the values differ in kind."""
-    title = name_factor(runs, field)
-    first = values[0]
-    if not isinstance(first, Parameters):
-        words = _write_words(result, runs, field, first)
-        is_collection = re.search(r"[{\[#]|^\(", words)  # a list or a mapping has no words
-        if is_collection or len(set(map(str, values))) > 1:
-            return []
-        if field == "network":
-            return [f"the network “{words}”"]
-        if field in ("conduct", "placement"):
-            return [f"have the {field} “{words}”"]
-        return [write_value_clause(title, first, words)]
+def _list_texts(clauses: Sequence[Clause]) -> list[str]:
+    return list(dict.fromkeys(clause.text for clause in clauses if clause.text and not clause.is_equation))
 
-    if field == "mix" and len(set(map(str, values))) > 1:
-        return []
-    if field == "mix":
-        mixed = zip(vars(first)["shares"], vars(first)["strategies"], strict=True)
-        return [
-            f"the {name_part(get_public_name(type(kind)))} strategy has a share of {share(size)}"
-            for size, kind in mixed
-        ]
-    if field in ("tactics", "traders"):
-        return ["some parties have strategies of their own"]
-    if len({tuple(map(type, part.joined)) for part in values if isinstance(part, Parameters)}) > 1:
-        return []
-    typed = {factor.partition(".")[2] for factor in result.factors if factor.startswith(f"{field}.")}
-    if field in result.factors:
-        label = find_level_label(runs[field].iloc[0], factor_labels(result, field, keeps_typed=True))
-        typed.update(re.findall(r"(\w+)=", label))
 
-    clauses = []
-    for components in zip(*(part.joined for part in values), strict=True):
-        shared = _read_shared_parameters(components)
-        changed = list_changed_parameters(components[0])
-        shown = {*typed, *changed}
-        if field == "domain":  # its lists of points say little without the issues
-            shown = {name for name in shown if not isinstance(shared.get(name), tuple)}
-        if field == "network" and count_nodes(runs):
-            shown.discard("n")
-        name = get_public_name(type(components[0]))
-        if name in ("file", "given"):  # their parameters are data
-            shown.clear()
-        has_swept_parameter = len(shared) < len(type(components[0]).model_fields)
-        if field != "channel" or not has_swept_parameter or len(first.joined) > 1:  # else a heading says it
-            clauses.append(
-                write_part_clause(users, title, name, shared | {"step": name_time(runs).phrase}, shown)
-            )
-        if (field, name) == ("domain", "trade"):
-            clauses += _describe_drawn_values(shared)
+def _write_clauses_by_setting(
+    result: Result, runs: pd.DataFrame, settings: Mapping[str, FixedSetting]
+) -> dict[str, list[Clause]]:
+    """Return the clauses of the settings, and those on what the runs have worked out for themselves."""
+    clauses = {}
+    for name, setting in settings.items():
+        clauses[name] = write_clauses(runs, setting, _find_users(name, settings, result.factors))
+        if name == "channel" and setting.values[0] != setting.values[-1]:
+            parts = find_parts(runs, setting)
+            if len(parts) == 1 and not parts[0].values:
+                del clauses[name]  # the title of its only parameter, which is varied, says the same
+
+    clients, commands = (
+        settings[name].values[0] if name in settings else 0 for name in ("clients", "commands")
+    )
+    if isinstance(clients, int) and clients > 1 and commands and find_built_in_fields(runs, "commands"):
+        first = "commands" if settings["commands"].is_needed else "clients"
+        del clauses["clients"], clauses["commands"]
+        clauses[first] = [Clause(f"each of {clients} clients sends {plural(commands, 'command')}")]
+
+    model = find_model_class(runs)
+    if model is None:
+        return clauses
+    for name, clause in model.reported_assumptions.state_derived_settings(runs).items():
+        if name not in result.factors:
+            clauses[name] = [Clause(clause)]
+    is_assumed = "f" in settings and not settings["f"].is_typed
+    if not is_assumed and (threshold := find_fixed_threshold(model, runs)):
+        clauses["fault threshold"] = [Clause(f"the fault threshold is f = {threshold}")]
     return clauses
 
 
-def _is_typed_list(result: Result, runs: pd.DataFrame, field: str) -> bool:
-    """Return whether the user has set a field to a list of plain values."""
-    return field in result.factors and bool(re.fullmatch(r"[\[(][^#{]+", str(runs[field].iloc[0])))
-
-
-def _describe_sessions(runs: pd.DataFrame) -> list[str]:
-    is_negotiation = {"outcome_count", "tables", "outbid", "edges"} <= set(runs.columns)
-    if not is_negotiation or not runs["tables"].max() > 1:
-        return []
-    has_idle_links = (runs["tables"] + runs["outbid"] < runs["edges"]).any()
-    return [f"each link {'between different roles ' if has_idle_links else ''}has its own session"]
-
-
-def _describe_drawn_values(trade: Mapping[str, Any]) -> list[str]:
-    drawn = [f"{name}s" for name in ("value", "cost") if trade.get(name, "") is None]
-    if not drawn or not {"low", "high"} <= trade.keys():
-        return []
-    low, high = trade["low"] or 0, 100 if trade["high"] is None else trade["high"]
-    return [f"{join_names(drawn)} are uniform between {number(low)} and {number(high)}"]
-
-
-def _find_users(field: str, values_by_field: Mapping[str, list[Any]], factors: Collection[str]) -> str:
-    """Return who uses a strategy or a tactic, if the name of its field would be misleading; otherwise this name."""
-    fields = {factor.partition(".")[0] for factor in factors}
+def _find_users(field: str, settings: Collection[str], factors: Collection[str]) -> str:
+    """Return who uses a strategy or a tactic, if the name of its field would be misleading; otherwise nothing."""
+    fields = set(map(get_field_name, factors))
     if field == "trader" and fields & {"mix", "traders", "sellers"}:
         return "other traders" if fields & {"mix", "traders"} else "buyers"
-    has_other_rivals = "rivals" in values_by_field or bool(fields & {"rivals", "tactics"})
-    return "all parties" if field == "tactic" and not has_other_rivals else field
-
-
-def _list_derived_settings(result: Result, runs: pd.DataFrame) -> Iterator[str]:
-    """Yield clauses on the numbers that the runs have worked out for themselves."""
-    model = find_model_of_runs(runs)
-    if model is None:
-        return
-    if threshold := find_fixed_threshold(model, runs):
-        yield f"the fault threshold is f = {threshold}"
-    has_default_witnesses = "witnesses" in model.outcomes and "witnesses" not in result.factors
-    if has_default_witnesses and runs["witnesses"].nunique() == 1:
-        count = int(runs["witnesses"].max())
-        yield f"prices are first known to {count:,} {'witnesses' if count > 1 else 'witness'}"
-
-
-def _list_decisive_defaults(result: Result, runs: pd.DataFrame, factors: Collection[str]) -> Iterator[str]:
-    """Yield a clause for each compared part whose label lacks its decisive parameter, such as the size of a quorum."""
-    for factor in factors:
-        if factor not in ("conduct", "mechanism", "reputation") or find_model_of_runs(runs) is None:
-            continue
-        labels = factor_labels(result, factor, keeps_typed=True).values()
-        parts = read_field_values(runs.drop_duplicates([factor]), factor)
-        for kind in dict.fromkeys(map(type, parts)):
-            if issubclass(kind, Parameters) and is_of_accord(kind):
-                name = get_public_name(kind)
-                if factor == "conduct" and was_conduct_replaced(runs, name):
-                    continue
-                typed = re.findall(
-                    r"(\w+)=", " ".join(label for label in labels if label.startswith(f"{name}("))
-                )
-                swept = [other.removeprefix(f"{factor}.") for other in result.factors]
-                shared = _read_shared_parameters([part for part in parts if type(part) is kind])
-                yield write_decisive_clause(name, shared, [*typed, *swept])
-
-
-def _write_words(result: Result, runs: pd.DataFrame, field: str, value: object) -> str:
-    if field not in result.factors:
-        return write_value(runs, field, value)
-    return find_level_label(runs[field].iloc[0], name_levels_in_words(result, field))
-
-
-def _read_shared_parameters(parts: Sequence[Parameters]) -> dict[str, Any]:
-    first = vars(parts[0])
-    names = [name for name in type(parts[0]).model_fields if name in first]
-    texts = {name: {str(vars(part)[name]) for part in parts} for name in names}
-    return {name: first[name] for name in names if len(texts[name]) == 1}
-
-
-def _state_deeds(runs: pd.DataFrame, noun: str, deeds: Sequence[str]) -> str:
-    """Return where the traitors are and what they do; empty if neither is fixed."""
-    if not deeds:
+    if field != "tactic" or "rivals" in {*settings, *fields}:
         return ""
-    subject = noun.capitalize()
-    if "traitors" in runs and runs["traitors"].dtype.kind in "iu" and runs["traitors"].max() == 1:
-        subject, deeds = f"The {noun.removesuffix('s')}", [put_in_singular(deed) for deed in deeds]
-    if " and " in "".join(deeds[1:]):
-        return f"{subject} {', '.join(deeds)}."
-    conjunction = ", and " if "," in deeds[0] else " and "
-    return f"{subject} {conjunction.join(deeds)}."
+    return "other parties" if "tactics" in fields else "all parties"
+
+
+def _list_assumed_clauses(
+    result: Result, runs: pd.DataFrame, assumptions: Sequence[Assumption], shown: Collection[str]
+) -> Iterator[str]:
+    """Yield the clauses on the assumptions that are not the values of fixed fields."""
+    for assumption in assumptions:
+        name = assumption.setting
+        is_compared = name in result.factors and (name in shown or runs[name].nunique(dropna=False) > 1)
+        if assumption.kind is AssumptionKind.ROLE:
+            yield assumption.explanation.clause
+        elif assumption.kind in (AssumptionKind.THRESHOLD, AssumptionKind.CHOICE) and is_compared:
+            yield _write_decisive_clause(result, runs, name, assumption.values[0])
+        elif assumption.kind is AssumptionKind.CONDUCT and not name:
+            yield f"the attack of the {assumption.subject} consists of {join_names(assumption.values, 'or')}"
+        if assumption.kind in (AssumptionKind.CHOICE, AssumptionKind.CONDUCT):
+            yield assumption.explanation.remark
+    yield from write_call_clauses(result)
+
+
+def _list_decisive_conducts(result: Result, runs: pd.DataFrame, shown: Collection[str]) -> Iterator[str]:
+    """Yield a clause for each compared conduct whose label lacks its decisive parameter."""
+    if "conduct" not in shown or "conduct" not in result.factors or find_model_class(runs) is None:
+        return
+    levels_by_name: dict[str, list[str]] = {}
+    for level in map(str, runs["conduct"].unique()):
+        levels_by_name.setdefault(level.partition("(")[0], []).append(level)
+    for name, levels in levels_by_name.items():
+        is_defined = levels[0] in result._levels.get_names("conduct")
+        if len(levels) == 1 and not is_defined and not was_conduct_replaced(runs, name):
+            yield _write_decisive_clause(result, runs, "conduct", levels[0])
+
+
+def _write_decisive_clause(result: Result, runs: pd.DataFrame, factor: str, text: str) -> str:
+    """Return the clause for one of the compared parts, without what the labels or other factors show."""
+    value = build_stored_value(runs, factor, text)
+    if not isinstance(value, Parameters) or len(value.joined) != 1:
+        return ""
+    (part,) = read_parts([value], text, ())
+    shown = [other.removeprefix(f"{factor}.") for other in result.factors if other.startswith(f"{factor}.")]
+    named = result._levels.get_names(factor)
+    for level, label in factor_labels(result, factor, keeps_typed=True).items():
+        for name, parameters in read_calls(str(level) if level in named else label):
+            if name == part.name:
+                shown += parameters
+    if any(str(level).partition("(")[0] == part.name for level in named) and part.name == "quorum":
+        return ""  # the definition of the name has the size
+    return write_decisive_clause(part, shown)
+
+
+def _state_deeds(runs: pd.DataFrame, noun: str, settings: Mapping[str, FixedSetting]) -> Iterator[str]:
+    """Yield for each kind of traitors where they are and what they do, as far as this is fixed."""
+    has_one = "traitors" in runs and runs["traitors"].dtype.kind in "iu" and runs["traitors"].max() == 1
+    for kind, fields in _OF_TRAITORS.items():
+        is_singular = has_one and kind == "traitors"
+        subject = noun if kind == "traitors" else kind
+        deeds = []
+        of_single_parties = []
+        for setting in (settings[field] for field in fields if field in settings):
+            parts = find_parts(runs, setting)
+            clauses = write_part_clauses(runs, setting.name, parts, is_singular=is_singular)
+            if any(part.party for part in parts):
+                of_single_parties += [clause.text for clause in clauses]
+            else:
+                deeds += [clause.text for clause in clauses]
+        if deeds:
+            subject = f"The {subject.removesuffix('s')}" if is_singular else subject.capitalize()
+            yield f"{subject} {join_deeds(deeds)}."
+        yield from form_sentences(of_single_parties)
+
+
+def _state_conduct_notes(assumptions: Sequence[Assumption]) -> list[str]:
+    notes = [note.explanation.remark for note in assumptions if note.kind is AssumptionKind.CONDUCT_NOTE]
+    return form_sentences([*filter(None, notes)])
+
+
+def _state_equations(equations: Sequence[str]) -> str:
+    if not equations:
+        return ""
+    return f"The runs use {join_names(equations)}."
+
+
+def _state_stored_dependencies(runs: pd.DataFrame, assumptions: Sequence[Assumption]) -> str:
+    """Return the note of `write_default_note`, which only the folder knows if the model's class is not loaded."""
+    if find_model_class(runs) is not None or find_declaring_model(runs) is None:
+        return ""
+    stored = [assumption for assumption in assumptions if assumption.kind is AssumptionKind.DEPENDENCY]
+    defaults = map(DependentDefault.of, stored)
+    return describe_defaults(
+        runs, [default for default in defaults if runs.filter(default.factors).nunique().max() > 1]
+    )

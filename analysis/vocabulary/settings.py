@@ -1,19 +1,17 @@
 """Settings within a sentence, such as "number of traitors = 2; no price ceiling"."""
 
-import re
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 
 from ...experiments.result import Result
-from ..labels import number
-from .factor_labels import define_named_levels, find_level_label
+from ..labels import join_names, number
+from .factor_labels import find_level_label
 from .factors import name_factor
-from .levels import name_levels_in_words, write_value
-from .setting_sentences import SettingSentences, write_sentence
-from .title import Title
+from .levels import name_levels_in_words
+from .title import Title, lower_first_word
 
-__all__ = ["describe_fixed_settings", "describe_named_levels", "name_setting"]
+__all__ = ["list_levels", "name_setting"]
 
-_NUMBER = re.compile(r"-?[\d.]+")
+_MAX_LISTED_NUMBERS = 8
 
 
 def name_setting(result: Result, factors: Sequence[str], place: int) -> str:
@@ -30,30 +28,20 @@ def name_setting(result: Result, factors: Sequence[str], place: int) -> str:
     return "; ".join(clauses)
 
 
-def describe_fixed_settings(result: Result, settings: SettingSentences) -> str:
-    """Return the sentences of `state_settings` for a caption. They also name the user's files and lists."""
-    runs = result.runs
-    fixed = [factor for factor in result.factors if runs[factor].nunique(dropna=False) == 1]
-    files = [factor for factor in fixed if str(runs[factor].iloc[0]).startswith("file(")]
-    others = write_sentence([*settings.chosen, *settings.defaults])
-    sources = f"Files: {name_setting(result, files, 0)}." if files else ""
-    lists = f"Further settings: {name_setting(result, settings.lists, 0)}." if settings.lists else ""
-    return " ".join(filter(None, [settings.size, others, settings.traitors, sources, lists]))
+def list_levels(result: Result, factor: str) -> str:
+    """Return the levels that a factor has in the runs. Of many numbers, only the range is given.
 
-
-def describe_named_levels(result: Result, factors: Collection[str]) -> str:
-    """Return a sentence on the built-in parts and the numbers to which the user has given names."""
-    clauses = []
-    for factor in filter(result._levels.get_names, factors):
-        shown = {*result.runs[factor].astype(str)}
-        definitions = define_named_levels(result, factor, is_brief=True)
-        for level, name in result._levels.get_names(factor).items():
-            text = definitions[name]
-            words = write_value(result.runs, factor, text)
-            is_readable = _NUMBER.fullmatch(level) or (words != number(text) and "{" not in words)
-            if level in shown and is_readable and words.lower() != name.lower():
-                clauses.append(f"“{name}” stands for {words}")
-    return f"{'; '.join(clauses)}." if clauses else ""
+    >>> from accord import sweep
+    >>> list_levels(sweep("market", trader=["zip", "truthful"], periods=1), "trader")
+    'ZIP and truthful'
+    """
+    levels = result.runs[factor].drop_duplicates()
+    if levels.dtype.kind in "iuf" and len(levels) > _MAX_LISTED_NUMBERS:
+        return f"from {number(levels.min(), short=True)} to {number(levels.max(), short=True)}"
+    words = name_levels_in_words(result, factor)
+    names = result._levels.get_names(factor).values()
+    labels = [find_level_label(level, words) for level in levels]
+    return join_names([f"“{label}”" if label in names else lower_first_word(label) for label in labels])
 
 
 def _write_clause(title: Title, level: str) -> str:

@@ -1,8 +1,7 @@
 """The size of a model in words, such as "There are 36 servers on a 6 × 6 torus, including 3 traitors."."""
 
-import re
-from collections.abc import Sequence
-from typing import Any
+from collections.abc import Mapping
+from numbers import Real
 
 import pandas as pd
 
@@ -10,24 +9,80 @@ from ...experiments.result import Result
 from ...models.shares import SHARE
 from ...models.society.run import SocietyRun
 from ..labels import join_names, plural, share
+from .factor_labels import factor_labels
 from .factors import find_declaring_model
+from .fixed_values import FixedSetting, read_typed_level
 from .levels import name_levels_in_words
+from .plain_values import read_calls, write_plain_value
+from .setting_clauses import find_parts, write_part_clauses
 
-__all__ = ["count_nodes", "count_traitors", "state_size"]
+__all__ = ["name_network", "state_size"]
 
 _MAX_LISTED_SIZES = 4
 
 
-def count_traitors(values_by_field: dict[str, list[Any]], noun: str) -> str:
-    """Return words such as ", including 2 traitors"; empty if there are none, or if their number varies."""
-    counts = set(values_by_field.get("traitors", ()))
+def state_size(
+    result: Result, runs: pd.DataFrame, settings: Mapping[str, FixedSetting], traitors: str
+) -> str:
+    """Return the number of parties, unless the levels in a table show it, with any fixed network and traitors.
+
+    `traitors` is the plural noun for them.
+    """
+    model = find_declaring_model(runs)
+    noun = "agents" if model is None or issubclass(model, SocietyRun) else model.party_nouns[1]
+    count = "" if model is None or "nodes" in result.factors else _count_nodes(runs)
+    amount = _count_traitors(settings, traitors)
+    sizes = ""
+    if runs.filter(["network.n", "valuation.buyers", "valuation.sellers"]).nunique().max() > 1:
+        count = ""
+    elif count and runs.filter(["network"]).nunique().max() > 1:
+        unsized = _count_nodes_of_unsized_networks(result, runs)
+        if " to " in count and len(unsized) <= _MAX_LISTED_SIZES:
+            clauses = [f"“{label}” has {size} {noun}" for label, size in unsized.items()]
+            sizes = f"{join_names(clauses)}. " if clauses else ""
+            count = ""
+        elif not unsized:
+            count = ""
+
+    place = f" on {name_network(runs, settings['network'], count)}" if "network" in settings else ""
+    if count:
+        included = f", including {amount}" if amount else ""
+        has_none = "traitors" in settings and settings["traitors"].values[0] == 0 and not amount
+        return f"There are {count} {noun}{place}{f', and no {traitors}' if has_none else included}."
+    if amount:
+        location = f" are{place}, and" if place else ""
+        return f"{sizes}The {noun}{location} include {amount}."
+    return f"{sizes}The {noun} are{place}." if place else sizes.strip()
+
+
+def name_network(runs: pd.DataFrame, setting: FixedSetting, stated_size: str = "") -> str:
+    """Return the noun for a network. It has the number of nodes unless this is the `stated_size`."""
+    parts = find_parts(runs, setting)
+    if not parts:
+        return f"the network {write_plain_value(setting.values[0])}"
+    network = parts[0]
+    if str(network.values.get("n")) == stated_size.replace(",", ""):
+        network = network._replace(stated=[parameter for parameter in network.stated if parameter != "n"])
+    words = write_part_clauses(runs, "network", [network])[0].text
+    is_data = network.name in ("file", "given") or not network.is_built_in
+    if not is_data or runs.filter(["edges"]).nunique().max() != 1:
+        return words
+    nodes = "" if stated_size or not _count_nodes(runs) else f"{_count_nodes(runs)} nodes and "
+    return f"{words} with {nodes}{plural(int(runs['edges'].max()), 'link')}"
+
+
+def _count_traitors(settings: Mapping[str, FixedSetting], noun: str) -> str:
+    """Return words such as "2 traitors"; empty if there are none, or if their number varies."""
+    counts = set(settings["traitors"].values) if "traitors" in settings else set()
+    fraction = settings[SHARE].values[0] if SHARE in settings else None
+    portion = share(float(fraction)) if isinstance(fraction, Real) else ""
     if len(counts) == 1 and isinstance(count := counts.pop(), int) and count:
-        return f", including {count:,} {noun if count > 1 else noun.removesuffix('s')}"
-    (fraction, *_) = values_by_field.get(SHARE, [None])
-    return f", including {share(fraction)} {noun}" if isinstance(fraction, float) and fraction > 0 else ""
+        counted = f"{count:,} {noun if count > 1 else noun.removesuffix('s')}"
+        return f"{counted} ({portion}, rounded)" if portion else counted
+    return f"{portion} {noun}" if portion else ""
 
 
-def count_nodes(runs: pd.DataFrame) -> str:
+def _count_nodes(runs: pd.DataFrame) -> str:
     """Return words such as "12" or "4 to 7"; empty if the runs do not record the number."""
     if "nodes" not in runs or not pd.api.types.is_numeric_dtype(runs["nodes"]) or runs["nodes"].isna().all():
         return ""
@@ -35,31 +90,18 @@ def count_nodes(runs: pd.DataFrame) -> str:
     return " to ".join(ends)
 
 
-def state_size(result: Result, runs: pd.DataFrame, networks: Sequence[str], traitors: str) -> str:
-    """Return the number of parties, unless the levels in a table show it, with any fixed network and traitors."""
-    model = find_declaring_model(runs)
-    noun = "agents" if model is None or issubclass(model, SocietyRun) else model.party_nouns[1]
-    count = "" if model is None or "nodes" in result.factors else count_nodes(runs)
-    if runs.filter(["network.n", "valuation.buyers", "valuation.sellers"]).nunique().max() > 1:
-        count = ""
-    elif count and runs.filter(["network"]).nunique().max() > 1:
-        labels = name_levels_in_words(result, "network")
-        unsized = {level: label for level, label in labels.items() if not re.search(r"\bn = ", label)}
-        groups = [group for level, group in runs.groupby("network", sort=False) if level in unsized]
-        if not groups:
-            count = ""
-        elif " to " in count and len(groups) <= _MAX_LISTED_SIZES and not traitors:
-            sizes = [
-                f"“{unsized[group['network'].iloc[0]]}” has {count_nodes(group)} {noun}" for group in groups
-            ]
-            return f"{join_names(sizes)}."
-
-    place = f" on {networks[0]}" if networks else ""
-    if place == " on a given network" and runs.filter(["edges"]).nunique().max() == 1:
-        place += f" with {plural(int(runs['edges'].max()), 'link')}"
-    if count:
-        return f"There are {count} {noun}{place}{traitors}."
-    if traitors:
-        location = f" are{place}, and" if place else ""
-        return f"The {noun}{location}{traitors.replace(', including', ' include')}."
-    return f"The {noun} are{place}." if place else ""
+def _count_nodes_of_unsized_networks(result: Result, runs: pd.DataFrame) -> dict[str, str]:
+    """Return the sizes of the compared networks whose labels or definitions lack them, by their words."""
+    words = name_levels_in_words(result, "network")
+    labels = factor_labels(result, "network", keeps_typed=True)
+    names = result._levels.get_names("network")
+    sizes = {}
+    for level, group in runs.groupby("network", sort=False):
+        is_named = level in names
+        text = str(read_typed_level(result, "network", level) if is_named else labels.get(level, level))
+        calls = read_calls(text)
+        is_defined = is_named and (not calls or calls[0][0] in ("file", "grid", "torus"))
+        has_size = is_defined or any("n" in named for _, named in calls)
+        if level in words and not has_size:
+            sizes[words[level]] = _count_nodes(group)
+    return sizes

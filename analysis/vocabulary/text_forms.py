@@ -12,7 +12,16 @@ from ...core.errors import InputError
 from ...core.text_form import split_outside_brackets
 from ..labels import PROPER_NAMES, heading, number, plural
 
-__all__ = ["find_name", "level_labels", "panel_title", "show_names", "write_text_form"]
+__all__ = [
+    "find_name",
+    "level_labels",
+    "name_given_object",
+    "name_objects",
+    "name_parameter",
+    "panel_title",
+    "show_names",
+    "write_text_form",
+]
 
 # as the name of a column or of a user's level, these words mean something else
 _PARTS = {
@@ -34,7 +43,11 @@ _GREEK = {"alpha": "α", "beta": "β", "gamma": "γ", "delta": "δ", "epsilon": 
 _TRUTH_VALUES = {"True": "yes", "False": "no", "None": "none"}
 _NAME = re.compile(r"[A-Za-z][\w.-]*")
 _PARAMETERS = re.compile(r"\(.*\)|(?:\(.*\))? \+ .*|", re.DOTALL)  # what follows the name in a text form
-_GIVEN = re.compile(r"given\((\w[\w -]*)#\w+[,)]")  # a network from Python, with its own name
+_GIVEN = re.compile(r"given\(([^=]*?)#\w+(?:\)$|, |\))")  # a network from Python, with its own name
+# the labels of other objects from Python
+_CHECKSUM = re.compile(r" \(#[0-9a-f]{8}\)|#[0-9a-f]{8}\b")
+_ARRAY = re.compile(r"(ndarray|DataFrame|Series)\((\d+(?:, \d+)*),?\)(?=#)")
+_CODE = re.compile(r"<(?:function |class ')(?:[\w.<>]*\.)?(<lambda>|\w+)'?>|<(?:[\w.<>]*\.)?(\w+) object>")
 _level_names: ContextVar[Mapping[str, Mapping[Any, str]]] = ContextVar("level_names")
 
 
@@ -97,6 +110,8 @@ def write_text_form(text: str, built_in: Collection[str]) -> str:
     >>> write_text_form("file(path=road_map.csv, directed=True)", names), write_text_form("given(kite#a73ac29c)", names)
     ('road_map.csv (directed = yes)', 'kite')
     """
+    if _GIVEN.match(text) and "given" in built_in:
+        return _write_call(text)
     try:
         calls = [call.strip() for call in split_outside_brackets(text, "+")]
         if not any(call.partition("(")[0] in built_in for call in calls):
@@ -106,16 +121,50 @@ def write_text_form(text: str, built_in: Collection[str]) -> str:
         return text
 
 
+def name_given_object(text: str) -> str:
+    """Return the name of a graph in a text such as "given(kite#a73ac29c)"; empty if it has none."""
+    given = _GIVEN.match(text)
+    return given[1] if given and given[1] != "given" else ""
+
+
+def name_objects(text: str) -> str:
+    """Return a label with plain names in place of Python's notation for objects, and without checksums.
+
+    >>> name_objects("[<class 'shops.Mill'>, <function <lambda>> (#1f3a9c0e), Series(34,)#1f3a9c0e]")
+    '[Mill, unnamed function, list of 34 values]'
+    """
+    text = _ARRAY.sub(_name_array, text)
+    text = _CODE.sub(lambda code: (code[1] or code[2]).replace("<lambda>", "unnamed function"), text)
+    return _CHECKSUM.sub("", text)
+
+
+def name_parameter(parameter: str) -> str:
+    """Return the words for a parameter that has no title."""
+    return _GREEK.get(parameter, parameter).replace("trade_off", "trade-off").replace("_", " ")
+
+
+def _name_array(label: re.Match[str]) -> str:
+    sizes = label[2].split(", ")
+    if len(sizes) == 1:
+        return f"list of {sizes[0]} values"
+    return f"{' × '.join(sizes)} {'table' if label[1] == 'DataFrame' else 'array'}"
+
+
 def _write_call(call: str) -> str:
+    if given := _GIVEN.match(call):  # its name is free text
+        others = call[given.end() :].removesuffix(")")
+        settings = [
+            _write_setting(setting.strip()) for setting in split_outside_brackets(others, ",") if others
+        ]
+        words = name_given_object(call) or "Given"
+        return f"{words} ({', '.join(settings)})" if settings else words
+
     name, _, arguments = call.partition("(")
     settings = [setting.strip() for setting in split_outside_brackets(arguments.removesuffix(")"), ",")]
     words = _PARTS.get(name) or heading(name)
-    # the user's file or graph is known by its own name
+    # the user's file is known by its own name
     if name == "file" and settings and settings[0].startswith("path="):
         words = settings.pop(0).removeprefix("path=").strip("'\"")
-    elif name == "given" and (given := _GIVEN.match(call)):
-        words = given[1]
-        del settings[0]
     return f"{words} ({', '.join(map(_write_setting, settings))})" if settings else words
 
 
@@ -123,8 +172,7 @@ def _write_setting(setting: str) -> str:
     parameter, equals, value = setting.partition("=")
     if not (equals and parameter.isidentifier()):
         return setting
-    words = _GREEK.get(parameter, parameter).replace("trade_off", "trade-off").replace("_", " ")
-    return f"{words} = {_TRUTH_VALUES.get(value) or number(value)}"
+    return f"{name_parameter(parameter)} = {_TRUTH_VALUES.get(value) or number(value)}"
 
 
 def panel_title(column: str, label: str) -> str:

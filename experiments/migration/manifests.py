@@ -17,6 +17,7 @@ from ..folders.layout import read_design
 from ..folders.manifest_keys import Manifest
 from ..frames.columns import build_factor_column
 from ..stored_code.stored_files import NO_FILES, StoredFiles
+from .assumption_lines import migrate_choices
 from .former_values import FormerValues
 from .network_files import FormerReadings
 from .part_texts import PartTexts
@@ -43,6 +44,8 @@ def migrate_manifest(
     if revision == 0:
         for kind in study.keys() & {"figures", "measures"}:
             study[kind] = [_RENAMED.get(name, name) for name in study[kind]]
+    if "choices" in manifest:
+        manifest["choices"] = migrate_choices(manifest["choices"])
     if model is None:
         return
 

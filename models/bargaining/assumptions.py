@@ -1,6 +1,7 @@
 """The assumptions that reports state for the model `negotiation`."""
 
 from collections.abc import Collection, Sequence
+from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -8,6 +9,7 @@ from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.equilibrium import Equilibrium
 from ...agents.bargaining.tactics.negmas import Negmas
 from ...agents.bargaining.tactics.time_dependent import TimeDependent
+from ...core.assumptions import SETTING, Explanation
 from ...core.by_party import PerParty
 from ...core.errors import InputError
 from ...core.parameters import has_own_code
@@ -20,6 +22,9 @@ from .procedures.sealed_offers import SealedOffers
 from .procedures.single_text import SingleText
 from .scenario import NegotiationScenario
 from .seating import Seating
+
+if TYPE_CHECKING:
+    import pandas as pd
 
 __all__ = ["NegotiationAssumptions", "can_capacity_bind", "describe_earlier_node"]
 
@@ -50,21 +55,36 @@ class NegotiationAssumptions(DealingAssumptions[NegotiationScenario]):
         """Name the rivals only if their tactic differs, as users easily overlook that `tactic` applies to one side."""
         return name != "rivals" or any(scenario.rivals != scenario.tactic for scenario in scenarios)
 
-    def explain_choice(self, name: str, setting: str, scenarios: Sequence[NegotiationScenario]) -> str:
+    def explain_choice(self, name: str, scenarios: Sequence[NegotiationScenario]) -> Explanation:
         """Say that the default tactic ignores discounting, because unequal payoffs then look like bargaining power."""
         follows_clock = type(getattr(scenarios[0], name)) is TimeDependent
         if follows_clock and any(map(_has_discount, scenarios)):
-            return f"{setting} (whose offers ignore discounting, unlike those of `equilibrium`)"
-        return setting
+            return Explanation(
+                f"{SETTING} (whose offers ignore discounting, unlike those of `equilibrium`)",
+                remark="time-dependent offers ignore discounting",
+            )
+        return Explanation()
 
-    def explain_conduct(self, conduct: str) -> str:
+    def explain_conduct(self, conduct: str) -> Explanation | None:
         """Say how much a ring withholds by default, and that two conducts do not follow the honest parties."""
         if conduct == "ring":
-            return "A plain `ring` bargains in only one session (`active=1`)."
+            return Explanation(
+                "A plain `ring` bargains in only one session (`active=1`).",
+                remark="a ring bargains in only one session",
+            )
         name, _, _ = conduct.partition("(")
         if name in ("plausible", "colluding"):
-            return f"`{name}` ignores the honest demands, and asks for the best outcome or the reservation value."
+            meaning = "ignores the honest demands, and asks for the best outcome or the reservation value"
+            return Explanation(f"`{name}` {meaning}.", remark=f"the “{name}” attack {meaning}")
         return super().explain_conduct(conduct)
+
+    def state_derived_settings(self, runs: "pd.DataFrame") -> dict[str, str]:
+        """Say which links have a session, if there are several."""
+        if not {"tables", "outbid", "edges"} <= set(runs.columns) or not runs["tables"].gt(1).any():
+            return {}
+        has_idle_links = (runs["tables"] + runs["outbid"] < runs["edges"]).any()
+        links = "link between different roles" if has_idle_links else "link"
+        return {"sessions": f"each {links} has its own session"}
 
 
 def describe_earlier_node(scenario: NegotiationScenario) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from ...agents.conducts.ring import Ring
+from ...core.assumptions import Explanation
 from ..declarations import Alternative, Assumptions
 from ..scenario import Scenario
 from .base import DealingScenario
@@ -19,11 +20,14 @@ _Scenario = TypeVar("_Scenario", bound=Scenario)
 class DealingAssumptions(Assumptions[_Scenario]):
     """States the default of a ring's `active`, which its label omits."""
 
-    def explain_conduct(self, conduct: str) -> str:
+    def explain_conduct(self, conduct: str) -> Explanation | None:
         """Say how much a ring withholds by default."""
         if conduct == "ring":
-            return "A plain `ring` claims only its best value or cost truthfully (`active=1`)."
-        return ""
+            return Explanation(
+                "A plain `ring` claims only its best value or cost truthfully (`active=1`).",
+                remark="a ring claims only its best value or cost truthfully",
+            )
+        return None
 
 
 def declare_wider_rings(*, unless: Callable[[Any], bool] | None = None) -> tuple[Alternative[Any], ...]:

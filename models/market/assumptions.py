@@ -4,6 +4,7 @@ from collections.abc import Collection, Sequence
 from math import isclose
 
 from ...agents.reputation.rules.accusers import Accusers
+from ...core.assumptions import Explanation
 from ...core.parameters import spelled
 from ...core.text_form import written
 from ..deals.assumptions import DealingAssumptions
@@ -44,16 +45,23 @@ class MarketAssumptions(DealingAssumptions[MarketScenario]):
         settings = [f"{field}={written(getattr(value, field))}" for field in _BAN_PARAMETERS]
         return f"accusers({', '.join(settings)})"
 
-    def explain_choice(self, name: str, setting: str, scenarios: Sequence[MarketScenario]) -> str:
+    def explain_choice(self, name: str, scenarios: Sequence[MarketScenario]) -> Explanation:
         """Add the other parameters of `accusers` that the user has changed, such as a deposit."""
         if name != "reputation":
-            return setting
-        return f"`reputation={spelled(scenarios[0].reputation, also={'accusers': _BAN_PARAMETERS})}`"
+            return Explanation()
+        reputation = spelled(scenarios[0].reputation, also={"accusers": _BAN_PARAMETERS})
+        return Explanation(f"`reputation={reputation}`")
 
-    def explain_conduct(self, conduct: str) -> str:
+    def explain_conduct(self, conduct: str) -> Explanation | None:
         """Say that colluding traders are not a cartel, and how much a cartel withholds by default."""
         if conduct == "ring":
-            return "A plain `ring` trades only its best unit on each side (`active=1`)."
+            return Explanation(
+                "A plain `ring` trades only its best unit on each side (`active=1`).",
+                remark="a ring trades only its best unit on each side",
+            )
         if conduct == "colluding":
-            return "Colluders quote extremes even at a loss; a cartel is `conduct=ring`."
+            return Explanation(
+                "Colluders quote extremes even at a loss; a cartel is `conduct=ring`.",
+                remark="colluders quote extreme prices even at a loss",
+            )
         return super().explain_conduct(conduct)

@@ -4,6 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from ...agents.messages.base import Problem
+from ...core.assumptions import SETTING, Explanation
 from ...core.protocol_bounds import AGENTS_WITHOUT_PROOF
 from ..declarations import Assumptions
 from ..placements.spare_witnesses import SpareWitnesses
@@ -37,11 +38,16 @@ class MessageAssumptions(Assumptions[MessageScenario]):
             return self.count_tolerated_faults(scenario)
         return super().read_value(name, scenario)
 
-    def explain_choice(self, name: str, setting: str, scenarios: Sequence[MessageScenario]) -> str:
+    def explain_choice(self, name: str, scenarios: Sequence[MessageScenario]) -> Explanation:
         """Return a setting, and say where a relay is used and who is spared."""
         if name == "placement" and isinstance(scenarios[0].placement, SpareWitnesses):
-            return f"{setting} (the first node stays honest, even if it is a hub)"
-        return "a `relay` where links are missing" if name == "relay" else setting
+            remark = "the first node stays honest, even if it is a hub"
+            return Explanation(f"{SETTING} ({remark})", remark=remark)
+        if name == "relay":
+            return Explanation(
+                "a `relay` where links are missing", "messages are relayed where links are missing"
+            )
+        return Explanation()
 
     def explain_background(self, name: str, scenarios: Sequence[MessageScenario]) -> str:
         """Name the routes that a relay needs if traitors could change messages unnoticed."""
@@ -72,11 +78,14 @@ class GeneralsAssumptions(MessageAssumptions):
             unknown = [*unknown, "initial"]
         return scenario, unknown
 
-    def explain_choice(self, name: str, setting: str, scenarios: Sequence[MessageScenario]) -> str:
+    def explain_choice(self, name: str, scenarios: Sequence[MessageScenario]) -> Explanation:
         """Give no number for an `f` that follows a random network."""
         if name == "f" and any(map(_has_drawn_f, scenarios)):
-            return "the greatest `f` that the protocol and each random network allow"
-        return super().explain_choice(name, setting, scenarios)
+            return Explanation(
+                "the greatest `f` that the protocol and each random network allow",
+                "the fault threshold f is the greatest that the protocol and each random network allow",
+            )
+        return super().explain_choice(name, scenarios)
 
 
 def _has_drawn_f(scenario: MessageScenario) -> bool:

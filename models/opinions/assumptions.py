@@ -4,6 +4,7 @@ from collections.abc import Collection, Sequence
 from typing import TYPE_CHECKING
 
 from ...agents.opinions.rules import Contact
+from ...core.assumptions import SETTING, Explanation
 from ...core.parameters import is_of_accord
 from ..declarations import Assumptions
 from ..parties.robustness import has_unequal_degrees
@@ -34,11 +35,11 @@ class OpinionAssumptions(Assumptions["AveragingScenario"]):
             return None
         return scenario.traitors if rule.f is None else int(rule.f)
 
-    def explain_choice(self, name: str, setting: str, scenarios: Sequence["AveragingScenario"]) -> str:
+    def explain_choice(self, name: str, scenarios: Sequence["AveragingScenario"]) -> Explanation:
         """Add the default of `f` to a rule. If the number of traitors varies, another sentence says this."""
         rule = scenarios[0].rule
         has_default_f = is_of_accord(type(rule)) and getattr(rule, "f", 0) is None
         counts = {scenario.traitors for scenario in scenarios}
         if name == "rule" and has_default_f and len(counts) == 1:
-            return f"{setting} (`f={counts.pop()}`, the number of traitors)"
-        return setting
+            return Explanation(f"{SETTING} (`f={counts.pop()}`, the number of traitors)")
+        return Explanation()

@@ -1,11 +1,13 @@
 """The assumptions that reports state for the model `price-ledger`."""
 
 from collections.abc import Collection, Sequence
+from typing import TYPE_CHECKING
 
 from ...agents.conducts.silent import Silent
 from ...agents.mechanisms.quorum import Quorum
 from ...agents.mechanisms.signed_median import SignedMedian
 from ...agents.mechanisms.trimmed_averaging import TrimmedAveraging
+from ...core.assumptions import SETTING, Explanation
 from ...core.parameters import has_own_code
 from ..declarations import Assumptions
 from ..dissemination.task import tells_lies
@@ -13,7 +15,12 @@ from ..dissemination.thresholds import format_mechanism_threshold
 from ..messages.channels import Channel, Row
 from .scenario import PriceLedgerScenario
 
+if TYPE_CHECKING:
+    import pandas as pd
+
 __all__ = ["PriceLedgerAssumptions"]
+
+_MAX_LIST_LENGTH = 50  # a summary only counts the nodes of a longer list
 
 
 class PriceLedgerAssumptions(Assumptions[PriceLedgerScenario]):
@@ -40,18 +47,37 @@ class PriceLedgerAssumptions(Assumptions[PriceLedgerScenario]):
         """Return a mechanism with its decisive parameter, even if this is the default."""
         return format_mechanism_threshold(getattr(scenario, name))
 
-    def explain_choice(self, name: str, setting: str, scenarios: Sequence[PriceLedgerScenario]) -> str:
-        """Return a setting, with its meaning where the name does not show it."""
+    def explain_choice(self, name: str, scenarios: Sequence[PriceLedgerScenario]) -> Explanation:
+        """Return the meaning of a setting whose name does not show it."""
         value = getattr(scenarios[0], name)
         if name == "witnesses" and value is None:
-            return "just over a third of the servers are `witnesses`"
+            return Explanation(
+                "just over a third of the servers are `witnesses`",
+                "just over a third of the servers are witnesses",
+            )
+        if name == "witnesses" and isinstance(value, tuple) and len(str(value)) > _MAX_LIST_LENGTH:
+            return Explanation(f"{len(value):,} witnesses")
         if name == "relative_tolerance":
-            return f"a price within {100 * value:g} % counts as true ({setting})"
+            clause = f"a price within {100 * value:g} % counts as true"
+            return Explanation(f"{clause} ({SETTING})", clause)
         if name == "head_start" and value:
-            return f"liars speak first ({setting})"
+            return Explanation(f"liars speak first ({SETTING})")
+        if name == "lies_use_channel" and value:
+            return Explanation(clause="the channel also affects lies")
         if type(value) is SignedMedian and value.size is None:
-            return f"{setting} with the votes of more than two thirds of the witnesses"
-        return setting
+            votes = "the votes of more than two thirds of the witnesses"
+            return Explanation(f"{SETTING} with {votes}", remark=f"the median needs {votes}")
+        return Explanation()
+
+    def state_derived_settings(self, runs: "pd.DataFrame") -> dict[str, str]:
+        """Give the default number of witnesses, if all networks have the same size."""
+        if "witnesses" not in runs.columns or runs["witnesses"].nunique() != 1:
+            return {}
+        count = runs["witnesses"].dropna().iloc[0]
+        if isinstance(count, str):  # a list of nodes
+            return {}
+        witnesses = f"{int(count):,} witnesses" if count > 1 else "one witness"
+        return {"witnesses": f"prices are first known to {witnesses} (just over a third of the servers)"}
 
 
 def _can_delay_or_lose_messages(channel: Channel) -> bool:

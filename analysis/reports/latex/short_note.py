@@ -5,16 +5,15 @@ from enum import IntEnum
 from itertools import groupby
 
 from ...labels import plural
-from ...vocabulary.setting_sentences import SettingSentences, write_sentence
+from ...vocabulary.setting_sentences import SettingSentences, form_sentences
 from ...vocabulary.title import lower_first_word
 
 __all__ = ["MAX_WORDS", "Rank", "fit_note", "name_attacks", "rank_settings"]
 
 MAX_WORDS = 80
-"""The greatest length of a note, without its cautions."""
+"""The greatest length of a note, without its cautions. Only the sentences that a reader needs can exceed it."""
 
 _MAX_NAMED_ATTACKS = 6
-_MAX_CLAUSES = 3  # in one sentence
 
 
 class Rank(IntEnum):
@@ -38,14 +37,14 @@ def name_attacks(labels: Sequence[str]) -> str:
 
 
 def rank_settings(settings: SettingSentences) -> list[tuple[Rank, str]]:
-    """Return the sentences and clauses on the fixed settings, each with its rank."""
-    is_short = settings.size.startswith("There are") and settings.size.count(" ") <= 3
-    size = f"t{settings.size[1:-1]}" if is_short else settings.size  # as a clause, it joins the next ones
+    """Return the sentences and clauses on the fixed settings. All that is typed or assumed must stay."""
     return [
-        (Rank.NEEDED, size),
-        *((Rank.SETTING, clause) for clause in settings.chosen),
+        (Rank.NEEDED, settings.names),
+        (Rank.NEEDED, settings.size),
+        *((Rank.NEEDED, clause) for clause in settings.chosen),
         *((Rank.DEFAULT, clause) for clause in settings.defaults),
         (Rank.NEEDED, settings.traitors),
+        (Rank.NEEDED, settings.others),
     ]
 
 
@@ -71,9 +70,5 @@ def _form_sentences(texts: Sequence[str]) -> list[str]:
     sentences: list[str] = []
     for is_sentence, group in groupby(texts, key=lambda text: text.rstrip().endswith(".")):
         members = list(group)
-        size = 2 if len(members) == _MAX_CLAUSES + 1 else _MAX_CLAUSES  # no clause is left alone
-        starts = range(0, len(members), size)
-        sentences += (
-            members if is_sentence else [write_sentence(members[start : start + size]) for start in starts]
-        )
+        sentences += members if is_sentence else form_sentences(members)
     return sentences

@@ -90,12 +90,12 @@ def rank_sentences(
     ranked += _explain_marks(means, cells)
     ranked += [(Rank.NEEDED, sentence) for sentence in _list_warnings(means, names)]
     ranked += [(Rank.NEEDED, sentence) for sentence in table.notes]
-    ranked += [(Rank.DEFINITION, explain_heading(result, name)) for name in names]
+    ranked += [(Rank.SETTING, explain_heading(result, name)) for name in names]
     stated = ["max_steps"] if _explains_step_limit(means, cells) else []
     ranked += rank_settings(state_settings(result, runs, shown=[*means.levels.columns, *stated, *treated]))
     compares_rules = not {"rule", "protocol"}.isdisjoint(means.levels.columns)
     threshold = write_threshold_note(result, result.runs, may_be_absent=compares_rules)
-    ranked.append((Rank.SETTING, threshold))
+    ranked.append((Rank.NEEDED, threshold))
     ranked.append((Rank.NEEDED, write_default_note(result.runs)))
     return ranked
 
@@ -159,11 +159,11 @@ def _explain_marks(means: Means, cells: Sequence[Cell]) -> Iterator[tuple[Rank, 
     for reason, meaning in (_MEANINGS_OF_COUNTS | {"stopped": f"reached {limit}"}).items():
         if count := examples.get(reason):
             yield (
-                Rank.SETTING,
+                Rank.NEEDED if reason == "stopped" else Rank.SETTING,
                 f"“{count.text.capitalize()}” means that {plural(count.runs, 'run')} {meaning}.",
             )
     if _are_all_runs_cut(means):
-        yield Rank.SETTING, f"All runs ended at {limit}."
+        yield Rank.NEEDED, f"All runs ended at {limit}."
     if any(lacks_value(cell) and not cell.counts for cell in cells):
         yield Rank.DEFINITION, "A dash means no value."
     if any(cell.is_empty for cell in cells):

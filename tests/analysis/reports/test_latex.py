@@ -79,7 +79,7 @@ def test_a_grid_shows_differences(products):
     assert read_rows(contrasts) == [["", "100", "700"], ["Difference in product", "$-$400", "200"]]
     assert read_note(contrasts) == (
         "Differences from runs with y = 500, minus the same differences in runs with x = 2. "
-        "Each setting has one run. x = 3."
+        "Each setting has one run. The runs use x = 3."
     )
 
 

@@ -1,13 +1,16 @@
 """The results and the texts of a society whose traitors move."""
 
+from copy import copy
+
 import accord
 import mesa
 import pytest
 from accord.analysis.browser.treachery import describe_traitors
+from accord.analysis.reports.choices import read_stored_choices
 from accord.analysis.reports.odd import write_odd
-from accord.analysis.runs.moves import revise_stored_lines
 from accord.analysis.runs.reporters import average_honest_reporters
 from accord.analysis.subjects.opinions import traitors_of
+from accord.experiments.migration.assumption_lines import migrate_choices
 
 SETTINGS = {"network": "complete(n=5)", "placement": "last", "max_steps": 3}
 STAYED = "Of 5 agents, 3 stayed honest"
@@ -118,9 +121,10 @@ def test_runs_without_moves_keep_their_conduct():
 
 
 def test_a_stored_line_loses_the_replaced_conduct(replaced):
-    (line,) = revise_stored_lines(
-        ["Traitors: `bluff(share=0.2)` (default). Assumptions: `a=1`."], replaced.runs
-    )
+    old_folder = copy(replaced)
+    stored = {"full": ["Traitors: `bluff(share=0.2)` (default). Assumptions: `a=1`."]}
+    vars(old_folder).update(manifest={**replaced.manifest, "choices": migrate_choices(stored)})
+    (line,) = read_stored_choices(old_folder, brief=False)
     assert line.startswith("The model changed")
     assert line.endswith("count as honest. Assumptions: `a=1`.")
 

@@ -6,6 +6,7 @@ import accord
 import pytest
 from accord.analysis.reports.latex.settings import list_exact_settings
 from accord.analysis.vocabulary.definitions import _shorten_meaning
+from accord.experiments.migration.manifests import migrate_manifest
 from accord.models.catalogue import models
 
 from ...latex_texts import read_comments, read_note, remove_comments
@@ -51,18 +52,35 @@ class Plain(accord.models.Averaging):
     """A user's model, whose folder stores the sentences."""
 
 
+_OLD_LINE = (
+    "Traitors: `stubborn` (default). Assumptions: `rule=trimmed-mean`, `network=karate`, `placement=random`. "
+    "Unless set, `rule.f` follows `traitors`."
+)
+_THRESHOLD = "the fault threshold `f` follows the number of traitors"
+
+
 @pytest.mark.parametrize(
-    "key", ["threshold", "paper"]
-)  # version 0.13.0 stored the remark in the form "paper"
-def test_a_reader_without_the_class_gets_the_same_assumptions(tmp_path, monkeypatch, key):
+    "old_choices",
+    [
+        None,
+        {"full": [_OLD_LINE], "brief": [_OLD_LINE], "threshold": [_THRESHOLD]},
+        {"full": [_OLD_LINE], "brief": [_OLD_LINE], "paper": [f"Note that {_THRESHOLD}."]},  # version 0.13.0
+    ],
+)
+def test_a_reader_without_the_class_gets_the_same_assumptions(tmp_path, monkeypatch, old_choices):
     factors = {"traitors": [0, 1], "rule": "trimmed-mean", "max_steps": 1}
     result = accord.sweep(Plain, factors, out=tmp_path / "runs", workers=1)
     line = list_exact_settings(result)[-1]
-    for module in ("reports.choices", "runs.fault_thresholds"):
+    for module in ("reports.choices", "runs.fault_thresholds", "runs.assumptions", "vocabulary.fixed_values"):
         monkeypatch.setattr(f"accord.analysis.{module}.find_model_class", lambda _: None)
-    result.manifest["choices"][key] = result.manifest["choices"].pop("threshold")
+    if old_choices:
+        result.manifest["choices"] = old_choices
+        migrate_manifest(result.manifest, None)
     assert list_exact_settings(result)[-1] == line
-    assert "The fault threshold f follows the number of traitors." in read_note(result.latex())
+    note = read_note(result.latex())
+    assert "The fault threshold f follows the number of traitors." in note
+    assert "karate club network" in note
+    assert "The traitor is placed at random and quotes a fixed value." in note
 
 
 @pytest.mark.parametrize("name", list(models))

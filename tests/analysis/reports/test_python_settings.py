@@ -5,6 +5,7 @@ import pandas as pd
 import pytest
 from accord import models, sweep
 from accord.analysis.reports.assumptions import describe_assumptions, does_f_follow_traitors
+from accord.analysis.reports.choices import read_stored_choices
 
 from ...latex_texts import read_comments, read_note
 
@@ -37,7 +38,7 @@ def test_a_data_frame_with_a_dotted_setting_has_the_assumptions_of_a_file(tmp_pa
 
 def test_the_folder_of_an_own_model_stores_the_assumptions_of_a_graph():
     result = sweep(OwnAveraging, network=nx.lollipop_graph(4, 7), max_steps=2)
-    assert "11 nodes and 13 links" in result.manifest["choices"]["full"][0]
+    assert "11 nodes and 13 links" in read_stored_choices(result, brief=False)[0]
 
 
 def test_a_function_makes_the_assumptions_unknown():

@@ -8,7 +8,6 @@ import pytest
 from accord.analysis.reports.call_settings import describe_call_settings
 from accord.analysis.robustness.variants import can_test_assumptions
 from accord.analysis.vocabulary.setting_sentences import state_settings
-from accord.analysis.vocabulary.settings import describe_fixed_settings
 from accord.core.errors import InputError
 
 LIAR = {"network": "path(n=3)", "traitors": 1, "placement": "last", "conduct": "stubborn(value=70)"}
@@ -59,7 +58,7 @@ def sweep(model, **factors):
 
 
 def read_caption(result):
-    return describe_fixed_settings(result, state_settings(result, result.runs)).lower()
+    return state_settings(result, result.runs).write().lower()
 
 
 def test_default_head_start_is_stated_and_varied():

@@ -5,7 +5,7 @@ from string import Formatter
 
 import accord
 import pytest
-from accord.analysis.vocabulary.clauses import _TEMPLATES_OF_PARTS
+from accord.analysis.vocabulary.clause_templates import TEMPLATES_OF_PARTS
 from accord.analysis.vocabulary.level_phrases import write_level_phrase
 from accord.analysis.vocabulary.setting_sentences import state_settings
 from accord.core.catalogue import _CATALOGUES
@@ -18,8 +18,8 @@ pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
 def state(model, factors):
     result = accord.sweep(model, factors, seed=1, workers=1)
     varied = [factor for factor in result.factors if len(result.factors[factor]) > 1]
-    size, traitors, chosen, defaults, _ = state_settings(result, result.runs, varied)
-    return " ".join([size, traitors, *chosen, *defaults])
+    _, size, chosen, defaults, traitors, others = state_settings(result, result.runs, varied)
+    return " ".join([size, traitors, *chosen, *defaults, others])
 
 
 @pytest.mark.parametrize(
@@ -55,7 +55,11 @@ def state(model, factors):
         ("price-ledger", {"network": "torus(rows=3, columns=5)"}, "There are 15 servers on a 3 × 5 torus."),
         ("price-ledger", {"mechanism": ["quorum", "merkle"]}, "the plain quorum needs 2 votes"),
         ("price-ledger", {"channel": "loss(p=0.07)", "pairs": 1}, "messages are lost with probability 0.07"),
-        ("averaging", {"network": "harary(k=3, n=8)"}, "There are 8 parties on a Harary network (k = 3)."),
+        (
+            "averaging",
+            {"network": "harary(k=3, n=8)"},
+            "on a Harary network (vertex connectivity = 3).",
+        ),
         ("averaging", {"network": ["karate", "ring(n=5)"]}, "“Karate club” has 34 parties."),
         ("averaging", {"rule": "w-msr", "traitors": 2, "max_steps": 1}, "the fault threshold is f = 2"),
         ("servers", {"traitors": 1, "conduct": "crash(at=3)", "commands": 2}, "crashes after 3 rounds."),
@@ -121,18 +125,20 @@ def test_nothing_is_stated_that_a_table_shows_or_that_has_no_effect(factors, wor
 
 
 @pytest.mark.parametrize(
-    "field", [field for field, templates in _TEMPLATES_OF_PARTS.items() if any(templates)]
+    "field", [field for field, templates in TEMPLATES_OF_PARTS.items() if any(templates)]
 )
 def test_each_template_names_an_existing_part_and_its_parameters(field):
     declarations = [model.Scenario.model_fields.get(field) for model in models.values()]
     known = {name for declared in declarations if declared for name in list_entry_names(declared)}
-    for name, template in _TEMPLATES_OF_PARTS[field].items():
+    known |= {"parties": {"file"}, "conduct": {"attribute"}}.get(field, set())  # a field reads them itself
+    for name, template in TEMPLATES_OF_PARTS[field].items():
         parameters = {parameter for _, parameter, _, _ in Formatter().parse(template)} - {
             None,
             "name",
+            "label",
             "step",
         }
         assert not name or name in known
-        if name and parameters:
+        if name and parameters and (field, name) != ("conduct", "attribute"):
             parts = [catalogue[name] for catalogue in _CATALOGUES if name in catalogue]
             assert any(parameters <= getattr(part, "model_fields", {}).keys() for part in parts)

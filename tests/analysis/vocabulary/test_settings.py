@@ -7,11 +7,10 @@ from accord.analysis.vocabulary.definitions import define_in_words
 from accord.analysis.vocabulary.factors import name_factor
 from accord.analysis.vocabulary.results import name_result
 from accord.analysis.vocabulary.setting_sentences import state_settings
-from accord.analysis.vocabulary.settings import describe_fixed_settings, describe_named_levels
 
 
 def describe(result, shown=()):
-    return describe_fixed_settings(result, state_settings(result, result.runs, shown))
+    return state_settings(result, result.runs, shown).write()
 
 
 def test_defaults_are_stated_only_where_they_have_an_effect():
@@ -22,14 +21,16 @@ def test_defaults_are_stated_only_where_they_have_an_effect():
     )
     deeds = "The traitor is placed at random and quotes a fixed value."
     assert describe(result) == f"{start} {deeds}"
-    assert describe(result.select(traitors=0), shown=["weights"]) == start
+    assert describe(result.select(traitors=0), shown=["weights"]) == start.replace(
+        "ring", "ring, and no traitors"
+    )
 
 
 def test_a_part_with_a_varied_parameter_has_no_fixed_default():
     result = accord.sweep("negotiation", {"tactic.beta": [0.2, 1], "rivals.beta": [2, 3], "deadline": 4})
     assert describe(result) == (
-        "There are 2 parties. The deadline is 4 rounds, the first party uses the time-dependent tactic, opponents use "
-        "the time-dependent tactic, bargaining is by alternating offers, and preferences over 3 issues are random."
+        "There are 2 parties. Bargaining is by alternating offers, the first party uses the time-dependent tactic, and "
+        "opponents use the time-dependent tactic. The deadline is 4 rounds, and preferences over 3 issues are random."
     )
     assert [str(name_factor(result.runs, name)) for name in ("tactic.beta", "rivals.beta")] == [
         "First party's concession exponent β",
@@ -39,12 +40,12 @@ def test_a_part_with_a_varied_parameter_has_no_fixed_default():
 
 def test_a_fixed_list_is_stated():
     result = accord.sweep("price-ledger", {"witnesses": [(0, 1, 5)], "pairs": 1})
-    assert describe(result).endswith(" Further settings: witnesses = [0, 1, 5].")
+    assert "the witnesses are nodes 0, 1 and 5." in describe(result)
 
 
 def test_none_is_no_default_if_it_switches_something_off():
     assert "there is no open-loop load" in describe(accord.sweep("servers", {"rate": None, "commands": 1}))
-    assert "there are no events" in describe(accord.sweep("dispatch", {"events": None}))
+    assert "events = none" in describe(accord.sweep("dispatch", {"events": None}))
 
 
 class Lottery(mesa.Model):
@@ -56,7 +57,7 @@ class Lottery(mesa.Model):
 
 
 def test_a_reporter_can_have_the_name_of_a_result_of_negotiations():
-    assert describe(accord.sweep(Lottery, size=3, workers=1)) == "The size is 3."
+    assert describe(accord.sweep(Lottery, size=3, workers=1)) == "The runs use size = 3."
 
 
 def test_named_levels_are_defined_if_they_are_shown():
@@ -64,9 +65,11 @@ def test_named_levels_are_defined_if_they_are_shown():
         {"hard": "time-dependent(beta=0.1)", "Tit-for-tat": "tit-for-tat", "soft": "time-dependent(beta=3)"}
     )
     result = accord.sweep("negotiation", rivals=rivals, deadline=accord.named({"short": 3, "long": 9}))
-    sentence = describe_named_levels(result.select(rivals="hard"), ["rivals", "deadline"])
+    hard = result.select(rivals="hard")
+    sentence = state_settings(hard, hard.runs, ["rivals", "deadline"]).names
     assert (
-        sentence == "“hard” stands for Time-dependent (β = 0.1); “short” stands for 3; “long” stands for 9."
+        sentence == "“hard” means that opponents use the time-dependent tactic with β = 0.1. "
+        "“short” means that the deadline is 3 rounds; “long” means that the deadline is 9 rounds."
     )
 
 
@@ -91,12 +94,15 @@ def test_a_table_of_parties_is_known_by_its_file(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "people.csv").write_text("name,opinion\n0,0.1\n1,0.3\n2,0.8\n")
     settings = {"network": "ring(n=3)", "parties": "people.csv", "initial": "attribute(name=opinion)"}
-    assert ": table of parties = people.csv." in describe(accord.sweep("averaging", settings))
+    assert "the parties come from the file “people.csv”" in describe(accord.sweep("averaging", settings))
 
 
 def test_the_captions_define_named_levels_with_their_default_sizes():
     networks = {"Lattice": "watts-strogatz(n=8, k=4, p=0)", "Rewired": "watts-strogatz(n=8, k=4, p=0.3)"}
     result = accord.sweep("price-ledger", {"network": networks, "traitors": [0, 1], "pairs": 1}, seed=1)
+    definition = (
+        "“Rewired” is a Watts-Strogatz network of 8 nodes with degree 4 and rewiring probability 0.3."
+    )
     for grid in (result.plot("true_share"), accord.plot(result.tolerance())):
-        assert "“Rewired” stands for Watts-Strogatz (n = 8, k = 4, p = 0.3)." in grid.caption
+        assert definition in grid.caption
         plt.close(grid.figure)
