@@ -25,8 +25,9 @@ def test_an_entry_and_its_explanation_follow_from_the_bracket(column, bracket, e
     selected = pd.DataFrame({column: ["any printed text"]}, index=[1])
     latex = typeset_tolerance(selected, note, None, None)
     assert f"\\midrule\n{entry} \\\\" in latex
-    assert explanation in latex
-    assert ("Note." in latex) == bool(explanation)
+    *explanations, selection = latex.partition("Note.}\n")[2].splitlines()[:-1]
+    assert selection == "The table shows 1 of 2 settings."
+    assert [explanation in sentence for sentence in explanations] == ([True] if explanation else [])
 
 
 def test_a_finding_with_a_semicolon_loses_only_its_fix():
