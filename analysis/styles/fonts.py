@@ -22,7 +22,7 @@ _LOG = getLogger(__name__)
 # This byte is 1 after the warning of a missing font. It is shared memory, so that the processes that draw a report
 # warn only once together.
 _told = mmap(-1, 1)
-_FORMULA_STYLES = ("rm", "it", "bf", "bfit", "sf", "tt", "cal")  # each has a setting, such as `mathtext.rm`
+_FORMULA_FONT_SETTINGS = r"^mathtext\.(rm|it|bf|bfit|sf|tt|cal)$"
 
 
 def has_only_true_type_fonts(figure: Figure) -> bool:
@@ -33,8 +33,8 @@ def has_only_true_type_fonts(figure: Figure) -> bool:
     texts = [text for text in figure.findobj(Text) if not text.get_usetex()]  # LaTeX has its own fonts
     fonts = {text.get_fontproperties() for text in texts}
     if any(font.get_math_fontfamily() == "custom" for font in fonts):
-        settings = mpl.rcParams.find_all("^mathtext")
-        fonts |= {FontProperties(settings[f"mathtext.{style}"]) for style in _FORMULA_STYLES}
+        patterns = mpl.rcParams.find_all(_FORMULA_FONT_SETTINGS).values()
+        fonts |= {FontProperties(pattern) for pattern in patterns}
     return not any(_has_postscript_outlines(font, family) for font in fonts for family in font.get_family())
 
 

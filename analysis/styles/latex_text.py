@@ -102,7 +102,7 @@ def _typeset_rare_letter(letter: str) -> str:
     if letter in _COMMANDS_OF_T1:
         substitute = rf"\fontencoding{{T1}}\selectfont{_COMMANDS_OF_T1[letter]}"
     else:
-        substitute, *marks = unicodedata.normalize("NFD", letter)
+        substitute, *marks = list(unicodedata.normalize("NFD", letter))
         for mark in reversed(marks):  # an accent above the letter must come first
             if mark in _ACCENTS:
                 substitute = rf"\{_ACCENTS[mark]}{{{substitute}}}"

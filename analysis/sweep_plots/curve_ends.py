@@ -64,7 +64,7 @@ def find_curve_ends(
         remarks.append("A curve ends with its longest run.")
     if (last_steps[was_cut] < last_steps.max()).any():
         remarks.append("A run that hit the step limit has no later values.")
-    return CurveEnds(curve_of_group.map(ends).to_numpy(dtype=np.float64), remarks)
+    return CurveEnds(np.asarray(curve_of_group.map(ends), dtype=np.float64), remarks)
 
 
 def _find_reliable_ends(

@@ -249,7 +249,7 @@ def over_time(
 
     last_steps = runs["run"].map(curves.last_steps)
     if pairs is not None:  # only the treated runs remain, each minus its partner in the baseline
-        last_steps = np.fmax(last_steps.iloc[pairs.treated], last_steps.to_numpy()[pairs.partners])
+        last_steps = last_steps.iloc[pairs.treated].clip(lower=last_steps.to_numpy()[pairs.partners])
         runs = runs.iloc[pairs.treated]
         values = values.iloc[pairs.treated] - values.to_numpy()[pairs.partners]
         is_share = False
