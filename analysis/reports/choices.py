@@ -1,5 +1,6 @@
 """The line with the conduct and the assumptions of a sweep, and its copy for readers who lack the user's class."""
 
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -20,22 +21,24 @@ from .traitor_conducts import describe_conducts, write_conducts
 __all__ = ["describe_choices", "find_choices", "read_stored_choices", "serialise_choices"]
 
 
-def find_choices(result: Result, *, brief: bool = False) -> list[str]:
+def find_choices(result: Result, *, brief: bool = False, shown_conducts: Sequence[str] = ()) -> list[str]:
     """Return the line of a sweep, with the settings of a society's calls."""
-    sentences = [*_find_declared_choices(result, brief=brief), *describe_call_settings(result)]
+    sentences = [*_find_declared_choices(result, brief, shown_conducts), *describe_call_settings(result)]
     return [" ".join(sentences)] if sentences else []
 
 
-def _find_declared_choices(result: Result, *, brief: bool) -> list[str]:
+def _find_declared_choices(result: Result, brief: bool, shown_conducts: Sequence[str]) -> list[str]:
     """Return the line on the model's parameters. It comes from the folder if the model's class is not loaded."""
     if find_model_class(result.runs) is None:
-        return read_stored_choices(result, brief=brief)
-    return describe_choices(result.runs, brief=brief)
+        return read_stored_choices(result, brief=brief, shown_conducts=shown_conducts)
+    return describe_choices(result.runs, brief=brief, shown_conducts=shown_conducts)
 
 
-def describe_choices(runs: pd.DataFrame, *, brief: bool = False) -> list[str]:
+def describe_choices(
+    runs: pd.DataFrame, *, brief: bool = False, shown_conducts: Sequence[str] = ()
+) -> list[str]:
     """Return the line with the conduct of any traitors and the assumptions; empty if there is nothing to state."""
-    sentences = [*describe_conducts(runs), *describe_assumptions(runs, brief=brief)]
+    sentences = [*describe_conducts(runs, shown_conducts), *describe_assumptions(runs, brief=brief)]
     return [" ".join(sentences)] if sentences else []
 
 
@@ -54,9 +57,12 @@ def serialise_choices(folder: Path, layout: Layout) -> dict[str, list[Any]]:
     return {"assumptions": assumptions, "threshold": [describe_fault_threshold(model, runs)]}
 
 
-def read_stored_choices(result: Result, *, brief: bool) -> list[str]:
+def read_stored_choices(result: Result, *, brief: bool, shown_conducts: Sequence[str] = ()) -> list[str]:
     """Return the line on the assumptions that a folder has stored; empty if its manifest has none."""
     assumptions = read_stored_assumptions(result, result.runs)
-    sentences = [*write_conducts(assumptions, result.runs), *write_assumptions(assumptions, brief=brief)]
+    sentences = [
+        *write_conducts(assumptions, result.runs, shown_conducts),
+        *write_assumptions(assumptions, brief=brief),
+    ]
     scope = "" if result._find_whole() is result else "In the whole sweep: "
     return [scope + escape_control_characters(" ".join(sentences))] if sentences else []

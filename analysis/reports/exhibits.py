@@ -74,13 +74,16 @@ def save_table(
     complete: DataFrame | None = None,
     *,
     assumptions: Sequence[str] = (),
+    comments: Sequence[str] = (),
     cautions: Sequence[str] = (),
 ) -> SavedTable:
     """Save a table as CSV and LaTeX in the subfolder `tables`. The CSV file has the `complete` table, if given.
 
-    The LaTeX file is read without the report, so it repeats the `assumptions` and `cautions`.
+    The LaTeX file is read without the report, so it repeats the `assumptions`, `comments` and `cautions`.
     """
     write_csv(table if complete is None else complete, folder / "tables" / f"{name}.csv")
-    latex = typeset_table(table, caption, name, complete=complete, assumptions=assumptions, cautions=cautions)
+    latex = typeset_table(
+        table, caption, name, complete=complete, assumptions=assumptions, comments=comments, cautions=cautions
+    )
     write_latex(latex, folder / "tables" / f"{name}.tex")
     return SavedTable(table, str(caption), name, is_condensed=complete is not None)

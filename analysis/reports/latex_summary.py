@@ -22,8 +22,8 @@ from ..statistics.by_factor import list_drawn_factors
 from ..statistics.excerpts import select_excerpt
 from ..statistics.of_result import list_column_names, summarise_result
 from ..statistics.pairs import list_varied_factors
-from ..statistics.result_cautions import list_result_captions
-from ..vocabulary.cautions import list_paper_cautions
+from ..statistics.result_cautions import list_result_cautions
+from ..vocabulary.cautions import list_paper_findings
 from ..vocabulary.factors import name_factor
 from ..vocabulary.results import SHARE_OF_RUNS, name_mean, name_result
 from ..vocabulary.sweeps import name_model
@@ -189,7 +189,8 @@ def _generate_reductions(means: Means, chosen: Arrangement) -> Iterator[Arrangem
 def _list_cautions(
     result: Result, names: Sequence[str], against: Mapping[str, Any] | None, versus: Mapping[str, Any] | None
 ) -> list[str]:
-    return [*list_paper_cautions(result, names), *list_result_captions(result, names, against, versus)]
+    of_results = [caution.plain for caution in list_result_cautions(result, names, against, versus)]
+    return [*list_paper_findings(result, names), *of_results]
 
 
 def _select_shown_runs(result: Result, summary: pd.DataFrame, means: Means) -> pd.DataFrame:

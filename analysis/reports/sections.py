@@ -26,7 +26,7 @@ from ..statistics import by_factor
 from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_captions
 from ..sweep_plots import main_effects
-from ..vocabulary.cautions import list_paper_cautions
+from ..vocabulary.cautions import list_paper_findings
 from ..vocabulary.setting_sentences import state_settings
 from ..vocabulary.text_forms import show_names
 from .choices import find_choices
@@ -34,7 +34,6 @@ from .column_words import attach_words
 from .escaping import escape_markdown, format_code_block
 from .exhibits import SavedFigure, SavedTable, save_figure, save_table
 from .full_labels import FullLabels, find_full_labels
-from .latex.notes import remove_advice, split_sentences
 from .latex.short_note import Rank, fit_note, rank_settings
 from .line_kinds import Heading
 from .parallel import call_in_parallel
@@ -113,6 +112,16 @@ class Sections(NamedTuple):
         return [(section.name, section.failure) for section in sections if section.failure]
 
 
+class _Assumptions(NamedTuple):
+    """The main fixed settings in words, for the notes of tables, and the exact choices, for their comments."""
+
+    in_words: Sequence[str] = ()
+    exact: Sequence[str] = ()
+
+
+_NO_ASSUMPTIONS = _Assumptions()
+
+
 def compute_sections(result: Result, study: Study, folder: Path, workers: int) -> Sections:
     """Compute the measures and draw the figures of a study, and save their files."""
     # looking up a name imports its code; do this once here, and not in every worker process
@@ -121,7 +130,7 @@ def compute_sections(result: Result, study: Study, folder: Path, workers: int) -
             with suppress(Exception):  # its section shows the error
                 catalogue[name]
     full_labels = find_full_labels(result) if study.measures else None
-    assumptions = _state_assumptions(result) if study.measures else []
+    assumptions = _state_assumptions(result) if study.measures else _NO_ASSUMPTIONS
 
     # figures take longest, so they come first
     tasks: list[Callable[[], MeasureSection | FigureSection]] = []
@@ -136,17 +145,18 @@ def compute_sections(result: Result, study: Study, folder: Path, workers: int) -
     return Sections(measure_sections, figure_sections)
 
 
-def _state_assumptions(result: Result) -> list[str]:
-    """Return the main fixed settings in words, followed by the exact choices."""
+def _state_assumptions(result: Result) -> _Assumptions:
     settings = state_settings(result, result.runs)
     sentences, _ = fit_note([(rank, text) for rank, text in rank_settings(settings) if rank < Rank.DEFAULT])
-    for line in remove_advice(find_choices(result)):
-        sentences += split_sentences(line)
-    return list(dict.fromkeys(sentences))
+    return _Assumptions(sentences, find_choices(result))
 
 
 def _write_measure(
-    result: Result, name: str, folder: Path, full_labels: FullLabels | None, assumptions: Sequence[str] = ()
+    result: Result,
+    name: str,
+    folder: Path,
+    full_labels: FullLabels | None,
+    assumptions: _Assumptions = _NO_ASSUMPTIONS,
 ) -> MeasureSection:
     """Compute a measure, and write its table.
 
@@ -190,10 +200,17 @@ def _write_measure(
         caption = caption.add_padding()
     caption = caption.explain(*describe_populations(result, [*measure.needs, *digest.columns]))
     caption = caption.explain(*list_result_captions(result, digest.columns))
-    cautions = list_paper_cautions(result, [*measure.needs, *table.columns])
+    cautions = list_paper_findings(result, [*measure.needs, *table.columns])
     csv_table = name_text_columns(result, table)
     saved = save_table(
-        digest, caption, folder, name, complete=csv_table, assumptions=assumptions, cautions=cautions
+        digest,
+        caption,
+        folder,
+        name,
+        complete=csv_table,
+        assumptions=assumptions.in_words,
+        comments=assumptions.exact,
+        cautions=cautions,
     )
     return MeasureSection(name, table, saved, figure, answer, contradictions, padding.note)
 

@@ -136,13 +136,14 @@ def typeset_table(
     label: str | None = None,
     complete: pd.DataFrame | None = None,
     assumptions: Sequence[str] = (),
+    comments: Sequence[str] = (),
     cautions: Iterable[str] = (),
 ) -> str:
     r"""Return the excerpt of a table in LaTeX. The document needs the package booktabs.
 
     The title of the `caption` stands above the table. The note below it has the explanations, unless they
     concern only the `complete` table that this one condenses. It ends with the `assumptions` and the `cautions`.
-    Assumptions with code become comments.
+    The `comments` precede the table, and only its author sees them.
 
     With `equal_decimals`, the numbers in a column have equal precision. The default `label` is "tab:" and the name.
 
@@ -172,7 +173,7 @@ def typeset_table(
     headings = write_headings(table, format_cells(drop_empty_columns(table)))
     shown = {str(column): heading for column, heading in headings.items()}
     notes = list(select_explanations(caption.explanations, shown, known=[*table.columns, *complete.columns]))
-    comments = [sentence for sentence in assumptions if "`" in sentence]
+    comments = list(comments)
     if not caption.names_intervals:
         if contain_intervals([*content.keys, *content.values]):
             notes.append("Brackets contain 95 % confidence intervals.")
@@ -185,6 +186,6 @@ def typeset_table(
     if len(table) * level_count < len(complete):
         notes.append(f"Of the {len(complete):,} rows of the full results, some are left out or combined.")
 
-    notes += [*content.notes, *(sentence for sentence in assumptions if "`" not in sentence)]
+    notes += [*content.notes, *assumptions]
     content = content._replace(notes=notes, cautions=list(cautions), comments=comments)
     return typeset_floats(content, label or f"tab:{name}")

@@ -10,14 +10,13 @@ from ...models.shares import SHARE
 from ..labels import join_names
 from ..questions.conditions import is_condition, list_names
 from ..questions.response_names import describe_covered_agents
-from ..reports.latex.notes import remove_advice
 from ..reports.latex.settings import list_factors
 from ..reports.latex.short_note import Rank, rank_settings
 from ..reports.network_sizes import describe_networks
 from ..runs.cautions import format_caution, select_placed_runs
 from ..runs.fault_thresholds import write_threshold_note
 from ..runs.withstanding import list_success_columns
-from ..vocabulary.cautions import list_paper_cautions
+from ..vocabulary.cautions import list_paper_findings
 from ..vocabulary.default_notes import write_default_note
 from ..vocabulary.results import name_result
 from ..vocabulary.setting_sentences import state_settings
@@ -42,14 +41,15 @@ class PaperNote(NamedTuple):
     factors: list[str]
     row_count: int
     sentences: list[str]  # all details, for the comments
-    cautions: list[str]
+    cautions: list[str]  # the lines of the figure
     words: Words | None = None  # the pickles of earlier versions lack them
     method: str = ""  # the end of the figure's caption
     ranked: Sequence[tuple[Rank, str]] = ()  # for the note
-    warnings: Sequence[str] = ()  # on why the numbers can be too high
+    warnings: Sequence[str] = ()  # only in the pickles of earlier versions, in place of the findings
     identity: str = ""  # tells the labels of different tables apart
     heading: str = ""  # names the attacks if a search could have found worse ones
     brackets: Mapping[str, Sequence[Bracket]] | None = None  # for all rows, by column
+    findings: Sequence[str] | None = None  # the cautions of the table
 
 
 def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str | None) -> PaperNote:
@@ -69,6 +69,10 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
     threshold = write_threshold_note(result, result.runs)
     default_note = write_default_note(result.runs)
 
+    shown_results = {*result.runs} - trials.irrelevant_results
+    cautions = list_paper_findings(select_placed_runs(trials.result), shown_results)
+    cautions += [finding.clause for finding in list_criterion_cautions(result, criterion)]
+
     scope = [tried and f"{tried}; this is no proof.", *map(str, warnings), *glossary]
     method = [success, *agents, limit, *scope, settings.write(), threshold]
     method.append(default_note)
@@ -78,18 +82,13 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
         sentences=[
             *list_factors(result),
             *describe_networks(result),
-            *remove_advice(assumptions),
+            *assumptions,
             exact_criterion,
             scope[0],
             *glossary,
             *compare_with_proofs(rows),
         ],
-        cautions=[
-            *list_paper_cautions(
-                select_placed_runs(trials.result), {*result.runs} - trials.irrelevant_results
-            ),
-            *(format_caution(finding.clause) for finding in list_criterion_cautions(result, criterion)),
-        ],
+        cautions=list(map(format_caution, cautions)),
         words=words,
         method=" ".join(filter(None, method)).replace("`", ""),
         ranked=[
@@ -101,7 +100,7 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
             (Rank.NEEDED, threshold),
             (Rank.NEEDED, default_note),
         ],
-        warnings=[format_caution(warning.clause) for warning in warnings],
+        findings=[*(warning.clause for warning in warnings), *cautions],
         identity=repr((result.model, result.factors, criterion)),
         heading=write_heading(trials, words),
         brackets={

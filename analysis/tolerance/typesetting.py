@@ -89,7 +89,9 @@ def typeset_tolerance(
     )
     if note.heading:
         subject += f" {note.heading}."
-    cautions = [*note.warnings, *note.cautions]
+    if note.findings is None:  # an older pickle has finished lines, which are shown as they were stored
+        notes += [*note.warnings, *note.cautions]
+    cautions = note.findings or ()
     table = Table(keys, values, caption or subject, notes, cautions, comments=[*note.sentences, *surplus])
     table = _drop_surplus_columns(table, columns, factors, wide)
     own_label = make_label(["tolerance"], factors, (note.identity, list(cells.columns), list(cells.index)))

@@ -17,14 +17,19 @@ from .factors import name_factor
 from .levels import name_levels_in_words
 from .text_forms import write_text_form
 
-__all__ = ["list_paper_cautions"]
+__all__ = ["list_paper_cautions", "list_paper_findings"]
 
 _MAX_NAMED_FACTORS = 2
 _MAX_NAMED_LEVELS = 5
 
 
 def list_paper_cautions(result: Result, names: Collection[str]) -> list[str]:
-    """Return the lines of a figure or a table: the cautions about the columns `names`, and about the whole sweep."""
+    """Return the findings of `list_paper_findings` as the lines of a figure."""
+    return list(dict.fromkeys(map(format_caution, list_paper_findings(result, names))))
+
+
+def list_paper_findings(result: Result, names: Collection[str]) -> list[str]:
+    """Return what the cautions about the columns `names`, and those about the whole sweep, have found."""
     gains = [find_pooled_gain(result.runs, name) for name in names]  # their cautions also concern the changes
     sentences = []
     for caution in list_unexpected_cautions(result):
@@ -33,7 +38,7 @@ def list_paper_cautions(result: Result, names: Collection[str]) -> list[str]:
         concerns_shown_column = not set(caution.results).isdisjoint([*names, *gains])
         if concerns_shown_column or not caution.results:
             sentences.append(_write_plain_sentence(result, caution))
-    return list(dict.fromkeys(map(format_caution, sentences)))
+    return list(dict.fromkeys(sentences))
 
 
 def _write_plain_sentence(result: Result, caution: Caution) -> str:

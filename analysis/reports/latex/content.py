@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+from ...runs.cautions import format_caution
 from ...statistics.cells import Cell
 
 __all__ = ["Column", "Table", "build_text_column", "contain_intervals", "list_lines", "write_in_line"]
@@ -29,9 +30,24 @@ class Table(NamedTuple):
     values: Sequence[Column]
     caption: str
     notes: Sequence[str] = ()
-    cautions: Sequence[str] = ()
+    cautions: Sequence[str] = ()  # their findings, without the word "Caution"
     panels: Sequence[str] = ()  # for each row, the title of its panel
     comments: Sequence[str] = ()  # exact settings and methods, which only the author sees
+
+    def write_cautions(self) -> list[str]:
+        """Return a sentence for each caution. A finding that can begin a sentence shares the heading of the first.
+
+        >>> Table([], [], "", cautions=["runs failed", "runs were cut", "3 runs stalled"]).write_cautions()
+        ['Caution: runs failed.', 'Runs were cut.', 'Caution: 3 runs stalled.']
+        """
+        sentences: list[str] = []
+        for finding in self.cautions:
+            first_letter = finding[:1]
+            if sentences and first_letter.isascii() and first_letter.isalpha():
+                sentences.append(f"{first_letter.upper()}{finding[1:].removesuffix('.')}.")
+            else:
+                sentences.append(format_caution(finding))
+        return sentences
 
     def list_keys(self, row: int, *, follows_row: bool = True) -> list[Cell]:
         """Return the headings of a row. If it follows another row of its panel, those that it repeats are blank.

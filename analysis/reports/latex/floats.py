@@ -77,11 +77,7 @@ def _typeset_prose(text: str) -> str:
 
 def _typeset_note(table: Table) -> list[str]:
     sentences = [_typeset_prose(note) for note in table.notes if note]
-    for position, caution in enumerate(table.cautions):
-        text = (
-            re.sub("^Caution: ([a-zA-Z])", lambda start: start[1].upper(), caution) if position else caution
-        )
-        sentences.append(rf"\textbf{{{_typeset_prose(text)}}}")
+    sentences += [rf"\textbf{{{_typeset_prose(caution)}}}" for caution in table.write_cautions()]
     if not sentences:
         return []
     return [r"\par\smallskip\footnotesize\raggedright\emph{Note.}", *sentences]

@@ -282,7 +282,7 @@ def _measure_caption_and_note(table: Table, page_width: float) -> float:
     """Return their height. The caption and the bold cautions have wider letters than the table."""
     caption_lines = _count_lines(f"Table 10: {table.caption}", 0.9 * page_width)
     note_lines = _count_lines(" ".join(table.notes), page_width)
-    caution_lines = _count_lines(" ".join(table.cautions), 0.9 * page_width)
+    caution_lines = _count_lines(" ".join(table.write_cautions()), 0.9 * page_width)
     return 12 * caption_lines + 9.5 * (note_lines + caution_lines)
 
 

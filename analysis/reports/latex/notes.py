@@ -1,7 +1,5 @@
 """The caption and the note of a table. They speak to the reader of a paper, who has neither accord nor its report."""
 
-import re
-from collections.abc import Iterable
 from math import inf
 
 import pandas as pd
@@ -13,8 +11,6 @@ __all__ = [
     "PADDING_METHOD",
     "check_caption_and_label",
     "explain_missing_intervals",
-    "remove_advice",
-    "split_sentences",
 ]
 
 PADDING_METHOD = (
@@ -24,9 +20,6 @@ PADDING_METHOD = (
 """The comment above a table with padded intervals."""
 
 _MARKUP_CHARACTERS = set("\\{}%#~\n")
-_END_OF_SENTENCE = re.compile(r"(?<=[.?])(?<!\.\w\.)(?<!\bvs\.)(?<!\bal\.) (?=[A-Z`\"])")
-# Folders store some of these sentences, so the advice is removed from the finished text.
-_ADVICE = re.compile(r"; (also try|a cartel is) `[^`]*`| \(see `covered`\); `runs\.uncovered` says why")
 
 
 def check_caption_and_label(caption: object, label: object) -> None:
@@ -37,15 +30,6 @@ def check_caption_and_label(caption: object, label: object) -> None:
         raise InputError(
             f"label={quote_value(label)} must be a text without markup, such as label='tab:prices'"
         )
-
-
-def remove_advice(lines: Iterable[str]) -> list[str]:
-    """Return lines about the circumstances of runs, without their hints for accord's user.
-
-    >>> remove_advice(["Traitors: `silent` (default; also try `forging`)."])
-    ['Traitors: `silent` (default).']
-    """
-    return [_ADVICE.sub("", line) for line in lines]
 
 
 def explain_missing_intervals(summary: pd.DataFrame, *, brief: bool = False) -> list[str]:
@@ -84,12 +68,3 @@ def explain_missing_intervals(summary: pd.DataFrame, *, brief: bool = False) -> 
     if has_infinite_mean:
         reasons.append("it is infinite")
     return [f"A mean has no interval if {', or if '.join(reasons)}."] if reasons else []
-
-
-def split_sentences(text: str) -> list[str]:
-    """Return the sentences of a description.
-
-    >>> split_sentences("Raft vs. PBFT in the U.S. Senate. `gain` is a share.")
-    ['Raft vs. PBFT in the U.S. Senate.', '`gain` is a share.']
-    """
-    return _END_OF_SENTENCE.split(text)

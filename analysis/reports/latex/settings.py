@@ -10,8 +10,8 @@ from ...runs.setting_columns import find_model_class
 from ...runs.spelling import spell_out_defaults
 from ...vocabulary.factor_labels import define_named_levels, factor_labels
 from ...vocabulary.levels import name_levels_in_words
-from ..circumstances import describe_circumstances
-from .notes import remove_advice
+from ..choices import find_choices
+from ..circumstances import describe_networks, describe_runs_outside_bounds
 
 __all__ = ["list_exact_settings", "list_factors"]
 
@@ -22,7 +22,8 @@ _MAX_VALUE_LENGTH = 200
 
 def list_exact_settings(result: Result) -> list[str]:
     """Return the lines of `list_factors`, and those on the circumstances of the runs."""
-    return [*list_factors(result), *remove_advice(describe_circumstances(result))]
+    outside = describe_runs_outside_bounds(result, columns=())
+    return [*list_factors(result), *describe_networks(result), *outside, *find_choices(result)]
 
 
 def list_factors(result: Result) -> list[str]:

@@ -11,7 +11,6 @@ from ....experiments.frames.proven_zeros import mark_proven_zeros
 from ....experiments.result import Result
 from ....models.shares import SHARE
 from ...labels import join_names, plural
-from ...runs.cautions import format_caution
 from ...runs.fault_thresholds import write_threshold_note
 from ...runs.frames import number_groups
 from ...runs.missing_runs import describe_missing_runs
@@ -57,7 +56,7 @@ def add_note(table: Table, means: Means, names: Sequence[str], ranked: Sequence[
     if len(" ".join(notes).split()) > MAX_WORDS:  # the warnings must stay, so they join the cautions
         warnings = list(filter(None, _list_warnings(means, names)))
         notes, surplus = fit_note([(rank, text) for rank, text in ranked if text not in warnings])
-        cautions = [format_caution(lower_first_word(warning)) for warning in warnings]
+        cautions = map(lower_first_word, warnings)
         table = table._replace(cautions=[*table.cautions, *cautions])
 
     comments = list_exact_settings(result)
