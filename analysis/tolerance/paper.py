@@ -25,7 +25,7 @@ from .failures import LIMIT
 from .findings import Finding
 from .glossary import define_attacks_and_placements
 from .heading import write_heading
-from .notes import Trials, compare_with_proofs, list_warnings, summarise_trials
+from .notes import Trials, compare_with_proofs, list_warnings, name_pooled_levels, summarise_trials
 from .rows import Bracket
 from .words import Words, name_factors_and_levels
 
@@ -66,6 +66,7 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
     tried = summarise_trials(trials, words)
     warnings = [Finding(_replace_code(finding.clause)) for finding in list_warnings(trials, words)]
     glossary = define_attacks_and_placements(trials, words)
+    pooled = name_pooled_levels(trials)
     threshold = write_threshold_note(result, result.runs)
     default_note = write_default_note(result.runs)
 
@@ -74,6 +75,7 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
     cautions += [finding.clause for finding in list_criterion_cautions(result, criterion)]
 
     scope = [tried and f"{tried}; this is no proof.", *map(str, warnings), *glossary]
+    scope += [sentence for factor, sentence in pooled.items() if factor != "placement"]  # see the glossary
     method = [success, *agents, limit, *scope, settings.write(), threshold]
     method.append(default_note)
     return PaperNote(
@@ -94,7 +96,7 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
         ranked=[
             (Rank.NEEDED, f"Traitors are tolerated if all runs succeed. {success}"),
             (Rank.NEEDED, tried and f"{tried}."),
-            *((Rank.NEEDED, sentence) for sentence in agents),
+            *((Rank.NEEDED, sentence) for sentence in (*pooled.values(), *agents)),
             (Rank.DEFINITION, limit),
             *rank_settings(settings),
             (Rank.NEEDED, threshold),

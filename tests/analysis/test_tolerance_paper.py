@@ -1,5 +1,6 @@
 """The paper's table of `tolerance()` is made from the rows and the findings, and not from their printed texts."""
 
+import accord
 import pandas as pd
 import pytest
 from accord.analysis.tolerance.findings import Finding
@@ -28,6 +29,18 @@ def test_an_entry_and_its_explanation_follow_from_the_bracket(column, bracket, e
     *explanations, selection = latex.partition("Note.}\n")[2].splitlines()[:-1]
     assert selection == "The table shows 1 of 2 settings."
     assert [explanation in sentence for sentence in explanations] == ([True] if explanation else [])
+
+
+@pytest.mark.heavy
+def test_the_note_names_the_typed_levels_that_share_a_row():
+    factors = {"traitors": [0, 1], "conduct": "silent", "placement": ["first", "last"]}
+    factors["initial"] = ["bits(p=0.2)", "bits(p=0.7)"]
+    result = accord.sweep("generals", factors, network="complete(n=4)")
+    note = result.tolerance().latex().partition("Note.}")[2]
+    assert "Placement of traitors: First or Last." in note
+    assert "2 settings of the inputs" in note
+    assert "0.2" in note
+    assert "0.7" in note
 
 
 def test_a_finding_with_a_semicolon_loses_only_its_fix():
