@@ -81,10 +81,10 @@ class RunEffects:
             names = shorten_text(", ".join(sorted(self._changed_values)))
             cautions.append(
                 Caution(
-                    f"the runs change {names}",
+                    f"the runs change {names}; if later runs read {names}, results depend on the number of workers",
                     CautionKind.SHARED_STATE,
-                    consequence=f"if later runs read {names}, results depend on the number of workers",
                     fix="create this state in __init__, use functools.cache for a cache, and result.runs for a log",
+                    caption=f"the runs change {names}",
                     plain="the runs change values that they share, so one run can affect later ones",
                 )
             )

@@ -298,7 +298,7 @@ def test_a_result_has_the_cautions_of_a_stored_sweep() -> None:
     assert sweep.list_result_cautions("issue_price") == []
     list(sweep.compute())
     (caution,) = sweep.list_result_cautions("issue_price")
-    assert "of the agreed price cover only runs with a deal (20 % to 50 %" in caution.caption
+    assert "of the agreed price cover only runs with a deal (20 % to 50 %" in caution.plain
     assert "omit runs without a deal" in sweep.endings("issue_price")
     assert sweep.list_result_cautions("total_gain") == []
 

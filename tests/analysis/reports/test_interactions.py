@@ -74,5 +74,5 @@ def test_the_doubt_of_an_earlier_version_stays_a_caution(tmp_path, blank_figures
     manifest["sessions"][-1]["repeat_differed"] = True
     write_manifest(tmp_path, manifest)
     result = accord.Result.open(tmp_path)
-    assert "Runs were added although" in str(result.summary())
-    assert "Runs were added although" in result.report().read_text()
+    assert "runs were added although" in str(result.summary())
+    assert "runs were added although" in result.report().read_text()

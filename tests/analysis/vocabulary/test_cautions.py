@@ -228,6 +228,7 @@ SWEEPS = [
 
 def read_sentences(result):
     """Return the sentences of all cautions, after checking the rules that each of them must follow."""
+    assert all(caution.fix for caution in result.cautions)
     lines = list_paper_cautions(result, list(result.runs.columns))
     for line in lines:
         assert re.fullmatch(r"Caution: [^=_;`.\"]+\.", line)

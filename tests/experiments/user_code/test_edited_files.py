@@ -61,7 +61,7 @@ def test_an_edit_is_refused_until_it_is_undone():
 
 
 def test_a_caution_does_not_outlive_its_fix():
-    warning = '        accord.core.cautions.issue_caution("mend this", "run")\n'
+    warning = '        accord.core.cautions.issue_caution(accord.agents.Caution("mend this"))\n'
     with pytest.warns(SettingWarning, match="mend this"):
         sweep_town(SOURCE + warning)
     with pytest.raises(InputError, match=r"Town\.step has changed"):
