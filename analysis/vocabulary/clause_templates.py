@@ -22,9 +22,11 @@ TEMPLATES_OF_PARTS = {
         **dict.fromkeys(("balanced-tree", "hypercube"), "{name:a}"),
         **dict.fromkeys(("gnm", "path", "ring", "star", "wheel"), "{name:a}" + _SIZE),
         **dict.fromkeys(("grid", "torus"), "[{rows:a} × {columns} {name}|{name:a}]"),
-        **dict.fromkeys(
-            ("delayed", "shuffled", "switching", "failing"), "{name:a} version of [{of}|a network]"
-        ),
+        "adaptive": "[{of}|a network], whose discordant links break[ with probability {p}]",
+        "delayed": "[{of}|a network], whose links have delays[ of {low} to {high:step}]",
+        "failing": "[{of}|a network], whose links fail[ with probability {p} per step]",
+        "shuffled": "[{of}|a network], whose nodes are numbered at random",
+        "switching": "[{of}|a network], whose links take turns[ in {parts:group}]",
         "davis-southern-women": "the network of Davis's Southern Women",
         "florentine-families": "the network of Florentine families",
         "karate": "Zachary's karate club network",
@@ -54,6 +56,7 @@ TEMPLATES_OF_PARTS = {
         "honest": "<act|acts> honestly",
         "hunting": "<crash when they become|crashes when it becomes> leader",
         "inventing": "<invent|invents> rival offers",
+        "language-model": "<follow|follows> [the language model {model}|a language model]",
         "misreport": "<misreport|misreports>[ by a factor of {factor}]",
         "plausible": "<quote|quotes> the most extreme plausible value",
         "random": "<send|sends> random values",
@@ -74,7 +77,7 @@ TEMPLATES_OF_PARTS = {
         "attribute": "<are|is> marked by [the node attribute {attribute}|a node attribute]",
         "buyer": "<are buyers|is a buyer>",
         "cut": "<occupy|occupies> a smallest cut, if there is one",
-        "first": "<occupy the first nodes|occupies the first node>",
+        "first": "<occupy|occupies> [?<the nodes from|the node at> position {after}|<the first nodes|the first node>]",
         "given": "<occupy|occupies> [{nodes:nodes}|given nodes]",
         "highest-degree": "<occupy the best-connected nodes|occupies the best-connected node>",
         "last": "<occupy the last nodes|occupies the last node>",
@@ -153,7 +156,23 @@ TEMPLATES_OF_PARTS = {
         "": "the parties come from a table",
         "file": "the parties come from [the file {path}|a file]",
     },
-    "protocol": {"": "the protocol is {name}"},
+    "protocol": {
+        "": "the protocol is {name}",
+        "ben-or-byzantine": "the protocol is the Byzantine variant of Ben-Or",
+        **dict.fromkeys(("dissemination", "masking"), "the protocol uses {name}"),
+        **dict.fromkeys(
+            (
+                "merkle-disk",
+                "minimum",
+                "oral-messages",
+                "phase-king",
+                "ratification",
+                "read-one",
+                "signed-messages",
+            ),
+            "the {name} protocol is used",
+        ),
+    },
     "scheduler": {"": "the {name} scheduler orders the messages"},
     "rivals": {"": "opponents use " + _TACTIC},
     "rule": {"": "updates follow the {name} rule"},
@@ -166,7 +185,12 @@ TEMPLATES_OF_PARTS = {
     "other traders": {"": "the other traders use the {name} strategy"},
     "all parties": {"": "all parties use " + _TACTIC},
     "other parties": {"": "any other party uses " + _TACTIC},
-    "weights": {"": "links have {name} weights"},
+    "weights": {
+        "": "links have {name} weights",
+        "best-condition": "the weights of the links have the best condition number",
+        "best-constant": "links have the best constant weight",
+        "fastest": "links have the weights with the fastest convergence",
+    },
 }
 """By field and part. The entry "" is for all other parts, including the user's.
 
@@ -174,6 +198,7 @@ Networks are nouns. Conducts, placements, and the tactics and strategies of sing
 """
 
 TEMPLATES_OF_VALUES = {
+    "Trading network": {None: "all traders can trade with each other"},
     "Escrow": {True: "payments are held in escrow", False: "there is no escrow"},
     "Head start for traitors": {
         True: "traitors have a head start of one round over the witnesses",

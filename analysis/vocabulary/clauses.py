@@ -174,7 +174,7 @@ def _find_value_template(title: Title, value: Any) -> str:
     templates: Mapping[Any, str] = TEMPLATES_OF_VALUES.get(title.words, {})
     if isinstance(value, list | tuple):
         return templates.get(list, "")
-    if not isinstance(value, str | Real):
+    if not isinstance(value, str | Real | None):
         return ""
     return templates.get(value) or (templates.get("", "") if isinstance(value, Real) else "")
 

@@ -12,7 +12,8 @@ from .text_forms import name_given_object
 
 __all__ = ["Part", "read_parts", "read_parts_of_text"]
 
-_DATA_PARAMETERS = ("sha256", "network", "frame")  # a checksum, or the user's graph or table
+# a checksum, the user's graph or table, and the address of a language model
+_DATA_PARAMETERS = ("sha256", "network", "frame", "server")
 
 
 class Part(NamedTuple):

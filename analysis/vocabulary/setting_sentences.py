@@ -1,6 +1,7 @@
 """What is the same in all runs of a sweep, in the sentences that an author would write below a table."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import chain
 from typing import NamedTuple
 
 import pandas as pd
@@ -71,13 +72,7 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     """
     assumptions = find_assumptions(result, runs)
     settings = read_fixed_settings(result, runs, shown, assumptions)
-    # a user's Mesa model can give these names any meaning
-    own_sentences = [*_IN_SIZE_SENTENCE, *(name for names in _OF_TRAITORS.values() for name in names)]
-    special = {
-        name: settings.pop(name)
-        for name in own_sentences
-        if name in settings and find_built_in_fields(runs, name)
-    }
+    special = {name: settings.pop(name) for name in list(settings) if _has_own_sentence(runs, settings[name])}
     clauses = _write_clauses_by_setting(result, runs, settings)
 
     chosen: list[Clause] = []
@@ -122,6 +117,13 @@ def _write_sentence(clauses: Sequence[str]) -> str:
     has_inner_joints = any(", " in clause or " and " in clause for clause in others)
     text = "; ".join(clauses) if has_inner_joints or not others else f"{', '.join(others)}, and {last}"
     return f"{text[0].upper()}{text[1:]}."
+
+
+def _has_own_sentence(runs: pd.DataFrame, setting: FixedSetting) -> bool:
+    """Return whether a setting belongs to the size or to the traitors. A user's Mesa model can have the same names."""
+    names = [*_IN_SIZE_SENTENCE, *chain.from_iterable(_OF_TRAITORS.values())]
+    has_value = setting.values[0] is not None
+    return setting.name in names and has_value and bool(find_built_in_fields(runs, setting.name))
 
 
 def _list_texts(clauses: Sequence[Clause]) -> list[str]:
