@@ -126,7 +126,9 @@ def _list_numbered_roles(declared: Assumptions[Any], points: Points) -> list[Ass
         role = declared.numbered_role(scenario)
         if role and role not in roles and has_numbered_hubs(scenario):
             roles.add(role)
-    return [Assumption(AssumptionKind.ROLE, explanation=Explanation(role, role)) for role in sorted(roles)]
+    return [
+        Assumption(AssumptionKind.ROLE, explanation=declared.explain_role(role)) for role in sorted(roles)
+    ]
 
 
 def _select_worst_placements(points: Points) -> Points:

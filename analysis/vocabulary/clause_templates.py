@@ -199,6 +199,8 @@ Networks are nouns. Conducts, placements, and the tactics and strategies of sing
 
 TEMPLATES_OF_VALUES = {
     "Trading network": {None: "all traders can trade with each other"},
+    "Number of faulty clients": {1: "one client is faulty", "": "{value} clients are faulty"},
+    "Number of retransmissions": {1: "there is one retransmission"},
     "Escrow": {True: "payments are held in escrow", False: "there is no escrow"},
     "Head start for traitors": {
         True: "traitors have a head start of one round over the witnesses",

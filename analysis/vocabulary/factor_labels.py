@@ -145,6 +145,13 @@ def _build_level_objects(result: Result, factor: str) -> dict[Any, Parameters]:
 
     # The stored text omits defaults. The typed one tells the object which parameters the user has given.
     typed_texts = {row.cell: row.label for row in result._levels.get_rows(factor) if row.name is None}
+    # a level from a mapping, or one to which a dotted factor has added a parameter, has only a typed form
+    plan = result.manifest["plan"]
+    forms = zip(plan["factors"].get(factor, ()), plan.get("typed", {}).get(factor, ()), strict=False)
+    named = result._levels.get_names(factor)
+    for label, form in forms:
+        if isinstance(label, str) and isinstance(form, str) and label not in named:
+            typed_texts.setdefault(label, form)
     objects = {}
     for level in result.factors[factor]:
         if not isinstance(level, str):

@@ -60,7 +60,8 @@ def read_fixed_settings(
 ) -> dict[str, FixedSetting]:
     """Return the settings that some runs share, except those that are `shown` anyway.
 
-    The settings of traitors are left out if there are none, and a conduct if the model has changed it in all runs.
+    The settings of traitors are left out if there are none, and a default conduct if the model has changed it
+    in all runs.
     """
     fixed = [factor for factor in result.factors if runs[factor].nunique(dropna=False) == 1]
     varied = {*shown, *(factor for factor in result.factors if factor not in fixed)}
@@ -179,12 +180,12 @@ def _has_parameter(setting: FixedSetting, factor: str) -> bool:
 
 
 def _is_idle(runs: pd.DataFrame, points: Points | None, setting: FixedSetting) -> bool:
-    """Return whether a setting describes traitors that do not exist, or a conduct that did not act."""
+    """Return whether a setting describes traitors that do not exist, or a default conduct that did not act."""
     field = get_field_name(setting.name)
     model = find_declaring_model(runs)
     if field not in TRAITOR_COUNTS or model is None:
         return False
-    if field == "conduct" and are_all_conducts_changed(runs):
+    if field == "conduct" and are_all_conducts_changed(runs) and not setting.is_typed:
         return True
     is_society = issubclass(model, SocietyRun)
     if is_society and setting.name == "conduct" and str(setting.values[0]) == "honest":

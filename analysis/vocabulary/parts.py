@@ -100,6 +100,8 @@ def _drop_data(part: Part, text: str) -> Part:
     if not part.is_built_in:
         return part
     stated = [parameter for parameter in part.stated if parameter not in _DATA_PARAMETERS]
+    if part.name == "given":  # accord has made this text from an object, and has filled in the gaps
+        stated = [parameter for parameter in stated if part.values[parameter] is not None]
     label = name_given_object(text)
     return part._replace(stated=stated, values=part.values | ({"label": label} if label else {}))
 

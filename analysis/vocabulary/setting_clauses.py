@@ -17,6 +17,7 @@ from .fixed_values import FixedSetting
 from .parts import Part, read_parts, read_parts_of_text
 from .plain_values import read_calls, write_plain_value
 from .results import name_time
+from .title import Title
 
 __all__ = ["find_parts", "join_deeds", "write_clauses", "write_part_clauses"]
 
@@ -38,7 +39,7 @@ def find_parts(runs: pd.DataFrame, setting: FixedSetting) -> list[Part]:
         parts = read_parts(setting.values, typed, [*setting.dotted, *decisive])
         is_entry = all(part.party or part.name in names or not part.is_built_in for part in parts)
         if parts or not typed:
-            return parts if is_entry else []
+            return parts if is_entry or setting.name == "parties" else []  # tables have no catalogue
     is_word = isinstance(first, str) and _is_literal(runs, setting.name)
     text = typed or first
     return read_parts_of_text(text, names) if isinstance(text, str) and not is_word else []
@@ -62,7 +63,10 @@ def write_clauses(runs: pd.DataFrame, setting: FixedSetting, users: str = "") ->
     if not is_constant and setting.typed == "":
         return []
     value = setting.typed if isinstance(first, Parameters) and setting.typed != "" else first
-    return [write_value_clause(setting.name, find_built_in_title(runs, setting.name), value)]
+    title = find_built_in_title(runs, setting.name)
+    if title is None and setting.name == "max_steps":  # every model has it
+        title = Title("Step limit")
+    return [write_value_clause(setting.name, title, value)]
 
 
 def write_part_clauses(

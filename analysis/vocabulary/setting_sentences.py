@@ -14,7 +14,7 @@ from ..labels import join_names, plural
 from ..runs.assumptions import find_assumptions
 from ..runs.dependent_defaults import DependentDefault
 from ..runs.fault_thresholds import find_fixed_threshold
-from ..runs.moves import was_conduct_replaced
+from ..runs.moves import are_all_conducts_changed, was_conduct_replaced
 from ..runs.setting_columns import find_model_class, get_field_name
 from .call_settings import write_call_clauses
 from .clauses import Clause, write_decisive_clause
@@ -226,19 +226,27 @@ def _state_deeds(runs: pd.DataFrame, noun: str, settings: Mapping[str, FixedSett
     for kind, fields in _OF_TRAITORS.items():
         is_singular = has_one and kind == "traitors"
         subject = noun if kind == "traitors" else kind
-        deeds = []
-        of_single_parties = []
+        deeds: list[str] = []
+        sentences: list[str] = []
         for setting in (settings[field] for field in fields if field in settings):
             parts = find_parts(runs, setting)
-            clauses = write_part_clauses(runs, setting.name, parts, is_singular=is_singular)
+            is_replaced = setting.name == "conduct" and are_all_conducts_changed(runs)
+            clauses = write_part_clauses(
+                runs, setting.name, parts, is_singular=is_singular and not is_replaced
+            )
+            texts = [clause.text for clause in clauses]
             if any(part.party for part in parts):
-                of_single_parties += [clause.text for clause in clauses]
+                sentences += form_sentences(
+                    [f"at the start, {text}" for text in texts] if is_replaced else texts
+                )
+            elif is_replaced and texts:
+                sentences.append(f"At the start, {subject} are set to {join_deeds(texts)}.")
             else:
-                deeds += [clause.text for clause in clauses]
+                deeds += texts
         if deeds:
             subject = f"The {subject.removesuffix('s')}" if is_singular else subject.capitalize()
             yield f"{subject} {join_deeds(deeds)}."
-        yield from form_sentences(of_single_parties)
+        yield from sentences
 
 
 def _state_conduct_notes(assumptions: Sequence[Assumption]) -> list[str]:

@@ -19,6 +19,7 @@ from .setting_clauses import find_parts, write_part_clauses
 __all__ = ["name_network", "state_size"]
 
 _MAX_LISTED_SIZES = 4
+_MAX_WORDS_BEFORE_TRAITORS = 6  # after a longer name of the network, "including" would be unclear
 
 
 def state_size(
@@ -45,6 +46,8 @@ def state_size(
             count = ""
 
     place = f" on {name_network(runs, settings['network'], count)}" if "network" in settings else ""
+    if count and amount and len(place.split()) > _MAX_WORDS_BEFORE_TRAITORS:
+        return f"There are {count} {noun}, including {amount},{place}."
     if count:
         included = f", including {amount}" if amount else ""
         has_none = "traitors" in settings and settings["traitors"].values[0] == 0 and not amount

@@ -28,6 +28,15 @@ if TYPE_CHECKING:
 
 __all__ = ["NegotiationAssumptions", "can_capacity_bind", "describe_earlier_node"]
 
+_BUYS = "the earlier node buys"
+_OPENS = "the earlier node opens"
+_IS_FIRST = "the earlier node is the first party"
+_DEEDS_OF_EARLIER_NODE = {
+    _BUYS: "is the buyer",
+    _OPENS: "makes the first offer",
+    _IS_FIRST: "is the first party",
+}
+
 
 class NegotiationAssumptions(DealingAssumptions[NegotiationScenario]):
     """Leaves out the choices that a procedure does not use."""
@@ -65,6 +74,12 @@ class NegotiationAssumptions(DealingAssumptions[NegotiationScenario]):
             )
         return Explanation()
 
+    def explain_role(self, role: str) -> Explanation:
+        """Say which node of a link is the earlier one."""
+        return Explanation(
+            role, f"on each link the party with the lower number {_DEEDS_OF_EARLIER_NODE[role]}"
+        )
+
     def explain_conduct(self, conduct: str) -> Explanation | None:
         """Say how much a ring withholds by default, and that two conducts do not follow the honest parties."""
         if conduct == "ring":
@@ -93,10 +108,10 @@ def describe_earlier_node(scenario: NegotiationScenario) -> str:
     if scenario.roles is not None or can_names_be_roles or can_capacity_bind(scenario):
         return ""
     if isinstance(scenario.domain, Trade):
-        return "the earlier node buys"
+        return _BUYS
     if isinstance(scenario.procedure, AlternatingOffers):
-        return "the earlier node opens"
-    return "the earlier node is the first party"
+        return _OPENS
+    return _IS_FIRST
 
 
 def can_capacity_bind(scenario: NegotiationScenario) -> bool:
