@@ -9,7 +9,8 @@ from ..core.errors import InputError, UnknownNameError
 from ..experiments.folders.file_names import FRAMES
 from ..experiments.frames.trade_names import add_trade_names
 from ..experiments.result import Result
-from ..models.records import choose_unused_column_names, has_traitors
+from ..models.catalogue import models
+from ..models.records import Detail, choose_unused_column_names, has_traitors
 from .runs.final_parties import has_trajectories, select_final_parties
 from .runs.flags import is_flag
 from .runs.frames import select_last_steps
@@ -21,14 +22,6 @@ from .statistics.carried_steps import carry_steps
 from .vocabulary.factor_labels import factor_labels
 
 __all__ = ["build_frame", "build_summary_frame", "describe_plain_factor", "label_factor"]
-
-_RENAMED = {
-    "dispatch": {"events": "grid_events"},
-    "legislature": {"proposer": "proposer_node"},
-    "optimisation": {"loss": "loss_function"},
-    "treaty": {"deal": "deal_number"},
-}
-"""New names for the columns whose name has another type in other models, by model."""
 
 
 class PlainFactor(TypedDict):
@@ -101,7 +94,7 @@ def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> 
     factors = pd.DataFrame(
         {name: label_factor(result, name, runs[name]) for name in result.factors}, index=runs.index
     )
-    renamed = _RENAMED.get(result.model, {})
+    renamed = _find_plain_names(result)
     factors = factors.rename(columns=renamed)
     first = _list_headline_columns(whole)
     is_nodes = _means_computed_nodes(result, table)
@@ -141,7 +134,7 @@ def describe_plain_factor(result: Result, factor: str, column: str) -> PlainFact
         plain = plain.dropna().sort_values()
         cells = name_levels(result, factor, levels).loc[plain.index]
         labels = dict(zip(cells, plain, strict=True))
-    return PlainFactor(name=_RENAMED.get(result.model, {}).get(column, column), labels=labels)
+    return PlainFactor(name=_find_plain_names(result).get(column, column), labels=labels)
 
 
 def build_summary_frame(summary: pd.DataFrame, factors: Mapping[str, PlainFactor]) -> pd.DataFrame:
@@ -212,7 +205,7 @@ def _read_table(result: Result, table: str) -> pd.DataFrame:
     if table == "parties" and not has_trajectories(result):
         return select_final_parties(result)
 
-    known = [name for name in result.columns if name != "tables"]
+    known = [name for name in result.columns if name != Detail.TABLES]
     if table in (*known, "answers"):
         rows: pd.DataFrame = getattr(result, table)
         return rows
@@ -234,3 +227,9 @@ def _read_table(result: Result, table: str) -> pd.DataFrame:
             f"{error}; for a table of the DataCollector, repeat the sweep with record=('tables',)"
         )
     raise error
+
+
+def _find_plain_names(result: Result) -> Mapping[str, str]:
+    """Return the new names of a built-in model's columns whose name has another type in other models."""
+    model = models.get(result.model)
+    return {} if model is None else model.result_rules.plain_names

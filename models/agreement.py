@@ -33,6 +33,7 @@ from ..core.user_line import warn_at_user_line
 from .declarations import (
     Assumptions,
     Feature,
+    ResultRules,
     Theory,
     add_parameters_to_signature_and_docstring,
     parse_enum_members,
@@ -138,6 +139,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         `properties`, or of `accord.analysis.runs.quantities`. By default, these are all outcomes with numbers.
     reported_assumptions : Assumptions
         The choices that summaries and reports state if a sweep does not vary them; see `accord.models.declarations`.
+    result_rules : ResultRules
+        What tables and figures must know about several results together; see `accord.models.declarations`.
 
     Raises
     ------
@@ -150,6 +153,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
     theory: ClassVar[Collection[str]] = ()
     headlines: ClassVar[tuple[str, ...]] = ()
     reported_assumptions: ClassVar[Assumptions[Any]] = Assumptions()
+    result_rules: ClassVar[ResultRules] = ResultRules()
     properties: ClassVar[tuple[Property, ...]] = ()
     outcomes: ClassVar[dict[str, Column]] = {}
     step_outcomes: ClassVar[dict[str, Column]] = {}

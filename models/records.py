@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from enum import StrEnum
 from shlex import quote
-from typing import Any, Literal, Self, TypedDict, Unpack, get_args
+from typing import Any, Literal, NamedTuple, Self, TypedDict, Unpack, get_args
 
 import numpy as np
 from numpy.typing import NDArray
@@ -21,6 +21,7 @@ __all__ = [
     "Column",
     "ColumnOptions",
     "Detail",
+    "Duration",
     "Record",
     "RunColumns",
     "Worse",
@@ -83,11 +84,35 @@ Worse = Literal["lower", "higher", "neither"]
 """The values of a result that are worse for the honest parties."""
 
 
+class Duration(NamedTuple):
+    """The declaration of a time that is missing or too short if a run ends before it does.
+
+    Parameters
+    ----------
+    waits, ended_waits
+        The columns that count the waits of a run, and those of them that have ended. Without `ended_waits`, all that
+        `waits` counts are unfinished. If some are, the mean of the time is only a lower bound.
+    ends_with_agreement
+        Whether readers take the time for one until agreement, although runs without agreement can have it, too.
+    """
+
+    waits: str = ""
+    ended_waits: str = ""
+    ends_with_agreement: bool = False
+
+
 class ColumnOptions(TypedDict, total=False):
     """The optional declarations of a `Column`."""
 
     title: str
     worse: Worse
+    duration: Duration
+    is_magnitude: bool
+    is_outcome: bool
+    heading: str
+    definition: str
+    note: str
+    kind_of_runs: str
 
 
 @dataclass(frozen=True)
@@ -107,6 +132,22 @@ class Column:
         Whether "lower" or "higher" values are worse for the honest parties. Figures and tables without room for all
         attacks then show the worst one. "neither" is for a result that cannot rank attacks, such as a price, or a time
         that is missing if the attack succeeds.
+    duration
+        Marks a time that some runs may not see to its end, such as a latency.
+    is_magnitude
+        Marks a distance or a price in the unit "value", "utility" or "opinion". Other columns in these units have a
+        sign, so that their intervals can reach below 0.
+    is_outcome
+        Marks a truth value of the parties that a run decides, such as a vote. Plain frames have it as a number.
+    heading
+        The name in printed summaries, if the column's own name would mislead.
+    definition
+        The words that define the result in a caption. By default, these are the first clause of the meaning, and any
+        further clause that begins with "0". A first word "whether" becomes "share of runs in which".
+    note
+        A sentence for the note of a table, if the title does not define the result.
+    kind_of_runs
+        For a truth value, the words that follow "share of runs" in a sentence, such as "that lost their quorum".
     """
 
     dtype: str
@@ -116,6 +157,13 @@ class Column:
     title: str = field(default="", compare=False, repr=False)
     _: KW_ONLY
     worse: Worse | None = field(default=None, compare=False, repr=False)
+    duration: Duration | None = field(default=None, compare=False, repr=False)
+    is_magnitude: bool = field(default=False, compare=False, repr=False)
+    is_outcome: bool = field(default=False, compare=False, repr=False)
+    heading: str = field(default="", compare=False, repr=False)
+    definition: str = field(default="", compare=False, repr=False)
+    note: str = field(default="", compare=False, repr=False)
+    kind_of_runs: str = field(default="", compare=False, repr=False)
 
     def __post_init__(self) -> None:
         if self.worse is not None and self.worse not in get_args(Worse):

@@ -2,6 +2,7 @@
 
 import pandas as pd
 
+from ...experiments.frames.bounds import is_declared_share
 from ...experiments.user_code.loading import get_model_address
 from ...models.agreement import AgreementModel
 from ...models.society.class_gains import average_gains, average_honest_gains_by_class
@@ -54,14 +55,15 @@ def _list_headline_tiles(model: AgreementModel) -> list[Tile]:
     record = model.compose_record(model.verdict, model.clock, model.outcome(), {}, {})
     runs = pd.DataFrame([{**settings, **record.run}])
     name = model.headlines_of(runs)[0]
-    if name != "true_share" and name not in quantities:  # a subclass has its own headlines
+    is_share_column = is_declared_share(name, model.outcomes.get(name))
+    if not is_share_column and name not in quantities:  # a subclass has its own headlines
         return []
 
     value = read_outcome(runs, name).values.iloc[0]
     if pd.isna(value):
         return []
     title = name_result_of_run(runs.assign(model=get_model_address(type(model))), name)
-    if name == "true_share":
+    if is_share_column:
         return [Tile(title, share(value, short=True), column=name)]
     quantity = quantities[name]
     if quantity.is_share:

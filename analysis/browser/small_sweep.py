@@ -39,13 +39,13 @@ from ...models.verdict import Status
 from ..questions.tally import marks_of, tally_of
 from ..runs.frame_cautions import find_explained_cuts, list_frame_cautions
 from ..statistics.endings import read_outcome
-from ..statistics.first_election import list_election_cautions
 from ..statistics.missing_values import (
     describe_missing_values,
     list_selection_cautions,
     read_incomplete_outcomes,
 )
 from ..statistics.population_notes import describe_population
+from ..statistics.result_cautions import list_distortion_cautions
 from ..vocabulary.factors import name_factor
 from ..vocabulary.levels import write_value
 from ..vocabulary.results import name_result
@@ -358,7 +358,7 @@ class SmallSweep:
         scenarios = map(self._get_scenario, range(len(self._plan.design)))
         return [
             *list_selection_cautions(runs, read_incomplete_outcomes(runs, [shown]), [*self.levels]),
-            *list_election_cautions(runs, scenarios, [shown]),
+            *list_distortion_cautions(runs, scenarios, [shown]),
         ]
 
     def describe_population(self, shown: str) -> list[str]:

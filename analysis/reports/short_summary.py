@@ -4,13 +4,11 @@ It has a row for each setting, and a column for each of the model's main results
 of a market. A cell has a mean and its interval, as in "0.50 (0.25 to 0.75)". Of a long table, only some rows are shown.
 """
 
-from collections.abc import Sequence
-
 import pandas as pd
 
+from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.populations import describe_observers
 from ...experiments.result import Result
-from ...models.records import find_price_column
 from ..labels import headings
 from ..runs.cautions import format_caution
 from ..runs.headlines import find_frame_headlines, find_headlines
@@ -32,8 +30,6 @@ from .first_screen import describe_symbols
 from .summary_labels import label_summary
 
 __all__ = ["build_short_summary"]
-
-_MAX_RESULTS = 4
 
 
 def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
@@ -72,40 +68,6 @@ def _list_shown_results(result: Result) -> list[str]:
     role_changes = list_role_changes(result.runs)
     names = find_frame_headlines(result).names
     others = tuple(name for name in names if name not in role_changes)
-    chosen = {*_choose_results(others), *list_main_changes(result.runs)}
+    chosen = {*find_result_rules(result.runs).choose_short_headlines(others), *list_main_changes(result.runs)}
     chosen.update(list_needed_role_changes(result.runs, chosen))
     return [name for name in names if name in chosen]
-
-
-def _choose_results(names: tuple[str, ...]) -> Sequence[str]:
-    """Return the headlines that get a column: the first four, or more for auctions, ledgers and some negotiations."""
-    # a negotiation can begin with the utilities of both sides, which are shown in addition to the usual results
-    utilities = ("utility", "rival_utility")
-    if names[:2] == utilities:
-        return (*utilities, *_choose_results(names[2:]))
-
-    # the two sides of an auction, or the two properties of a ledger, come last and must not be cut off
-    if {"revenue", "buyer_surplus"} <= set(names) or names[-2:] == ("safe", "live"):
-        return names
-
-    is_negotiation = "realised_efficiency" in names[:_MAX_RESULTS] and "total_gain" in names
-    if is_negotiation:
-        return _choose_negotiation_results(names)
-    return names[:_MAX_RESULTS]
-
-
-def _choose_negotiation_results(names: Sequence[str]) -> Sequence[str]:
-    """Return the first five or six headlines of a negotiation.
-
-    The model inserts up to two results among its usual headlines. Each gets an extra column, so that it displaces none:
-
-    - `total_gain`, because the efficiency ignores the size of the stakes.
-    - The agreed value of the only issue, such as `issue_days`. A price gets no extra column, since it is among the
-      usual headlines.
-    """
-    count = _MAX_RESULTS + 1  # with `total_gain`
-    has_issue = any(name.startswith("issue_") for name in names[:count])
-    has_price = bool(find_price_column(names[:count]))
-    if has_issue and not has_price:
-        count += 1
-    return names[:count]

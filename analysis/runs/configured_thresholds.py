@@ -24,7 +24,7 @@ def read_configured_thresholds(runs: pd.DataFrame) -> "pd.Series[int]":
     is_open = thresholds.isna().to_numpy()
     model = find_model_class(runs)
     if model is not None and is_open.any():
-        facts = runs.columns.intersection(["nodes", "connectivity", "uncovered"])
+        facts = runs.columns.intersection(["uncovered", *MessageScenario.size_columns])
         points = find_design_points(runs[is_open], [*list_settings(model, runs.columns), *facts])
         by_point = pd.Series([_derive_threshold(model, row) for row in points.rows], dtype=float)
         thresholds[is_open] = by_point.to_numpy()[points.point_of_run]
@@ -33,7 +33,8 @@ def read_configured_thresholds(runs: pd.DataFrame) -> "pd.Series[int]":
 
 def _derive_threshold(model: type[AgreementModel], run: Row) -> float:
     scenario, unknown = rebuild_run_scenario(model, run)
-    if not isinstance(scenario, MessageScenario) or "f" in unknown or pd.isna(run.get("nodes")):
+    if not isinstance(scenario, MessageScenario) or "f" in unknown:
         return nan
-    routes = run.get("connectivity")
-    return scenario.choose_f(int(run["nodes"]), None if pd.isna(routes) else int(routes))
+    sizes = [run.get(column) for column in scenario.size_columns]
+    nodes, routes = (None if pd.isna(size) else int(size) for size in sizes)
+    return nan if nodes is None else scenario.choose_f(nodes, routes)

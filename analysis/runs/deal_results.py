@@ -11,17 +11,12 @@ from typing import NamedTuple
 from ...models.agreement import AgreementModel
 from ...models.records import find_price_column
 from ..labels import number, share
-from .deal_numbers import SHARE_TITLES, TITLES, collect_deal_numbers, find_sides
+from .deal_numbers import collect_deal_numbers, find_sides, list_shares, list_titles
 
 __all__ = ["Tile", "build_tiles", "describe_tiles"]
 
 # the columns that a result can have in the frame of runs, if they have another name
-_COLUMNS = {
-    "kept": ("trades", "exchanges", "deals"),
-    "broken": ("breached",),
-    "honest": ("honest_gain",),
-    "traitors": ("traitor_gain",),
-}
+_COLUMNS = {"broken": "breached", "honest": "honest_gain", "traitors": "traitor_gain"}
 
 
 class Tile(NamedTuple):
@@ -43,9 +38,9 @@ def build_tiles(model: AgreementModel, usual: dict[str, float] | None = None) ->
     for name, title in _choose_titles(model, results).items():
         if name not in results:
             continue
-        if name == "stolen" and results[name] == 0:  # theft gets a tile only if it occurred
+        if name in model.result_rules.story_losses and results[name] == 0:
             continue
-        format_value = share if name in SHARE_TITLES else number
+        format_value = share if name in list_shares(model) else number
         value = format_value(results[name], short=True)
         usual_value = format_value(usual.get(name, nan), short=True)
         tiles.append(Tile(title, value, usual_value, _find_column(model, name), name in ("kept", "broken")))
@@ -56,7 +51,8 @@ def _find_column(model: AgreementModel, name: str) -> str:
     """Return the column of a result in the frame of runs; empty if it has none."""
     if name.startswith("issue_"):
         return name
-    return next((column for column in _COLUMNS.get(name, (name,)) if column in model.outcomes), "")
+    column = model.result_rules.kept_deals if name == "kept" else _COLUMNS.get(name, name)
+    return column if column in model.outcomes else ""
 
 
 def _choose_titles(model: AgreementModel, results: Mapping[str, float]) -> dict[str, str]:
@@ -65,8 +61,8 @@ def _choose_titles(model: AgreementModel, results: Mapping[str, float]) -> dict[
     side_titles = {side.title: side.title for side in find_sides(model)}
     # at most one negotiated issue is the price: "issue_rent" gets the title "Agreed rent"
     price_titles = {name: f"Agreed {name.removeprefix('issue_')}" for name in find_price_column(results)}
-    titles = TITLES | price_titles | side_titles
-    for name in TITLES:  # figures have the declared titles, too, but add the unit in brackets
+    titles = list_titles(model) | price_titles | side_titles
+    for name in list_titles(model):  # figures have the declared titles, too, but add the unit in brackets
         declared = model.outcomes.get(_find_column(model, name))
         if declared and declared.title:
             titles[name], _, _ = declared.title.partition(" (")

@@ -5,6 +5,7 @@ Outcomes are the responses of regressions, and statsmodels fits the chance that 
 reverses all signs. They are therefore numbers.
 """
 
+from ...experiments.frames.declarations import find_model_or_base
 from ...experiments.result import Result
 from .reporter_names import is_user_column
 
@@ -12,8 +13,6 @@ __all__ = ["is_flag"]
 
 _FLAGS_OF_RUNS = frozenset({"covered"})
 """The truth values of a run that follow from its setting. All others are outcomes, such as `double_spent`."""
-_OUTCOMES_OF_PARTIES = frozenset({"approves", "attacks", "banned", "decided", "finished", "member", "vote"})
-"""The truth values of a party that its run decides. All others are flags, such as `traitor`, `buys` and `witness`."""
 
 
 def is_flag(result: Result, table: str, name: str) -> bool:
@@ -22,7 +21,9 @@ def is_flag(result: Result, table: str, name: str) -> bool:
     A user's reporter counts as a flag if it describes agents, and as an outcome if it describes the model.
     """
     if table in ("parties", "nodes"):
-        return name not in _OUTCOMES_OF_PARTIES or is_user_column(result.columns["parties"], name)
+        model = find_model_or_base(result.runs)
+        column = None if model is None else model.party_outcomes.get(name)
+        return column is None or not column.is_outcome
     if table == "runs":
         return name in _FLAGS_OF_RUNS and not is_user_column(result.columns["runs"], name)
     return table == "steps" and name == "carried"

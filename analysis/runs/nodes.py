@@ -14,6 +14,7 @@ from scipy.sparse.csgraph import dijkstra
 from ...agents.language.records import recorded_in
 from ...core.errors import InputError
 from ...core.side_effects import guard_repeat
+from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.gain_changes import list_changes
 from ...experiments.plans.plan import Plan
 from ...experiments.replays.replaying import warn_of_changed_builders
@@ -45,8 +46,6 @@ _TYPES = {
     "degree": "int64",
     "traitor_distance": "float64",
 }
-_SESSION_COLUMNS = ["table", "side", "tactic", "utility", "offer", "asked", "conceded", "outside"]
-"""The values that a negotiator has for each of its sessions, and that cannot be added up."""
 
 
 def has_nodes_table(result: Result) -> bool:
@@ -169,21 +168,13 @@ def _join_last_values(nodes: pd.DataFrame, result: Result) -> pd.DataFrame:
     last = select_last_steps(result.parties).drop(columns="step")
     last = last.drop(columns=[name for name in ("label", "traitor") if name in declared], errors="ignore")
 
-    has_reporters = "model_seed" in result.columns["runs"]  # the user's reporters can have any name
-    has_sessions = "table" in declared and not has_reporters
-    if has_sessions:
-        last["gain"] = last.groupby(_KEYS)["gain"].transform("sum")
-        last = last.drop(columns=_SESSION_COLUMNS, errors="ignore")
-    elif "coordinate" in declared and not has_reporters:
-        opinions = last.pivot(index=_KEYS, columns="coordinate", values="opinion").add_prefix("opinion_")
-        last = last.drop(columns=["coordinate", "opinion"]).join(opinions, on=_KEYS)
-
+    rules = find_result_rules(result.runs)
+    last = rules.merge_party_rows(last)
     last = last.drop_duplicates(_KEYS, keep="last").set_index(_KEYS)
     last = last.rename(columns=choose_unused_column_names([*last.columns], [*nodes.columns], "_recorded"))
     # a node without a row would turn plain booleans into objects
     last = last.astype(dict.fromkeys(last.select_dtypes("bool").columns, "boolean"))
-    joined = nodes.join(last, on=_KEYS)
-    return joined.fillna({"gain": 0.0}) if has_sessions else joined
+    return nodes.join(last, on=_KEYS).fillna(dict(rules.idle_values))
 
 
 def _compute_changes(nodes: pd.DataFrame, result: Result) -> "pd.Series[float]":

@@ -18,6 +18,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.gain_changes import (
     find_change,
     list_changes,
@@ -49,9 +50,6 @@ __all__ = [
 
 _GAINS = ("honest_gain", "traitor_gain")
 
-_SIDE_GAINS = ("first_role_gain", "other_roles_gain", "first_party_gain", "other_parties_gain")
-"""The gains of the sides of a negotiation. They include the traitors, so they do not show who pays for a lie."""
-
 
 def list_effect_columns(runs: pd.DataFrame) -> list[str]:
     """Return all changes and honest means that accord has appended to the runs. They can be empty."""
@@ -72,7 +70,8 @@ def list_role_changes(runs: pd.DataFrame) -> list[str]:
 
 def list_needed_role_changes(runs: pd.DataFrame, shown: Collection[str]) -> list[str]:
     """Return the changes of the roles if a gain of a side is among the shown results, and would mislead alone."""
-    return [] if set(shown).isdisjoint(_SIDE_GAINS) else list_role_changes(runs)
+    side_gains = find_result_rules(runs).side_gains
+    return [] if set(shown).isdisjoint(side_gains) else list_role_changes(runs)
 
 
 def find_pooled_gain(runs: pd.DataFrame, name: str) -> str:
@@ -123,7 +122,8 @@ def replace_gains_by_changes(
     affected_groups = [name for name in groups if runs[name].fillna(0).any()]
     if not affected_groups:
         return replaced
-    return _insert_group_changes(replaced, list_main_changes(runs), affected_groups)
+    side_gains = find_result_rules(runs).side_gains
+    return _insert_group_changes(replaced, list_main_changes(runs), affected_groups, side_gains)
 
 
 def drop_misleading_gains(
@@ -146,7 +146,7 @@ def drop_misleading_gains(
 
 
 def _insert_group_changes(
-    names: Sequence[str], main_changes: Collection[str], groups: Sequence[str]
+    names: Sequence[str], main_changes: Collection[str], groups: Sequence[str], side_gains: Collection[str]
 ) -> list[str]:
     """Put the changes of some groups after the main changes, and all of them before the gains of the sides.
 
@@ -154,7 +154,7 @@ def _insert_group_changes(
     """
     changes = [name for name in names if name in main_changes]
     before_last_change = names[1 : names.index(changes[-1])]
-    earlier = takewhile(lambda name: name not in _SIDE_GAINS, before_last_change)
+    earlier = takewhile(lambda name: name not in side_gains, before_last_change)
     return list(dict.fromkeys([names[0], *earlier, *changes, *groups, *names]))
 
 

@@ -31,6 +31,7 @@ from ...core.errors import InputError, UnknownNameError
 from ...core.parameters import is_of_accord
 from ...experiments.frames.bounds import find_bounds, find_declaration, has_declared_share, mark_bounded_runs
 from ...experiments.frames.column_owners import is_column_of_accord
+from ...experiments.frames.declarations import find_duration
 from ...experiments.frames.gain_changes import list_changes, mark_unchanged_runs
 from ...experiments.frames.outcomes import (
     NO_OUTCOMES,
@@ -74,8 +75,6 @@ Marks = pd.Series  # true or false for each run
 
 MAX_CONVERGED_ERROR = 1e-6
 """The greatest error of a run that has converged, in a model with a tolerance."""
-
-_TIMES_TO_AGREEMENT = ("steps", "rounds", "last_decision", "decision_time", "last_ratification")
 
 
 class ValueRange(NamedTuple):
@@ -237,7 +236,8 @@ def mark_ends_without_agreement(runs: pd.DataFrame, name: str) -> Marks:
 
     Runs that were cut have not ended. For other results than such durations, no run is marked.
     """
-    if name not in _TIMES_TO_AGREEMENT or name not in runs.columns or not is_property(runs, "agreement"):
+    duration = find_duration(runs, name) if name in runs.columns else None
+    if duration is None or not duration.ends_with_agreement or not is_property(runs, "agreement"):
         return pd.Series(False, index=runs.index)
     has_disagreed = marks(with_failed_negotiations(runs)["agreement"] == "violated")
     return (has_disagreed | _mark_stalled_runs(runs, name)) & runs[name].notna() & ~is_cut(runs)

@@ -4,14 +4,14 @@ from collections.abc import Iterable, Sequence
 
 import pandas as pd
 
+from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.gain_changes import find_change
 from ...experiments.frames.honest_means import list_honest_means
-from ...experiments.frames.outcomes import is_property, marks
+from ...experiments.frames.outcomes import marks
 from ...models.placements.random import Random
 from ...models.records import has_traitors
 from ...models.shares import SHARE
 from ...models.society.class_gains import list_class_gains
-from ..labels import plural
 from ..runs.setting_columns import find_model_class
 from ..runs.stored_fields import read_field_values
 from ..runs.stored_scenarios import sample_scenarios
@@ -30,23 +30,11 @@ def describe_misleading_means(runs: pd.DataFrame, names: Iterable[str]) -> list[
     """Return what a reader must know about the means of some results. No sentence is repeated."""
     names = list(names)
     sentences = [describe_misleading_times(runs, name) for name in names]
-    if "tolerated" in names:
-        sentences.append(_describe_shifted_consensus(runs))
+    rules = find_result_rules(runs)
+    sentences += [rules.describe_misleading_mean(runs, name) for name in names]
     sentences.append(describe_composition_effect(runs, names))
     sentences += [_describe_missing_change(runs, name) for name in names]
     return [sentence for sentence in dict.fromkeys(sentences) if sentence]
-
-
-def _describe_shifted_consensus(runs: pd.DataFrame) -> str:
-    """Return a sentence if runs count as tolerated although traitors have moved a mean that the rule conserves."""
-    verdicts = {"agreement": "held", "validity": "held", "average": "violated"}
-    if not all(is_property(runs, name) for name in verdicts):
-        return ""
-    count = int(runs[list(verdicts)].eq(pd.Series(verdicts)).all(axis=1).sum())
-    if not count:
-        return ""
-    number = plural(count, "run")
-    return f"A run is tolerated even if traitors pull the consensus towards their own values, as they did in {number}."
 
 
 def _describe_missing_change(runs: pd.DataFrame, name: str) -> str:

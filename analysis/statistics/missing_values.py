@@ -4,7 +4,7 @@ A mean price covers only the runs with a deal. If one setting has a deal in all 
 keenest buyers, their means differ even if the setting changes no price. This is called *selection*.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from math import inf
 from typing import NamedTuple
 
@@ -12,8 +12,9 @@ import pandas as pd
 
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
+from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.gain_changes import list_group_changes
-from ...experiments.frames.outcomes import find_quantity, is_ok, is_property, marks
+from ...experiments.frames.outcomes import find_quantity, is_ok, marks
 from ...experiments.frames.populations import list_gains
 from ..labels import join_names, plural, share
 from ..runs.frames import number_groups
@@ -32,8 +33,6 @@ __all__ = [
 _MIN_GAP = 0.2
 _MIN_RUNS = 2
 _MIN_PAIRS = 5  # fewer pairs say little about a difference
-# the columns that count the events on which other results depend
-_EVENT_BY_COUNT = {"deals": "a deal", "trades": "a deal", "answered": "an answer", "decided": "a decision"}
 
 LevelNames = Mapping[str, Mapping[str, str]]
 """For each factor, the names that the user has given to its levels, by their text."""
@@ -80,7 +79,7 @@ def describe_missing_values(
 ) -> list[str]:
     """Return why some runs lack the results `names`, if the runs show it. With `for_paper`, these are named in words.
 
-    >>> runs = pd.DataFrame({"deals": [1, 0], "price": [40.0, None]})
+    >>> runs = pd.DataFrame({"model": "price-ledger", "deals": [1, 0], "price": [40.0, None]})
     >>> describe_missing_values(runs, ["deals", "price"])
     ['The means of price omit runs without a deal.']
     """
@@ -218,24 +217,9 @@ def _mark_missing(runs: pd.DataFrame, outcome: Outcome) -> "pd.Series[bool]":
 def _find_lacking_event(runs: pd.DataFrame, name: str, outcome: Outcome) -> str:
     """Return the event, such as "a deal", that exactly the runs without a value lack; empty if there is none."""
     is_missing = _mark_missing(runs, outcome)
-    for event, lacks_event in _generate_events(runs, name):
-        if is_missing.equals(marks(lacks_event) & is_ok(runs)):
-            return event
+    for event in find_result_rules(runs).events:
+        if event.can_explain(name, runs.columns) and is_missing.equals(
+            marks(event.mark_lacking(runs)) & is_ok(runs)
+        ):
+            return event.words
     return ""
-
-
-def _generate_events(runs: pd.DataFrame, name: str) -> Iterator[tuple[str, "pd.Series[bool]"]]:
-    """Yield the events that a result can need, each with the runs that lack it. The more specific ones come first."""
-    if name.endswith("efficiency"):  # a run without a deal has the efficiency 0, unless it could gain nothing
-        for column in runs.columns.intersection(["zone", "network_surplus"]):
-            yield "a possible surplus", runs[column] == 0
-    if name == "price_error" and "missing_share" in runs:
-        yield "a recorded price", runs["missing_share"] == 1
-    for count, event in _EVENT_BY_COUNT.items():
-        if count in runs:
-            yield event, runs[count] == 0
-    if is_property(runs, "agreement"):
-        has_disagreed = runs["agreement"] != "held"
-        yield "agreement", has_disagreed
-        if "undecided" in runs:
-            yield "a common decision", has_disagreed | (runs["undecided"] != 0)

@@ -3,22 +3,26 @@
 The console prints them in full. Figures and tables for papers show their `plain` sentence, which has no fix.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from ...core.cautions import Caution
+import pandas as pd
+
+from ...core.cautions import Caution, CautionKind
 from ...experiments.expected_cautions import read_expected_cautions
+from ...experiments.frames.declarations import find_result_rules
 from ...experiments.result import Result
+from ...models.scenario import Scenario
+from ..labels import join_names
 from ..runs.cautions import format_caution, make_shareable
 from ..runs.reporters import add_reporter_means
 from ..runs.setting_columns import find_model_class
 from ..runs.stored_scenarios import sample_scenarios
-from .first_election import list_election_cautions
-from .missing_values import list_selection_cautions, read_incomplete_outcomes
+from .missing_values import join_results, list_selection_cautions, read_incomplete_outcomes
 from .of_result import compute_changes
 from .pairs import list_varied_factors, pair_with_baseline
 
-__all__ = ["list_result_captions", "list_result_cautions"]
+__all__ = ["list_distortion_cautions", "list_result_captions", "list_result_cautions"]
 
 
 def list_result_cautions(
@@ -45,9 +49,22 @@ def list_result_cautions(
     )
 
     if model := find_model_class(runs):
-        cautions += list_election_cautions(runs, sample_scenarios(model, runs), names)
+        cautions += list_distortion_cautions(runs, sample_scenarios(model, runs), names)
     expected = read_expected_cautions(result)
     return [make_shareable(caution) for caution in cautions if caution.kind not in expected]
+
+
+def list_distortion_cautions(
+    runs: pd.DataFrame, scenarios: Iterable[Scenario], names: Sequence[str]
+) -> list[Caution]:
+    """Return a caution if the model knows a cause that distorts some of the results."""
+    distortion = find_result_rules(runs).find_distortion(runs, scenarios, names)
+    if distortion is None:
+        return []
+    cause, affected, fix = distortion
+    finding = f"{cause} distorts {join_names(affected)}"
+    plain = f"{cause} distorts {join_results(runs, affected)}"
+    return [Caution(finding, CautionKind.UNFAIR_COMPARISON, fix=fix, results=affected, plain=plain)]
 
 
 def list_result_captions(

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 import pandas as pd
 
+from ...experiments.frames.declarations import find_declared_column
 from ...experiments.frames.outcomes import find_deal_counts, issues
 from ..labels import heading
 from ..runs.quantities import quantities
@@ -26,14 +27,9 @@ def find_result_title(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> 
     ('Agreed and stayed valid', 'Honest gain')
     """
     column_names = [str(column) for column in columns]
-    # bargaining sessions record `outcome_count`, and legislatures `proposer_share`
-    is_negotiation = "outcome_count" in column_names or "proposer_share" in column_names
-    if name == "round" and is_negotiation:  # a deal in the first round has the value 0
-        return "Rounds before the deal"
-    # negotiations and matchings, which record `odd_cycle`, do not count broken deals
-    omits_broken_deals = is_negotiation or "odd_cycle" in column_names
-    if name == "deals" and omits_broken_deals and "breached" in column_names:
-        return "Deals kept"
+    declared = find_declared_column(columns, name) if isinstance(columns, pd.DataFrame) else None
+    if declared is not None and declared.heading:
+        return declared.heading
     if name in issues(column_names).values():  # a negotiated issue, such as `issue_price`
         return heading(name.removeprefix("issue_"))
     if counts_lies_in_deals(name, column_names):
@@ -45,4 +41,4 @@ def find_result_title(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> 
 
 def counts_lies_in_deals(name: str, columns: Sequence[str]) -> bool:
     """Return whether a result is accord's count of lies in a Mesa model, which ignores what agents only hear."""
-    return name.startswith("lies") and name in find_deal_counts(columns)
+    return name in find_deal_counts(columns)[1:]  # the first one counts the contracts

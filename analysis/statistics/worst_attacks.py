@@ -11,8 +11,8 @@ import numpy as np
 import pandas as pd
 
 from ...core.standard_attacks import SHORTHANDS
+from ...experiments.frames.declarations import find_declared_column
 from ...experiments.frames.outcomes import (
-    find_declared_column,
     find_model_of_runs,
     find_quantity,
     is_property,

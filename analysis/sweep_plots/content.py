@@ -30,7 +30,7 @@ from ..vocabulary.setting_sentences import state_settings
 from ..vocabulary.settings import name_setting
 from ..vocabulary.title import Title
 from .estimates import STEP, Estimates, by_setting, over_time
-from .hints import refer_to_selection, refer_to_tolerance
+from .hints import refer_to_directions, refer_to_selection, refer_to_tolerance
 from .roles import (
     Choice,
     Roles,
@@ -124,6 +124,7 @@ def plan_picture(
     hints += [
         describe_composition_effect(result.runs, names).replace("`", ""),
         refer_to_selection(roles, shows_worst=len(worst_ends) == len(names)),
+        refer_to_directions(shown, roles, names),
         refer_to_tolerance(shown, roles),
     ]
     settings = state_settings(shown, shown.runs, list_separated_factors(roles))

@@ -53,9 +53,8 @@ _SUFFIXES = {"mean": "", "low": "_low", "high": "_high"}
 # Temporary names for the column with each run's group, and for the result that is shown. The brackets keep them apart
 # from the names of the user's factors and columns.
 _GROUP, _SHOWN = "(group)", "(shown)"
-# accord's results in these units have a sign, except for the distances, whose names have these endings
+# accord's results in these units have a sign, unless they declare that they are magnitudes
 _SIGNED_UNITS = ("value", "utility", "opinion")
-_DISTANCES = ("disagreement", "dispersion", "distance", "error", "loss", "price", "range", "sd", "stolen")
 
 
 class Estimates(NamedTuple):
@@ -187,7 +186,7 @@ def _can_be_negative(runs: pd.DataFrame, name: str, column: Column | None, value
     """Return whether a result has a sign. A user's reporter declares nothing, so only its `values` can show this."""
     if (values < 0).any(axis=None) or name in (*list_gains(runs), *ROLE_GAINS):
         return True
-    return column is not None and column.unit in _SIGNED_UNITS and not name.endswith(_DISTANCES)
+    return column is not None and column.unit in _SIGNED_UNITS and not column.is_magnitude
 
 
 def _cut_intervals_at_zero(estimates: Estimates) -> Estimates:

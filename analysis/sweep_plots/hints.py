@@ -1,7 +1,9 @@
 """Hints: other calls that could answer the user's question. They go to the console, and never into a picture."""
 
+from collections.abc import Sequence
 from math import prod
 
+from ...experiments.frames.declarations import find_declared_column
 from ...experiments.frames.outcomes import find_model_of_runs
 from ...experiments.result import Result
 from ...models.shares import SHARE
@@ -10,7 +12,7 @@ from ..statistics.pairs import list_varied_factors
 from ..statistics.worst_attacks import list_attack_factors
 from .roles import Roles
 
-__all__ = ["refer_to_selection", "refer_to_tolerance"]
+__all__ = ["refer_to_directions", "refer_to_selection", "refer_to_tolerance"]
 
 _FEW_PANELS = 6
 
@@ -22,6 +24,17 @@ def refer_to_selection(roles: Roles, *, shows_worst: bool) -> str:
     if not averaged or roles.is_sample:
         return ""
     return f"The means cover all levels of {join_names(averaged)}. To draw one level, use result.select(...).plot()."
+
+
+def refer_to_directions(result: Result, roles: Roles, names: Sequence[str]) -> str:
+    """Return a sentence if a result is averaged over the attacks only because its `Column` lacks a direction."""
+    columns = {name: find_declared_column(result.runs, name) for name in names if roles.attacks}
+    lacking = [name for name, column in columns.items() if column is not None and column.worse is None]
+    if not lacking:
+        return ""
+    return (
+        f'To draw the worst attack, give the Column of {join_names(lacking)} worse="lower" or worse="higher".'
+    )
 
 
 def refer_to_tolerance(result: Result, roles: Roles) -> str:

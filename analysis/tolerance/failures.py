@@ -5,8 +5,9 @@ from collections.abc import Sequence
 import numpy as np
 import pandas as pd
 
+from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.failures import lacks_placement
-from ...experiments.frames.outcomes import has_lost_quorum, is_ok, is_stopped, marks
+from ...experiments.frames.outcomes import has_lost_quorum, is_ok, is_stopped
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 from ..questions.conditions import list_names, mark_confirmed_runs, mark_refuted_runs, success_of
@@ -59,7 +60,7 @@ def judge_by_criterion(result: Result, criterion: str) -> pd.DataFrame:
     success = success_of(runs, criterion, noun="criterion")
 
     is_open = success.gaps.get("inconclusive", pd.Series(False, index=runs.index))
-    is_dead = _mark_dead_clusters(runs, names)
+    is_dead = _mark_dead_runs(runs, names)
     has_succeeded = success.values.eq(1)
     if is_dead.any():  # a missing latency would satisfy "not latency > 12"
         has_succeeded &= ~is_dead | mark_confirmed_runs(runs, criterion)
@@ -89,13 +90,10 @@ def judge_by_criterion(result: Result, criterion: str) -> pd.DataFrame:
     return verdicts
 
 
-def _mark_dead_clusters(runs: pd.DataFrame, names: Sequence[str]) -> "pd.Series[bool]":
-    """Mark the runs of a store that lack one of the named values, because no answer came and none can come."""
-    if not {"quorum_lost", "ended", "latency"} <= set(runs.columns):
-        return pd.Series(False, index=runs.index)
-    is_blocked = has_lost_quorum(runs) | marks(runs["ended"] == "blocked")
+def _mark_dead_runs(runs: pd.DataFrame, names: Sequence[str]) -> "pd.Series[bool]":
+    """Mark the runs that lack one of the named values, because they have achieved nothing and never will."""
     lacks_value = runs.filter(list(names)).isna().any(axis=1)
-    return is_blocked & runs["latency"].isna() & lacks_value
+    return lacks_value & find_result_rules(runs).mark_dead_runs(runs)
 
 
 def _tabulate_failures(

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 import pandas as pd
 
-from ...experiments.frames.column_owners import is_column_of_accord
+from ...experiments.frames.column_owners import is_column_of_accord, is_issue_column
 from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.honest_means import list_honest_means
 from ...experiments.frames.outcomes import find_deal_counts, find_quantity, is_property, issues
@@ -12,6 +12,7 @@ from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.trade_names import ROLE_GAINS, find_trade_side
 from ...models.agreement import USAGE
 from ...models.deals.party_gains import CHANGES
+from ...models.mesa_model.deal_records import TOTALS
 from ...models.records import Column
 from ...models.society.class_gains import list_class_gains
 from ...models.verdict import Property
@@ -37,21 +38,6 @@ SHARE_OF_RUNS = "share of runs"
 """The unit of the mean of a result that is true or false in each run."""
 
 _UNNAMED_UNITS = ("", "1", "value", "utility", "opinion")
-# The totals of a Mesa model that makes deals. They cannot be told from reporters that have all three names.
-_DEAL_TOTALS = {
-    "contracts": "Number of deals kept",
-    "price": "Mean transaction price",
-    "lies": "Number of lies in deals",
-}
-
-_KINDS_OF_RUNS = {
-    "All commands answered": "in which all commands were answered",
-    "Correct ledger and answers": "with a correct ledger and answers",
-    "Deal kept in every session": "with a deal in every session",
-    "Problem solved": "that solved the problem",
-    "Quorum lost": "that lost their quorum",
-    "Within the proven bounds": "within the proven bounds",
-}
 
 
 def name_result(runs: pd.DataFrame, name: str) -> Title:
@@ -66,9 +52,7 @@ def name_result(runs: pd.DataFrame, name: str) -> Title:
     if side := find_trade_side(runs, name):
         title = Title(f"Gain per {side}" if name in ROLE_GAINS.values() else f"Gain of the {side}")
     elif model is not None and name in model.outcomes:
-        title = name_column(name, model.outcomes[name])
-        if title.words == "Sellers' revenue after tax" and "tax" not in runs:
-            title = title._replace(words="Revenue")
+        title = name_column(name, model.result_rules.adapt_column(runs, name, model.outcomes[name]))
     else:
         known = (
             _name_verdict(runs, name) or _name_derived_result(runs, name) or _name_added_column(runs, name)
@@ -81,14 +65,14 @@ def name_result(runs: pd.DataFrame, name: str) -> Title:
 def name_mean(title: Title) -> str:
     """Return the words for the mean of a result within a sentence.
 
-    >>> name_mean(Title("Validity held", SHARE_OF_RUNS)), name_mean(Title("Median latency", "rounds"))
+    >>> held = Title("Validity held", SHARE_OF_RUNS, kind_of_runs="in which validity held")
+    >>> name_mean(held), name_mean(Title("Median latency", "rounds"))
     ('share of runs in which validity held', 'median latency')
     """
     if title.unit != SHARE_OF_RUNS:
         return title.phrase
-    if title.words.endswith(" held"):
-        return f"{SHARE_OF_RUNS} in which {title.phrase}"
-    return f"{SHARE_OF_RUNS} {_KINDS_OF_RUNS.get(title.words, f'with “{title.words}”')}"
+    kind_of_runs = title.kind_of_runs or f"with “{title.words}”"
+    return f"{SHARE_OF_RUNS} {kind_of_runs}"
 
 
 def has_only_its_name(runs: pd.DataFrame, name: str) -> bool:
@@ -146,7 +130,7 @@ def _name_time_unit(runs: pd.DataFrame) -> str:
 def name_column(name: str, column: Column) -> Title:
     """Return the declared title, or else the column's name with its unit."""
     if column.title:
-        return read_title(column.title)
+        return read_title(column.title)._replace(kind_of_runs=column.kind_of_runs)
     is_unit_named = not {column.unit, column.unit.removesuffix("s")}.isdisjoint(name.split("_"))
     is_count = "number of" in column.meaning or is_unit_named
     if is_count or column.unit in (*_UNNAMED_UNITS, name):
@@ -169,16 +153,16 @@ def _name_verdict(runs: pd.DataFrame, name: str) -> Title | None:
         if is_time_to_success and not runs.loc[runs[name].notna(), judged].isin(["violated"]).any():
             return Title(f"Time to {title.phrase}", _name_time_unit(runs))
         return Title(f"Time to the verdict on {title.phrase}", _name_time_unit(runs))
-    return Title(f"{title.words} held", SHARE_OF_RUNS)
+    return Title(f"{title.words} held", SHARE_OF_RUNS, kind_of_runs=f"in which {title.phrase} held")
 
 
 def _name_derived_result(runs: pd.DataFrame, name: str) -> Title | None:
     """Return the title of a result that accord adds to the declared ones; None for other results."""
     if is_built_in_quantity(runs, name):
         quantity = quantities[name]
-        if quantity.mean_title:
-            return read_title(quantity.mean_title)
-        return Title(quantity.title, SHARE_OF_RUNS if quantity.is_share else "")
+        plain_title = Title(quantity.title, SHARE_OF_RUNS if quantity.is_share else "")
+        title = read_title(quantity.mean_title) if quantity.mean_title else plain_title
+        return title._replace(kind_of_runs=quantity.kind_of_runs)
 
     if name in list_changes(runs):
         side, _, group = name.partition("_change_")
@@ -192,12 +176,12 @@ def _name_derived_result(runs: pd.DataFrame, name: str) -> Title | None:
         reporter = write_own_name(name.removeprefix("honest_"))
         return reporter._replace(words=f"{reporter.words} of honest agents")
 
-    if "outcome_count" not in runs:  # only negotiations have issues and roles
-        return None
     stored = issues(runs.columns).get(name, name)
-    if name == "price" or stored.startswith("issue_"):
+    if is_issue_column(runs, stored):
         return Title(f"Agreed {write_own_name(stored.removeprefix('issue_')).phrase}")
-    return Title(f"Gain per {name.removesuffix('_gain')}") if name in ROLE_GAINS else None
+    if name in ROLE_GAINS and is_column_of_accord(runs, name):
+        return Title(f"Gain per {name.removesuffix('_gain')}")
+    return None
 
 
 def _name_added_column(runs: pd.DataFrame, name: str) -> Title | None:
@@ -210,8 +194,8 @@ def _name_added_column(runs: pd.DataFrame, name: str) -> Title | None:
         return Title("Computing time per run", "seconds")
 
     total = name.removesuffix("_of_deals")  # a total gets this ending if a reporter has its name
-    if total in _DEAL_TOTALS and find_deal_counts(runs.columns):
-        return None if f"{name}_of_deals" in runs else Title(_DEAL_TOTALS[total])
+    if total in TOTALS and find_deal_counts(runs.columns):
+        return None if f"{name}_of_deals" in runs else Title(TOTALS[total])
 
     if not is_column_of_accord(runs, name):
         return None

@@ -24,6 +24,7 @@ class Title(NamedTuple):
     words: str
     unit: str = ""
     is_own: bool = False  # whether the user has chosen the words
+    kind_of_runs: str = ""  # for a share of runs, the words that follow these in a sentence
 
     def __str__(self) -> str:
         return f"{self.words} ({self.unit})" if self.unit else self.words

@@ -21,6 +21,7 @@ from ..designs.level_forms import convert_levels, level_to_label
 __all__ = [
     "MODEL",
     "RESULTS_FOLDER",
+    "VERDICT_PREFIX",
     "build_factor_column",
     "factor_dtype",
     "listed",
@@ -35,6 +36,9 @@ _RUN = Column.of_integer(
 )
 MODEL = Column.of_text("name of the model; for your own model, its file or module and its class")
 """The column `model`. If a factor or an outcome has this name, its column replaces this one."""
+
+VERDICT_PREFIX = "held, violated or inconclusive: "
+"""The words in the meaning of a property's column that precede the property's own meaning."""
 
 _CONTROL = Column.of_integer(
     "number of the control run: the same run without the treatment; a control run has its own number here"
@@ -200,7 +204,7 @@ def build_factor_column(model: type[AgreementModel], factor: str, levels: Iterab
 def _build_property_columns(model: type[AgreementModel]) -> dict[str, Column]:
     """Return the verdict of each property, such as agreement, and then the step that decided each verdict."""
     verdicts = {
-        model_property.name: Column.of_text(f"held, violated or inconclusive: {model_property.meaning}")
+        model_property.name: Column.of_text(VERDICT_PREFIX + model_property.meaning)
         for model_property in model.properties
     }
     steps = {

@@ -116,9 +116,13 @@ def describe_changes(runs: "pd.DataFrame") -> dict[str, Column]:
     """Return the dtype, the unit and the meaning of each change that the runs have."""
     columns = {}
     for name in list_changes(runs):
+        if name in CHANGES:
+            columns[name] = CHANGES[name]
+            continue
         side, _, group = name.partition("_change_")
         meaning = f"`{side}_change` of the class or role {group}; missing also if it has no such parties"
-        columns[name] = CHANGES.get(name) or Column.of_value(meaning)
+        definition = f"{CHANGES[f'{side}_change'].definition}, for the class or role {group}"
+        columns[name] = Column.of_value(meaning, definition=definition)
     return columns
 
 

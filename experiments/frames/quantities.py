@@ -18,6 +18,8 @@ JUDGED = ("agreement", "validity", "integrity", "termination")
 UNRESERVED = frozenset({"served_share", "succeeded", "final_error"})
 """The quantities that give way to a user's reporter with the same name."""
 
+_SOLVED = "agreement, validity, integrity and termination"
+
 
 class Quantity(NamedTuple):
     """A quantity that has one value for each run.
@@ -54,8 +56,10 @@ class Quantity(NamedTuple):
         For a fraction, the column with its denominator. The fraction is a yes or no in a run whose total is 1.
     mean_title
         The name of the mean over runs, with its unit, if `title` does not suit it.
-    worse
-        The values that are worse for the honest parties, as for a `Column`.
+    is_within_limit
+        Whether the quantity counts only what a run has achieved before its limit, so that a cut lowers it.
+    worse, definition, note, kind_of_runs
+        The same declarations as those of a `Column`.
 
     See Also
     --------
@@ -76,7 +80,11 @@ class Quantity(NamedTuple):
     meaning: str = ""
     total: str | None = None
     mean_title: str = ""
+    is_within_limit: bool = False
     worse: Worse | None = None
+    definition: str = ""
+    note: str = ""
+    kind_of_runs: str = ""
 
     @property
     def is_fraction(self) -> bool:
@@ -145,6 +153,8 @@ COMBINED: dict[str, Quantity] = {
         total="asked",
         mean_title="Share of commands served",
         worse="lower",
+        is_within_limit=True,
+        note="No command counts as served in a run that violates safety.",
     ),
     "succeeded": Quantity(
         "Succeeded within the limit",
@@ -154,6 +164,10 @@ COMBINED: dict[str, Quantity] = {
         "have decided",
         mean_title="Share of successful runs",
         worse="lower",
+        is_within_limit=True,
+        definition=f"share of runs in which {_SOLVED} held, and, beyond the protocol's bounds, at least one "
+        "party decided",
+        note=f"A run succeeds if {_SOLVED} hold and, outside the proven bounds, somebody decides.",
     ),
     "final_error": Quantity(
         "Distance from the honest mean",
@@ -166,9 +180,11 @@ COMBINED: dict[str, Quantity] = {
         '`control={"conduct": "honest"}`',
         mean_title="Distance from the initial honest mean",
         worse="higher",
+        note="The distance is the root mean square over the final honest opinions.",
     ),
     "tolerated": combine_properties("Agreed and stayed valid", "agreement", "validity")._replace(
-        mean_title="Agreement and validity held (share of runs)"
+        mean_title="Agreement and validity held (share of runs)",
+        kind_of_runs="in which agreement and validity held",
     ),
     "solved": Quantity(
         "Solved",
@@ -179,9 +195,14 @@ COMBINED: dict[str, Quantity] = {
         meaning="whether agreement, validity, integrity and termination held",
         mean_title="Problem solved (share of runs)",
         worse="lower",
+        note=f"The problem is solved if {_SOLVED} hold.",
+        kind_of_runs="that solved the problem",
     ),
     "consistent": combine_properties(
         "Correct ledger and answers", "agreement", "validity", "integrity", "linearizability", "durability"
+    )._replace(
+        note="“Correct” means that no safety property was violated.",
+        kind_of_runs="with a correct ledger and answers",
     ),
     "exclusive": combine_properties("Mutual exclusion", "agreement")._replace(marks=("longest_wait",)),
     "settled": Quantity(
@@ -191,6 +212,7 @@ COMBINED: dict[str, Quantity] = {
         is_awaited=True,
         meaning="whether every session ended with a deal that no party broke",
         worse="lower",
+        kind_of_runs="with a deal in every session",
     ),
     "deal_share": Quantity(
         "Deals kept per session",
@@ -242,6 +264,7 @@ COMBINED: dict[str, Quantity] = {
         meaning="whether every command of the honest clients was answered; false if commands stay open after the "
         "quorum is lost, and missing if a limit ends any other run with open commands",
         worse="lower",
+        kind_of_runs="in which all commands were answered",
     ),
     "any_wrong": Quantity(
         "Any wrong read",

@@ -14,7 +14,7 @@ from ...agents.bargaining.tactics import Tactic
 from ..deals.base import DealingModel
 from ..deals.deal import Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
-from ..records import Column
+from ..records import Column, Duration
 from .deal_quality import GAINED, measure_session, solve_bargain
 from .history import HISTORY
 from .offers import OFFERS, describe_outcome
@@ -48,11 +48,13 @@ OUTCOMES: dict[str, Column] = {
         f"benchmark of `honest_gain`: {_NASH_GAIN}; missing if a capacity binds",
         title="Nash benchmark per honest party",
         worse="neither",
+        definition="the gain in the Nash solutions if no party lies, whatever the procedure, tactics and discount",
     ),
     "traitor_due": Column.of_value(
         f"benchmark of `traitor_gain`: {_NASH_GAIN}; missing without traitors, or if a capacity binds",
         title="Nash benchmark per traitor",
         worse="neither",
+        definition="the gain in the Nash solutions if no party lies, whatever the procedure, tactics and discount",
     ),
     "tables": _declare_sessions(
         "number of bargaining sessions, without those that were outbid",
@@ -97,7 +99,10 @@ OUTCOMES: dict[str, Column] = {
         worse="neither",
     ),
     "deals": _declare_sessions(
-        "sessions that ended with a deal that no party broke", title="Number of deals kept", worse="lower"
+        "sessions that ended with a deal that no party broke",
+        title="Number of deals kept",
+        worse="lower",
+        heading="Deals kept",
     ),
     "ended": Column.of_text(
         "endings of the sessions: agreed, breached (a party broke the deal), deadline, left (a party left), broken "
@@ -114,6 +119,8 @@ OUTCOMES: dict[str, Column] = {
         "some sessions had no deal (see `deals` and `tables`)",
         title="Number of rounds before the deal",
         worse="neither",
+        duration=Duration(waits="tables", ended_waits="deals"),
+        heading="Rounds before the deal",
     ),
     "offers": Column("int64", "offers", "number of offers", title="Number of offers", worse="neither"),
     "opposition": Column.of_number(

@@ -34,28 +34,33 @@ GAINED = {
         "a deal, or if the party can gain nothing; mean over sessions",
         title="Normalised gain of the first party",
         worse="neither",
+        note="A normalised gain is divided by the party's greatest possible gain, and is 0 without a deal.",
     ),
     "rival_advantage": Column.of_number(
         "`advantage` of all parties except the first; mean over parties and sessions",
         title="Normalised gain of the other parties",
         worse="neither",
+        note="A normalised gain is divided by the party's greatest possible gain, and is 0 without a deal.",
     ),
     "welfare": Column.of_utility(
         "sum of the parties' discounted utilities in a session; mean over sessions",
         title="Social welfare",
         worse="lower",
+        note="Welfare is the sum of the parties' discounted utilities.",
     ),
     "efficiency": Column.of_number(
         "sum of the parties' undiscounted utilities, as a share of the greatest possible sum; mean over deals; "
         "missing without deals, or if no outcome has a positive sum",
         title="Efficiency of deals",
         worse="lower",
+        note="Efficiency is the sum of the utilities, as a share of the greatest possible sum.",
     ),
     "nash_product": Column.of_number(
         "product of the parties' gains (discounted utility minus the utility of no deal at that time); mean over "
         "sessions",
         title="Nash product",
         worse="lower",
+        note="The Nash product multiplies the parties' gains.",
     ),
     "share": Column.of_number(
         "gain of the first party, divided by the sum of all parties' gains; mean over sessions; missing without gains",
@@ -66,12 +71,14 @@ GAINED = {
         "mean distance of the deals from the Pareto frontier; missing without deals",
         title="Distance from the Pareto frontier",
         worse="neither",
+        is_magnitude=True,
     ),
     **{
         name: Column.of_utility(
             f"mean distance of the deals from the {solution} solution; missing if there is no deal or no solution",
             title=f"Distance from the {solution} solution",
             worse="neither",
+            is_magnitude=True,
         )
         for name, solution in zip(_DISTANCES, _SOLUTION_NAMES, strict=True)
     },

@@ -42,6 +42,7 @@ from ..opinions.finality import has_own_steps
 from ..opinions.harm import Harm, measure_harm
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
+from ..opinions.result_rules import OpinionRules
 from ..opinions.robustness import ALTERNATIVES
 from ..opinions.scenario import SETTLES_ADVICE, AveragingScenario
 from ..opinions.setup import Setting, draw_initial_settings
@@ -87,6 +88,7 @@ class Averaging(AgreementModel[AveragingScenario]):
 
     Scenario = AveragingScenario
     headlines = HEADLINES
+    result_rules = OpinionRules()
     reported_assumptions = OpinionAssumptions(
         choices=("rule", "network", "weights"), alternatives=ALTERNATIVES
     )

@@ -197,16 +197,20 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
             "gain b of the controller; missing if it has none", worse="neither"
         ),
         "initial_disagreement": Column.of_opinion(
-            "Euclidean norm of the initial opinions' deviations from their mean", worse="neither"
+            "Euclidean norm of the initial opinions' deviations from their mean",
+            worse="neither",
+            is_magnitude=True,
         ),
         "final_disagreement": Column.of_opinion(
-            "Euclidean norm of the final opinions' deviations from their mean", worse="higher"
+            "Euclidean norm of the final opinions' deviations from their mean",
+            worse="higher",
+            is_magnitude=True,
         ),
         "initial_sd": sd_column("initial opinions", worse="neither"),
         "final_sd": sd_column("final opinions", worse="higher"),
-        "range": Column.of_opinion("range of the final opinions", worse="higher"),
+        "range": Column.of_opinion("range of the final opinions", worse="higher", is_magnitude=True),
         "mean_error": Column.of_opinion(
-            "final mean opinion minus the mean of the initial opinions", worse="neither"
+            "final mean opinion minus the mean of the initial opinions", worse="neither", is_magnitude=True
         ),
         "drift": Column.of_opinion("change of the mean opinion in the last step", worse="neither"),
         "biased_nodes": Column(

@@ -261,7 +261,7 @@ class Coalition(AgreementModel[CoalitionScenario]):
     party_outcomes: ClassVar[dict[str, Column]] = {
         "party": Column.of_integer("number of the country"),
         "label": Column.of_text("name of the country"),
-        "member": Column.of_flag("whether the country is a member of the treaty"),
+        "member": Column.of_flag("whether the country is a member of the treaty", is_outcome=True),
         "benefit": Column("float64", "value/unit", "benefit b of the country from each unit of abatement"),
         "cost": Column("float64", "value/unit^2", "factor c in the country's cost of abatement"),
         "abatement": Column("float64", "units", "abatement of the country"),

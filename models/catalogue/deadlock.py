@@ -23,7 +23,7 @@ from ...agents.party.base import Party
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, Theory
 from ..networks.network import Network
-from ..records import Column, rows_to_step_columns
+from ..records import Column, Duration, rows_to_step_columns
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
@@ -106,7 +106,9 @@ class Deadlock(AgreementModel[DeadlockScenario]):
             "ending of the run: finished, repeats (the recovery repeats the same states forever), inconsistent (one "
             "process carried out a common plan alone) or open (the run reached the step limit)"
         ),
-        "recovery_time": Column.of_rounds("rounds until the deadlock ended; missing if it did not end"),
+        "recovery_time": Column.of_rounds(
+            "rounds until the deadlock ended; missing if it did not end", duration=Duration()
+        ),
         "restarts": Column.of_integer("number of times that a process backed off"),
         "finished": Column("int64", "processes", "processes that finished"),
     }
@@ -119,7 +121,7 @@ class Deadlock(AgreementModel[DeadlockScenario]):
         "label": Column.of_text("name of the process"),
         "age": Column.of_integer("order in which the processes started; 0 for the oldest"),
         "restarts": Column.of_integer("number of times that the process backed off"),
-        "finished": Column.of_flag("whether the process finished"),
+        "finished": Column.of_flag("whether the process finished", is_outcome=True),
     }
 
     def setup(self) -> None:

@@ -16,7 +16,7 @@ situation.
 **Sensing.** A unit knows its own costs and limits, and hears the prices of its neighbours.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from itertools import groupby
 from math import ceil, inf
 from typing import Any, ClassVar
@@ -34,7 +34,7 @@ from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
 from ..deals.quotes import Quotes
-from ..declarations import Feature, Theory
+from ..declarations import Feature, ResultRules, Theory
 from ..dispatch.convergence import LARGEST, expected_rounds
 from ..dispatch.economic_dispatch import Optimum, misallocation, optimum, payments
 from ..dispatch.events import Situation, events_of, situations
@@ -69,6 +69,17 @@ _UNBALANCED_VCG = Caution.decisive(
 )
 
 Values = NDArray[np.float64]
+
+
+_MAX_SHORTAGE = (
+    0.05  # largest unmet demand for power, in MW, at which the story of a run shows the excess cost
+)
+
+
+class _DispatchRules(ResultRules):
+    def list_misleading_results(self, outcomes: Mapping[str, Any]) -> list[str]:
+        """Leave out the excess cost if too little power would look like a saving."""
+        return ["excess_cost"] if outcomes["mismatch"] < -_MAX_SHORTAGE else []
 
 
 class Dispatch(DealingModel[DispatchScenario]):
@@ -110,6 +121,9 @@ class Dispatch(DealingModel[DispatchScenario]):
     Scenario = DispatchScenario
     party_nouns = ("unit", "units")
     headlines = ("excess_cost", "mismatch", "price")
+    result_rules = _DispatchRules(
+        plain_names={"events": "grid_events"}, story_shares=("excess_cost",), deals_only_at_end=True
+    )
     reported_assumptions = DealingAssumptions(
         choices=("rule", "payment"),
         alternatives=declare_wider_rings(),

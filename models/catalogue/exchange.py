@@ -28,7 +28,7 @@ from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import deal_outcomes
 from ..deals.inequality import gini, top_share
-from ..declarations import Theory
+from ..declarations import ResultRules, Theory
 from ..exchange import batch
 from ..exchange.audit import Audit
 from ..exchange.encounters import Encounters, Terms
@@ -46,6 +46,12 @@ from ..seeds import Purpose, Seed
 from ..verdict import DealCounts, Judgement, Property
 
 __all__ = ["Exchange"]
+
+
+class _ExchangeRules(ResultRules):
+    def mark_planned_lengths(self, runs: Any) -> Any:
+        """Mark the exchanges of money, which have no price and never end."""
+        return "price" in runs and runs["price"].isna()
 
 
 class Exchange(DealingModel[ExchangeScenario]):
@@ -90,6 +96,7 @@ class Exchange(DealingModel[ExchangeScenario]):
 
     Scenario = ExchangeScenario
     headlines = ("gini", "honest_gain", "traitor_gain")
+    result_rules = _ExchangeRules(kept_deals="exchanges")
     reported_assumptions = DealingAssumptions(choices=("exchange",), alternatives=declare_wider_rings())
     theory: ClassVar[Collection[str]] = (Theory.MONEY,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES

@@ -30,6 +30,7 @@ from ...agents.server import General
 from ...agents.traitor import Traitor
 from ...core.cautions import Caution
 from ...core.parameters import is_of_accord
+from ..declarations import AGREEMENT, Event, ResultRules
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..messages.abandonment import has_honest_activity
 from ..messages.assumptions import GeneralsAssumptions, describe_first_node
@@ -44,11 +45,18 @@ from ..messages.judge import PROPERTIES, judge
 from ..messages.outcome_cautions import list_sender_cautions
 from ..messages.robustness import ALTERNATIVES
 from ..messages.validity_cautions import list_validity_cautions
-from ..records import PARTY_POSITION, Column, Detail, Record, rows_to_step_columns
+from ..records import PARTY_POSITION, Column, Detail, Duration, Record, rows_to_step_columns
 from ..seeds import Seed
 from ..verdict import Judgement, Property, Status
 
 __all__ = ["Generals"]
+
+
+_COMMON_DECISION = Event(
+    "a common decision",
+    ("agreement", "undecided"),
+    lambda runs: (runs["agreement"] != "held") | (runs["undecided"] != 0),
+)
 
 
 class Generals(MessageModel[GeneralsScenario]):
@@ -84,6 +92,9 @@ class Generals(MessageModel[GeneralsScenario]):
 
     Scenario = GeneralsScenario
     headlines = ("succeeded", "solved", "last_decision", "messages")
+    result_rules = ResultRules(
+        events=(Event.counted_by("decided", "a decision"), AGREEMENT, _COMMON_DECISION)
+    )
     reported_assumptions = GeneralsAssumptions(
         choices=("protocol", "network", "initial", "f", "channel"),
         alternatives=ALTERNATIVES,
@@ -120,11 +131,13 @@ class Generals(MessageModel[GeneralsScenario]):
             "time of the first decision by an honest party; missing if no honest party decided",
             title="Time to the first decision (rounds)",
             worse="neither",
+            duration=Duration(),
         ),
         "last_decision": Column.of_rounds(
             "time of the last decision by an honest party; missing if no honest party decided",
             title="Time to the last decision (rounds)",
             worse="neither",
+            duration=Duration(waits="undecided", ends_with_agreement=True),
         ),
         "rounds": Column(
             "Int64",
@@ -133,6 +146,7 @@ class Generals(MessageModel[GeneralsScenario]):
             "protocol has no rounds",
             title="Number of protocol rounds to decide",
             worse="neither",
+            duration=Duration(waits="undecided", ends_with_agreement=True),
         ),
         "messages": Column.of_messages(
             "messages that parties sent to other parties", title="Number of messages", worse="neither"

@@ -45,11 +45,11 @@ from ..chains.cuts import worst_cut
 from ..chains.lags import distances
 from ..chains.ledger_attacks import CONFIRMATIONS, LedgerAttacks
 from ..chains.votes import PROTOCOLS, Votes
-from ..declarations import Assumptions, Feature, Theory
+from ..declarations import Assumptions, Feature, ResultRules, Theory
 from ..networks.built import build_undirected_network, count_nodes_and_edges
 from ..networks.topologies import Topology, topologies
 from ..parties.numbering import declare_shuffling
-from ..records import Column, rows_to_step_columns
+from ..records import Column, Duration, rows_to_step_columns
 from ..scenario import Scenario, Traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
@@ -140,6 +140,12 @@ def _describe_first_node(scenario: LedgersScenario) -> str:
     return "the first node leads" if scenario.ledger in ("pbft", "hotstuff", "raft") else ""
 
 
+class _LedgerRules(ResultRules):
+    def choose_short_headlines(self, names: tuple[str, ...]) -> tuple[str, ...]:
+        """Keep the two properties of a ledger, which come last."""
+        return names if names[-2:] == ("safe", "live") else super().choose_short_headlines(names)
+
+
 class Ledgers(AgreementModel[LedgersScenario]):
     """A ledger of one of six kinds, on any network.
 
@@ -158,6 +164,7 @@ class Ledgers(AgreementModel[LedgersScenario]):
 
     Scenario = LedgersScenario
     headlines = ("throughput", "latency", "attack_success")
+    result_rules = _LedgerRules()
     reported_assumptions = Assumptions(
         choices=("ledger",),
         alternatives=(declare_shuffling(_describe_first_node),),
@@ -197,7 +204,7 @@ class Ledgers(AgreementModel[LedgersScenario]):
         "traitors": Column.of_parties("number of liars"),
         "throughput": Column("float64", "transactions / round", "transactions that became final per round"),
         "latency": Column.of_rounds(
-            "mean time from the request until a transaction is final; missing if none is"
+            "mean time from the request until a transaction is final; missing if none is", duration=Duration()
         ),
         "stale": Column.of_number(
             "share of blocks that became stale; 0 for all ledgers except proof of work"

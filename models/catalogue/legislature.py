@@ -29,7 +29,7 @@ from ..bargaining.legislature.scenario import LegislatureScenario
 from ..deals.deal import Deal, Ending
 from ..deals.frame import build_deal_columns
 from ..deals.inequality import gini
-from ..declarations import Assumptions, Feature, Theory
+from ..declarations import Assumptions, Feature, ResultRules, Theory
 from ..networks.network import Network
 from ..parties.numbering import declare_shuffling
 from ..records import Column, Detail
@@ -79,6 +79,7 @@ class Legislature(AgreementModel[LegislatureScenario]):
     Scenario = LegislatureScenario
     party_nouns = ("member", "members")
     headlines = ("proposer_share", "passed", "round")
+    result_rules = ResultRules(plain_names={"proposer": "proposer_node"}, story_shares=("welfare",))
     reported_assumptions = Assumptions(
         choices=("quota", "recognition"),
         alternatives=(declare_shuffling(_describe_first_node),),

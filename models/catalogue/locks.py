@@ -27,10 +27,10 @@ from pydantic import Field
 from ...agents.locks import Lock, Phase, State, Thread, locks
 from ...agents.party.base import Party
 from ..agreement import AgreementModel
-from ..declarations import Assumptions, Feature, Theory
+from ..declarations import Assumptions, Feature, ResultRules, Theory
 from ..locks.memory import Memory
 from ..networks.everybody import Everybody
-from ..records import Column, rows_to_step_columns
+from ..records import Column, Duration, rows_to_step_columns
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
@@ -77,6 +77,7 @@ class Locks(AgreementModel[LocksScenario]):
     Scenario = LocksScenario
     party_nouns = ("thread", "threads")
     headlines = ("exclusive", "mean_wait", "longest_wait")
+    result_rules = ResultRules(has_planned_length=True)
     reported_assumptions = Assumptions(choices=("lock",))
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
     theory: ClassVar[tuple[str, ...]] = (Theory.LOCKS,)
@@ -112,6 +113,7 @@ class Locks(AgreementModel[LocksScenario]):
             "turns",
             "mean waiting time from one entry of a thread to its next entry, for waits that began in the first half "
             "of all turns; missing if there are none, and a lower bound if some of them have not ended",
+            duration=Duration(waits="unfinished_waits"),
         ),
         "variance_wait": Column(
             "float64", "turns²", "variance of these waiting times; missing if there are none"
@@ -125,6 +127,7 @@ class Locks(AgreementModel[LocksScenario]):
             "int64",
             "turns",
             "longest time that a thread waited, including threads that still wait at the end",
+            duration=Duration(waits="unfinished_waits"),
         ),
         "starved": Column("int64", "threads", "threads that never entered the critical section"),
         "lost": Column.of_integer("increases of the shared counter that were lost"),

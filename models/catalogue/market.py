@@ -41,6 +41,7 @@ from ..market.headlines import choose_headlines, choose_lead
 from ..market.institutions.continuous_double_auction import ContinuousDoubleAuction
 from ..market.judge import PROPERTIES, Account, check_deals, judge, select_honoured_deals
 from ..market.periods import Periods
+from ..market.result_rules import RESULT_RULES
 from ..market.results import OUTCOMES, STEP_OUTCOMES, STRETCH
 from ..market.robustness import ALTERNATIVES
 from ..market.scenario import MarketScenario
@@ -103,6 +104,7 @@ class Market(DealingModel[MarketScenario]):
     step_noun = "trading period"
     party_nouns = ("trader", "traders")
     headlines = ("efficiency", "honest_gain", "price")
+    result_rules = RESULT_RULES
     reported_assumptions = MarketAssumptions(
         choices=("institution", "trader", "periods", "shouts", "escrow", "reputation"),
         alternatives=ALTERNATIVES,
@@ -127,7 +129,7 @@ class Market(DealingModel[MarketScenario]):
             "money received minus money paid", title="Net money received (monetary units)"
         ),
         "type": Column.of_text("strategy of the trader"),
-        "banned": Column.of_flag("whether the trader is banned now, under its current name"),
+        "banned": Column.of_flag("whether the trader is banned now, under its current name", is_outcome=True),
     }
     frame_outcomes: ClassVar[dict[str, dict[str, Column]]] = {
         "deals": DEAL_OUTCOMES,

@@ -33,6 +33,7 @@ from ..deals.base import DealingModel, DealingScenario
 from ..deals.deal import Catch, Deal
 from ..deals.frame import build_deal_columns, deal_outcomes
 from ..deals.quotes import Lies
+from ..declarations import AGREEMENT, Event, ResultRules
 from ..matching.deals import Deals
 from ..matching.judge import PROPERTIES, Account, judge
 from ..matching.links import Links
@@ -164,13 +165,17 @@ class Matching(DealingModel[MatchingScenario]):
 
     Scenario = MatchingScenario
     headlines = ("honest_gain", "traitor_gain", "deals")
+    result_rules = ResultRules(events=(Event.counted_by("deals", "a deal"), AGREEMENT), kept_deals="deals")
     reported_assumptions = DealingAssumptions(choices=("matching",), alternatives=declare_wider_rings())
     quantity = ("shares that the parties ask for", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_outcomes,
         "deals": Column.of_deals(
-            "signed deals that both parties honoured", title="Number of deals kept", worse="lower"
+            "signed deals that both parties honoured",
+            title="Number of deals kept",
+            worse="lower",
+            heading="Deals kept",
         ),
         "odd_cycle": Column(
             "string",

@@ -46,6 +46,7 @@ from ..bargaining.deal_quality import solve_bargain
 from ..bargaining.headlines import choose_headlines, choose_lead
 from ..bargaining.judge import PROPERTIES, Account, judge
 from ..bargaining.offers import build_offer_columns, describe_outcome
+from ..bargaining.result_rules import RESULT_RULES
 from ..bargaining.robustness import ALTERNATIVES
 from ..bargaining.rounds import Rounds
 from ..bargaining.scenario import NegotiationScenario
@@ -91,6 +92,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     Scenario = NegotiationScenario  # the parameters
     headlines = ("realised_efficiency", "deal_share", "honest_gain", "traitor_gain")
+    result_rules = RESULT_RULES
     reported_assumptions = NegotiationAssumptions(
         choices=("procedure", "tactic", "rivals", "domain", "deadline", "break_off"),
         alternatives=ALTERNATIVES,

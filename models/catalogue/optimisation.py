@@ -25,7 +25,7 @@ from ...agents.optimisation.algorithms import Algorithm, State, algorithms
 from ...agents.optimisation.losses import Loss, losses
 from ...core.errors import InputError
 from ..agreement import AgreementModel
-from ..declarations import Assumptions, Feature, Theory
+from ..declarations import Assumptions, Feature, ResultRules, Theory
 from ..limits import HEARD, PRODUCTS, Sizes
 from ..networks.built import build_undirected_network, check_enough_honest_parties, count_nodes_and_edges
 from ..networks.network import Network
@@ -240,6 +240,7 @@ class Optimisation(AgreementModel[OptimisationScenario]):
 
     Scenario = OptimisationScenario
     headlines = ("distance", "steps")
+    result_rules = ResultRules(plain_names={"loss": "loss_function"})
     reported_assumptions = Assumptions(choices=("algorithm", "rule"))
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS)
     theory: ClassVar[Collection[str]] = (Theory.OPTIMISATION,)
@@ -255,9 +256,12 @@ class Optimisation(AgreementModel[OptimisationScenario]):
         "distance": Column.of_opinion(
             "largest distance of a final honest estimate from the optimum, over all coefficients",
             worse="higher",
+            is_magnitude=True,
         ),
         "range": Column.of_opinion(
-            "largest range of the final honest estimates, over all coefficients", worse="higher"
+            "largest range of the final honest estimates, over all coefficients",
+            worse="higher",
+            is_magnitude=True,
         ),
         "excess_loss": Column.of_number(
             "mean honest loss at the mean of the final honest estimates, minus its minimum", worse="higher"

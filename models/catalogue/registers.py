@@ -95,6 +95,7 @@ class Registers(StoreModel[RegistersScenario]):
             "answered reads that are not regular (see `consistency_seen`); if the protocol promises only safe "
             "registers, answered reads that are not safe",
             worse="higher",
+            definition="answered reads that are not regular",
         ),
         "blank_reads": Column(
             "int64",

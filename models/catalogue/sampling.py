@@ -33,10 +33,10 @@ from ...core.array_types import Flags, Indices, Values
 from ...core.errors import InputError
 from ...core.fields import Proportion
 from ..agreement import AgreementModel
-from ..declarations import Assumptions, Feature, Theory
+from ..declarations import AGREEMENT, Assumptions, Event, Feature, ResultRules, Theory
 from ..limits import PARTIES, Sizes
 from ..networks.built import check_enough_honest_parties
-from ..records import Column, rows_to_step_columns
+from ..records import Column, Duration, rows_to_step_columns
 from ..scenario import Scenario, Traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
@@ -137,6 +137,7 @@ class Sampling(AgreementModel[SamplingScenario]):
     Scenario = SamplingScenario
     party_nouns = ("voter", "voters")
     headlines = ("decided", "agreement", "decision_time")
+    result_rules = ResultRules(events=(Event.counted_by("decided", "a decision"), AGREEMENT))
     reported_assumptions = Assumptions(choices=("rule",))
     has: ClassVar[tuple[str, ...]] = (Feature.OPINIONS,)
     theory: ClassVar[tuple[str, ...]] = (Theory.SAMPLING,)
@@ -167,7 +168,8 @@ class Sampling(AgreementModel[SamplingScenario]):
     )
     outcomes: ClassVar[dict[str, Column]] = {
         "decision_time": Column.of_rounds(
-            "time at which the last honest voter decided; missing if some honest voters never decided"
+            "time at which the last honest voter decided; missing if some honest voters never decided",
+            duration=Duration(ends_with_agreement=True),
         ),
         "decided": Column.of_number("share of the honest voters that decided"),
         "majority": Column.of_number("share of the honest voters with the more frequent opinion at the end"),
@@ -183,7 +185,7 @@ class Sampling(AgreementModel[SamplingScenario]):
         "role": Column.of_text("negotiator or traitor"),
         "opinion": Column.of_number("opinion of the voter: 0 or 1"),
         "successes": Column.of_integer("successes in a row for the same opinion, up to the decision"),
-        "decided": Column.of_flag("whether the voter has decided"),
+        "decided": Column.of_flag("whether the voter has decided", is_outcome=True),
     }
 
     def setup(self) -> None:

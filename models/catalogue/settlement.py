@@ -34,7 +34,7 @@ from ..deals.assumptions import DealingAssumptions, declare_wider_rings
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
-from ..declarations import Feature, Theory
+from ..declarations import AGREEMENT, Event, Feature, ResultRules, Theory
 from ..market.supply_demand import Schedules, dues, equilibrium
 from ..networks.built import build
 from ..records import Column, by_column
@@ -87,6 +87,12 @@ class Settlement(DealingModel[SettlementScenario]):
 
     Scenario = SettlementScenario
     headlines = ("efficiency", "honest_gain", "price", "stolen")
+    result_rules = ResultRules(
+        events=(Event.counted_by("trades", "a deal"), AGREEMENT),
+        kept_deals="trades",
+        story_shares=("efficiency",),
+        story_losses=("stolen",),
+    )
     reported_assumptions = DealingAssumptions(
         choices=("rule", "quorum", "proofs", "protocol", "placement", "server_placement"),
         alternatives=declare_wider_rings(),

@@ -24,7 +24,7 @@ from ...agents.negotiator import Negotiator
 from ...agents.traitor import Traitor
 from ...core.errors import InputError
 from ..agreement import AgreementModel
-from ..declarations import Assumptions, Feature, Theory
+from ..declarations import Assumptions, Feature, ResultRules, Theory
 from ..limits import PARTIES, Sizes
 from ..networks.built import check_enough_honest_parties
 from ..records import Column, rows_to_step_columns
@@ -94,6 +94,7 @@ class Shards(AgreementModel[ShardsScenario]):
     Scenario = ShardsScenario
     party_nouns = ("node", "nodes")
     headlines = ("any_unsafe", "throughput")
+    result_rules = ResultRules(has_planned_length=True)
     reported_assumptions = Assumptions(choices=("nodes", "shards"))
     has: ClassVar[tuple[str, ...]] = (Feature.OPINIONS,)
     theory: ClassVar[tuple[str, ...]] = (Theory.SHARDS,)

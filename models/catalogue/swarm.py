@@ -25,7 +25,7 @@ from ...agents.swarm.behaviours import Behaviour, Scene, behaviours
 from ...agents.traitor import Traitor
 from ...core.errors import InputError
 from ..agreement import AgreementModel
-from ..declarations import Assumptions, Feature, Theory
+from ..declarations import Assumptions, Feature, ResultRules, Theory
 from ..limits import PARTIES, SEEN, Sizes
 from ..networks.built import check_enough_honest_parties
 from ..opinions.reductions import disagreement
@@ -110,6 +110,14 @@ class SwarmScenario(Scenario):
         return self
 
 
+class _SwarmRules(ResultRules):
+    def mark_planned_lengths(self, runs: Any) -> Any:
+        """Mark the flocks, which never rest. The default behaviour is one of them."""
+        return "behaviour" not in runs or runs["behaviour"].astype(str).str.match(
+            "vicsek|cucker-smale", na=False
+        )
+
+
 class Swarm(AgreementModel[SwarmScenario]):
     """Robots in the plane that meet, take a formation, fly together or cover an area.
 
@@ -134,6 +142,7 @@ class Swarm(AgreementModel[SwarmScenario]):
     Scenario = SwarmScenario
     party_nouns = ("robot", "robots")
     headlines = ("order", "final_disagreement", "groups")
+    result_rules = _SwarmRules()
     reported_assumptions = Assumptions(choices=("behaviour",))
     has: ClassVar[Collection[str]] = (Feature.OPINIONS, Feature.MOTION)
     theory: ClassVar[Collection[str]] = (Theory.FLOCKS,)
@@ -144,7 +153,10 @@ class Swarm(AgreementModel[SwarmScenario]):
             "move in the same direction, and almost 0 if directions are random; missing if no robot moves"
         ),
         "final_disagreement": Column(
-            "float64", "distance", "final disagreement of the honest robots, as in the frame of steps"
+            "float64",
+            "distance",
+            "final disagreement of the honest robots, as in the frame of steps",
+            definition="final disagreement of the honest robots",
         ),
         "groups": Column("int64", "groups", "groups of honest robots at the end that do not see each other"),
         "alone": Column("int64", "robots", "honest robots that see no other honest robot at the end"),

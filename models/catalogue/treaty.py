@@ -27,7 +27,7 @@ from ..bargaining.domains import Domain, domains
 from ..deals.base import DealingModel, summarise_gains, tabulate_gains
 from ..deals.deal import Catch, Deal, Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
-from ..declarations import Feature, Theory, ToleranceCriterion
+from ..declarations import AGREEMENT, Event, Feature, ResultRules, Theory, ToleranceCriterion
 from ..limits import UTILITIES, Sizes
 from ..messages.assumptions import MessageAssumptions
 from ..messages.base import CONNECTIVITY, MessageModel
@@ -37,7 +37,7 @@ from ..networks.built import build
 from ..parties.fitted import FittedScenario
 from ..parties.ids_from_zero import declare_node_ids_field
 from ..parties.numbering import declare_shuffling
-from ..records import Column, rows_to_step_columns
+from ..records import Column, Duration, rows_to_step_columns
 from ..treaties.judge import PROPERTIES, Account, judge
 from ..treaties.setup import Drafting, TreatySetup
 from ..verdict import Judgement, Property, Status
@@ -121,6 +121,12 @@ class TreatyScenario(MessageScenario, FittedScenario):
         return len(build(self.domain, np.random.default_rng(0)).profiles)
 
 
+class _TreatyRules(ResultRules):
+    def mark_faulty_senders(self, runs: Any) -> Any:
+        """Mark the runs in which a traitor drafts the deal."""
+        return runs["proposer"].eq("traitor")
+
+
 class Treaty(MessageModel[TreatyScenario]):
     """Ratification of a deal: n parties vote, and a quorum of votes makes the deal binding.
 
@@ -148,6 +154,11 @@ class Treaty(MessageModel[TreatyScenario]):
 
     Scenario = TreatyScenario
     headlines = ("one_deal", "agreement", "honest_gain")
+    result_rules = _TreatyRules(
+        events=(Event.counted_by("deals", "a deal"), AGREEMENT),
+        plain_names={"deal": "deal_number"},
+        kept_deals="deals",
+    )
     reported_assumptions = MessageAssumptions(
         choices=("protocol", "draft"),
         # Shuffle the nodes only if the countries have no names. The user has chosen the nodes of named countries.
@@ -170,7 +181,11 @@ class Treaty(MessageModel[TreatyScenario]):
             "honest parties for which the proposer's draft is worth at least as much as no deal",
             worse="neither",
         ),
-        "covered": Column.of_flag("whether the run is within the proven bounds for safety", worse="neither"),
+        "covered": Column.of_flag(
+            "whether the run is within the proven bounds for safety",
+            worse="neither",
+            definition="share of runs that are within the proven bounds for safety",
+        ),
         "uncovered": Column.of_text("reason why the run is outside the proven bounds; empty if it is within"),
         "ended": Column.of_text(
             "ending of the run: ratified (by all honest parties), partly (by some honest parties), rejected, "
@@ -191,10 +206,12 @@ class Treaty(MessageModel[TreatyScenario]):
         "first_ratification": Column.of_rounds(
             "time of the first ratification by an honest party; missing if no honest party ratified a deal",
             worse="neither",
+            duration=Duration(),
         ),
         "last_ratification": Column.of_rounds(
             "time of the last ratification by an honest party; missing if no honest party ratified a deal",
             worse="neither",
+            duration=Duration(ends_with_agreement=True),
         ),
         "caught": DealingModel.shared_outcomes["caught"],
         "messages": Column.of_messages("messages that parties sent to other parties", worse="neither"),
@@ -218,7 +235,7 @@ class Treaty(MessageModel[TreatyScenario]):
     party_outcomes: ClassVar[dict[str, Column]] = {
         **DealingModel.shared_party_outcomes,
         "approves": Column.of_flag(
-            "whether the proposer's draft is worth at least as much to the party as no deal"
+            "whether the proposer's draft is worth at least as much to the party as no deal", is_outcome=True
         ),
         "deal": Column.of_number(
             "number of the outcome that the party ratified; missing if it ratified no draft"

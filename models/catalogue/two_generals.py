@@ -151,7 +151,7 @@ class TwoGenerals(AgreementModel[TwoGeneralsScenario]):
         "party": Column.of_integer("number of the general: 0 for A, 1 for B"),
         "label": Column.of_text("name of the general"),
         "level": Column.of_integer("level of the general's knowledge"),
-        "attacks": Column.of_flag("whether the general attacks with this knowledge"),
+        "attacks": Column.of_flag("whether the general attacks with this knowledge", is_outcome=True),
     }
 
     def setup(self) -> None:

@@ -32,6 +32,7 @@ from ..opinions.finality import has_own_steps
 from ..opinions.harm import Harm, measure_harm
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
+from ..opinions.result_rules import OpinionRules
 from ..opinions.scenario import AveragingScenario
 from ..opinions.setup import Setting, draw_initial_settings
 from ..opinions.sizes import estimate_run_sizes
@@ -84,6 +85,14 @@ class VectorsScenario(AveragingScenario):
         }
 
 
+class _VectorRules(OpinionRules):
+    def merge_party_rows(self, parties: Any) -> Any:
+        """Give each coordinate of the opinions its own column."""
+        keys = ["run", "party"]
+        opinions = parties.pivot(index=keys, columns="coordinate", values="opinion").add_prefix("opinion_")
+        return parties.drop(columns=["coordinate", "opinion"]).join(opinions, on=keys)
+
+
 class Vectors(AgreementModel[VectorsScenario]):
     """Consensus on vectors, with traitors.
 
@@ -110,6 +119,7 @@ class Vectors(AgreementModel[VectorsScenario]):
 
     Scenario = VectorsScenario
     headlines = HEADLINES
+    result_rules = _VectorRules()
     reported_assumptions = OpinionAssumptions(choices=("rule",))
     has: ClassVar[Collection[str]] = (Feature.NETWORK,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
@@ -126,12 +136,17 @@ class Vectors(AgreementModel[VectorsScenario]):
         "initial_disagreement": Column.of_opinion(
             "root of the summed squared distances of the initial honest opinions to their mean",
             worse="neither",
+            is_magnitude=True,
         ),
         "final_disagreement": Column.of_opinion(
-            "root of the summed squared distances of the final honest opinions to their mean", worse="higher"
+            "root of the summed squared distances of the final honest opinions to their mean",
+            worse="higher",
+            is_magnitude=True,
         ),
         "final_range": Column.of_opinion(
-            "range of the final honest opinions in the coordinate with the largest range", worse="higher"
+            "range of the final honest opinions in the coordinate with the largest range",
+            worse="higher",
+            is_magnitude=True,
         ),
         "shift": Column.of_opinion(
             "distance between the mean of the final and of the initial honest opinions", worse="higher"

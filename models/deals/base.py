@@ -268,6 +268,7 @@ class DealingModel(AgreementModel[_Scenario_co]):
             "benchmark of `honest_gain`: the value that theory predicts if no party lies; missing without a prediction",
             title="Predicted gain per honest party",
             worse="neither",
+            definition="the value that theory predicts if no party lies",
         ),
         "traitor_gain": Column.of_value(
             "mean gain of the traitors, computed from their true values; missing without traitors",
@@ -279,6 +280,7 @@ class DealingModel(AgreementModel[_Scenario_co]):
             "missing without traitors or without a prediction",
             title="Predicted gain per traitor",
             worse="neither",
+            definition="the value that theory predicts if no party lies",
         ),
         "breached": Column.of_deals(
             "number of signed deals that a party broke", title="Number of broken deals", worse="higher"

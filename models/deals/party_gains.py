@@ -51,16 +51,20 @@ NODE_GAINS_COLUMN = "_node_gains_of_accord"
 """The stored column in which a society with honest traitors has the gain of each node, as if it had no traitors."""
 
 _MISSING = "missing without a comparable run with `traitors=0`"
+_HONEST_CHANGE = "mean change of the honest parties' own gains, against the run without traitors"
+_TRAITOR_CHANGE = "mean change of the traitors' own gains, against the run without traitors"
 CHANGES = {
     "honest_change": Column.of_value(
-        f"mean change of the honest parties' own gains, against the run without traitors; {_MISSING}",
+        f"{_HONEST_CHANGE}; {_MISSING}",
         title="Change in gain per honest party",
         worse="lower",
+        definition=_HONEST_CHANGE,
     ),
     "traitor_change": Column.of_value(
-        f"mean change of the traitors' own gains, against the run without traitors; {_MISSING}, and without traitors",
+        f"{_TRAITOR_CHANGE}; {_MISSING}, and without traitors",
         title="Change in gain per traitor",
         worse="higher",
+        definition=_TRAITOR_CHANGE,
     ),
 }
 """The changes of all honest parties and of all traitors."""

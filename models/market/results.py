@@ -11,7 +11,16 @@ from ..records import Column
 from .groups import means, spreads, sums
 from .supply_demand import alphas
 
-__all__ = ["OUTCOMES", "STEP_OUTCOMES", "STRETCH", "Benchmark", "Results", "Totals", "early_periods"]
+__all__ = [
+    "OUTCOMES",
+    "STEP_OUTCOMES",
+    "STRETCH",
+    "TOTALS_NOTE",
+    "Benchmark",
+    "Results",
+    "Totals",
+    "early_periods",
+]
 
 Values = NDArray[np.float64]
 Totals = dict[str, NDArray[Any]]
@@ -19,18 +28,24 @@ Totals = dict[str, NDArray[Any]]
 STRETCH = 10_000
 """The number of periods that are summed at once. A sweep can then forget them."""
 
+TOTALS_NOTE = "Totals cover all periods."
+
 OUTCOMES: dict[str, Column] = {
-    "trades": Column("int64", "units", "units traded", title="Number of units traded", worse="neither"),
+    "trades": Column(
+        "int64", "units", "units traded", title="Number of units traded", worse="neither", note=TOTALS_NOTE
+    ),
     "efficiency": Column.of_number(
         "surplus as a share of the greatest surplus that is possible if every buyer can deal with every seller; "
         "gains that the price grid prevents count as lost; missing if no surplus is possible",
         title="Allocative efficiency",
         worse="lower",
+        note="Efficiency is the realised share of the greatest possible surplus.",
     ),
     "surplus": Column.of_value(
         "value of the units bought minus cost of the units sold; it includes the tax revenue",
         title="Total surplus (monetary units)",
         worse="lower",
+        note=TOTALS_NOTE,
     ),
     "price": Column.of_money(
         "mean price of the deals that both parties honoured; missing if there are no such deals",
@@ -55,11 +70,16 @@ OUTCOMES: dict[str, Column] = {
         "percent of the equilibrium price; missing without deals, or if the equilibrium price is not positive",
         title="Smith's α (%)",
         worse="higher",
+        definition="root mean squared difference between the prices of deals and the equilibrium price, in "
+        "percent of the equilibrium price",
+        note="Smith's α is the root mean square deviation of prices from equilibrium.",
     ),
     "profit_dispersion": Column.of_value(
         "root mean squared difference between traders' gains and their equilibrium gains; mean over periods",
         title="Profit dispersion (monetary units)",
         worse="higher",
+        is_magnitude=True,
+        note="Profit dispersion is the root mean square deviation of gains from equilibrium.",
     ),
     "shouts_made": Column(
         "int64",
@@ -73,21 +93,25 @@ OUTCOMES: dict[str, Column] = {
         "money that the sellers received in all periods, after tax",
         title="Sellers' revenue after tax (monetary units)",
         worse="neither",
+        note=TOTALS_NOTE,
     ),
     "tax_revenue": Column.of_money(
         "tax on all units traded; stolen payments and units are untaxed",
         title="Tax revenue (monetary units)",
         worse="neither",
+        note=TOTALS_NOTE,
     ),
     "deadweight_loss": Column.of_value(
         "surplus that ceiling, floor, reserve price and tax destroy in theory, if the best units trade",
         title="Theoretical deadweight loss (monetary units)",
         worse="neither",
+        is_magnitude=True,
     ),
     "realised_loss": Column.of_value(
         "greatest surplus without interventions minus `surplus`",
         title="Realised loss of surplus (monetary units)",
         worse="higher",
+        is_magnitude=True,
     ),
     "network_surplus": Column.of_value(
         "greatest surplus that the links of the network permit, without interventions and bans; sum over the periods",
@@ -103,11 +127,13 @@ OUTCOMES: dict[str, Column] = {
         "gain of all buyers together in all periods, including traitors",
         title="Buyers' surplus (monetary units)",
         worse="neither",
+        note=TOTALS_NOTE,
     ),
     "seller_surplus": Column.of_value(
         "gain of all sellers together in all periods, including traitors, after tax",
         title="Sellers' surplus (monetary units)",
         worse="neither",
+        note=TOTALS_NOTE,
     ),
 }
 """The columns that only markets have, for the frame `runs`."""

@@ -42,6 +42,7 @@ THEFT_OUTCOMES: dict[str, Column] = {
         "delivered to traitors without a payment; 0 with escrow",
         title="Value stolen by traitors (monetary units)",
         worse="higher",
+        is_magnitude=True,
     ),
     "cheated": Column.of_deals(
         "number of deals with honest traders that traitors broke",

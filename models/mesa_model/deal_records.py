@@ -13,7 +13,12 @@ from ..records import Column, by_column
 __all__ = ["DEAL_COLUMNS", "RECORD", "TOTALS", "deals", "sum_up_deals"]
 
 
-TOTALS = ("contracts", "price", "lies")  # the results of a model that deals
+TOTALS = {
+    "contracts": "Number of deals kept",
+    "price": "Mean transaction price",
+    "lies": "Number of lies in deals",
+}
+"""The results of a model that deals, with their titles."""
 RECORD = "_deals_of_accord"  # the attribute of a Mesa model with its rows of `DEAL_COLUMNS`
 DEAL_COLUMNS = {
     "step": Column("int64", "steps", "step of the model in which it called `bargain` or `clear`"),

@@ -77,6 +77,8 @@ COVERED = Column.of_flag(
     "whether the run is within the proven bounds for safety",
     title="Within the proven bounds (share of runs)",
     worse="neither",
+    definition="share of runs that are within the proven bounds for safety",
+    kind_of_runs="within the proven bounds",
 )
 UNCOVERED = Column.of_text("reason why the run is outside the proven bounds; empty if it is within")
 EVENTS = Column(

@@ -128,6 +128,8 @@ class MessageScenario(PartyScenario):
     """The model accepts protocols that solve one of these problems."""
     least_honest: ClassVar[int] = 2
     """The smallest number of honest parties for which a run can be judged."""
+    size_columns: ClassVar[tuple[str, str]] = ("nodes", "connectivity")
+    """The columns of a run that have the arguments of `choose_f`."""
     standard_attacks: ClassVar[tuple[str, ...]] = ("silent", "colluding", "forging", "random")
     standard_placements: ClassVar[tuple[str, ...]] = ("random", "cut", "around", "first")
     setup_class: ClassVar[type[MessageSetup]] = MessageSetup

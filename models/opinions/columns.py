@@ -32,7 +32,9 @@ def sd_column(opinions: str, *, worse: Worse) -> Column:
     meaning = (
         f"standard deviation of the {opinions}, with the divisor n - 1 for n opinions; 0 for a single one"
     )
-    return Column.of_opinion(meaning, title=f"Standard deviation of {opinions}", worse=worse)
+    return Column.of_opinion(
+        meaning, title=f"Standard deviation of {opinions}", worse=worse, is_magnitude=True
+    )
 
 
 def sd(disagreement: Any, n: int) -> Any:
@@ -53,7 +55,9 @@ def _declare_mean_and_range(time: str, *, can_be_bit: bool) -> dict[str, Column]
 
 def _declare_disagreement(time: str, *, worse: Worse) -> Column:
     meaning = f"Euclidean norm of the {time} honest opinions' deviations from their mean"
-    return Column.of_opinion(meaning, title=f"{time.capitalize()} disagreement (Euclidean norm)", worse=worse)
+    return Column.of_opinion(
+        meaning, title=f"{time.capitalize()} disagreement (Euclidean norm)", worse=worse, is_magnitude=True
+    )
 
 
 OUTCOMES: dict[str, Column] = {
@@ -87,6 +91,7 @@ OUTCOMES: dict[str, Column] = {
         "largest distance between the mean of the honest opinions and its initial value, over all steps",
         title="Largest drift of the honest mean",
         worse="higher",
+        is_magnitude=True,
     ),
     "traitor_nodes": TRAITOR_NODES,
 }

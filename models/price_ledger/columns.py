@@ -6,27 +6,41 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ..dissemination.task import Task
-from ..records import PARTY_POSITION, TRAITOR_NODES, Column
+from ..records import PARTY_POSITION, TRAITOR_NODES, Column, Duration
 
 __all__ = ["MEASURES", "PARTY_COLUMNS", "RUN_COLUMNS", "STEP_COLUMNS", "build_agent_columns"]
 
 _ENTRIES = "of the entries of the honest servers that are not witnesses"
+_SHORT_ENTRIES = "of the entries of honest non-witness servers"
+_SHARES_NOTE = "Shares refer to all prices that honest non-witness servers should record."
 MEASURES = {
     "true_share": Column.of_number(
         f"share {_ENTRIES} that are within the tolerance of the true price",
         title="Share of true prices",
         worse="lower",
+        definition=f"share {_SHORT_ENTRIES} that are within the tolerance of the true price",
+        note=_SHARES_NOTE,
     ),
     "false_share": Column.of_number(
-        f"share {_ENTRIES} that have a false price", title="Share of false prices", worse="higher"
+        f"share {_ENTRIES} that have a false price",
+        title="Share of false prices",
+        worse="higher",
+        definition=f"share {_SHORT_ENTRIES} that have a false price",
+        note=_SHARES_NOTE,
     ),
     "missing_share": Column.of_number(
-        f"share {_ENTRIES} that have no price", title="Share of missing prices", worse="higher"
+        f"share {_ENTRIES} that have no price",
+        title="Share of missing prices",
+        worse="higher",
+        definition=f"share {_SHORT_ENTRIES} that have no price",
+        note=_SHARES_NOTE,
     ),
     "price_error": Column.of_value(
         f"mean absolute error {_ENTRIES}, in money; missing if they have recorded no price",
         title="Mean absolute price error (monetary units)",
         worse="higher",
+        is_magnitude=True,
+        definition=f"mean absolute error {_SHORT_ENTRIES}, in money",
     ),
 }
 RUN_COLUMNS = {
@@ -50,6 +64,7 @@ RUN_COLUMNS = {
         "mean price of the deals; missing without a deal",
         title="Mean transaction price (monetary units)",
         worse="neither",
+        is_magnitude=True,
     ),
     **MEASURES,
     "messages": Column.of_messages(
@@ -64,6 +79,7 @@ RUN_COLUMNS = {
         "last round in which a server recorded or revised a price, before the final wait",
         title="Time to the last entry (rounds)",
         worse="neither",
+        duration=Duration(ends_with_agreement=True),
     ),
 }
 STEP_COLUMNS = {

@@ -43,6 +43,7 @@ from .calls import Call, build_operation_columns
 from .columns import FRAME_OUTCOMES, OUTCOMES, PARTY_OUTCOMES, STEP_OUTCOMES
 from .histories import Operation
 from .judge import Account
+from .result_rules import RESULT_RULES
 from .scenario import StoreScenario
 from .setup import StoreSetup
 
@@ -71,6 +72,7 @@ class StoreModel(MessageModel[_Scenario_co]):
     """
 
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.MESSAGES, Feature.STORE)
+    result_rules = RESULT_RULES
     outcomes: ClassVar[dict[str, Column]] = OUTCOMES
     step_outcomes: ClassVar[dict[str, Column]] = STEP_OUTCOMES
     party_outcomes: ClassVar[dict[str, Column]] = PARTY_OUTCOMES

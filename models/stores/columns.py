@@ -1,7 +1,7 @@
 """The columns that the frames of all stores have."""
 
 from ..messages.base import ACCUSATIONS, CONNECTIVITY, COVERED, EVENTS, UNCOVERED
-from ..records import PARTY_POSITION, Column
+from ..records import PARTY_POSITION, Column, Duration
 
 __all__ = ["FRAME_OUTCOMES", "OUTCOMES", "PARTY_OUTCOMES", "STEP_OUTCOMES"]
 
@@ -43,26 +43,31 @@ OUTCOMES = {
         "commands have none (see `unanswered`)",
         title="Mean latency (rounds)",
         worse="neither",
+        duration=Duration(waits="unanswered"),
     ),
     "latency_median": Column.of_rounds(
         "median time from a command to its answer; missing if there are no answers",
         title="Median latency (rounds)",
         worse="neither",
+        duration=Duration(waits="unanswered"),
     ),
     "latency_p95": Column.of_rounds(
         "95th percentile of the time from a command to its answer; missing if there are no answers",
         title="95th percentile of latency (rounds)",
         worse="neither",
+        duration=Duration(waits="unanswered"),
     ),
     "latency_p99": Column.of_rounds(
         "99th percentile of the time from a command to its answer; missing if there are no answers",
         title="99th percentile of latency (rounds)",
         worse="neither",
+        duration=Duration(waits="unanswered"),
     ),
     "latency_max": Column.of_rounds(
         "longest time from a command to its answer; missing if there are no answers",
         title="Maximum latency (rounds)",
         worse="neither",
+        duration=Duration(waits="unanswered"),
     ),
     "throughput": Column(
         "float64",
@@ -92,6 +97,7 @@ OUTCOMES = {
         "False does not prove that it can, because other faults and the channel do not count",
         title="Quorum lost (share of runs)",
         worse="higher",
+        kind_of_runs="that lost their quorum",
     ),
 }
 

@@ -374,7 +374,9 @@ def test_an_attack_without_traitors_was_not_tried(traitors, count):
 
 @pytest.mark.parametrize("passed", [1, 2, 3])
 def test_the_sender_matters_only_at_the_tolerated_number(passed):
-    runs = pd.DataFrame({"traitors": [1, 2, 3], "proposer": ["honest", "traitor", "honest"]})
+    runs = pd.DataFrame(
+        {"model": "treaty", "traitors": [1, 2, 3], "proposer": ["honest", "traitor", "honest"]}
+    )
     row = Row({}, runs, None, Bracket(passed), Bracket(), Bracket())
     assert _passed_only_with_faulty_sender(row) == (passed == 2)
 

@@ -3,7 +3,7 @@
 from functools import partial
 
 from ...deals.frame import deal_outcomes
-from ...records import PARTY_POSITION, Column
+from ...records import PARTY_POSITION, Column, Duration
 
 __all__ = ["DEALS", "PARTIES", "RUNS", "STEPS"]
 
@@ -19,6 +19,8 @@ RUNS = {
     "round": Column.of_rounds(
         "round of the proposal that passed; the first round is 0; missing if no proposal passed",
         title="Number of rounds before the deal",
+        duration=Duration(),
+        heading="Rounds before the deal",
     ),
     "proposer": Column.of_number("node of the member whose proposal passed; missing if no proposal passed"),
     "proposer_label": Column.of_text("name of this member; empty if no proposal passed"),
@@ -59,7 +61,7 @@ PARTIES = {
     "party": PARTY_POSITION,
     "label": Column.of_text("name of the node"),
     "share": _declare_dollars("share of the member in the latest proposal; 0 before the first proposal"),
-    "vote": Column.of_flag("whether the member voted for the latest proposal"),
+    "vote": Column.of_flag("whether the member voted for the latest proposal", is_outcome=True),
     "weight": Column("int64", "votes", "number of votes that the member has"),
     "expected_share": _declare_dollars(
         "share that the member expects before the first round, if all play the equilibrium"

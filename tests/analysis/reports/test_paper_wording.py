@@ -86,7 +86,7 @@ def test_a_reader_without_the_class_gets_the_same_assumptions(tmp_path, monkeypa
 @pytest.mark.parametrize("name", list(models))
 def test_the_descriptions_of_columns_become_definitions(name):
     for column in models[name].outcomes.values():
-        clause = _shorten_meaning(column.meaning)
+        clause = column.definition or _shorten_meaning(column.meaning)
         assert not re.search(r"see `|\bframe\b", clause)
         if column.dtype == "bool":
             assert clause.startswith("share of runs ")

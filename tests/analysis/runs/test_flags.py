@@ -34,7 +34,10 @@ def test_each_truth_value_of_the_catalogue_has_been_classified():
 
     outcomes_of_runs = {"double_spent", "live", "quorum_lost", "safe", "untied_live"}
     assert found.pop("runs") == outcomes_of_runs | flags._FLAGS_OF_RUNS
-    assert found.pop("parties") == {"buys", "traitor", "witness"} | flags._OUTCOMES_OF_PARTIES
+    party_columns = [item for model in models.values() for item in model.party_outcomes.items()]
+    outcomes_of_parties = {name for name, column in party_columns if column.is_outcome}
+    assert outcomes_of_parties == {"approves", "attacks", "banned", "decided", "finished", "member", "vote"}
+    assert found.pop("parties") == {"buys", "traitor", "witness"} | outcomes_of_parties
     assert set().union(*found.values()) == {"bans", "counted", "true"}
 
 

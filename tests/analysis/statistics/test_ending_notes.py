@@ -15,6 +15,7 @@ from accord.analysis.sweep_plots.estimates import by_setting
 DECIDED = "Only the runs that decided it count."
 RUNS = pd.DataFrame(
     {
+        "model": "generals",
         "agreement": ["held", "violated", "violated", "violated", "inconclusive", None],
         "agreement_step": [4, 2, 3, 1, None, None],
         "termination": ["held", "held", "held", "inconclusive", "inconclusive", None],

@@ -40,7 +40,7 @@ def check_counts(*counts):
     rows = []
     for level, (valued, total) in enumerate(counts):
         rows += [(level, 1, 5.0)] * valued + [(level, 0, None)] * (total - valued)
-    runs = pd.DataFrame(rows, columns=["tax", "deals", "price"])
+    runs = pd.DataFrame(rows, columns=["tax", "deals", "price"]).assign(model="negotiation")
     return list_selection_cautions(runs, read_incomplete_outcomes(runs, ["price"]), ["tax"])
 
 
@@ -137,13 +137,25 @@ def test_the_report_cautions_its_answer_its_figure_and_its_means(firms, tmp_path
 @pytest.mark.parametrize(
     ("columns", "name", "reason"),
     [
-        ({"trades": [2, 0, 0], "network_surplus": [4, 0, 0]}, "price", "a deal"),
-        ({"trades": [2, 0, 0], "network_surplus": [4, 0, 0]}, "efficiency", "a possible surplus"),
-        ({"missing_share": [0.5, 1, 1]}, "price_error", "a recorded price"),
-        ({"answered": [3, 0, 0]}, "latency", "an answer"),
-        ({"agreement": ["held", "violated", "inconclusive"]}, "value", "agreement"),
-        ({"agreement": ["held", "violated", "held"], "undecided": [0, 0, 1]}, "value", "a common decision"),
-        ({"trades": [2, 0, 1]}, "price", None),  # the last run has a deal, so this is not the reason
+        ({"model": "market", "trades": [2, 0, 0], "network_surplus": [4, 0, 0]}, "price", "a deal"),
+        (
+            {"model": "market", "trades": [2, 0, 0], "network_surplus": [4, 0, 0]},
+            "efficiency",
+            "a possible surplus",
+        ),
+        ({"model": "price-ledger", "missing_share": [0.5, 1, 1]}, "price_error", "a recorded price"),
+        ({"model": "servers", "answered": [3, 0, 0]}, "latency", "an answer"),
+        ({"model": "averaging", "agreement": ["held", "violated", "inconclusive"]}, "value", "agreement"),
+        (
+            {"model": "generals", "agreement": ["held", "violated", "held"], "undecided": [0, 0, 1]},
+            "value",
+            "a common decision",
+        ),
+        (
+            {"model": "market", "trades": [2, 0, 1]},
+            "price",
+            None,
+        ),  # the last run has a deal, so this is not the reason
     ],
 )
 def test_the_note_names_the_reason_that_the_runs_show(columns, name, reason):
@@ -153,7 +165,9 @@ def test_the_note_names_the_reason_that_the_runs_show(columns, name, reason):
 
 
 def test_the_note_for_a_paper_names_the_results_in_words():
-    runs = pd.DataFrame({"deals": [1, 0], "final_price": [40.0, None], "pH": [7.0, None]})
+    runs = pd.DataFrame(
+        {"model": "negotiation", "deals": [1, 0], "final_price": [40.0, None], "pH": [7.0, None]}
+    )
     (note,) = describe_missing_values(runs, ["final_price", "pH"], for_paper=True)
     assert note == "The final price and the pH exclude runs without a deal."
 

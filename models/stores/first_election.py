@@ -1,18 +1,18 @@
-"""A caution about latencies under ``raft(initial_election=true)``, where the first commands wait for a leader."""
+"""The distortion of latencies under ``raft(initial_election=true)``, where the first commands wait for a leader."""
 
 from collections.abc import Collection, Iterable, Sequence
 from math import inf
-
-import pandas as pd
+from typing import TYPE_CHECKING
 
 from ...agents.stores.protocols.raft import Raft
-from ...core.cautions import Caution, CautionKind
-from ...models.scenario import Scenario
-from ...models.stores.scenario import StoreScenario
-from ..labels import join_names
-from .missing_values import join_results
+from ..declarations import Distortion
+from ..scenario import Scenario
+from .scenario import StoreScenario
 
-__all__ = ["list_election_cautions"]
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["find_election_distortion"]
 
 # A percentile measures the election if more than this share of the commands waits for it.
 _SHARE_BY_PERCENTILE = {"latency_median": 0.4, "latency_p95": 0.05, "latency_p99": 0.01, "latency_max": 0}
@@ -22,22 +22,22 @@ _USUAL_WARMUP = 100
 _STEPS_PER_WARMUP = 10  # with a lower limit, a run can miss the steps that the warm-up takes
 
 
-def list_election_cautions(
-    runs: pd.DataFrame, scenarios: Iterable[Scenario], names: Collection[str]
-) -> list[Caution]:
-    """Return a caution if the election decides a percentile among the results `names`, or distorts a comparison.
+def find_election_distortion(
+    runs: "pd.DataFrame", scenarios: Iterable[Scenario], names: Collection[str]
+) -> Distortion | None:
+    """Return the distortion if the election decides a percentile among the results `names`, or affects a comparison.
 
     `scenarios` has the settings of the runs. It is read only if a result could be affected.
     """
     candidates = [name for name in names if name in (*_SHARE_BY_PERCENTILE, *_MEANS)]
     if not candidates:
-        return []
+        return None
     stores = [scenario for scenario in scenarios if isinstance(scenario, StoreScenario)]
     early = [store for store in stores if store.warmup < _read_patience(store)]
     if "warmup" in runs.columns:  # whoever types warmup=0 wants to measure the election
         early = [store for store in early if store.warmup > 0]
     if not early:
-        return []
+        return None
 
     waiting_share = max(map(_estimate_waiting_share, early))
     affected = [name for name in candidates if waiting_share > _SHARE_BY_PERCENTILE.get(name, 1)]
@@ -48,18 +48,9 @@ def list_election_cautions(
     if len(elections) > 1 and is_noticeable:
         affected += [name for name in candidates if name in _MEANS]
     if not affected:
-        return []
+        return None
 
-    finding = "the wait for Raft's first election distorts"
-    plain = f"{finding} {join_results(runs, affected)}"
-    caution = Caution(
-        f"{finding} {join_names(affected)}",
-        CautionKind.UNFAIR_COMPARISON,
-        fix=_suggest_warmup(early),
-        results=affected,
-        plain=plain,
-    )
-    return [caution]
+    return Distortion("the wait for Raft's first election", affected, _suggest_warmup(early))
 
 
 def _suggest_warmup(stores: Sequence[StoreScenario]) -> str:
@@ -72,7 +63,7 @@ def _suggest_warmup(stores: Sequence[StoreScenario]) -> str:
         delayed.append("the times of any faults")
 
     fix = f"to start the clients after it, set warmup={warmup}"
-    return f"{fix}, and add as much to {join_names(delayed)}" if delayed else fix
+    return f"{fix}, and add as much to {' and '.join(delayed)}" if delayed else fix
 
 
 def _read_patience(scenario: StoreScenario) -> int:

@@ -1,0 +1,40 @@
+"""How tables and figures treat the results of a market."""
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from ..declarations import AGREEMENT, Event, ResultRules
+from ..records import Column
+from .results import TOTALS_NOTE
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["RESULT_RULES"]
+
+
+class _MarketRules(ResultRules):
+    def adapt_column(self, runs: "pd.DataFrame", name: str, column: Column) -> Column:
+        """Mention neither a tax that nobody has set, nor the periods if there is only one."""
+        if name == "revenue" and "tax" not in runs:
+            column = replace(column, title="Revenue (monetary units)")
+        if column.note == TOTALS_NOTE and "periods" in runs and runs["periods"].max() == 1:
+            column = replace(column, note="")
+        return column
+
+    def choose_short_headlines(self, names: tuple[str, ...]) -> tuple[str, ...]:
+        """Keep the two sides of an auction, which come last."""
+        return names if {"revenue", "buyer_surplus"} <= set(names) else super().choose_short_headlines(names)
+
+
+RESULT_RULES = _MarketRules(
+    events=(
+        # a run without a deal has the efficiency 0, unless it could gain nothing
+        Event.counted_by("network_surplus", "a possible surplus", ("efficiency", "network_efficiency")),
+        Event.counted_by("trades", "a deal"),
+        AGREEMENT,
+    ),
+    kept_deals="trades",
+    story_shares=("efficiency",),
+    story_losses=("stolen",),
+)

@@ -1,0 +1,29 @@
+"""How tables and figures treat the results of the opinion models."""
+
+from typing import TYPE_CHECKING
+
+from ..declarations import ResultRules
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["OpinionRules"]
+
+_SHIFTED_CONSENSUS = {"agreement": "held", "validity": "held", "average": "violated"}
+
+
+class OpinionRules(ResultRules):
+    """The result rules of `Averaging`, from which those of `Vectors` derive."""
+
+    def describe_misleading_mean(self, runs: "pd.DataFrame", name: str) -> str:
+        """Say if runs count as tolerated although traitors have moved a mean that the rule conserves."""
+        if name != "tolerated":
+            return ""
+        verdicts = runs.reindex(columns=list(_SHIFTED_CONSENSUS))
+        count = int(verdicts.eq(list(_SHIFTED_CONSENSUS.values())).all(axis=1).sum())
+        if not count:
+            return ""
+        return (
+            "A run is tolerated even if traitors pull the consensus towards their own values, as they did in "
+            f"{count:,} {'run' if count == 1 else 'runs'}."
+        )
