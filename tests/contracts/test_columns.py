@@ -37,22 +37,10 @@ EXEMPT_FILES = (
 COMMON_COLUMNS = {*DealingModel.shared_outcomes, "covered", "uncovered", "ended"}
 """The columns that mean the same in all models with a network, with traitors, with deals or with proofs."""
 ORDINARY_WORDS = {
-    *(
-        "alpha",
-        "claims",
-        "cost",
-        "deals",
-        "drift",
-        "events",
-        "height",
-        "key",
-        "messages",
-        "nearest",
-        "needed",
-    ),
-    *("order", "quotes", "rejected", "round", "rounds", "safe", "share", "stale", "tables", "tolerated"),
-    *("undecided", "utility", "value"),
-}
+    "after", "alpha", "claims", "cost", "deals", "drift", "events", "height", "key",
+    "messages", "nearest", "needed", "order", "quotes", "rejected", "round", "rounds", "safe",
+    "share", "stale", "tables", "tolerated", "undecided", "utility", "value",
+}  # fmt: skip
 """Names of columns that are also units, options or keys. They count only where the code looks for them in the runs."""
 PARAMETERS = {"f", "traitors", "witnesses"}
 """Names that are mainly those of parameters, and of the column that every sweep has."""
