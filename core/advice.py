@@ -225,8 +225,8 @@ def _has_no_effect(kind: type[ScenarioLike], fix: Fix, settings: Mapping[str, An
     scenario = try_build_scenario(kind, {**settings, **fix.settings}) if field else None
     if scenario is None:
         return False
-    # A setting is idle if it has no effect. The `subject` of the warning about it is "NAME" or "NAME=VALUE".
-    idle_settings = {caution.subject.partition("=")[0] for caution in scenario._list_idle_cautions()}
+    # A setting is idle if it has no effect.
+    idle_settings = {caution.subject for caution in scenario._list_idle_cautions()}
     # The fields in `idle_in_baselines` may be idle on purpose, such as a defence in a run without an attack.
     if field in idle_settings and field not in scenario.idle_in_baselines:
         return True
