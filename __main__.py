@@ -7,7 +7,6 @@ import logging
 import sys
 from collections.abc import Callable
 from itertools import chain
-from traceback import format_exception
 from typing import Annotated, Any
 
 import typer
@@ -27,7 +26,7 @@ from accord.commands.sweeps import resume, run, sweep
 from accord.commands.threshold import threshold
 from accord.commands.watching import watch
 from accord.core.cautions import Caution
-from accord.core.error_places import place_in
+from accord.core.error_places import locate_error
 from accord.core.errors import InputError
 from accord.core.printing import escape_unknown_letters
 from typer.core import TyperGroup
@@ -155,9 +154,7 @@ def main(arguments: list[str] | None = None) -> None:
 
 def _explain_error(error: Exception) -> tuple[str, int]:
     """Return what the user reads about an error, and the exit code."""
-    # an error in an import names its line already
-    has_place = isinstance(error, InputError) and ".py, line " in str(error)
-    place = "" if has_place else place_in("".join(format_exception(error)))
+    place = locate_error(error)
     if isinstance(error, InputError):
         return f"{error}{place}", 2
     if isinstance(error, RunError):

@@ -11,7 +11,7 @@ from typing import Any
 
 from .agent_classes import find_chosen_class
 from .catalogue import Catalogue, find_catalogue
-from .errors import InputError, UnknownNameError, quote_value
+from .errors import ErrorKind, InputError, UnknownNameError, quote_value
 from .fields import list_entry_names
 from .fixes import (
     COUNTS,
@@ -46,8 +46,8 @@ __all__ = ["COUNTS", "advise_on_settings"]
 
 def advise_on_settings(
     kind: type[ScenarioLike], given: Mapping[str, Any], several: Collection[str] = (), noun: str = ""
-) -> str:
-    """Return a message that says what to write in place of some settings; empty if there is no advice.
+) -> InputError | None:
+    """Return an error that says what to write in place of some settings; None if there is no advice.
 
     >>> from accord.models import Market
     >>> print(advise_on_settings(Market.Scenario, {"buyers": 8, "sellers": 5}))
@@ -65,7 +65,7 @@ def advise_on_settings(
         What an unknown name should be; by default, a parameter of the model.
     """
     if kind.model_config.get("extra") != "forbid":  # this scenario does not refuse unknown names
-        return ""
+        return None
     given = {name: _unwrap_scalar(value) for name, value in given.items()}
 
     def rank_mistake(name: str) -> tuple[bool, bool]:
@@ -82,12 +82,14 @@ def advise_on_settings(
     mistakes.sort(key=rank_mistake)
     settings = {name: value for name, value in given.items() if name not in mistakes}
     fixes: dict[str, Fix] = {}
-    unknown_prefix = f"unknown {noun or f'{get_name_for_errors(kind)} parameter'} "
+    noun = noun or f"{get_name_for_errors(kind)} parameter"
 
     for name in mistakes:
         # `state_loss` returns the setting with which the model loses messages, which is empty if it has none
         if asks_for_loss(kind, name) and not state_loss(kind, 0, {}):
-            return f"{unknown_prefix}{quote_value(name)}; this model has no channel, and no setting for lost messages"
+            return _refuse_name(
+                kind, noun, name, "this model has no channel, and no setting for lost messages"
+            )
         proposed = propose_fixes(kind, name, given[name], settings)
         if _lacks_traitors(kind, given, several):
             proposed = _supply_traitor(proposed, given)
@@ -99,14 +101,12 @@ def advise_on_settings(
         meanings = _list_meanings(kind, fix, effective, settings, mistakes, several)
         if len(meanings) > 1:
             choices = [_describe_meaning(kind, given, name, meaning, several) for meaning in meanings]
-            return (
-                f"{unknown_prefix}{quote_value(name)}; it is ambiguous, so choose among {'; '.join(choices)}"
-            )
+            return _refuse_name(kind, noun, name, f"it is ambiguous, so choose among {'; '.join(choices)}")
         fix = meanings[0]
         if refusal := _find_refusal(kind, fix.target, given[name], settings):
-            problem = fix.reason or f"{unknown_prefix}{quote_value(name)}"
-            elsewhere = _refer_to_other_models(kind, name, given[name])
-            return f"{problem}; {fix.target} refuses this value too ({refusal}){elsewhere}"
+            error = InputError(fix.reason, setting=name) if fix.reason else _refuse_name(kind, noun, name)
+            error = error.add_fix(f"{fix.target} refuses this value too ({refusal})")
+            return error.add_fix(_refer_to_other_models(kind, name, given[name]))
         fixes[name] = fix
         settings |= fix.settings
 
@@ -114,47 +114,50 @@ def advise_on_settings(
         if name in fixes:
             continue
         if clause := _advise_without_fix(kind, name, given[name], is_varied=name in several):
-            return f"{unknown_prefix}{quote_value(name)}{clause}"
+            return _refuse_name(kind, noun, name, clause)
     if not mistakes:
         return _suggest_usable_entries(kind, given)
     if not fixes:
-        return ""
-    return _describe_fixes(kind, given, fixes, several, unknown_prefix)
+        return None
+    return _advise_fixes(kind, given, fixes, several, noun)
+
+
+def _refuse_name(kind: type[ScenarioLike], noun: str, name: str, fix: str = "") -> InputError:
+    """Return the error for a name that the scenario does not have. `noun` says what the name should be."""
+    values = {"noun": noun, "name": name, "suggestions": (), "owner": get_name_for_errors(kind)}
+    sentence = f"unknown {noun} {quote_value(name)}"
+    return InputError(sentence, fix, kind=ErrorKind.UNKNOWN_PARAMETER, setting=name, values=values)
 
 
 def _advise_without_fix(kind: type[ScenarioLike], name: str, value: Any, is_varied: bool) -> str:
-    """Return a clause that begins with "; " and advises on a mistake without a fix; empty if there is no advice."""
+    """Return a clause that advises on a mistake without a fix; empty if there is no advice."""
     if advice := _advise_on_argument(name, value, is_varied):
         lists_seeds = is_varied and find_sweep_argument(name) == "seed"
         if lists_seeds and "model_seed" in kind.__pydantic_fields__:  # only Mesa models take a list
             advice = f"list the seeds as in accord.sweep(..., seed=[3, 7]), or {advice}"
-        return f"; {advice}"
-    if elsewhere := _refer_to_other_models(kind, name, value):
-        return elsewhere
-    if advice := _advise_on_term(kind, name):
-        return f"; {advice}"
-    return ""
+        return advice
+    return _refer_to_other_models(kind, name, value) or _advise_on_term(kind, name)
 
 
-def _describe_fixes(
+def _advise_fixes(
     kind: type[ScenarioLike],
     given: Mapping[str, Any],
     fixes: Mapping[str, Fix],
     several: Collection[str],
-    unknown_prefix: str,
-) -> str:
-    """Return the message that advises some fixes, which are given by the names of their mistakes."""
-    first_unknown = next((name for name in fixes if name not in kind.__pydantic_fields__), None)
-    if first_unknown is None:
-        start = f"{get_name_for_errors(kind)}: "
-    else:
-        start = f"{unknown_prefix}{quote_value(first_unknown)}; "
+    noun: str,
+) -> InputError:
+    """Return the error that advises some fixes, which are given by the names of their mistakes."""
     reasons = "".join(f"{fix.reason}; " for fix in fixes.values() if fix.reason)
     new, old = _format_new_and_old(kind, given, fixes, several)
     # a model can accept a class and still fail to run it
     moves_class = any(find_chosen_class(given[name]) for name in fixes)
     condition = "if your class was designed for this model, " if moves_class else ""
-    return f"{start}{reasons}{condition}write {new} in place of {old}"
+    advice = f"{reasons}{condition}write {new} in place of {old}"
+
+    first_unknown = next((name for name in fixes if name not in kind.__pydantic_fields__), None)
+    if first_unknown is not None:
+        return _refuse_name(kind, noun, first_unknown, advice)
+    return InputError(advice, setting=next(iter(fixes)), owners=[get_name_for_errors(kind)])
 
 
 def _unwrap_scalar(value: Any) -> Any:
@@ -291,10 +294,10 @@ def _describe_meaning(
     return f"{new} for {fix.meaning}" if fix.meaning else new
 
 
-def _suggest_usable_entries(kind: type[ScenarioLike], given: Mapping[str, Any]) -> str:
+def _suggest_usable_entries(kind: type[ScenarioLike], given: Mapping[str, Any]) -> InputError | None:
     """Return an error about an unknown name of a part, which suggests only parts that this model accepts.
 
-    The result is empty if the catalogue's own suggestions are all usable, or if none of them is.
+    The result is None if the catalogue's own suggestions are all usable, or if none of them is.
     """
     for field, value in given.items():
         catalogue = find_catalogue(field)
@@ -307,8 +310,8 @@ def _suggest_usable_entries(kind: type[ScenarioLike], given: Mapping[str, Any]) 
         usable = [entry for entry in meant if entry in kind.choices(field)]
         if usable and usable != meant:
             error = UnknownNameError(field, value, kind.choices(field), meant=usable)
-            return f"{get_name_for_errors(kind)}: {field}: {error}"
-    return ""
+            return InputError.of(error).but(setting=field).add_owners(get_name_for_errors(kind), field)
+    return None
 
 
 def _refer_to_other_models(kind: type[ScenarioLike], name: str, value: object) -> str:
@@ -326,7 +329,7 @@ def _refer_to_other_models(kind: type[ScenarioLike], name: str, value: object) -
     if not other_models:
         return ""
     setting = _format_setting(name, value, is_varied=False)
-    return f"; this model has no replacement for {setting}, which works in {', '.join(other_models)}"
+    return f"this model has no replacement for {setting}, which works in {', '.join(other_models)}"
 
 
 def _is_mistake(kind: type[ScenarioLike], name: str, value: Any) -> bool:

@@ -10,30 +10,36 @@ from typing import Any
 
 from .catalogue import find_catalogue
 from .context_variables import set_in_block
+from .errors import ErrorKind, InputError
 from .parameters import Parameters
 from .side_effects import forbid_side_effects
 from .user_classes import own_class
 
-__all__ = ["TABLE_OF_PLACES", "add_advice_on_misplaced_class", "find_chosen_class", "find_uses"]
+__all__ = ["add_advice_on_misplaced_class", "build_misplaced_class_error", "find_chosen_class", "find_uses"]
 
 _NEEDS: dict[str, dict[str, Any]] = {"conduct": {"traitors": 1}, "trader": {"sellers": "truthful"}}
 """The other settings with which a parameter is tried. A class of buyers needs other traders as sellers."""
-TABLE_OF_PLACES = "the table in docs/agent-interface.md shows which methods accord calls in each place"
+_TABLE_OF_PLACES = "the table in docs/agent-interface.md shows which methods accord calls in each place"
 _is_searching: ContextVar[bool] = ContextVar("is_searching", default=False)
 
 
+def build_misplaced_class_error(sentence: str) -> InputError:
+    """Return the error for a class of agents in the wrong place, which says where to look up the right one."""
+    return InputError(sentence, _TABLE_OF_PLACES, kind=ErrorKind.MISPLACED_CLASS)
+
+
 def add_advice_on_misplaced_class(
-    scenario_class: type[Parameters], settings: Mapping[str, Any], refusal: str
-) -> str:
+    scenario_class: type[Parameters], settings: Mapping[str, Any], refusal: InputError
+) -> InputError:
     """Return a refusal. If it is about a class of agents in the wrong place, add where to look up the right one."""
-    if _is_searching.get() or TABLE_OF_PLACES in refusal:
+    if _is_searching.get() or any(error.kind == ErrorKind.MISPLACED_CLASS for error in refusal.list_errors()):
         return refusal
     for parameter, value in settings.items():
         agent_class = find_chosen_class(value)
         if agent_class is None or _accepts_class(scenario_class, parameter, agent_class):
             continue
         if find_uses(agent_class):
-            return f"{refusal}; {TABLE_OF_PLACES}"
+            return refusal.add_fix(_TABLE_OF_PLACES).but(kind=ErrorKind.MISPLACED_CLASS)
     return refusal
 
 

@@ -209,7 +209,9 @@ class PerParty(Parameters):
                 values.append(self.value(entry))
             except InputError as error:
                 parameter = str(self)[:60]  # the text of many numbers can be long
-                raise InputError(f"{parameter} of the party {quote_value(name)}: {error}") from None
+                raise InputError.of(error).add_owners(
+                    f"{parameter} of the party {quote_value(name)}"
+                ) from None
         copy = self.model_copy()
         copy._names = tuple(names)
         copy._values = tuple(values)

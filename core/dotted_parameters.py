@@ -8,7 +8,7 @@ from typing import Any
 from pydantic import BeforeValidator
 from pydantic.fields import FieldInfo
 
-from .errors import InputError, UnknownNameError, quote_value
+from .errors import InputError, UnknownNameError, place_error_in_field, quote_value
 from .fields import list_entry_names
 from .parameter_names import add_suffixes
 from .parameters import (
@@ -43,7 +43,7 @@ def merge_dotted_parameters(
     for key, value in dotted.items():
         part, _, parameter = key.partition(".")
         if part not in fields:
-            raise UnknownNameError(f"{get_name_for_errors(scenario_class)} parameter", part, fields)
+            raise UnknownNameError.of_parameter(get_name_for_errors(scenario_class), part, fields)
         changes_by_part.setdefault(part, {})[parameter] = value
 
     for part, changes in changes_by_part.items():
@@ -140,7 +140,10 @@ def _merge_parameter_into_choice(
     another value for the same parameter, this is an error. An object has a value if the value differs from the default.
     """
     if isinstance(chosen, Parameters):
-        merged = chosen.but(**{parameter: value})
+        try:
+            merged = chosen.but(**{parameter: value})
+        except InputError as error:
+            raise place_error_in_field(error, part) from None
         was_set = is_given and parameter in list_changed_parameters(chosen)
         if was_set and getattr(merged, parameter) != getattr(chosen, parameter):
             raise InputError(f"{part}.{parameter} is given twice; give it once")

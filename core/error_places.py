@@ -4,16 +4,26 @@ import re
 import sys
 from contextlib import suppress
 from pathlib import Path
+from traceback import format_exception
 
 from .code_owners import find_installed_package, is_local_file, is_user_code
+from .errors import ErrorKind, InputError
 
-__all__ = ["place_in"]
+__all__ = ["locate_error", "place_in"]
 
 _FRAME = re.compile(r'^[ |]*File "(.+)", line (\d+), in (.+)$', re.MULTILINE)
 _CELL = re.compile(r"<ipython-input-.+>|.*ipykernel_\d+[/\\]\d+\.py")
 _PROMPT = re.compile(r"<stdin(-\d+)?>|<python-input-\d+>")
 _RUNNER = re.compile(r'File "(.+)[/\\]experiments[/\\]executors[/\\]block\.py"')
 _PACKAGE = Path(__file__).parents[1]
+
+
+def locate_error(error: Exception) -> str:
+    """Return `place_in` for an error; empty if its message already names the line, as that of a failed import does."""
+    reported = error.list_errors() if isinstance(error, InputError) else []
+    if any(part.kind == ErrorKind.FAILED_IMPORT for part in reported):
+        return ""
+    return place_in("".join(format_exception(error)))
 
 
 def place_in(traceback: object) -> str:

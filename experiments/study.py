@@ -253,10 +253,11 @@ def read_study(path: Path | str) -> Study:
     except InputError as error:
         # An unknown key may be a parameter of the model, unless the error already suggests a similar field.
         unknown_keys = fields.keys() - Study.model_fields.keys()
-        advice = ""
-        if unknown_keys and "did you mean" not in str(error):
-            advice = "; write parameters of the model below the line [factors]"
-        raise InputError(f"{path}: {error}{advice}") from None
+        refusal = InputError.of(error).add_owners(path)
+        has_suggestion = any(reported.values.get("suggestions") for reported in error.list_errors())
+        if unknown_keys and not has_suggestion:
+            refusal = refusal.add_fix("write parameters of the model below the line [factors]")
+        raise refusal from None
 
 
 def _prepare_factor_tables(fields: dict[str, Any], folder: Path) -> None:

@@ -183,19 +183,19 @@ class Scenario(Parameters):
                     super().__init__(*values, **merged)
             except InputError as error:
                 has_conduct = "conduct" in type(self).model_fields
-                if has_conduct and f"unknown conduct '{BYZANTINE}'" in str(error).lower():
+                if has_conduct and _reports_unknown_name(error, "conduct", BYZANTINE):
                     conducts = type(self).choices("conduct")
                     given = parameters.get("conduct")
                     advice = explain_misplaced_byzantine(self.standard_attacks, conducts, given)
-                    raise InputError(advice) from None
-                if f"unknown placement '{WEAK_SPOTS}'" in str(error).lower():
+                    raise InputError(advice, setting="conduct") from None
+                if _reports_unknown_name(error, "placement", WEAK_SPOTS):
                     given = parameters.get("placement")
                     advice = explain_misplaced_shorthand("placement", self.standard_placements, given)
-                    raise InputError(advice) from None
-                refusal = advise_on_settings(type(self), parameters) or str(error)
+                    raise InputError(advice, setting="placement") from None
+                refusal = advise_on_settings(type(self), parameters) or error
                 better = add_advice_on_misplaced_class(type(self), parameters, refusal)
-                if better != str(error):
-                    raise InputError(better) from None
+                if better is not error:
+                    raise better from None
                 raise
             self._check_row_labels()
 
@@ -540,3 +540,9 @@ class Scenario(Parameters):
     def merge_dotted_parameters(cls, parameters: Mapping[str, Any]) -> dict[str, Any]:
         """Return the parameters. Those with a dot in their name, such as ``network.n``, are merged into ``network``."""
         return merge_dotted_parameters(cls, parameters)
+
+
+def _reports_unknown_name(refusal: InputError, noun: str, name: str) -> bool:
+    """Return whether one of the errors in a refusal is that a name is unknown. Capitals do not count."""
+    values = (error.values for error in refusal.list_errors())
+    return any(told.get("noun") == noun and told["name"].lower() == name for told in values)

@@ -51,4 +51,8 @@ class Speaking(Tactic):
 
     def approves(self, view: View, text: int, standing: int) -> bool:
         """Raise InputError, because the question has no votes."""
-        raise InputError(f"the tactic {self} cannot vote; use procedure=alternating-offers")
+        raise InputError(
+            f"the tactic {self} cannot vote",
+            "use procedure=alternating-offers",
+            changes=[("procedure", "alternating-offers")],
+        )

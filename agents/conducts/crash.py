@@ -136,8 +136,9 @@ class Crash(Outage, Conduct):
         options = sorted(list_changed_parameters(self) & {"recover", "reach", "stagger"})
         if options and type(self).quote is Crash.quote:
             raise InputError(
-                f"conduct={self}: {options[0]} needs a model with messages, such as generals; "
-                f"use crash(at={self.at:g})"
+                f"conduct={self}: {options[0]} needs a model with messages, such as generals",
+                f"use crash(at={self.at:g})",
+                setting="conduct",
             )
 
 

@@ -68,7 +68,7 @@ def turn_node(playback: Playback, node: int) -> Playback:
     try:
         return _open_run(playback, settings)
     except InputError as error:
-        if "allow_below_bound" not in str(error):
+        if "allow_below_bound" not in dict(error.changes):
             raise
         # whoever adds one traitor too many wants to see the protocol fail
         return _open_run(playback, settings | {"allow_below_bound": True})

@@ -9,6 +9,7 @@ from weakref import WeakKeyDictionary
 import solara
 from solara.alias import rv
 
+from ...core.errors import InputError
 from ...core.parameters import has_own_code, is_of_accord
 from ...models.mesa_model import MesaModel
 from ...models.society.scenario import SETTINGS
@@ -75,9 +76,8 @@ def ControlPanel(
             # Some errors appear only now, when the network is built.
             new_run = Playback(playback.kind, new_address)
         except Exception as error:  # invalid input, or a bug in the model
-            message = message_of(error)
             set_edits(pending)
-            set_error((_find_control_in_error(message, offered) or path, message))
+            set_error((_choose_control_for_error(error, path, offered), message_of(error)))
         else:
             notes = (f"{name}={_format_value(text) or 'none'}" for name, text in needed.items())
             _NEEDED_SETTINGS[new_run] = " and ".join(notes)
@@ -206,12 +206,13 @@ def _format_value(text: str) -> str:
     return re.sub(r"=None\b", "=none", short)
 
 
-def _find_control_in_error(message: str, offered: Sequence[Control]) -> str:
-    """Return the control that an error message names first, such as "traitors=9"; empty if there is none."""
-    # The pattern finds "PATH=" at the start of the message, or after a colon.
-    match = re.search(r"(?:^|: )([\w.]+)=", message)
-    paths = {control.path for control in offered}
-    return match[1] if match and match[1] in paths else ""
+def _choose_control_for_error(error: Exception, edited: str, offered: Sequence[Control]) -> str:
+    """Return the path of the control that shows an error: that of the refused setting, or else the edited one."""
+    refused = error.setting if isinstance(error, InputError) else ""
+    edited_field, _, _ = edited.partition(".")
+    is_offered = any(control.path == refused for control in offered)
+    # if a whole part is refused, its edited parameter is the more exact place
+    return refused if is_offered and refused != edited_field else edited
 
 
 @solara.component

@@ -16,7 +16,7 @@ from pydantic.fields import FieldInfo
 
 from ...agents.conducts import Conduct
 from ...core.by_party import PerParty
-from ...core.errors import InputError, UnknownNameError
+from ...core.errors import InputError, UnknownNameError, place_error_in_field
 from ...core.fields import BOUNDS, bounds, form, list_entry_names
 from ...core.parameters import Parameters, get_name_for_errors, get_public_name
 from ...core.text_form import text_to_value, written
@@ -31,14 +31,6 @@ __all__ = ["Control", "changed", "controls", "find_implied_edits", "with_needs"]
 
 _MAX_SLIDER_RANGE = 200  # longest range of a slider; on longer ones, a value would be hard to reach
 _MAX_TRIES = 30  # largest number of scenarios that a change tries
-# A setting in the advice of an error message, such as n >= 4, rule='median' or network=ring(n=9).
-_ADVISED_SETTING = re.compile(
-    r"(?<![\w.(])(\w+)"  # the name, unless it follows a dot or an opening parenthesis
-    r"(?:=| >= )"
-    r"(?:'([^']+)'"  # the value in single quotes,
-    r'|"([^"]+)"'  # or in double quotes,
-    r"|(\w[\w.-]*\w|\w)(\([^()]*\))?)"  # or bare, perhaps with arguments in parentheses
-)
 _KIND_BY_ANNOTATION = {
     bool: "switch",
     int: "whole",
@@ -141,7 +133,7 @@ def _apply_edits(scenario: Scenario, edits: Mapping[str, str]) -> Scenario:
     fields = type(scenario).model_fields
     unknown = next((path for path in edits if path.partition(".")[0] not in fields), None)
     if unknown is not None:
-        raise UnknownNameError(f"{get_name_for_errors(type(scenario))} parameter", unknown, fields)
+        raise UnknownNameError.of_parameter(get_name_for_errors(type(scenario)), unknown, fields)
 
     # The arguments begin as those that create the present scenario.
     arguments = scenario.as_given_for(edits)
@@ -150,7 +142,10 @@ def _apply_edits(scenario: Scenario, edits: Mapping[str, str]) -> Scenario:
         value = arguments.get(field, getattr(scenario, field))
         keeps_part = field not in edits
         if parameter and keeps_part and isinstance(value, Parameters):
-            arguments[field] = value.but(**{parameter: text_to_value(text)})
+            try:
+                arguments[field] = value.but(**{parameter: text_to_value(text)})
+            except InputError as error:
+                raise place_error_in_field(error, field) from None
         elif path in fields and _is_choice(fields[path], text):
             arguments[path] = text  # the word "none" can be a choice, and then does not mean None
         else:
@@ -176,10 +171,9 @@ def with_needs(scenario: Scenario, edits: Mapping[str, str]) -> tuple[Scenario, 
         except InputError as error:
             errors.append(error)
 
-        for path, text in _suggest_fixes(scenario, str(errors[-1]), edits):
+        for path, text in _suggest_fixes(scenario, errors[-1], edits):
             next_try = {**needed, path: text}
-            overlaps_edit = any(_do_paths_overlap(path, edited_path) for edited_path in edits)
-            if not overlaps_edit and next_try not in tries:
+            if next_try not in tries:
                 tries.append(next_try)
     raise errors[0]  # the error of the edits themselves, without further settings
 
@@ -189,28 +183,34 @@ def _do_paths_overlap(first: str, second: str) -> bool:
     return first == second or second in first.split(".") or first in second.split(".")
 
 
-def _suggest_fixes(scenario: Scenario, message: str, edits: Mapping[str, str]) -> Iterator[tuple[str, str]]:
-    """Yield settings that may avoid an error, each as a path and a text.
+def _suggest_fixes(
+    scenario: Scenario, refusal: InputError, edits: Mapping[str, str]
+) -> Iterator[tuple[str, str]]:
+    """Yield settings that may avoid an error, each as a path and a text. None of them undoes an edit.
 
-    First come those that the message advises, as in "...; use n >= 4". Then come other values for the parts that it
-    mentions.
+    These are the changes that the error advises. If none is possible, they are the defaults of parts.
     """
-    fields = type(scenario).model_fields
-    _, _, advice = message.partition("; ")
-    for name, *value_groups in _ADVISED_SETTING.findall(advice):
-        # A name that is no field is a parameter: n belongs to the network, and any other to the part edited last.
-        owner_path = "network" if name == "n" else list(edits)[-1]
-        owner, _, _ = owner_path.partition(".")
-        path = name if name in fields else f"{owner}.{name}"
-        yield path, "".join(value_groups)  # the groups that did not match are empty
 
-    for field in fields:
-        # For each part that the message mentions, try the word in "use WORD, ...", and then the default.
-        is_named = re.search(rf"\b{field}\b", message) or (field == "placement" and "node" in message)
-        if is_named and isinstance(getattr(scenario, field), Parameters):
-            yield from ((field, word) for word in re.findall(r"^use ([\w-]+),", advice))
+    def is_possible(path: str) -> bool:
+        field, _, _ = path.partition(".")
+        overlaps_edit = any(_do_paths_overlap(path, edited_path) for edited_path in edits)
+        return field in type(scenario).model_fields and not overlaps_edit
+
+    for error in refusal.list_errors():
+        advised = [(path, text) for path, text in error.changes if is_possible(path)]
+        yield from advised or [
+            (path, text) for path, text in _list_resets(scenario, error) if is_possible(path)
+        ]
+
+
+def _list_resets(scenario: Scenario, error: InputError) -> Iterator[tuple[str, str]]:
+    """Yield the refused part with its default. If the error names no setting, any part can be the cause."""
+    refused_field, _, _ = error.setting.partition(".")
+    for field in type(scenario).model_fields:
+        value = getattr(scenario, field)
+        if refused_field in ("", field) and isinstance(value, Parameters):
             default = str(scenario.default_of(field))
-            if default != str(getattr(scenario, field)):  # typing the present value would only hide the error
+            if default != str(value):  # typing the present value would only hide the error
                 yield field, default
 
 

@@ -1,8 +1,6 @@
 """Error messages on pages. They never contain a traceback."""
 
-from traceback import format_exception
-
-from ...core.error_places import place_in
+from ...core.error_places import locate_error
 from ...core.errors import InputError
 
 __all__ = ["message_of"]
@@ -17,6 +15,4 @@ def message_of(error: Exception) -> str:
     ('traitors=9: use less', "KeyError: 'node'")
     """
     message = str(error) if isinstance(error, InputError) else f"{type(error).__name__}: {error}"
-    place = place_in("".join(format_exception(error)))
-    file_and_line = place.removeprefix(" (").rpartition(", in ")[0]
-    return message if file_and_line in message else message + place
+    return message + locate_error(error)

@@ -109,7 +109,7 @@ def add_reporter_means(result: Result, names: Iterable[str]) -> Result:
     return extended
 
 
-def add_reporter_advice(error: Exception, result: Result, *names: str) -> Exception:
+def add_reporter_advice(error: InputError, result: Result, *names: str) -> InputError:
     """Return a more helpful form of `error`, which says that one of the `names` is unknown.
 
     The user may have asked for a reporter that has no mean. If its values are not numbers, as with a `mood` of "calm",
@@ -123,7 +123,7 @@ def add_reporter_advice(error: Exception, result: Result, *names: str) -> Except
             return InputError(f"the reporter {name} is not a number; give each number its own reporter")
 
     if _has_user_model(result) and not _has_recorded_reporters(result):
-        error.args = (f"{error}; for the mean of a reporter of agents, repeat the sweep in another folder",)
+        return error.add_fix("for the mean of a reporter of agents, repeat the sweep in another folder")
     return error
 
 

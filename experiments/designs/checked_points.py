@@ -89,7 +89,7 @@ def check_points(
             scenario = build_checked_scenario(point)
         except InputError as error:
             if point > 0 or has_other_valid_point(size, point, is_valid):
-                raise SomePointsError(str(error)) from None
+                raise SomePointsError.of(error) from None
             raise
 
         if point < MAX_KEPT_SCENARIOS and is_built_in and not has_own_code(scenario):

@@ -75,10 +75,9 @@ def check_names(model: type[AgreementModel], levels: Mapping[str, Sequence[Any]]
             reject_scenario_prefix(model, factor)
             first = {name: values[0] for name, values in levels.items()}
             several = [name for name, values in levels.items() if len(values) > 1]
-            error = UnknownNameError(noun, factor, fields)
-            refusal = advise_on_settings(model.Scenario, first, several, noun) or str(error)
-            better = add_advice_on_misplaced_class(model.Scenario, first, refusal)
-            raise error if better == str(error) else InputError(better)
+            error = UnknownNameError(noun, factor, fields).but(setting=factor)
+            refusal = advise_on_settings(model.Scenario, first, several, noun) or error
+            raise add_advice_on_misplaced_class(model.Scenario, first, refusal)
 
 
 def build_levels(model: type[AgreementModel], design: Design) -> dict[str, tuple[Any, ...]]:

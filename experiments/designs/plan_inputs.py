@@ -1,16 +1,19 @@
 """The inputs of a plan: the files, networks and tables that the user has given."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from pathlib import PurePath
+from typing import Any, TypedDict
 
 import numpy as np
 
 from ...core.by_party import walk_named_parts
 from ...core.parameters import Parameters, get_public_name, is_of_accord
 from ...models.agreement import AgreementModel
+from ...models.networks import weights_over_time
 from ...models.networks.built import build
 from ...models.networks.network import Network
+from ...models.networks.topologies.file import File
 from ...models.networks.topologies.given import Given
 from ...models.networks.wrappers import list_given_networks
 from ...models.parties.table_parts import FromFrame, FromTable, find_table_parts
@@ -19,9 +22,32 @@ from ..user_code.file_checksums import collect_file_checksums
 from .design import Design
 from .level_forms import PLAIN, level_to_json, level_to_label, level_to_manifest, levels_to_labels
 
-__all__ = ["PlanInputs"]
+__all__ = ["NetworkSize", "PlanInputs", "measure_network"]
 
 _TYPES_WITHOUT_CODE = PLAIN | {str}
+
+
+class NetworkSize(TypedDict):
+    """What a manifest stores about the reading of a network file. `line` is the index of its summary in `networks`."""
+
+    line: int
+    file: str
+    nodes: int
+    links: int
+    directed: bool
+    has_weights_over_time: bool
+
+
+def measure_network(network: Network, line: int) -> NetworkSize:
+    """Return the entry of a manifest for a network that was read from a file."""
+    return {
+        "line": line,
+        "file": PurePath(network.name).name,
+        "nodes": int(network.n),
+        "links": int(network.m),
+        "directed": bool(network.directed),
+        "has_weights_over_time": weights_over_time.NOTE in network.notes,
+    }
 
 
 @dataclass(frozen=True)
@@ -59,6 +85,12 @@ class PlanInputs:
                 lines.append(summary)
             lines += [table.summary for table in find_table_parts(part)]
         return [*dict.fromkeys(lines), *self.design.sources]
+
+    def measure_network_files(self, lines: Sequence[str]) -> list[NetworkSize]:
+        """Return the size of each network file. `lines` are those of `describe_networks_files_and_tables`."""
+        files = [part for part in self._list_parts() if isinstance(part, File)]
+        networks = [build(file, np.random.default_rng(0)) for file in files]
+        return [measure_network(network, lines.index(network.summary)) for network in networks]
 
     def _name_graphs(self) -> dict[int, str]:
         """Return the names from `accord.named` for the networks that were made in Python, by the ids of the levels."""

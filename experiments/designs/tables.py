@@ -80,8 +80,7 @@ def parts_of_table(given: Any) -> tuple[str, str | None, str | None, str | None]
     try:
         TypeAdapter(Encoding).validate_python(encoding)
     except ValidationError as error:
-        message = error.errors()[0]["msg"]
-        raise InputError(message.removeprefix("Value error, ")) from None  # pydantic adds this prefix
+        raise InputError.of(error.errors()[0]["ctx"]["error"]) from None  # the error of the validator
     return str(settings["path"]), sheet, where, encoding
 
 

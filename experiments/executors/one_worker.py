@@ -101,9 +101,8 @@ def _postpone_suspects(blocks: Iterator[Block], kills: int, obstacle: InputError
     suspects = list(islice(blocks, kills))
     yield from blocks
     if suspects and kills > 1:
-        reason = str(obstacle).partition(";")[0]  # its advice is to use one worker
         getLogger(__name__).warning(
             "this sweep was killed %d times; if run %d ends its process, accord cannot record the crash, because %s",
-            *(kills, suspects[0].runs[0], reason),
+            *(kills, suspects[0].runs[0], obstacle.sentence),  # its fix is to use one worker
         )
     yield from reversed(suspects)

@@ -53,6 +53,6 @@ def parcels(blocks: "Iterable[Block]", named: Collection[int] = ()) -> Iterator[
                 values = Pickler(named).dumps(block.values)
             except Exception as error:
                 raise InputError(
-                    f"a level cannot be sent to worker processes ({error}); {LEVEL_ADVICE}"
+                    f"a level cannot be sent to worker processes ({error})", LEVEL_ADVICE
                 ) from error
         yield Parcel(values, block.runs, block.seeds, block.record_count())

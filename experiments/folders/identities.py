@@ -20,6 +20,7 @@ __all__ = [
 
 # A message shows an old and a new value only if they have at most this many characters together.
 _MAX_SHOWN_LENGTH = 120
+_MAX_SHOWN_LEVELS = 8  # a message only counts the levels of a longer list
 
 
 def describe_identity_difference(there: Mapping[str, Any], here: Mapping[str, Any]) -> str:
@@ -73,35 +74,36 @@ def common(level: Any, other: Any) -> Any:
     return level
 
 
-def difference(recorded: Any, current: Any, name: str = "") -> str:
-    """Return a text with the first difference between two identities. The text is empty if they are equal."""
+def difference(recorded: Any, current: Any, name: str = "", *, is_level: bool = False) -> str:
+    """Return a text with the first difference between two identities. The text is empty if they are equal.
+
+    With `is_level`, the values are a single level, or a part of one. The items of such a list are no levels.
+    """
     if isinstance(recorded, Mapping) and isinstance(current, Mapping):
-        return _describe_differing_key(recorded, current, name)
+        return _describe_differing_key(recorded, current, name, is_level=is_level)
     if level_text(recorded) == level_text(current):
         return ""
     if name.startswith("code."):
         return f"the code of {'accord' if name == 'code.accord' else 'the model'} has changed"
-    return _describe_differing_values(recorded, current, name)
+    return _describe_differing_values(recorded, current, name, is_level=is_level)
 
 
-def _describe_differing_values(recorded: Any, current: Any, name: str) -> str:
+def _describe_differing_values(recorded: Any, current: Any, name: str, *, is_level: bool) -> str:
     """Return a text about two unequal values. It shows both values if they are short enough."""
     before, now = _format_briefly(recorded), _format_briefly(current)
     are_too_long = len(before + now) > _MAX_SHOWN_LENGTH
-    # A single level has a name such as "level 2 of rule". If it is a list, its items must not be reported as levels.
-    is_single_level = name.startswith("level ")
-    if is_single_level and are_too_long:
+    if is_level and are_too_long:
         return f"{name} has changed"
 
     # If the brief texts of two lists do not show the difference, name the first level that differs.
     are_lists = isinstance(recorded, list) and isinstance(current, list)
-    is_only_counted = " levels" in before + now  # the brief text of a long list is "12 levels"
+    is_only_counted = _has_long_list(recorded) or _has_long_list(current)
     hides_difference = before == now or is_only_counted or are_too_long
     if are_lists and hides_difference:
         for index, (old, new) in enumerate(zip(recorded, current, strict=False)):
             if level_text(common(old, new)) != level_text(common(new, old)):
                 sizes = "" if len(recorded) == len(current) else f" (of {len(recorded)}, now {len(current)})"
-                return difference(old, new, f"level {index + 1}{sizes} of {name}")
+                return difference(old, new, f"level {index + 1}{sizes} of {name}", is_level=True)
 
     if before == now:  # the brief texts hide the difference, so use the exact ones
         before, now = level_text(recorded), level_text(current)
@@ -112,7 +114,9 @@ def _describe_differing_values(recorded: Any, current: Any, name: str) -> str:
     return f"{name} has changed"
 
 
-def _describe_differing_key(recorded: Mapping[Any, Any], current: Mapping[Any, Any], name: str) -> str:
+def _describe_differing_key(
+    recorded: Mapping[Any, Any], current: Mapping[Any, Any], name: str, *, is_level: bool
+) -> str:
     """Return a text with the first difference between two mappings; empty if they are equal."""
     for key in dict.fromkeys([*current, *recorded]):
         dotted_name = f"{name}.{key}" if name else key
@@ -120,7 +124,7 @@ def _describe_differing_key(recorded: Mapping[Any, Any], current: Mapping[Any, A
             return f"{dotted_name} is set now, but not in the recorded runs"
         if key not in current:
             return f"{dotted_name} is set in the recorded runs, but not now"
-        if change := difference(recorded[key], current[key], dotted_name):
+        if change := difference(recorded[key], current[key], dotted_name, is_level=is_level):
             return change
 
     if list(recorded) != list(current) and name.startswith("factors"):
@@ -138,5 +142,12 @@ def level_text(level: Any) -> str:
 
 def _format_briefly(value: Any) -> str:
     if isinstance(value, list):
-        return f"[{', '.join(map(_format_briefly, value))}]" if len(value) <= 8 else f"{len(value)} levels"
+        if len(value) > _MAX_SHOWN_LEVELS:
+            return f"{len(value)} levels"
+        return f"[{', '.join(map(_format_briefly, value))}]"
     return str(level_to_label(value))
+
+
+def _has_long_list(value: Any) -> bool:
+    """Return whether `_format_briefly` only counts the items of a value, or of a list in it."""
+    return isinstance(value, list) and (len(value) > _MAX_SHOWN_LEVELS or any(map(_has_long_list, value)))

@@ -12,12 +12,14 @@ ANOTHER_FOLDER = "give another folder for the argument `out`"
 class CannotContinueError(InputError):
     """New runs do not fit the contents of a folder. `overwriting.continued_or_afresh` handles this error.
 
-    `reason` says what has changed, and `remedy` what the user can do. Neither names the option `overwrite`, because
-    some callers, such as `resume`, do not have it. `path` is the folder, or a file in it.
+    `sentence` says what has changed, and `fix` what the user can do. Neither names the option `overwrite`, because
+    some callers, such as `resume`, do not have it. `path` is the folder, or a file in it. If the fix already
+    advises another folder, `has_other_folder` is true.
     """
 
-    def __init__(self, reason: str, remedy: str = "", path: Path | None = None) -> None:
-        super().__init__(f"{reason}; {remedy}" if remedy else reason)
-        self.reason = reason
-        self.remedy = remedy
+    def __init__(
+        self, sentence: str, fix: str = "", path: Path | None = None, *, has_other_folder: bool = False
+    ) -> None:
+        super().__init__(sentence, fix)
         self.path = path
+        self.has_other_folder = has_other_folder or fix == ANOTHER_FOLDER

@@ -86,9 +86,11 @@ def _continue_manifest(
     change = _describe_first_change(manifest, identity, description)
     if change:
         remedy = ANOTHER_FOLDER
-        if change.startswith("factors.traitors was") and not plan.design.side_by_side:
+        if _differs_only_in_traitors(manifest, identity, description) and not plan.design.side_by_side:
             remedy = f"list both the old and the new levels of traitors to add runs, or {ANOTHER_FOLDER}"
-        raise CannotContinueError(f"{folder} contains another sweep: {change}", remedy, folder)
+        raise CannotContinueError(
+            f"{folder} contains another sweep: {change}", remedy, folder, has_other_folder=True
+        )
 
     manifest["files"] = files
     recorded_plan["model"] = description["model"]  # the file of the model can have moved
@@ -129,6 +131,18 @@ def _describe_first_change(
         or describe_identity_difference(manifest["identity"], identity)
         or difference(recorded_factors, description["factors"], "factors")
     )
+
+
+def _differs_only_in_traitors(
+    manifest: Manifest, identity: dict[str, Any], description: dict[str, Any]
+) -> bool:
+    """Return whether the levels of `traitors` are the only setting of a sweep that differs from the recorded one."""
+    recorded, present = manifest["plan"]["factors"], description["factors"]
+    if list(recorded) != list(present):
+        return False
+    if describe_identity_difference(fixed(manifest["identity"]), fixed(identity)):
+        return False
+    return [factor for factor in present if difference(recorded[factor], present[factor])] == ["traitors"]
 
 
 def _update_columns(recorded: dict[str, Any], present: Mapping[str, Any]) -> None:

@@ -86,7 +86,9 @@ def _refuse_other_sizes(stored: StoredNetworks) -> None:
     if difference is None:
         return
     if not difference.has_other_cause:
-        raise CannotContinueError(difference.description, difference.advise(), stored.folder)
+        raise CannotContinueError(
+            difference.description, difference.advise(), stored.folder, has_other_folder=True
+        )
     warn_at_user_line(f"{difference.description}; {difference.advise()}", SettingWarning)
 
 

@@ -24,9 +24,10 @@ from ...models.seeds import Purpose
 from ...models.society.scenario import SocietyScenario
 from ..folders.layout import Layout
 from ..folders.manifest_keys import Manifest
-from ..folders.network_summaries import fits_summaries, select_summaries
+from ..folders.network_sizes import fits_sizes, select_sizes
 from ..folders.restored_levels import is_network_known
 from ..folders.sessions import list_sessions_with_their_runs
+from ..migration.network_summaries import read_network_sizes
 from ..storage.revisions import advise_first_version, has_other_revision
 from ..storage.shards import read_run_numbers_and_statuses, read_table
 from ..user_code.provenance import read_package_versions
@@ -109,10 +110,11 @@ class StoredNetworks:
         if not isinstance(file, File):
             return
         today = build(file, np.random.default_rng(0))
-        summaries = select_summaries(self.manifest["plan"].get("networks", ()), file.path)
-        if not fits_summaries(today, summaries):
+        sizes = select_sizes(read_network_sizes(self.manifest["plan"]), file.path)
+        if not fits_sizes(today, sizes):
+            summary = self.manifest["plan"]["networks"][sizes[0]["line"]]
             raise InputError(
-                f"run {run} cannot be repeated: it had the network {summaries[0]!r}, but today's version reads "
+                f"run {run} cannot be repeated: it had the network {summary!r}, but today's version reads "
                 f"{today.summary!r}; {advise_first_version(self.manifest)}"
             )
 

@@ -53,7 +53,7 @@ def migrate_manifest(
     if revision <= 1:
         _name_price_rules(manifest)
         _forget_typed_grids(manifest)
-    readings = FormerReadings(revision, files, manifest["plan"].get("networks", ()))
+    readings = FormerReadings(revision, files, manifest["plan"])
     for factor in manifest["plan"]["factors"]:
         _rewrite_levels(manifest, model, factor, readings)
     for name, value_by_point in FormerValues(manifest, model).find_all().items():

@@ -15,8 +15,9 @@ from ...models.networks.formats import dl
 from ...models.networks.formats.recognition import suffix_by_content
 from ...models.networks.network import Network
 from ...models.networks.topologies.file import File
-from ..folders.network_summaries import fits_summaries, select_summaries
+from ..folders.network_sizes import fits_sizes, select_sizes
 from ..stored_code.stored_files import StoredFiles
+from .network_summaries import read_network_sizes
 
 __all__ = ["FormerReadings"]
 
@@ -28,12 +29,15 @@ _MAX_NEIGHBOUR_COLUMNS: Final = 20
 
 
 class FormerReadings:
-    """The network files of some stored runs. `summaries` say how they were read; a run file has none."""
+    """The network files of some stored runs. Their manifest's `plan` says how they were read.
 
-    def __init__(self, revision: int, files: StoredFiles, summaries: Sequence[str] = ()) -> None:
+    A run file has no plan.
+    """
+
+    def __init__(self, revision: int, files: StoredFiles, plan: Mapping[str, Any] | None = None) -> None:
         self._revision = revision
         self._files = files
-        self._summaries = summaries
+        self._plan = plan or {}
 
     def find_parameters(self, stored: Mapping[str, Any]) -> dict[str, Any]:
         """Return what the `stored` parameters of a `File` need today; empty if nothing is needed, or nothing helps."""
@@ -45,19 +49,20 @@ class FormerReadings:
             return {}
         parameters = {name: value for name, value in stored.items() if name in File.model_fields}
         parameters |= {"path": str(file), "sha256": None}
-        summaries = select_summaries(self._summaries, path)
+        sizes = select_sizes(read_network_sizes(self._plan), path)
 
         today = _read_network(parameters)
         if suffix_by_content(file) == ".dl":  # the weights of a list can differ although its size is the same
             candidates = _list_dl_readings(file, parameters)
-        elif today is None or not fits_summaries(today, summaries):
+        elif today is None or not fits_sizes(today, sizes):
+            summaries = [self._plan["networks"][size["line"]] for size in sizes]
             candidates = _list_noted_readings(summaries, parameters)
         else:
             return {}
 
         for candidate in candidates:
             restored = _read_network(parameters | candidate)
-            if restored is not None and fits_summaries(restored, summaries):
+            if restored is not None and fits_sizes(restored, sizes):
                 return {} if restored == today else candidate
         return {}
 

@@ -7,7 +7,7 @@ draws fail, and if no other draw could fit: even a complete network is refused, 
 lucky draw could fit, the sweep only warns.
 """
 
-import re
+from traceback import walk_tb
 from typing import Any
 from warnings import catch_warnings
 
@@ -53,7 +53,7 @@ def check_random_network_can_fit(plan: Plan) -> None:
                 _refusal(scenario, shape, min(nodes, _NODES), fewer) for shape in ("ring", "complete")
             )
             is_unusable = hasattr(network, "of") and not scenario.has_dynamic_links
-            case = type(network), nodes, is_empty, ring, complete, max(traitors, nodes - 2)
+            case = type(network), nodes, is_empty, str(ring), str(complete), max(traitors, nodes - 2)
             if not (ring or complete or is_unusable or is_empty or nodes > _NODES) or case in tried:
                 continue
             errors = _errors(plan, point)
@@ -64,8 +64,8 @@ def check_random_network_can_fit(plan: Plan) -> None:
         ):
             raise _build_refusal(plan, point, errors[0])
         if errors and complete and 2 <= nodes <= _COMPLETE:
-            reason = complete.replace(f"complete(n={nodes})", str(network), 1)
-            raise _build_refusal(plan, point, InputError(reason))
+            finding = f"no draw of {network} fits the settings, and neither does a complete network"
+            raise _build_refusal(plan, point, complete.add_owners(finding))
         if errors:
             sentence = f"all tried draws of the network fail: {plan.add_point_to_error(errors[0], point)}"
             warn_at_user_line(sentence, SettingWarning)
@@ -81,7 +81,7 @@ def _build_refusal(plan: Plan, point: int, reason: InputError) -> InputError:
     error = plan.add_point_to_error(reason, point)
     with defer_restoring_generators(), catch_warnings(action="ignore"):
         has_valid_point = has_other_valid_point(len(plan.design), point, is_valid)
-    return SomePointsError(str(error)) if has_valid_point else error
+    return SomePointsError.of(error) if has_valid_point else error
 
 
 def _get_network(scenario: Scenario) -> Topology:
@@ -90,13 +90,13 @@ def _get_network(scenario: Scenario) -> Topology:
     return network
 
 
-def _refusal(scenario: Scenario, shape: str, nodes: int, changes: dict[str, int]) -> str:
-    """Return why the changed scenario is refused on a network of this shape; empty if it is not."""
+def _refusal(scenario: Scenario, shape: str, nodes: int, changes: dict[str, int]) -> InputError | None:
+    """Return why the changed scenario is refused on a network of this shape; None if it is not."""
     try:
         scenario.but(network=f"{shape}(n={nodes})", **changes)
     except InputError as error:
-        return str(error)
-    return ""
+        return error
+    return None
 
 
 def _errors(plan: Plan, point: int) -> list[InputError]:
@@ -107,16 +107,22 @@ def _errors(plan: Plan, point: int) -> list[InputError]:
     network = _get_network(scenario)
     affordable = max(3, int(_DRAWN // (1 + sum(count_nodes_and_edges(network)))))
     is_giant = str(getattr(network, "connected", "")).startswith("giant")  # its size differs between draws
-    errors: dict[str, InputError] = {}
+    errors: dict[object, InputError] = {}
     for replicate in range(min(max(plan.replicates, _DRAWS), affordable)):
         seed = Seed(int(plan.design.derive_point_seeds(point, plan.seed)), replicate)
         try:
             with interrupt_on_quit():
                 plan.model(scenario, rng=seed)
         except InputError as error:
-            errors.setdefault(re.sub(r"\d+", "", str(error)) if is_giant else str(error), error)
+            errors.setdefault(_locate_check(error) if is_giant else str(error), error)
         except Exception:  # the run will record this failure
             return []
         else:
             return []
     return [*errors.values()]
+
+
+def _locate_check(error: InputError) -> tuple[str, int]:
+    """Return the file and the line that raised an error. They identify its reason, whatever numbers it states."""
+    *_, (frame, line) = walk_tb(error.__traceback__)
+    return frame.f_code.co_filename, line

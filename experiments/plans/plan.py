@@ -284,6 +284,7 @@ class Plan:
     def description(self) -> dict[str, Any]:
         """Return the description of the sweep for the manifest, as plain JSON values."""
         layout = self.layout
+        summaries = self.inputs.describe_networks_files_and_tables()
         return {
             "model": get_model_address(self.model),
             "model_name": layout.model_name,
@@ -295,7 +296,8 @@ class Plan:
             **describe_typed_levels(self.model, self.design.levels),
             **self._shared_entries,
             "runs": layout.total,
-            "networks": self.inputs.describe_networks_files_and_tables(),
+            "networks": summaries,
+            "network_sizes": self.inputs.measure_network_files(summaries),
             "scenario": _build_json_schema(self.model.Scenario),
             "settings": self.points.settings.to_json(),
             "columns": layout.described,
@@ -340,7 +342,7 @@ class Plan:
         named = ", ".join(
             f"{shorten_text(factor)}={shorten_text(level_to_label(level))}" for factor, level in values
         )
-        return InputError(f"{error} (at the point {named})")
+        return InputError.of(error).but(point=named)
 
 
 def check_integer(name: str, value: Any, least: int) -> None:

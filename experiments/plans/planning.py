@@ -21,7 +21,7 @@ from typing import Any
 import numpy as np
 
 from ...core.cautions import Caution
-from ...core.errors import InputError, UnknownNameError, quote_value
+from ...core.errors import ErrorKind, InputError, UnknownNameError, quote_value
 from ...core.misspelt_keys import reject_misspelt_keys
 from ...core.parameter_names import add_suffixes
 from ...core.standard_attacks import LATER_ATTACKS, SHORTHANDS
@@ -147,7 +147,7 @@ def build_plan(
         refusal = _add_bracket_hint_to_error(error, model, space.common_factors)
         if isinstance(refusal, SomePointsError):
             names = space.factors if listed_points is None else listed_points.levels
-            refusal = InputError(f"{refusal}; {_advise_on_refused_point(refusal, names, space.control)}")
+            refusal = InputError.of(refusal).add_fix(_advise_on_refused_point(refusal, names, space.control))
         raise refusal from None
 
     origin = Origin(space.reach, asks_for_attacks=space.asks_for_attacks, later_attacks=space.later_attacks)
@@ -156,9 +156,13 @@ def build_plan(
 
 def _advise_on_refused_point(error: InputError, factors: Iterable[str], control: Mapping[str, Any]) -> str:
     """Return the fix for a refused point. A condition cannot remove a control that lacks a parameter of the design."""
+    unknown = [
+        reported.values for reported in error.list_errors() if reported.kind == ErrorKind.UNKNOWN_PARAMETER
+    ]
+    lacking = {(values["owner"], values["name"]) for values in unknown}
     for factor in factors:
         part, _, parameter = str(factor).partition(".")
-        if parameter and part in control and f"unknown {control[part]} parameter {parameter!r}" in str(error):
+        if part in control and (str(control[part]), parameter) in lacking:
             alternative = ", or traitors=0" if part == "conduct" else ""
             return f"the control runs keep {factor}, so use one of its values as the control{alternative}"
     return "to leave out such points, use where (--where in the shell)"
@@ -422,7 +426,7 @@ def _build_sample_design(
     try:
         sample = draw_sample(spaces, points, method, int(seed), whole)
     except InputError as error:  # whole numbers can leave too few combinations
-        raise InputError("; ".join([str(error), *cautions])) from None
+        raise error.add_fix("; ".join(cautions)) from None
     return round_sample(model, sample, ranges, build_design), cautions
 
 
@@ -445,8 +449,8 @@ def _add_bracket_hint_to_error(error: InputError, model: object, factors: Mappin
             with suppress(InputError):
                 model_class.Scenario(**{**others, factor: given[0]})
                 continue
-            return InputError(
-                f"{error}; each item of a list is a level; if the whole list is one level of {factor}, put it "
+            return InputError.of(error).add_fix(
+                f"each item of a list is a level; if the whole list is one level of {factor}, put it "
                 "in one more pair of brackets"
             )
     return error

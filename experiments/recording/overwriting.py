@@ -74,9 +74,8 @@ def continue_or_restart_folder(
             raise
         obstacle = _obstacle(folder, inputs())
         if obstacle or not overwrite:
-            error.args = InputError(_refusal(error, obstacle, overwrite)).args
-            raise
-        reason = error.reason
+            raise error.but(fix=_complete_fix(error, obstacle, overwrite)) from error.__cause__
+        reason = error.sentence
 
     old = _move_folder_aside(folder)
     copies: set[Path] = set()
@@ -99,14 +98,14 @@ def continue_or_restart_folder(
         raise
 
 
-def _refusal(error: CannotContinueError, obstacle: str, overwrite: bool) -> str:
-    """Return one sentence that says what has changed, and what the user can do."""
+def _complete_fix(error: CannotContinueError, obstacle: str, overwrite: bool) -> str:
+    """Return what the user can do. Without an obstacle, this includes the option `overwrite`."""
     if not obstacle:
-        return f"{error.reason}; {error.remedy}, or {_OPTION}"
-    remedy = error.remedy if "another folder" in error.remedy else f"{error.remedy}, or {ANOTHER_FOLDER}"
+        return f"{error.fix}, or {_OPTION}"
+    fix = error.fix if error.has_other_folder else f"{error.fix}, or {ANOTHER_FOLDER}"
     if overwrite:
-        return f"{error.reason}; accord does not rename the folder, because {obstacle}; {remedy}"
-    return f"{error.reason}; {remedy}"
+        return f"accord does not rename the folder, because {obstacle}; {fix}"
+    return fix
 
 
 def _obstacle(folder: Path, inputs: Iterable[str]) -> str:

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from ...core.code_owners import find_definition, find_installed_package
-from ...core.errors import InputError, SettingWarning
+from ...core.errors import ErrorKind, InputError, SettingWarning
 from ...core.parameters import Parameters
 from ...core.shell import format_shell_command
 from ...core.text_form import parse_text_form
@@ -217,7 +217,9 @@ def _defines_name(file: Path, name: str) -> bool:
     try:
         tree = ast.parse(file.read_bytes())
     except SyntaxError as error:
-        raise InputError(f"{file}, line {error.lineno}: SyntaxError: {error.msg}") from None
+        raise InputError(
+            f"{file}, line {error.lineno}: SyntaxError: {error.msg}", kind=ErrorKind.FAILED_IMPORT
+        ) from None
     names = [node.name for node in ast.walk(tree) if isinstance(node, ast.ClassDef | ast.FunctionDef)]
     for node in tree.body:
         if isinstance(node, ast.Assign) and isinstance(node.value, ast.Call):  # as in Door = namedtuple(...)

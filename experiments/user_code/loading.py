@@ -14,7 +14,7 @@ from typing import Any
 
 from ...core.code_owners import find_definition, is_local_module
 from ...core.context_variables import set_in_block
-from ...core.errors import InputError, UnknownNameError
+from ...core.errors import ErrorKind, InputError, UnknownNameError
 from ...core.parameters import get_public_name
 from ...core.shell import format_shell_command
 from ...core.text_form import has_address_colon
@@ -370,7 +370,7 @@ def _import_file(path: Path) -> Any:
         exec(compiled(source, path, str(path.parent)), module.__dict__)
     except Exception as error:
         del sys.modules[name]
-        raise InputError(_describe_import_error(error, path)) from error
+        raise _build_import_error(error, path) from error
 
     _remember_version(name, module, source, earlier_names)
     return module
@@ -404,15 +404,19 @@ def _remember_version(name: str, module: ModuleType, source: str, earlier_names:
     imports.extend([other for other in new_modules if _is_current_user_module(other)])
 
 
-def _describe_import_error(error: Exception, path: Path) -> str:
-    """Return the message for an error that a user's file raised when it was imported."""
+def _build_import_error(error: Exception, path: Path) -> InputError:
+    """Return the refusal for an error that a user's file raised when it was imported."""
     line = _find_error_line(error, path) or getattr(error, "lineno", None)  # a SyntaxError has `lineno`
-    message = f"{path}, line {line}: {type(error).__name__}: {error}"
+    refusal = InputError(
+        f"{path}, line {line}: {type(error).__name__}: {error}", kind=ErrorKind.FAILED_IMPORT
+    )
     missing_module = str(error.name).partition(".")[0] if isinstance(error, ModuleNotFoundError) else ""
     # A module beside the file is offered only if an import statement names it.
     if missing_module and PathFinder.find_spec(missing_module, [str(path.parent)]):
-        message += f"; name {missing_module} in an import statement, or add its folder to PYTHONPATH"
-    return message
+        return refusal.add_fix(
+            f"name {missing_module} in an import statement, or add its folder to PYTHONPATH"
+        )
+    return refusal
 
 
 def _is_current_user_module(module: ModuleType) -> bool:

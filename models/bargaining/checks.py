@@ -36,13 +36,18 @@ def check_scenario(scenario: "NegotiationScenario", seating: Seating) -> None:
         if isinstance(tactic, Negmas):
             _check_pairs(scenario, f"{name}={tactic}", len(seating.meetings[0]))
             if scenario.deadline is None:
-                raise InputError(f"{name}={tactic} needs a deadline to measure its time; use deadline=99")
+                raise InputError(
+                    f"{name}={tactic} needs a deadline to measure its time",
+                    "use deadline=99",
+                    changes=[("deadline", 99)],
+                )
         if tactic.speaks:
             scenario.procedure.check_speaker(f"{name}={tactic}", seating.whole.space)
         if tactic.needs_price and not seating.whole.is_about_price:
             raise InputError(
-                f"{name}={tactic} bids a price, but a price is not the only issue of "
-                f"domain={scenario.domain}; use domain=trade, or a tactic that does not bid a price"
+                f"{name}={tactic} bids a price, but a price is not the only issue of domain={scenario.domain}",
+                "use domain=trade, or a tactic that does not bid a price",
+                changes=[("domain", "trade")],
             )
 
     for kind in scenario.agent_classes:
@@ -76,15 +81,22 @@ def _check_knowledge(scenario: "NegotiationScenario", seating: Seating, name: st
         if name == "tactic" and "rivals" not in scenario.model_fields_set and scenario.rivals != tactic:
             fix += f" (and rivals={tactic} if both parties should play it)"
         raise InputError(
-            f"{name}={tactic} needs the other party's preferences; use {fix}, or a tactic that does not need them"
+            f"{name}={tactic} needs the other party's preferences",
+            f"use {fix}, or a tactic that does not need them",
+            changes=[("information", "complete")],
         )
     if tactic.needs_utilities and scenario.information == "private":
-        raise InputError(f"{name}={tactic} needs the other party's utilities; use information='utilities'")
+        raise InputError(
+            f"{name}={tactic} needs the other party's utilities",
+            "use information='utilities'",
+            changes=[("information", "utilities")],
+        )
 
     if tactic.needs_discounting and scenario.discounting != "all":
         raise InputError(
-            f"{name}={tactic} assumes that the reservation value is discounted, too; "
-            "use discounting='all', or another tactic"
+            f"{name}={tactic} assumes that the reservation value is discounted, too",
+            "use discounting='all', or another tactic",
+            changes=[("discounting", "all")],
         )
     can_wait = tactic.needs_discounting and scenario.deadline is None and not scenario.break_off
     if can_wait and any(all(profile.discount == 1 for profile in met) for met in seating.meetings):
@@ -114,13 +126,15 @@ def _check_alternatives(scenario: "NegotiationScenario", seating: Seating) -> No
     """Check the parameters of sessions that depend on each other."""
     if scenario.inventions and scenario.rival_offers == "hidden":
         raise InputError(
-            f"conduct={scenario.conduct} tells of rival offers, but rival_offers=hidden; use rival_offers=told"
+            f"conduct={scenario.conduct} tells of rival offers, but rival_offers=hidden",
+            "use rival_offers=told",
+            changes=[("rival_offers", "told")],
         )
 
     capacity = scenario.capacity
     given = f"conduct={scenario.conduct}" if capacity is None else f"capacity={capacity!s:.60}"
     if fault := _find_obstacle_to_alternatives(scenario, seating):
-        raise InputError(f"{given} {fault}")
+        raise InputError(f"{given} {fault}", setting="conduct" if capacity is None else "capacity")
 
     for name, value in getattr(capacity, "by_name", {}).items():
         if value < 0 or value != int(value):
@@ -148,16 +162,21 @@ def _find_obstacle_to_alternatives(scenario: "NegotiationScenario", seating: Sea
 
 def suggest_roles(scenario: "NegotiationScenario") -> str:
     """Return an example of the setting `roles`, for a domain that names its roles."""
+    return f'roles="{_write_example_roles(scenario)}"'
+
+
+def _write_example_roles(scenario: "NegotiationScenario") -> str:
     first, second = map(written, scenario.domain.role_names[:2])
-    return f"roles=\"{{0: {second}, '*': {first}}}\""
+    return f"{{0: {second}, '*': {first}}}"
 
 
 def _check_equal_seats(scenario: "NegotiationScenario", given: str) -> None:
     """Check that the two seats of a session do not differ. Without roles, a coin sets the seats."""
     if scenario.domain.role_names:
         raise InputError(
-            f"{given} needs to know who plays which party of domain={scenario.domain}; add "
-            f"{suggest_roles(scenario)}, or roles=attribute(name=COLUMN)"
+            f"{given} needs to know who plays which party of domain={scenario.domain}",
+            f"add {suggest_roles(scenario)}, or roles=attribute(name=COLUMN)",
+            changes=[("roles", _write_example_roles(scenario))],
         )
     if "rivals" in scenario.find_changed() and scenario.rivals != scenario.tactic:
         raise InputError(

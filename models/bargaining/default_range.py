@@ -55,9 +55,10 @@ def check_default_range(trade: Trade, tactics: Collection[Tactic]) -> None:
     low, high = trade.stated_ends
     margin = min(value - cost, cost) if cost >= 0 else value - cost
     raise InputError(
-        f"domain={trade}: with the default prices from {low:g} to {high:g}, {fault}; give low and high, such as "
-        f"domain.low={cost - margin:.12g} and domain.high={value + margin:.12g}, which leave equal margins below the "
-        "cost and above the value"
+        f"domain={trade}: with the default prices from {low:g} to {high:g}, {fault}",
+        f"give low and high, such as domain.low={cost - margin:.12g} and domain.high={value + margin:.12g}, which "
+        "leave equal margins below the cost and above the value",
+        setting="domain",
     )
 
 

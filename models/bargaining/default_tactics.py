@@ -48,12 +48,15 @@ def check_tactic_is_chosen(scenario: "NegotiationScenario", seating: Seating) ->
     if isinstance(procedure, MonotonicConcession):
         raise InputError(
             f"procedure={procedure} needs a tactic, because it ends after a round without a concession, and "
-            f"{USUAL_TACTIC} concedes late; use tactic=zeuthen and information=complete"
+            f"{USUAL_TACTIC} concedes late",
+            "use tactic=zeuthen and information=complete",
+            changes=[("tactic", "zeuthen"), ("information", "complete")],
         )
     if len(seating.whole.space.shape) > 1:
         raise InputError(
-            f"procedure={procedure} is for one issue, so no tactic reaches a deal in domain={domain}; use "
-            "domain=trade, which brings the tactic chatterjee-samuelson, or procedure=alternating-offers"
+            f"procedure={procedure} is for one issue, so no tactic reaches a deal in domain={domain}",
+            "use domain=trade, which brings the tactic chatterjee-samuelson, or procedure=alternating-offers",
+            changes=[("domain", "trade"), ("procedure", "alternating-offers")],
         )
     raise InputError(
         f"procedure={procedure} needs a tactic, because the issue of domain={domain} is not a price; give tactic a "

@@ -131,8 +131,9 @@ def assign_roles(roles: Roles, network: Network, domain: Domain) -> list[int] | 
 
     if not place:
         raise InputError(
-            f"roles={roles!s:.80} needs a domain whose parties have names, but those of domain={domain} have none; "
-            "use domain=trade or a domain file, or omit roles"
+            f"roles={roles!s:.80} needs a domain whose parties have names, but those of domain={domain} have none",
+            "use domain=trade or a domain file, or omit roles",
+            changes=[("domain", "trade")],
         )
 
     found = [_match_role(role, [*place]) for role in roles.of(network)]

@@ -51,7 +51,9 @@ def seat_parties(network: Network, parties: int, domain: Domain) -> list[tuple[i
     if parties != 2:
         raise InputError(
             f"domain={domain} is for {parties} parties and needs a complete network of {parties} nodes, not "
-            f"{network.name}; use network='complete(n={parties})', a domain for two parties, or roles"
+            f"{network.name}",
+            f"use network='complete(n={parties})', a domain for two parties, or roles",
+            changes=[("network", f"complete(n={parties})")],
         )
     if not network.m:
         raise InputError(

@@ -125,8 +125,10 @@ class BiasedAveragingScenario(PartyScenario):
         )
         if not self.allow_unstable and not controller.is_stable(eigenvalues):
             raise InputError(
-                f"controller={self.controller}: with these gains, the opinions on {network.name} diverge; use smaller "
-                "gains, leave them out to get stable ones, or set allow_unstable=true to see the divergence"
+                f"controller={self.controller}: with these gains, the opinions on {network.name} diverge",
+                "use smaller gains, leave them out to get stable ones, or set allow_unstable=true to see the "
+                "divergence",
+                changes=[("allow_unstable", "true")],
             )
         return controller
 

@@ -154,7 +154,10 @@ class ChainScenario(Scenario):
         if self.share is None and nodes == 2 and self.attack != "none":
             raise InputError(
                 f"network={self.network}: one of two equal miners has half of the computing power, so that it can "
-                "replace every block; use share=0.3, or a larger network"
+                "replace every block",
+                "use share=0.3, or a larger network",
+                setting="network",
+                changes=[("share", 0.3)],
             )
 
 

@@ -185,7 +185,11 @@ class CoalitionScenario(PartyScenario):
                     "give one number for all countries, or one for each"
                 )
         if self.minimum > n:
-            raise InputError(f"minimum={self.minimum}, but there are only {n} countries; use 2 to {n}")
+            raise InputError(
+                f"minimum={self.minimum}, but there are only {n} countries",
+                f"use 2 to {n}",
+                setting="minimum",
+            )
         return self
 
     @property

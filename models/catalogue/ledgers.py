@@ -130,8 +130,9 @@ class LedgersScenario(Scenario):
         """Check that there are enough nodes for a vote with a liar."""
         if nodes < 4:
             raise InputError(
-                f"network={self.network} has {nodes} nodes, but votes need at least 4 to tolerate a liar; use a larger "
-                "network"
+                f"network={self.network} has {nodes} nodes, but votes need at least 4 to tolerate a liar",
+                "use a larger network",
+                setting="network",
             )
 
 

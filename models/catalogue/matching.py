@@ -28,6 +28,7 @@ from ...agents.conducts.stubborn import Stubborn
 from ...agents.negotiator import Negotiator
 from ...core.cautions import Caution, Hindrance
 from ...core.errors import InputError
+from ...core.notes import NoteKind, find_note
 from ..deals.assumptions import DealingAssumptions, declare_wider_rings
 from ..deals.base import DealingModel, DealingScenario
 from ..deals.deal import Catch, Deal
@@ -86,13 +87,13 @@ class MatchingScenario(DealingScenario):
         if not self.network.is_random:
             network = build_undirected_network(self.topology, np.random.default_rng(0))
             self.check_parties_fit_network(network)
-            unused_notes = [note for note in network.notes if note.startswith("columns not used")]
+            unused_columns = find_note(network.notes, NoteKind.UNUSED_COLUMNS)
             # If a file lacks the expected column of weights but has others, the values are probably in one of those.
             lacks_weights = network.edge_weights is None and getattr(self.network, "weight", None)
-            if unused_notes and lacks_weights:
+            if unused_columns and lacks_weights:
                 raise InputError(
                     f"network={self.network}: there is no column 'weight' with the values of deals "
-                    f"({unused_notes[0]}); name the column, as in file(path=..., weight=price), or use weight=none if "
+                    f"({unused_columns}); name the column, as in file(path=..., weight=price), or use weight=none if "
                     "all values are 1"
                 )
         return self

@@ -157,8 +157,11 @@ class OptimisationScenario(PartyScenario):
         matrix = self.weights.matrix(network)
         if abs(matrix - matrix.T).max() > _ROUNDING:
             raise InputError(
-                f"weights={self.weights} are not symmetric on {network.name}, so parties would minimise a weighted "
-                "sum of their losses; use weights=metropolis"
+                f"weights={self.weights} are not symmetric on {network.name}, so parties would minimise a "
+                "weighted sum of their losses",
+                "use weights=metropolis",
+                setting="weights",
+                changes=[("weights", "metropolis")],
             )
         return network, matrix
 
@@ -178,15 +181,17 @@ class OptimisationScenario(PartyScenario):
         limit = self.algorithm.largest_step(smallest, curvature)
         if limit < _ROUNDING / curvature:
             raise InputError(
-                f"weights={self.weights}: on this network, averaging oscillates forever, so no step size is stable; "
-                "use weights=metropolis"
+                f"weights={self.weights}: on this network, averaging oscillates forever, so no step size is stable",
+                "use weights=metropolis",
+                changes=[("weights", "metropolis")],
             )
         if self.algorithm.step is None:
             return self.algorithm.default_step(smallest, curvature)
         if self.algorithm.step >= limit and not self.allow_unstable:
             raise InputError(
-                f"algorithm={self.algorithm}: with this step size, the estimates diverge; use a step below "
-                f"{limit:.6g}, or allow_unstable=true to see the divergence"
+                f"algorithm={self.algorithm}: with this step size, the estimates diverge",
+                f"use a step below {limit:.6g}, or allow_unstable=true to see the divergence",
+                changes=[("allow_unstable", "true")],
             )
         return self.algorithm.step
 

@@ -97,13 +97,15 @@ class SamplingScenario(Scenario):
         check_enough_honest_parties(self.traitors, f"voters={self.voters}", self.voters)
         if self.k >= self.voters:
             raise InputError(
-                f"k={self.k}: a voter cannot ask more than the {self.voters - 1} others; use k <= {self.voters - 1}, "
-                "or more voters"
+                f"k={self.k}: a voter cannot ask more than the {self.voters - 1} others",
+                f"use k <= {self.voters - 1}, or more voters",
+                setting="k",
             )
         if not self.k / 2 < self.alpha <= self.k:
             raise InputError(
-                f"alpha={self.alpha} must be more than half of k={self.k}, and at most k; use "
-                f"alpha={self.k // 2 + 1}..{self.k}"
+                f"alpha={self.alpha} must be more than half of k={self.k}, and at most k",
+                f"use alpha={self.k // 2 + 1}..{self.k}",
+                setting="alpha",
             )
         return self
 

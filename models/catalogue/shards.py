@@ -59,8 +59,9 @@ class ShardsScenario(Scenario):
         check_enough_honest_parties(self.traitors, f"nodes={self.nodes}", self.nodes, honest=1)
         if self.shards > self.nodes:
             raise InputError(
-                f"shards={self.shards}: some shards would be empty, because there are only {self.nodes} nodes; use "
-                f"shards <= {self.nodes}, or more nodes"
+                f"shards={self.shards}: some shards would be empty, because there are only {self.nodes} nodes",
+                f"use shards <= {self.nodes}, or more nodes",
+                setting="shards",
             )
         return self
 

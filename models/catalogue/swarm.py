@@ -99,13 +99,18 @@ class SwarmScenario(Scenario):
         check_enough_honest_parties(self.traitors, f"robots={self.robots}", self.robots)
         if self.behaviour.wraps and self.sight > self.side / 2:
             raise InputError(
-                f"sight={self.sight:g}: behaviour={self.behaviour} needs a side of at least twice the sight, because "
-                f"robots would see each other on both sides; use side={2 * self.sight:g}"
+                f"sight={self.sight:g}: behaviour={self.behaviour} needs a side of at least twice the sight, "
+                "because robots would see each other on both sides",
+                f"use side={2 * self.sight:g}",
+                setting="sight",
+                changes=[("side", f"{2 * self.sight:g}")],
             )
         if self.clearance and self.sight < self.clearance + 2 * self.speed:
             raise InputError(
-                f"clearance={self.clearance:g}: robots see others too late to avoid them; use a sight of at least "
-                f"{self.clearance + 2 * self.speed:g}, which is the clearance plus twice the speed"
+                f"clearance={self.clearance:g}: robots see others too late to avoid them",
+                f"use a sight of at least {self.clearance + 2 * self.speed:g}, which is the clearance plus twice "
+                "the speed",
+                setting="clearance",
             )
         return self
 

@@ -64,7 +64,9 @@ class TwoGeneralsScenario(Scenario):
     def _fits(self) -> "TwoGeneralsScenario":
         """Check that the adversary does not destroy more rounds than there are."""
         if self.cut > self.rounds:
-            raise InputError(f"cut={self.cut} exceeds rounds={self.rounds}; use cut=0..{self.rounds}")
+            raise InputError(
+                f"cut={self.cut} exceeds rounds={self.rounds}", f"use cut=0..{self.rounds}", setting="cut"
+            )
         return self
 
 

@@ -99,8 +99,9 @@ class LinkFails(Event):
         remaining_network = network.with_links(is_remaining)
         if not remaining_network.is_connected:
             raise InputError(
-                f"events: {self} splits the network, and its parts cannot agree on a price; let another link fail, or "
-                f"use more links, such as network='complete(n={network.n})'"
+                f"{self} splits the network, and its parts cannot agree on a price",
+                f"let another link fail, or use more links, such as network='complete(n={network.n})'",
+                owners=["events"],
             )
         return before._replace(network=remaining_network)
 
@@ -157,13 +158,17 @@ def situations(events: list[Event], units: Units, network: Network) -> list[Situ
         situation = timeline[-1]._replace(start=at)
         events_of_round = list(group)
         if sum(isinstance(event, Demand) for event in events_of_round) > 1:
-            raise InputError(f"events: the demand changes twice in round {at}; remove one of the changes")
+            raise InputError(
+                f"the demand changes twice in round {at}", "remove one of the changes", owners=["events"]
+            )
 
         for event in events_of_round:
             after = event.after(situation)
             if after is None:
                 raise InputError(
-                    f"events: {event} has no effect, because {event.is_needless}; change or remove it"
+                    f"{event} has no effect, because {event.is_needless}",
+                    "change or remove it",
+                    owners=["events"],
                 )
             situation = after
 
@@ -171,9 +176,11 @@ def situations(events: list[Event], units: Units, network: Network) -> list[Situ
         demand = situation.units.demand
         if not min_supply - _ROUNDING <= demand <= max_supply + _ROUNDING:
             raise InputError(
-                f"events: from round {at}, the working units produce {min_supply:g} to {max_supply:g} MW, and cannot "
-                f"meet the demand of {demand:g} MW; use a demand in this range, such as "
-                f"demand(at={at}, to={np.clip(demand, min_supply, max_supply):g})"
+                f"from round {at}, the working units produce {min_supply:g} to {max_supply:g} MW, and cannot meet "
+                f"the demand of {demand:g} MW",
+                f"use a demand in this range, such as demand(at={at}, "
+                f"to={np.clip(demand, min_supply, max_supply):g})",
+                owners=["events"],
             )
         timeline.append(situation)
     return timeline

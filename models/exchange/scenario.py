@@ -90,14 +90,17 @@ class ExchangeScenario(DealingScenario):
         for name, value in (("debt", self.debt), ("tax", self.tax)):
             if value and (rule.priced or rule.goods > 1):
                 raise InputError(
-                    f"{name}={value:g} needs money, but exchange={rule} trades goods; use exchange=savings or {name}=0"
+                    f"{name}={value:g} needs money, but exchange={rule} trades goods",
+                    f"use exchange=savings or {name}=0",
+                    changes=[("exchange", "savings"), (name, 0)],
                 )
         if rule.whole and self.debt % 1:
             raise InputError(f"debt={self.debt}: exchange={rule} moves whole coins; use a whole number")
         if rule.whole and self.tax:
             raise InputError(
-                f"tax={self.tax:g}: exchange={rule} moves whole coins, which cannot be distributed equally; use "
-                "exchange=savings(propensity=0), which splits divisible money at random"
+                f"tax={self.tax:g}: exchange={rule} moves whole coins, which cannot be distributed equally",
+                "use exchange=savings(propensity=0), which splits divisible money at random",
+                changes=[("exchange", "savings(propensity=0)")],
             )
         return self
 

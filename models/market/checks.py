@@ -53,7 +53,9 @@ def check_schedules(scenario: MarketScenario, schedules: Schedules) -> None:
     scenario.interventions.check(schedules.stages[-1], scenario.tick)
     if schedules.shocks and (last := schedules.shocks[-1][0]) > scenario.periods:
         raise InputError(
-            f"the valuation changes in period {last}, but periods={scenario.periods}; use periods >= {last}"
+            f"the valuation changes in period {last}, but periods={scenario.periods}",
+            f"use periods >= {last}",
+            changes=[("periods", last)],
         )
 
 
@@ -90,19 +92,26 @@ def _check_reputation(scenario: MarketScenario) -> None:
         and scenario.reputation.deposit
         and not scenario.reputation.record
     ):
-        raise InputError(f"reputation={scenario.reputation}: a deposit needs the record; use record=true")
+        raise InputError(
+            f"reputation={scenario.reputation}: a deposit needs the record",
+            "use record=true",
+            setting="reputation",
+            changes=[("reputation.record", "true")],
+        )
     choosers = [f"{own.__name__}.deals_with" for own in scenario.agent_classes if own.defines("deals_with")]
     refuser = f"reputation={scenario.reputation}" if scenario.remembers else next(iter(choosers), "")
     if refuser and not scenario.institution.respects_refusals:
         raise InputError(
-            f"{refuser}: institution={scenario.institution} does not let traders refuse each other; "
-            "use institution=call-auction, continuous-double-auction or posted-prices"
+            f"{refuser}: institution={scenario.institution} does not let traders refuse each other",
+            "use institution=call-auction, continuous-double-auction or posted-prices",
+            changes=[("institution", "call-auction"), ("reputation", "none")],
         )
     if refuser and scenario.network is None:
         n = scenario.valuation.build_example().n
         raise InputError(
-            f"{refuser} needs a network, because traders can refuse each other only if they "
-            f"deal in pairs; add network=complete(n={n})"
+            f"{refuser} needs a network, because traders can refuse each other only if they deal in pairs",
+            f"add network=complete(n={n})",
+            changes=[("network", f"complete(n={n})")],
         )
 
 

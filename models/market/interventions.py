@@ -127,8 +127,10 @@ class Interventions:
             )
         if abs(self.tax / tick - round(self.tax / tick)) > ROUNDING:
             raise InputError(
-                f"tax={self.tax:g} is not a multiple of tick={tick:g}; use tax={round(self.tax / tick) * tick:g}, or a "
-                "smaller tick"
+                f"tax={self.tax:g} is not a multiple of tick={tick:g}",
+                f"use tax={round(self.tax / tick) * tick:g}, or a smaller tick",
+                setting="tax",
+                changes=[("tax", f"{round(self.tax / tick) * tick:g}")],
             )
 
     def applied(self, schedules: Schedules, tick: float) -> Regulated:

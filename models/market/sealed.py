@@ -19,8 +19,9 @@ def require_sealed_bids(institution: Institution) -> None:
     """Raise InputError unless traders can name all their prices before a period."""
     if not isinstance(institution, SealedBids | AllPay | CallAuction):
         raise InputError(
-            f"institution={institution} has no sealed orders, so its prices cannot be given before a period; use "
-            "institution=first-price, second-price, all-pay, call-auction or uniform-price"
+            f"institution={institution} has no sealed orders, so its prices cannot be given before a period",
+            "use institution=first-price, second-price, all-pay, call-auction or uniform-price",
+            changes=[("institution", "first-price")],
         )
 
 

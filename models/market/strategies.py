@@ -48,7 +48,7 @@ class Mix(Parameters):
         if len(self.shares) != len(self.strategies) or len(set(self.strategies)) < len(self.strategies):
             raise InputError("each strategy needs exactly one share; write {zip: 0.5, truthful: 0.5}")
         if min(self.shares, default=0) < 0 or self.rest < 0:
-            raise InputError(f"{self}: use shares of at least 0 whose sum is at most 1")
+            raise InputError("use shares of at least 0 whose sum is at most 1", owners=[self])
         return self
 
     @classmethod

@@ -60,8 +60,10 @@ class Links:
         if wrong.any():
             bad = int(np.argmax(wrong))
             raise InputError(
-                f"worths: a deal between {self.sources[bad]} and {self.targets[bad]} has the value {given[bad]:g}, and "
-                f"{given[self.reverse[bad]]:g} in the other direction; give each link one number >= 0"
+                f"a deal between {self.sources[bad]} and {self.targets[bad]} has the value {given[bad]:g}, and "
+                f"{given[self.reverse[bad]]:g} in the other direction",
+                "give each link one number >= 0",
+                owners=["worths"],
             )
         return replace(self, worths=given)
 

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from ...agents.messages.protocols import Timing
 from ...core.cautions import Caution
+from ...core.notes import NoteKind, find_note
 from ...core.parameters import get_public_name
 from ..networks.network import Network
 from .channels import Channel, Row
@@ -49,7 +50,7 @@ def describe_doubtful_weights(network: Network) -> Iterator[Caution]:
             fix="name the column or attribute with the delays, as in network.weight=latency",
             plain="all links have the same delay, because the network has no weights",
         )
-    elif network.has_zero_entries or any(" without a link in " in note for note in network.notes):
+    elif network.has_zero_entries or find_note(network.notes, NoteKind.UNLINKED_PAIRS):
         yield Caution.decisive(
             "channel",
             "link-delay reads zeros off the diagonal of a matrix, or in a list of all pairs, as missing links",

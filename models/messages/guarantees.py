@@ -170,7 +170,9 @@ def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) 
     )
     if f >= n:  # always refused, because a party that waits for n - f <= 0 messages would never stop
         raise InputError(
-            f"f={f} must be less than the number of nodes, {n} in {network.name}; use f <= {n - 1}"
+            f"f={f} must be less than the number of nodes, {n} in {network.name}",
+            f"use f <= {n - 1}",
+            setting="f",
         )
 
     scenario.channel.among(n, parties).check(parties)
@@ -183,14 +185,18 @@ def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) 
         _check_agents(scenario)
 
     if not scenario.relay and not is_complete(network) and protocol not in acting:
+        relaying = "relay=True to relay messages, or " if "relay" in scenario.__pydantic_fields__ else ""
         raise InputError(
-            f"{_name(scenario)} needs a complete network, and {network.name} is not complete; use "
-            + ("relay=True to relay messages, or " if "relay" in scenario.__pydantic_fields__ else "")
-            + f"network='complete(n={n})'"
+            f"{_name(scenario)} needs a complete network, and {network.name} is not complete",
+            f"use {relaying}network='complete(n={n})'",
+            changes=[("relay", True), ("network", f"complete(n={n})")],
         )
     if (unsuited := protocol.unsuited(inputs)) and protocol.binary:
         raise InputError(
-            f"initial={scenario.initial}: {_name(scenario)}: {unsuited}; use bits, or given(values=[0, 1, ...])"
+            f"initial={scenario.initial}: {_name(scenario)}: {unsuited}",
+            "use bits, or given(values=[0, 1, ...])",
+            setting="initial",
+            changes=[("initial", "bits")],
         )
     if protocol not in acting:  # this raises an error if the protocol needs too much memory
         protocol.machine(Seat(0, parties, scenario.choose_f_for_network(network), inputs[0], servers=n))
@@ -208,29 +214,39 @@ def _check_bounds(scenario: MessageScenario, network: Network, f: int, unsuited:
     faulty = effective_traitors(scenario)
     named = "f" if isinstance(scenario.f, int) else "traitors"  # the parameter that the user should change
     on_purpose = "(or allow_below_bound=True to watch it fail)"
+    permission = ("allow_below_bound", True)
 
     if unsuited:
         raise InputError(
-            f"initial={scenario.initial}: {_name(scenario)}: {unsuited}; use protocol.spread=... {on_purpose}"
+            f"initial={scenario.initial}: {_name(scenario)}: {unsuited}",
+            f"use protocol.spread=... {on_purpose}",
+            setting="initial",
+            changes=[permission],
         )
     if faulty > f:
         raise InputError(
-            f"traitors={traitors}, f={f}: {_name(scenario)} is configured to tolerate f traitors; "
-            f"use f >= {faulty} {on_purpose}"
+            f"traitors={traitors}, f={f}: {_name(scenario)} is configured to tolerate f traitors",
+            f"use f >= {faulty} {on_purpose}",
+            setting="traitors",
+            changes=[("f", faulty), permission],
         )
 
     if n < protocol.least(f):
         most = max((fewer for fewer in range(f) if protocol.least(fewer) <= n), default=None)
         fewer = f" or {named} <= {most}" if most is not None else ""
         raise InputError(
-            f"{named}={f}, n={n}: {_name(scenario)} needs n >= {protocol.least(f)} to tolerate {_traitors(f)}; "
-            f"use n >= {protocol.least(f)}{fewer} {on_purpose}"
+            f"{named}={f}, n={n}: {_name(scenario)} needs n >= {protocol.least(f)} to tolerate {_traitors(f)}",
+            f"use n >= {protocol.least(f)}{fewer} {on_purpose}",
+            setting=named,
+            changes=[("network.n", protocol.least(f)), permission],
         )
 
     try:
         protocol.check(n, f)
     except InputError as wrong:
-        raise InputError(f"protocol={protocol}: {wrong} {on_purpose}") from None
+        raise InputError(
+            f"protocol={protocol}: {wrong} {on_purpose}", setting="protocol", changes=[permission]
+        ) from None
 
     if _describe_cut(scenario, network):
         f, least = _count_traitors_on_routes(scenario), connectivity(network)
@@ -238,9 +254,12 @@ def _check_bounds(scenario: MessageScenario, network: Network, f: int, unsuited:
         most = count_traitors_for_routes(scenario, least)
         fewer = f", or {named} <= {most}" if most >= 0 else ""
         raise InputError(
-            f"{named}={f}, relay=True: {_name(scenario)} needs {needed} disjoint routes to tolerate {_traitors(f)}, "
-            f"and {network.name} has connectivity {least}; use a network of connectivity {needed}, such as "
-            f"'harary(k={needed}, n={max(n, needed + 1)})'{fewer} {on_purpose}"
+            f"{named}={f}, relay=True: {_name(scenario)} needs {needed} disjoint routes to tolerate "
+            f"{_traitors(f)}, and {network.name} has connectivity {least}",
+            f"use a network of connectivity {needed}, such as 'harary(k={needed}, n={max(n, needed + 1)})'{fewer} "
+            f"{on_purpose}",
+            setting=named,
+            changes=[permission],
         )
 
 
@@ -249,7 +268,10 @@ def _check_agents(scenario: MessageScenario) -> None:
     singles = scenario.conduct.singles if scenario.traitors else ()
     if any(isinstance(single, Stale) for single in singles):
         raise InputError(
-            "conduct=stale stops the steps of an agent, so it would only crash it; use conduct=crash"
+            "conduct=stale stops the steps of an agent, so it would only crash it",
+            "use conduct=crash",
+            setting="conduct",
+            changes=[("conduct", "crash")],
         )
     if scenario.conduct.adaptive and any(isinstance(single, Agents) for single in singles):
         raise InputError(

@@ -185,4 +185,8 @@ def check_enough_honest_parties(traitors: int, network: str, nodes: int, honest:
     if traitors > nodes - honest:
         needed = "agreement needs two honest parties" if honest == 2 else f"at least {honest} must be honest"
         size = f"{nodes} nodes and {needed}" if honest else f"only {nodes} nodes"
-        raise InputError(f"traitors={traitors}, but {network} has {size}; use traitors <= {nodes - honest}")
+        raise InputError(
+            f"traitors={traitors}, but {network} has {size}",
+            f"use traitors <= {nodes - honest}",
+            setting="traitors",
+        )

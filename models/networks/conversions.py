@@ -89,7 +89,9 @@ def _read_weights(
         return np.array([1.0 if value is None else float(value) for value in values]), repeats
     except (TypeError, ValueError, OverflowError):
         raise InputError(
-            f"{name}: the edge attribute {weight!r:.80} is not always a number; correct it, or use weight=None"
+            f"the edge attribute {weight!r:.80} is not always a number",
+            "correct it, or use weight=None",
+            owners=[name],
         ) from None
 
 
@@ -127,13 +129,15 @@ def from_adjacency(matrix: Any, name: str, directed: bool) -> dict[str, Any]:
     entries: Any = matrix if issparse(matrix) else np.asarray(align_columns(matrix, prefers_labels=False))
     if entries.ndim != 2 or entries.shape[0] != entries.shape[1]:
         raise InputError(
-            f"{name}: an adjacency matrix must be square, but this array has the shape {entries.shape}; for two "
-            "modes, give a list of edges (row, column, weight) in which rows and columns have different names"
+            f"an adjacency matrix must be square, but this array has the shape {entries.shape}",
+            "for two modes, give a list of edges (row, column, weight) in which rows and columns have different "
+            "names",
+            owners=[name],
         )
     n = entries.shape[0]
     require_room(name, n, 0)
     if entries.dtype.kind not in "biuf":
-        raise InputError(f"{name}: an adjacency matrix must have real numbers, not {entries.dtype}")
+        raise InputError(f"an adjacency matrix must have real numbers, not {entries.dtype}", owners=[name])
     square: Any = csr_array(entries, dtype=np.float64)
     square.sum_duplicates()
     least = square.data.min(initial=0.0)
@@ -165,7 +169,9 @@ def _require_entries(name: str, matrix: csr_array, wrong: NDArray[np.bool_], wor
     if wrong.any():
         place = int(np.argmax(wrong))
         row = int(np.searchsorted(matrix.indptr, place, side="right")) - 1
-        raise InputError(f"{name}: entry ({row}, {matrix.indices[place]}) is {matrix.data[place]:g}{words}")
+        raise InputError(
+            f"entry ({row}, {matrix.indices[place]}) is {matrix.data[place]:g}{words}", owners=[name]
+        )
 
 
 def _drop_default_labels(labels: tuple[str, ...]) -> tuple[str, ...] | None:

@@ -93,8 +93,10 @@ def with_names(network: Network, names: Sequence[str], source: str) -> Network:
         return network
     if network.labels is None and network.n != len(names):
         raise InputError(
-            f"network={network.name} has {network.n} nodes, but {source} names {len(names)} parties; use one node for "
-            f"each party, such as network='complete(n={len(names)})'"
+            f"network={network.name} has {network.n} nodes, but {source} names {len(names)} parties",
+            f"use one node for each party, such as network='complete(n={len(names)})'",
+            setting="network",
+            changes=[("network", f"complete(n={len(names)})")],
         )
     labels = spelled_like(network.labels or (), names)
     if network.labels is not None:

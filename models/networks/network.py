@@ -28,6 +28,7 @@ from scipy.sparse import csr_array
 from scipy.sparse.csgraph import breadth_first_order, connected_components
 
 from ...core.errors import InputError
+from ...core.notes import NoteKind, find_note
 from ...core.printing import escape_unprintable_text
 from ..spreadsheets.column_use import ColumnUse
 from . import conversions, standstill
@@ -151,16 +152,16 @@ class Network:
         """
         source_ids, target_ids = (np.asarray(ends, dtype=np.int64).reshape(-1) for ends in (sources, targets))
         if n < 1:
-            raise InputError(f"{name}: n={n}, but a network needs at least one node; use n >= 1")
+            raise InputError(f"n={n}, but a network needs at least one node", "use n >= 1", owners=[name])
         require_room(name, n, len(source_ids))
         least_id, greatest_id, loop_indices = extremes(source_ids, target_ids)
         if least_id < 0 or greatest_id >= n:
-            raise InputError(f"{name}: an edge has a node outside 0..{n - 1}; use ids in this range")
+            raise InputError(f"an edge has a node outside 0..{n - 1}", "use ids in this range", owners=[name])
 
         try:
             link_weights = None if weights is None else np.asarray(weights, dtype=np.float64).ravel()
         except (TypeError, ValueError, OverflowError):
-            raise InputError(f"{name}: weights must be one number for each edge") from None
+            raise InputError("weights must be one number for each edge", owners=[name]) from None
         if link_weights is not None:
             _require_positive_weights(link_weights, source_ids, target_ids, labels, name, directed=directed)
 
@@ -531,8 +532,9 @@ class Network:
             return self
         if self.delays is not None or self.changes is not None:
             raise InputError(
-                f"{self.name}: directions cannot be dropped after delays and changes are added; use a scheme such as "
-                "weights=uniform, or undirected=either in the parameter `of`"
+                "directions cannot be dropped after delays and changes are added",
+                "use a scheme such as weights=uniform, or undirected=either in the parameter `of`",
+                owners=[self.name],
             )
 
         sources, targets, weights = self.arcs
@@ -642,8 +644,9 @@ class Network:
         kind, giant = ("strong components", "giant-strong") if strong else ("components", "giant")
         other_fix = ", or network.connected='any' to keep all" if offers_any else ""
         raise InputError(
-            f"{self.name}: the network has {len(sizes)} {kind}, and the largest one has {sizes.max()} of {self.n} "
-            f"nodes; use network.connected='{giant}' to keep only this one{other_fix}"
+            f"the network has {len(sizes)} {kind}, and the largest one has {sizes.max()} of {self.n} nodes",
+            f"use network.connected='{giant}' to keep only this one{other_fix}",
+            owners=[self.name],
         )
 
     def giant_component(self, *, strong: bool = False) -> "Network":
@@ -696,8 +699,7 @@ class Network:
         """
         links = f"directed, {count(self.m, 'arc')}" if self.directed else count(self.m, "edge")
         phrases = [f"{PurePath(self.name).name}: {count(self.n, 'node')}", links]
-        has_note_on_weights = any(note.startswith("weights from") for note in self.notes)
-        if self.edge_weights is not None and not has_note_on_weights:
+        if self.edge_weights is not None and not find_note(self.notes, NoteKind.WEIGHTS):
             phrases.append("weighted")
         return ", ".join([*phrases, *self.notes])
 
@@ -781,8 +783,9 @@ def _require_positive_weights(
     source, target = (str(node) if labels is None else labels[node] for node in ends)
     link = f"arc {source}→{target}" if directed else f"edge {source} - {target}"
     raise InputError(
-        f"{name}: the {link} has the weight {weight}; use positive numbers, and omit edges of weight "
-        f"0{reason_against(weight)}"
+        f"the {link} has the weight {weight}",
+        f"use positive numbers, and omit edges of weight 0{reason_against(weight)}",
+        owners=[name],
     )
 
 

@@ -1,8 +1,10 @@
 """Phrases that several notes and errors about networks share."""
 
+from ...core.notes import Note, NoteKind
+
 __all__ = ["MATRIX_WEIGHTS", "ONE_WAY_LINKS", "arcs_as_edges", "count", "reason_against"]
 
-MATRIX_WEIGHTS = "weights from the matrix"
+MATRIX_WEIGHTS = Note("weights from the matrix", NoteKind.WEIGHTS)
 """The note on a weighted matrix. It also shows that the numbers of the nodes may not be ids."""
 
 ONE_WAY_LINKS = "needs neighbours that hear each other"

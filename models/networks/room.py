@@ -19,5 +19,7 @@ def require_room(name: object, nodes: float, edges: float) -> None:
     for count, limit, noun in ((nodes, MAX_NODES, "nodes"), (edges, MAX_EDGES, "edges")):
         if count > limit:
             raise InputError(
-                f"{name}: about {count:.3g} {noun} exceed the limit of {limit:.0e} for a network; use a smaller one"
+                f"about {count:.3g} {noun} exceed the limit of {limit:.0e} for a network",
+                "use a smaller one",
+                owners=[name],
             )

@@ -147,8 +147,10 @@ class AveragingScenario(PartyScenario):
             self._check_pairs(fixed, has_matrix=own_matrix is not None)
         if isinstance(self.network, ChangingTopology) and not self.weights.is_local:
             raise InputError(
-                f"weights={self.weights} do not work if links change during a run; use weights=metropolis, max-degree, "
-                "uniform or constant(alpha=...)"
+                f"weights={self.weights} do not work if links change during a run",
+                "use weights=metropolis, max-degree, uniform or constant(alpha=...)",
+                setting="weights",
+                changes=[("weights", "metropolis")],
             )
 
         if fixed is not None:
@@ -187,8 +189,10 @@ class AveragingScenario(PartyScenario):
             )
         if own_matrix.entries.data.min() < 0 and not self.rule.is_linear:
             raise InputError(
-                f"{own_matrix.name} has the entry {own_matrix.entries.data.min():.6g}, but rule={self.rule} compares "
-                "opinions, so a negative weight has no meaning for it; use rule=linear, or weights of at least 0"
+                f"{own_matrix.name} has the entry {own_matrix.entries.data.min():.6g}, but rule={self.rule} "
+                "compares opinions, so a negative weight has no meaning for it",
+                "use rule=linear, or weights of at least 0",
+                changes=[("rule", "linear")],
             )
         if not self.rule.uses_weights:
             raise InputError(
@@ -207,8 +211,9 @@ class AveragingScenario(PartyScenario):
 
         if self.rule.has_groups and (fixed is None or fixed.m < fixed.n * (fixed.n - 1) // 2):
             raise InputError(
-                f"rule={self.rule} divides all parties into groups, in which everybody hears everybody; use a complete "
-                f"network, such as network='complete(n={99 if fixed is None else fixed.n})'"
+                f"rule={self.rule} divides all parties into groups, in which everybody hears everybody",
+                f"use a complete network, such as network='complete(n={99 if fixed is None else fixed.n})'",
+                changes=[("network", f"complete(n={99 if fixed is None else fixed.n})")],
             )
 
     def _check_pairs(self, fixed: Network | None, *, has_matrix: bool) -> None:
@@ -226,14 +231,17 @@ class AveragingScenario(PartyScenario):
         rule = "voter" if is_weighted else "push-sum"
         if has_matrix and self.network == self.default_of("network"):
             raise InputError(
-                f"{start} some trust in the matrix is not returned; use rule={rule}, or a matrix whose entry (j, i) is "
-                "positive whenever (i, j) is"
+                f"{start} some trust in the matrix is not returned",
+                f"use rule={rule}, or a matrix whose entry (j, i) is positive whenever (i, j) is",
+                changes=[("rule", rule)],
             )
 
         fields = type(find_innermost_topology(self.network)).model_fields
         change = "undirected=either" if "undirected" in fields else "directed=false"
         raise InputError(
-            f"{start} the network is directed; use rule={rule}, or {change} as a parameter of the network"
+            f"{start} the network is directed",
+            f"use rule={rule}, or {change} as a parameter of the network",
+            changes=[("rule", rule)],
         )
 
     def _describe_use_of_link_weights(self) -> str:

@@ -159,8 +159,10 @@ class PrivateLosses:
         width = features.shape[1]
         if not self.ridge and not self.loss.has_minimum(features, targets):
             raise InputError(
-                f"loss={self.loss} has no minimum for these data, because some coefficients separate the two classes "
-                "perfectly; use ridge=0.01, or data in which the classes overlap"
+                f"loss={self.loss} has no minimum for these data, because some coefficients separate the two "
+                "classes perfectly",
+                "use ridge=0.01, or data in which the classes overlap",
+                changes=[("ridge", 0.01)],
             )
 
         def slope(point: Values) -> Values:
@@ -190,9 +192,11 @@ class PrivateLosses:
         bends = np.linalg.eigvalsh(curvature(one))
         if not bends[0] > _FLAT * bends[-1] or np.abs(one - other).max() > _APART * reach:
             raise InputError(
-                f"several coefficients have the same least loss={self.loss}, because the honest parties have too few "
-                "samples, features that depend on each other, or features as large as years or incomes; use more "
-                "samples, fewer features, ridge=0.01, or for large features data=file(path=..., standardise=true)"
+                f"several coefficients have the same least loss={self.loss}, because the honest parties have too "
+                "few samples, features that depend on each other, or features as large as years or incomes",
+                "use more samples, fewer features, ridge=0.01, or for large features data=file(path=..., "
+                "standardise=true)",
+                changes=[("ridge", 0.01)],
             )
         exact = root(slope, one, jac=curvature, tol=_ROUNDING).x
         return Optimum(exact, self.mean(exact))

@@ -17,8 +17,10 @@ def draw_from_group(placement: Placement, nodes: Indices, traitors: int, rng: np
     """Return the first nodes of a group in a random order. Raise InputError if the group is too small."""
     if traitors > len(nodes):
         raise InputError(
-            f"traitors={traitors}, but placement={placement} has only {len(nodes)} of the parties; use "
-            f"traitors={len(nodes)}, or placement=random"
+            f"traitors={traitors}, but placement={placement} has only {len(nodes)} of the parties",
+            f"use traitors={len(nodes)}, or placement=random",
+            setting="traitors",
+            changes=[("traitors", len(nodes)), ("placement", "random")],
         )
     return rng.permutation(nodes)[:traitors]
 
@@ -43,7 +45,9 @@ class RolePlacement(Placement):
         """Return the traitors' nodes, ascending, given the role of each node. Raise InputError if too few have it."""
         nodes = np.flatnonzero([role == self.role for role in roles])
         if not len(nodes):
-            raise InputError(self._describe_missing_role())
+            raise InputError(
+                self._describe_missing_role(), changes=[("placement", "random"), ("domain", "trade")]
+            )
         return np.sort(draw_from_group(self, nodes, traitors, rng))
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> Indices:

@@ -48,8 +48,11 @@ class Attribute(FromAttribute, Placement):
         marked = self.marked(network)
         if traitors > len(marked):
             raise InputError(
-                f"traitors={traitors}, but the attribute {quote_value(self.attribute)} marks {len(marked)} nodes of "
-                f"{network.name}; mark more nodes, or use traitors={len(marked)}"
+                f"traitors={traitors}, but the attribute {quote_value(self.attribute)} marks {len(marked)} nodes "
+                f"of {network.name}",
+                f"mark more nodes, or use traitors={len(marked)}",
+                setting="traitors",
+                changes=[("traitors", len(marked))],
             )
         return np.array(marked[:traitors], dtype=np.intp).reshape(1, traitors)
 

@@ -37,7 +37,9 @@ class First(Placement):
         """Return one placement."""
         if self.after + traitors > network.n:
             raise InputError(
-                f"placement={self}: {traitors} traitors after {self.after} other nodes need more than the {network.n} "
-                f"nodes of {network.name}; use after <= {network.n - traitors}"
+                f"placement={self}: {traitors} traitors after {self.after} other nodes need more than the "
+                f"{network.n} nodes of {network.name}",
+                f"use after <= {network.n - traitors}",
+                setting="placement",
             )
         return np.arange(self.after, self.after + traitors, dtype=np.intp)[None, :]

@@ -74,8 +74,11 @@ class SpareWitnesses(Placement):
             return np.empty((1, 0), dtype=np.intp)
         if self._witnesses is None:
             raise InputError(
-                f"placement={self}: only the model price-ledger has witnesses, and only generals and treaty have a "
-                f"sender; use placement={self.of}"
+                f"placement={self}: only the model price-ledger has witnesses, and only generals and treaty have "
+                "a sender",
+                f"use placement={self.of}",
+                setting="placement",
+                changes=[("placement", self.of)],
             )
         others = network.n - len(self._witnesses)
         if traitors > others:

@@ -32,7 +32,10 @@ class Witnesses(Placement):
         """Return one placement."""
         if self._nodes is None and traitors:
             raise InputError(
-                "placement=witnesses: only the model price-ledger has witnesses; use placement=random"
+                "placement=witnesses: only the model price-ledger has witnesses",
+                "use placement=random",
+                setting="placement",
+                changes=[("placement", "random")],
             )
         shuffled = rng.permutation(network.n).astype(np.intp)
         is_witness = np.isin(shuffled, self._nodes or ())

@@ -35,22 +35,24 @@ def choose_kinds(kind: object, node_data: Sequence[Mapping[str, object]]) -> lis
             f"a {type(kind).__name__}" if isinstance(kind, list | tuple | set | dict) else quote_value(kind)
         )
         raise InputError(
-            f"kind: {given} is not a class of agents; give a subclass of mesa.Agent first, or for several classes "
-            f"a function such as {_EXAMPLE}"
+            f"{given} is not a class of agents",
+            f"give a subclass of mesa.Agent first, or for several classes a function such as {_EXAMPLE}",
+            owners=["kind"],
         )
     try:
         read_signature(kind).bind(0, {})
     except (TypeError, ValueError):
         raise InputError(
-            f"kind: the function must take a node and its attributes, as in {_EXAMPLE}"
+            f"the function must take a node and its attributes, as in {_EXAMPLE}", owners=["kind"]
         ) from None
 
     kinds = [kind(node, data) for node, data in enumerate(node_data)]
     for node, chosen in enumerate(kinds):
         if not _is_agent_class(chosen):
             raise InputError(
-                f"kind: the function returned {quote_value(chosen)} for node {node}; return a subclass of "
-                f"mesa.Agent for every node, as in {_EXAMPLE}"
+                f"the function returned {quote_value(chosen)} for node {node}",
+                f"return a subclass of mesa.Agent for every node, as in {_EXAMPLE}",
+                owners=["kind"],
             )
     for chosen in dict.fromkeys(kinds):
         check_agent_constructor(chosen)

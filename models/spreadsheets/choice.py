@@ -38,8 +38,12 @@ class Choice(NamedTuple):
     note: str
 
 
-def choose(source: object, header: Sequence[str], rows: Rows, where: str, left: int = 0) -> Choice:
+def choose(
+    source: object, header: Sequence[str], rows: Rows, where: str, left: int = 0, *, row_noun: str = "rows"
+) -> Choice:
     """Return the rows for which a condition is true. The sheet has `left` empty columns before the first one.
+
+    The note calls the rows `row_noun`.
 
     >>> choose("a.csv", ["name", "Wave"], [["Ann", "1"], ["Bob", "2"]], "wave == 2").rows
     {1: ['Bob', '2']}
@@ -67,19 +71,22 @@ def choose(source: object, header: Sequence[str], rows: Rows, where: str, left: 
     except Exception as error:  # pandas raises exceptions of many types
         names = ", ".join(name or number for name, number in zip(header, numbered, strict=True))
         raise InputError(
-            f"{source}: where={quote_value(where)} cannot be evaluated ({' '.join(str(error).split())}); "
-            "write a comparison "
-            f"of columns, with names that have blanks in backquotes; the columns are {shorten_text(names)}"
+            f"where={quote_value(where)} cannot be evaluated ({' '.join(str(error).split())})",
+            "write a comparison of columns, with names that have blanks in backquotes; the columns are "
+            f"{shorten_text(names)}",
+            owners=[source],
         ) from None
     kept = {place: [*rows[place]] for place in np.flatnonzero(is_kept).tolist()}
     if not kept:
-        raise NoRowsError(f"{source}: where={quote_value(where)} excludes all {len(rows)} rows; change it")
+        raise NoRowsError(
+            f"where={quote_value(where)} excludes all {len(rows)} rows", "change it", owners=[source]
+        )
     for at, column in enumerate(columns):  # only an excluded row may show that 1.250 is 1250
         if re.search(r",|\.\d{3}\.", " ".join(column)):
             for place, number in enumerate(with_points(column)):
                 if place in kept and number != column[place] and has_two_readings(column[place]):
                     kept[place][at] = f"{number}0" if has_two_readings(number) else number
-    return Choice(kept, named, f"{len(kept):,} of {len(rows):,} rows chosen by {shorten_text(where)}")
+    return Choice(kept, named, f"{len(kept):,} of {len(rows):,} {row_noun} chosen by {shorten_text(where)}")
 
 
 def in_condition(name: str) -> str:

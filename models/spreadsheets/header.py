@@ -10,6 +10,7 @@ from itertools import pairwise
 from typing import Final
 
 from ...core.errors import shorten_text
+from ...core.notes import Note, NoteKind
 from .column_types import count_type_rows
 from .decimals import currency_of, is_amount, is_missing
 from .separators import MOST_TITLES
@@ -128,7 +129,9 @@ def note_unused_columns(names: Sequence[str]) -> tuple[str, ...]:
     if not names:
         return ()
     more = f" and {len(names) - _MAX_COLUMNS_IN_NOTE} more" if len(names) > _MAX_COLUMNS_IN_NOTE else ""
-    return (f"columns not used: {', '.join(names[:_MAX_COLUMNS_IN_NOTE])}{more}",)
+    return (
+        Note(f"columns not used: {', '.join(names[:_MAX_COLUMNS_IN_NOTE])}{more}", NoteKind.UNUSED_COLUMNS),
+    )
 
 
 def format_row(row: Sequence[str]) -> str:

@@ -19,6 +19,7 @@ from typing import TYPE_CHECKING, Any, Final, NoReturn
 import numpy as np
 
 from ...core.errors import InputError
+from ...core.notes import NoteKind, find_note
 from .. import files
 from .choice import choose
 from .decimals import is_error
@@ -71,6 +72,10 @@ class Sheet:
         Whether the numbers are as a person or a program wrote them in a text file, and not those of a workbook.
     left
         Number of empty columns of a workbook before the text. They count in the numbers of the columns.
+    had_title
+        Whether a title above the table was left out.
+    note_on_totals
+        The one of the `notes` that names the totals that were left out; empty if there were none.
     """
 
     file: Path
@@ -81,6 +86,8 @@ class Sheet:
     had_comment_sign: bool = False
     is_typed: bool = False
     left: int = 0
+    had_title: bool = False
+    note_on_totals: str = ""
 
     @classmethod
     def of(
@@ -113,7 +120,8 @@ class Sheet:
             text, notes, n_empty_columns = workbook_text(file, sheet, most or files.MOST_UNPACKED)
             stated_separator = "\t"
             if sheet is not None:  # the user has chosen a sheet, and needs no advice on how to choose one
-                notes = tuple(note for note in notes if "sheet=NAME" not in note)
+                advice = find_note(notes, NoteKind.OTHER_SHEETS)
+                notes = tuple(note for note in notes if note is not advice)
 
         comments, stated_separator, comments_end = _read_comments(text, stated_separator)
         # The comments become blank lines, so that all lines keep their numbers.
@@ -317,7 +325,7 @@ class Sheet:
                     "entries in all lines, such as 'source target' or 'source target weight', or use the suffix "
                     ".adjlist if each line has a node and all its neighbours",
                 )
-        raise InputError(f"{self.file}: {' '.join(otherwise.split()):.200}; correct the table")
+        raise InputError(f"{' '.join(otherwise.split()):.200}", "correct the table", owners=[self.file])
 
     def error(self, line: int, message: str) -> InputError:
         """Return an error that names the file and the line."""

@@ -62,16 +62,16 @@ def refuse_other_formats(file: Path) -> None:
     start = unpacking.beginning(file, 256)
     for pattern, (name, advice) in _OTHERS.items():
         if re.match(pattern, start):
-            raise InputError(f"{file}: this is {name}, which accord does not read; {advice}")
+            raise InputError(f"this is {name}, which accord does not read", advice, owners=[file])
 
 
 def refuse_encoding(file: Path, encoding: str | None) -> None:
     """Raise InputError if the user has named the encoding of a workbook or of an array of numpy."""
     if encoding is not None and (workbook.is_workbook(file) or file.suffix.lower() in (".npy", ".npz")):
-        raise InputError(f"{file}: only a text file has an encoding; leave out encoding")
+        raise InputError("only a text file has an encoding", "leave out encoding", owners=[file])
 
 
 def refuse_sheet(source: object, sheet: str | None) -> None:
     """Raise InputError if the user has named a sheet of something that is no workbook."""
     if sheet is not None:
-        raise InputError(f"{source}: only a workbook has sheets; leave out sheet")
+        raise InputError("only a workbook has sheets", "leave out sheet", owners=[source])

@@ -36,7 +36,7 @@ def tidy_sheet(sheet: Sheet, known: Known, *, has_header: bool = False) -> Sheet
     n_titles = place_of_header(rows, known)
     if n_titles:
         note = Caution(f"title left out: {format_row(rows[0])}", CautionKind.OMITTED_DATA)
-        sheet = _blank_lines(sheet, 1, start_lines[n_titles] - 1, note)
+        sheet = replace(_blank_lines(sheet, 1, start_lines[n_titles] - 1, note), had_title=True)
 
     is_header_known = has_header or bool(known(rows[n_titles]))
     below_header = rows[n_titles + 1 :]
@@ -112,7 +112,7 @@ def _drop_totals(sheet: Sheet, has_header: bool) -> Sheet:
         return replace(sheet, notes=(*sheet.notes, note)) if note else sheet
     last_data_line, _ = numbered[-1 - n_totals]
     last_line, _ = numbered[-1]
-    return _blank_lines(sheet, last_data_line + 1, last_line, note)
+    return replace(_blank_lines(sheet, last_data_line + 1, last_line, note), note_on_totals=note)
 
 
 def _remove_thousands_points(sheet: Sheet, count_usual_names: Known, has_header: bool) -> Sheet:

@@ -14,10 +14,11 @@ from contextlib import contextmanager, suppress
 from functools import lru_cache
 from io import StringIO
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 from zipfile import BadZipFile, ZipFile
 
 from ...core.errors import InputError, UnknownNameError, quote_value, shorten_text
+from ...core.notes import Note, NoteKind, add_notes_to_error
 from ...core.shell import format_install_command
 from ..files import digest
 from ..files.unpacking import ZIP
@@ -48,6 +49,16 @@ _WORKBOOK_MEMBERS: Final = frozenset(("xl/workbook.xml", "xl/workbook.bin", "con
 _ADVICE: Final = "save the sheet as CSV"
 
 
+class _SheetContent(NamedTuple):
+    """A sheet of a workbook. Its `text` is None if it is damaged or too large."""
+
+    name: str
+    other_names: tuple[str, ...]
+    text: str | None
+    notes: tuple[Note, ...] = ()
+    empty_columns: int = 0
+
+
 def is_workbook(file: Path) -> bool:
     """Return whether the content of a file is a workbook."""
     with file.open("rb") as stream:
@@ -57,22 +68,43 @@ def is_workbook(file: Path) -> bool:
     return start == _XLS_SIGNATURE
 
 
-def workbook_text(file: Path, sheet: str | None, most: int) -> tuple[str, tuple[str, ...], int]:
+def workbook_text(
+    file: Path, sheet: str | None, most: int, prefix: str = ""
+) -> tuple[str, tuple[Note, ...], int]:
     """Return a sheet as text with tabs between its columns, notes, and the number of empty columns on its left.
 
     Each row of the sheet is a line. The last note names the other sheets, if there are any. Without a name or a number
     in `sheet`, the first visible sheet with content is read. The text can have at most `most` characters. Raises
-    InputError if the workbook is damaged or too large, or has no such sheet.
+    InputError if the workbook is damaged or too large, or has no such sheet. In advice, `prefix` precedes the parameter
+    `sheet`, as in "parties.sheet".
     """
     size = max(file.stat().st_size, sum(_read_member_sizes(file).values()))
     if size > MOST_BYTES:
         raise InputError(
             f"{file}: the unpacked workbook has {size:.2g} bytes, and the limit is {MOST_BYTES:.2g}; {_ADVICE}"
         )
-    text, notes, empty_columns = _read_cached_sheet(file.absolute(), sheet, digest(file))
-    if len(text) > most:
+    content = _read_cached_sheet(file.absolute(), sheet, digest(file))
+    notes = (*content.notes, *_note_other_sheets(content, prefix))
+    if content.text is None:
+        error = InputError(
+            f"the sheet {quote_value(content.name)} is damaged, or has more than {MOST_CELLS:,} cells",
+            f"delete distant cells, or {_ADVICE}",
+            owners=[file.absolute()],
+        )
+        raise add_notes_to_error(error, notes)
+    if len(content.text) > most:
         raise InputError(f"{file}: the sheet has more than {most:.2g} characters; use a part of it")
-    return text, notes, empty_columns
+    return content.text, notes, content.empty_columns
+
+
+def _note_other_sheets(content: _SheetContent, prefix: str) -> tuple[Note, ...]:
+    """Return a note on how to choose another sheet; no note if the workbook has only one."""
+    if not content.other_names:
+        return ()
+    sentence = f"sheet {quote_value(content.name)} read"
+    names = shorten_text(", ".join(content.other_names))
+    fix = f"{prefix}sheet=NAME chooses another: {names}"
+    return (Note(sentence, NoteKind.OTHER_SHEETS, fix=fix, subject=f"{sentence} among {names}"),)
 
 
 def find_sheet_name(file: Path, sheet: str | None) -> str:
@@ -92,53 +124,47 @@ def list_sheets_with_content(file: Path) -> list[str]:
 @contextmanager
 def with_other_sheets(file: Path, sheet: str | None, prefix: str = "") -> Iterator[None]:
     """Add the notes on a workbook to each refusal inside the block. `prefix` precedes the parameter `sheet`."""
-    notes: tuple[str, ...] = ()
+    notes: tuple[Note, ...] = ()
     try:
         if is_workbook(file):
-            _, notes, _ = workbook_text(file, sheet, sys.maxsize)
+            _, notes, _ = workbook_text(file, sheet, sys.maxsize, prefix)
         yield
     except InputError as error:
-        # The error can already contain a note. Its last 30 characters are enough to recognise it.
-        new_notes = [note for note in notes if note[-30:] not in str(error)]
-        message = "; ".join([str(error), *new_notes])
-        # The advice "sheet=NAME" in a note or in the error gets the prefix, as in "parties.sheet=NAME".
-        if not notes and "sheet=NAME" not in message:
+        if not notes:
             raise
-        raise InputError(message.replace(" sheet=NAME", f" {prefix}sheet=NAME")) from None
+        raise add_notes_to_error(InputError.of(error), notes) from None
 
 
 @lru_cache(maxsize=4)
-def _read_cached_sheet(file: Path, sheet: str | None, _checksum: str) -> tuple[str, tuple[str, ...], int]:
-    """Return the result of `workbook_text`. The checksum is only in the key of the cache."""
+def _read_cached_sheet(file: Path, sheet: str | None, _checksum: str) -> _SheetContent:
+    """Return the content of a sheet. The checksum is only in the key of the cache."""
     answer = _run_reader(file, sheet)
     if "name" not in answer:  # no sheet was found
         if sheet is None:
             raise InputError(f"{file}: the workbook is empty; choose a file with content")
         raise InputError(f"{file}: {UnknownNameError('sheet', sheet, answer['names'], most=200)}")
 
-    quoted_name = quote_value(answer["name"])
-    other_sheets = shorten_text(", ".join(name for name in answer["names"] if name != answer["name"]))
-    advice = [f"sheet {quoted_name} read; sheet=NAME chooses another: {other_sheets}"] if other_sheets else []
+    other_names = tuple(name for name in answer["names"] if name != answer["name"])
     if answer["rows"] is None:
-        reason = (
-            f"{file}: the sheet {quoted_name} is damaged, or has more than {MOST_CELLS:,} cells; delete "
-            f"distant cells, or {_ADVICE}"
-        )
-        raise InputError("; ".join([reason, *advice]))
+        return _SheetContent(answer["name"], other_names, text=None)
 
     empty_rows, empty_columns = answer["start"]  # above and to the left of the first cell
     text = StringIO()
     text.write("\n" * empty_rows)
     writer = csv.writer(text, delimiter="\t", lineterminator="\n")
     writer.writerows(map(_format_cell, row) for row in answer["rows"])
-    return unicodedata.normalize("NFC", text.getvalue()), (*answer["notes"], *advice), empty_columns
+    formula_notes = [Note(sentence, NoteKind.FORMULA_ERROR) for sentence in answer["formula_notes"]]
+    notes = (*formula_notes, *map(Note, answer["notes"]))
+    normal_text = unicodedata.normalize("NFC", text.getvalue())
+    return _SheetContent(answer["name"], other_names, normal_text, notes, empty_columns)
 
 
 def _run_reader(file: Path, sheet: str | None) -> dict[str, Any]:
     """Run the program that reads the workbook, and return its answer.
 
     The answer has the `names` of the sheets. If the wanted sheet exists, it also has its `name` and its `rows`, which
-    are None if the sheet could not be read. Rows come with `notes`, and with the row and column of their `start`.
+    are None if the sheet could not be read. Rows come with `formula_notes` and other `notes`, and with the row and
+    column of their `start`.
     """
     program = Path(__file__).with_name("workbook_cells.py")
     arguments = [str(file), sheet or "", str(MOST_CELLS), str(_MAX_READER_BYTES)]

@@ -27,7 +27,8 @@ def _cells(path: str, wanted_sheet: str, max_cells: int) -> dict[str, Any]:
     """Return the names of the sheets and the content of the chosen one. An empty `wanted_sheet` chooses the first.
 
     The result always has "names". It also has "name" if the chosen sheet exists. "rows" is None if the sheet has more
-    than `max_cells` cells. Otherwise, there are also "notes", and "start": the row and the column of the first cell.
+    than `max_cells` cells. Otherwise, there are also "formula_notes", other "notes", and "start": the row and the
+    column of the first cell.
     """
     from python_calamine import CalamineWorkbook, SheetTypeEnum, SheetVisibleEnum
 
@@ -70,8 +71,9 @@ def _cells(path: str, wanted_sheet: str, max_cells: int) -> dict[str, Any]:
     rows = sheet.to_python()
     start = sheet.start or (0, 0)
     top, left = start
-    notes = _add_errors(rows, top, left, errors) + _fill_merged_cells(rows, top, left, merged_ranges)
-    return answer | {"start": start, "rows": rows, "notes": notes}
+    formula_notes = _add_errors(rows, top, left, errors)
+    notes = _fill_merged_cells(rows, top, left, merged_ranges)
+    return answer | {"start": start, "rows": rows, "formula_notes": formula_notes, "notes": notes}
 
 
 def _load_sheet(book: Any, path: str, name: str) -> tuple[Any, list[Any]]:

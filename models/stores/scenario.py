@@ -134,8 +134,10 @@ class StoreScenario(MessageScenario):
 
         if self.rate is not None and self.pause:
             raise InputError(
-                f"rate={self.rate}, pause={self.pause}: clients with a rate cannot pause, because their commands are "
-                "due at given times; use pause=0"
+                f"rate={self.rate}, pause={self.pause}: clients with a rate cannot pause, because their commands "
+                "are due at given times",
+                "use pause=0",
+                changes=[("pause", 0)],
             )
 
         if self.liars and self.client_conduct.adaptive:

@@ -68,7 +68,11 @@ class TimeDependent(Aspiring):
     @model_validator(mode="after")
     def _check_initial_concession(self) -> "TimeDependent":
         if self.form == "exponential" and self.k == 0:
-            raise InputError("k=0 is not possible with form=exponential; use k > 0, such as k=0.01")
+            raise InputError(
+                "k=0 is not possible with form=exponential",
+                "use k > 0, such as k=0.01",
+                changes=[("k", 0.01)],
+            )
         return self
 
     def conceded(self, times: Any) -> Any:

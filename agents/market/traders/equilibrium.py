@@ -88,20 +88,25 @@ def _identify_game(institution: object, valuation: object) -> tuple[Format, Beli
     auction = institution.format if isinstance(institution, _Auction) else None
     if auction is None:
         raise InputError(
-            f"trader=equilibrium knows no equilibrium of institution={institution}; use first-price, second-price, "
-            "all-pay, uniform-price, english(step=1) or dutch(step=1), or choose another trader"
+            f"trader=equilibrium knows no equilibrium of institution={institution}",
+            "use first-price, second-price, all-pay, uniform-price, english(step=1) or dutch(step=1), or choose "
+            "another trader",
+            changes=[("institution", "first-price")],
         )
 
     if not isinstance(valuation, _Distribution):
         raise InputError(
             "trader=equilibrium needs an auction with one seller and a known distribution of values, but "
-            f"valuation={valuation} is none; use valuation=private-values or valuation=common-values"
+            f"valuation={valuation} is none",
+            "use valuation=private-values or valuation=common-values",
+            changes=[("valuation", "private-values"), ("valuation", "common-values")],
         )
     beliefs = valuation.beliefs
     if auction not in beliefs.formats:
         raise InputError(
-            f"trader=equilibrium knows no equilibrium of institution={institution} with valuation={valuation}; use "
-            f"institution={' or '.join(beliefs.formats)}"
+            f"trader=equilibrium knows no equilibrium of institution={institution} with valuation={valuation}",
+            f"use institution={' or '.join(beliefs.formats)}",
+            changes=[("institution", beliefs.formats[0])],
         )
 
     reserve = getattr(institution, "reserve_price", None)
@@ -111,8 +116,10 @@ def _identify_game(institution: object, valuation: object) -> tuple[Format, Beli
         return auction, replace(beliefs, reserve=max(beliefs.reserve, reserve))
     if reserve > beliefs.low:
         raise InputError(
-            f"trader=equilibrium knows no equilibrium of valuation={valuation} with reserve={reserve:g}; use reserve "
-            f"<= {beliefs.low:g}, valuation=private-values, or another trader, such as truthful or shaded"
+            f"trader=equilibrium knows no equilibrium of valuation={valuation} with reserve={reserve:g}",
+            f"use reserve <= {beliefs.low:g}, valuation=private-values, or another trader, such as truthful or "
+            "shaded",
+            changes=[("valuation", "private-values")],
         )
     return auction, beliefs
 

@@ -71,13 +71,13 @@ def observations(
             # the columns mark the roles of persons
             table = table.with_note("no row has both a buyer and a seller, so all rows count")
         else:
-            table = table.without(rows, f"{what} (keep={kind} keeps them)")
+            table = table.without(rows, f"{what} (keep={kind} keeps them)", "keep")
             table = replace(table, tested=(*table.tested, *columns))
 
     answers = chosen["accepted"][0] if "accepted" in chosen else marker(table, "accepted", ignore)
     if has_prices and answers and "rejected" not in keep:
         rows = {row for row, is_deal in enumerate(read_acceptances(table, answers)) if not is_deal}
-        table = table.without(rows, f"{KINDS['rejected']} (keep=rejected keeps them)")
+        table = table.without(rows, f"{KINDS['rejected']} (keep=rejected keeps them)", "keep")
         table = replace(table, tested=(*table.tested, answers))
     return table
 
@@ -107,7 +107,7 @@ def clear_rejected_offers(table: Export, chosen: Sources, column: str) -> Export
     ]
     if rows != table.rows:
         note = f"{', '.join(sorted(terms))} left out for {KINDS['rejected']} (keep=rejected keeps them)"
-        table = table.with_note(report_omission(note))
+        table = table.with_note(report_omission(note, "keep"))
     return replace(table, rows=rows, tested=(*table.tested, column))
 
 

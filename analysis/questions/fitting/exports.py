@@ -77,12 +77,12 @@ class Export(Spreadsheet):
         places = [self.columns.index(column) for column in columns if column in self.columns]
         return [tuple(row[at] for at in places) for row in self.rows]
 
-    def without(self, rows: Collection[int], what: str) -> Self:
-        """Return the table without some rows, and with a note on them."""
+    def without(self, rows: Collection[int], what: str, subject: str = "") -> Self:
+        """Return the table without some rows, and with a note on them. `subject` is the setting that keeps them."""
         kept = [row for row in range(len(self.rows)) if row not in rows]
         table = replace(self, lines=[self.lines[at] for at in kept], rows=[self.rows[at] for at in kept])
         return (
-            table.with_note(report_omission(f"{plural(len(rows), 'row')} left out: {what}"))
+            table.with_note(report_omission(f"{plural(len(rows), 'row')} left out: {what}", subject))
             if rows
             else table
         )
@@ -92,9 +92,9 @@ class Export(Spreadsheet):
         return replace(self, notes=(*self.notes, note))
 
 
-def report_omission(text: str) -> Caution:
+def report_omission(text: str, subject: str = "") -> Caution:
     """Return a note on data that are left out. Unlike other notes, it is a caution."""
-    return Caution(text, CautionKind.OMITTED_DATA)
+    return Caution(text, CautionKind.OMITTED_DATA, subject=subject)
 
 
 def ztree_table(file: Path, known: list[str], name: str | None, most: int) -> Export | None:

@@ -29,8 +29,10 @@ from typing import Any, Unpack
 
 import pandas as pd
 
+from ....core.cautions import Caution
 from ....core.errors import InputError, UnknownNameError, quote_value
 from ....core.frame_copies import ReturnsFrameCopies
+from ....core.notes import Note, NoteKind
 from ....core.parameters import get_public_name
 from ....experiments.frames.gain_changes import refuse_changes, select_possible_changes
 from ....models import files
@@ -38,10 +40,9 @@ from ....models.agreement import AgreementModel
 from ....models.catalogue.negotiation import Negotiation
 from ....models.mesa_model import MesaModel
 from ....models.spreadsheets.decimals import is_missing
-from ...labels import plural
 from ..response import check_statistic, outcomes_of, step_outcomes_of
 from .exports import PERIOD, Export, how_to_choose
-from .reader import ReadingOptions, list_option_names, read_export
+from .reader import ReadingOptions, list_option_names, note_column_source, note_table_size, read_export
 
 __all__ = [
     "Observed",
@@ -192,7 +193,8 @@ def read_observed(
     statistics = sorted(sort_keys, key=lambda statistic: sort_keys[statistic])
     if not statistics:
         examples = [*run_outcomes[-2:], *(f"{name}@4" for name in names_by_step[:1])]
-        hints = "".join(f"; {note}" for note in notes if "keep=" in note)  # notes on rows that were left out
+        omissions = [note for note in notes if isinstance(note, Caution) and note.subject == "keep"]
+        hints = "".join(f"; {omission}" for omission in omissions)
         raise InputError(
             f"{source} has no observed values; give one row for each group, and columns such as "
             f"{', '.join(examples)}{hints}"
@@ -343,16 +345,17 @@ def _build_frame(
 
 def _reword_for_rounds(notes: tuple[str, ...], group_count: int) -> tuple[str, ...]:
     """Return the notes for a table whose rounds are repetitions. The reader has taken the rounds for steps."""
-    groups_text = plural(group_count, "group")
-    reworded = []
+    reworded: list[str] = []
     for note in notes:
-        if note.endswith(" has the steps"):
-            continue
-        with_rounds = re.sub("^step is ", "round is ", note)
-        # A note of the form "read ..., 12 groups" gets the new number of groups.
-        reworded.append(
-            re.sub(r"^(?P<start>read .*, )[\d,]+ groups?", rf"\g<start>{groups_text}", with_rounds)
-        )
+        match note:
+            case Note(kind=NoteKind.STEP_COLUMN):
+                continue
+            case Note(kind=NoteKind.COLUMN_SOURCE, values={"column": "step", "source": source}):
+                reworded.append(note_column_source("round", source))
+            case Note(kind=NoteKind.TABLE_SIZE) if "group" in note.values:
+                reworded.append(note_table_size({**note.values, "group": group_count}))
+            case _:
+                reworded.append(note)
     return (
         *reworded,
         "each round is a new negotiation, and counts as a group (step=COLUMN makes the rounds steps of one)",
@@ -423,7 +426,7 @@ def cells_of(
     notes_on_groups = table.notes_on_names(*group_columns)
     notes = [*table.notes_with(unused), *notes_on_groups]
     if period_column is not None:
-        notes.append(f"the column {period_column} has the steps")
+        notes.append(Note(f"the column {period_column} has the steps", NoteKind.STEP_COLUMN))
     return cells, tuple(notes)
 
 

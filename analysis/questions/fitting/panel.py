@@ -310,7 +310,7 @@ def _build_scenario(
     try:
         scenario = Plan.of(model, design, 1, 0, ()).scenario(0)
     except InputError as error:  # the user has not chosen this point, so the message must not name it
-        raise InputError(str(error).partition(" (at the point ")[0]) from None
+        raise error.but(point="", point_fix="") from None
     assert isinstance(scenario, PartyScenario)
     return scenario
 

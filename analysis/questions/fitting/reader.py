@@ -9,7 +9,7 @@
 
 import os
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from pathlib import Path
@@ -19,6 +19,7 @@ import pandas as pd
 
 from ....core.cautions import Caution
 from ....core.errors import InputError, UnknownNameError, quote_value, shorten_text
+from ....core.notes import Note, NoteKind
 from ....experiments.designs.level_forms import level_to_label
 from ....experiments.designs.tables import parts_of_table
 from ....models.files import use_encoding
@@ -42,7 +43,14 @@ from .exports import (
     ztree_table,
 )
 
-__all__ = ["ReadingOptions", "list_option_names", "read_export", "reading"]
+__all__ = [
+    "ReadingOptions",
+    "list_option_names",
+    "note_column_source",
+    "note_table_size",
+    "read_export",
+    "reading",
+]
 
 _SESSIONS = ("session", "session.code", "treatment")  # each one numbers its groups from 1
 _MOST_BYTES = 50_000_000
@@ -309,7 +317,9 @@ def _arrange_columns(table: Export, chosen: Sources, known: list[str], ignore: l
     if table.origins:
         named = zip(table.lines, entries.get("session", [""] * len(table.rows)), strict=True)
         entries["session"] = [f"{table.origins[line][0]} {session}".strip() for line, session in named]
-    notes = [f"{name} is {' with '.join(source)}" for name, source in sources.items() if source != [name]]
+    notes: list[str] = [
+        note_column_source(name, source) for name, source in sources.items() if source != [name]
+    ]
     notes += table.notes_with(
         sorted(unused, key=lambda name: name.lower().startswith(("participant.", "session.")))
     )
@@ -319,7 +329,9 @@ def _arrange_columns(table: Export, chosen: Sources, known: list[str], ignore: l
         *(name for name in sources.get("session", ()) if not table.ztree or name != "treatment")
     )
     files = [table.origins[line][0] if table.origins else "" for line in table.lines]
-    counts = [plural(len({*zip(files, sessions, strict=True)}), "session")] if "session" in entries else []
+    counts = {"row": len(rows)}
+    if "session" in entries:
+        counts["session"] = len({*zip(files, sessions, strict=True)})
     if table.ztree and len(treatments := Counter(table.keys("treatment"))) > 1:
         notes.append(
             f"the data mix the treatments {', '.join(name for (name,) in treatments)}, which can include practice "
@@ -329,6 +341,18 @@ def _arrange_columns(table: Export, chosen: Sources, known: list[str], ignore: l
     table = replace(table, columns=[*entries], rows=rows, tested=tested)
     if "session" in entries or (chosen and (notes or table.labels is None)):
         keys = {"group": ["session", "group"], "period": [time]}
-        counts += [plural(len({*table.keys(*key)}), unit) for unit, key in keys.items() if key[-1] in entries]
-        notes.insert(0, f"read {', '.join([plural(len(rows), 'row'), *counts])}")
+        counts |= {unit: len({*table.keys(*key)}) for unit, key in keys.items() if key[-1] in entries}
+        notes.insert(0, note_table_size(counts))
     return replace(table, notes=tuple(notes)).named(known)
+
+
+def note_column_source(column: str, source: Sequence[str]) -> Note:
+    """Return a note that says from which of the user's columns a column was made."""
+    values = {"column": column, "source": tuple(source)}
+    return Note(f"{column} is {' with '.join(source)}", NoteKind.COLUMN_SOURCE, values=values)
+
+
+def note_table_size(counts: Mapping[str, int]) -> Note:
+    """Return a note such as "read 24 rows, 12 groups". The keys are nouns in the singular."""
+    sizes = ", ".join(plural(count, noun) for noun, count in counts.items())
+    return Note(f"read {sizes}", NoteKind.TABLE_SIZE, values=counts)

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from ....agents.bargaining.tactics import Tactic, tactics
 from ....agents.conducts import Conduct, conducts
 from ....agents.market.traders import Trader, traders
-from ....core.errors import InputError, UnknownNameError, quote_value
+from ....core.errors import ErrorKind, InputError, UnknownNameError, quote_value
 from ....core.parameters import get_public_name
 from ....experiments.designs.own_levels import import_classes_and_rename_levels
 from ....models.scenario import Scenario
@@ -124,9 +124,7 @@ def _read_choice(strategy: Any, scenario: type[Scenario]) -> Choice:
 
     # If a catalogue knows the strategy but refuses its parameters, that error helps more than a list of names.
     for refusal in errors:
-        # An UnknownNameError can be about the strategy or about a parameter. Its text before the ";" says which.
-        is_about_parameter = "parameter" in str(refusal).partition(";")[0]
-        if not isinstance(refusal, UnknownNameError) or is_about_parameter:
+        if not isinstance(refusal, UnknownNameError) or refusal.kind == ErrorKind.UNKNOWN_PARAMETER:
             raise refusal
     valid_names = [entry for name in kinds for entry in scenario.choices(name)]
     raise UnknownNameError("strategy", str(strategy).partition("(")[0], valid_names)

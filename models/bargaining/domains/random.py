@@ -112,8 +112,9 @@ class Random(Domain):
             if utilities is not None:
                 return Bargain(space, list(map(Profile, utilities, reservation, discount)), str(self))
         raise InputError(
-            f"{self}: none of {_DRAWS} draws allows opposition={self.opposition:g}; use a smaller opposition, more "
-            "levels, or fewer parties"
+            f"none of {_DRAWS} draws allows opposition={self.opposition:g}",
+            "use a smaller opposition, more levels, or fewer parties",
+            owners=[self],
         )
 
     def _space(self) -> Space:

@@ -123,7 +123,9 @@ class LegislatureScenario(PartyScenario):
             )
         if self.probabilities.by_name and self.recognition != "random":
             raise InputError(
-                f"recognition={self.recognition} does not use probabilities; remove them, or use recognition=random"
+                f"recognition={self.recognition} does not use probabilities",
+                "remove them, or use recognition=random",
+                changes=[("recognition", "random")],
             )
         if not self.network.is_random:
             self.continuation(np.random.default_rng(0))

@@ -39,7 +39,9 @@ class Procedure(Parameters, ABC):
         if not self.rules:
             raise InputError(
                 f"{who} needs a procedure in which parties make offers, and which states its rules in words, but "
-                f"procedure={self} does not; use procedure=alternating-offers"
+                f"procedure={self} does not",
+                "use procedure=alternating-offers",
+                changes=[("procedure", "alternating-offers")],
             )
 
 

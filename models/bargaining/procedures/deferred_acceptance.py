@@ -53,7 +53,10 @@ class DeferredAcceptance(Stepwise):
         """Raise InputError unless the market has two sides, and traitors leave the offers to the procedure."""
         if seating.roles is None:
             first, second = (seating.whole.names or ("ROLE", "OTHER"))[:2]
-            raise InputError(f"procedure={self} needs two sides; add roles=\"{{0: {second}, '*': {first}}}\"")
+            roles = f"{{0: {second}, '*': {first}}}"
+            raise InputError(
+                f"procedure={self} needs two sides", f'add roles="{roles}"', changes=[("roles", roles)]
+            )
 
         is_sure = len(set(seating.roles)) == 2  # the example of a random network can lack sessions
         if not is_sure and (len(seating.meetings[0]) > 2 or not has_two_sides(seating.seats)):

@@ -55,8 +55,9 @@ class MonotonicConcession(Stepwise):
         """Raise InputError unless there are two parties."""
         if parties != 2:
             raise InputError(
-                f"procedure=monotonic-concession is for two parties, but the domain has {parties}; "
-                "use procedure=alternating-offers"
+                f"procedure=monotonic-concession is for two parties, but the domain has {parties}",
+                "use procedure=alternating-offers",
+                changes=[("procedure", "alternating-offers")],
             )
 
     def play(self, table: Table) -> None:

@@ -57,7 +57,9 @@ class SealedOffers(Stepwise):
         """Raise InputError unless there are two parties."""
         if parties != 2:
             raise InputError(
-                f"procedure={self} is for two parties, but the domain has {parties}; use procedure=alternating-offers"
+                f"procedure={self} is for two parties, but the domain has {parties}",
+                "use procedure=alternating-offers",
+                changes=[("procedure", "alternating-offers")],
             )
 
     def check_speaker(self, who: str, space: Space) -> None:
@@ -65,7 +67,9 @@ class SealedOffers(Stepwise):
         if len(space.issues) > 1:
             raise InputError(
                 f"{who} cannot reach a deal, because procedure={self} is for one issue, but the domain has "
-                f"{len(space.issues)}; use domain=trade, or procedure=alternating-offers"
+                f"{len(space.issues)}",
+                "use domain=trade, or procedure=alternating-offers",
+                changes=[("domain", "trade"), ("procedure", "alternating-offers")],
             )
 
     def play(self, table: Table) -> None:

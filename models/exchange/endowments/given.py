@@ -34,8 +34,9 @@ class Given(Endowment):
         wrong = next((row for row in rows if len(row) != goods), None)
         if wrong is not None:
             raise InputError(
-                f"endowment: the number of amounts for a party is {len(wrong)}, but the number of goods is {goods}; "
-                "give each party one amount for each good"
+                f"the number of amounts for a party is {len(wrong)}, but the number of goods is {goods}",
+                "give each party one amount for each good",
+                owners=["endowment"],
             )
         if len(rows) != n:
             raise InputError(

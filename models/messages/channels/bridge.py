@@ -42,7 +42,9 @@ class Bridge(Border):
         """
         if servers < 3:
             raise InputError(
-                f"channel={self}: a bridge needs at least 3 servers, and there are {servers}; use n >= 3"
+                f"channel={self}: a bridge needs at least 3 servers, and there are {servers}",
+                "use n >= 3",
+                changes=[("network.n", 3)],
             )
         middle, clients = servers // 2, range(servers, parties)
         halves = range(middle + 1), range(middle, servers)

@@ -39,7 +39,9 @@ class MajorityRing(Border):
         """
         if servers < 4:
             raise InputError(
-                f"channel={self}: with {servers} servers, each would reach all others; use n >= 4"
+                f"channel={self}: with {servers} servers, each would reach all others",
+                "use n >= 4",
+                changes=[("network.n", 4)],
             )
         side = (servers // 2 + 1) // 2  # the number k of neighbours on each side
         clients = range(servers, parties)

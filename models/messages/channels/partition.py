@@ -71,14 +71,16 @@ class Partition(Border, WithNodes):
         for node in self._groups:
             if node >= n:
                 raise InputError(
-                    f"partition: groups={_format_groups(self.groups)}: there is no party {node} among {n} parties; "
-                    f"use ids from 0 to {n - 1}, or names in quotes"
+                    f"groups={_format_groups(self.groups)}: there is no party {node} among {n} parties",
+                    f"use ids from 0 to {n - 1}, or names in quotes",
+                    owners=["partition"],
                 )
         places = {*self._groups.values(), *([_REST] if len(self._groups) < n else [])}
         if not any(one.isdisjoint(other) for one, other in combinations(places, 2)):
             raise InputError(
-                f"partition: groups={_format_groups(self.groups)} separate none of the {n} parties; "
-                "leave at least one party out of a group"
+                f"groups={_format_groups(self.groups)} separate none of the {n} parties",
+                "leave at least one party out of a group",
+                owners=["partition"],
             )
 
     @cached_property

@@ -49,8 +49,9 @@ class Blind(Scheduler, WithNodes):
         for node in self.find_ids(self.victims):
             if node >= n:
                 raise InputError(
-                    f"blind: victims={list(self.victims)}: there is no party {node} among {n} parties; "
-                    f"use ids from 0 to {n - 1}, or names in quotes"
+                    f"victims={list(self.victims)}: there is no party {node} among {n} parties",
+                    f"use ids from 0 to {n - 1}, or names in quotes",
+                    owners=["blind"],
                 )
 
     def queue(self, simulation: "Simulation", rng: np.random.Generator) -> Queue:

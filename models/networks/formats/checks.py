@@ -5,6 +5,7 @@ from typing import Final
 import numpy as np
 
 from ....core.errors import InputError
+from ....core.notes import NoteKind, add_notes_to_error, find_note
 from ...spreadsheets.decimals import is_error
 from ..network import Network
 from .edges import Edges
@@ -18,13 +19,12 @@ _MIN_COUNTED_EDGES: Final = 6  # a shorter list can begin with its counts by cha
 
 def without_errors(network: Network) -> Network:
     """Return the network of a table, or raise an InputError if a node has the error of a formula as its name."""
-    told = [note for note in network.notes if "of a formula" in note]
+    note = find_note(network.notes, NoteKind.FORMULA_ERROR)
     suspects = [name for name in network.labels or () if "#" in name]
     for name in suspects:
-        if is_error(name) or (told and name == "#N/A"):
-            raise InputError(
-                f"{network.name}: {name} is not a node name; {told[0] if told else 'correct it'}"
-            )
+        if is_error(name) or (note and name == "#N/A"):
+            error = InputError(f"{name} is not a node name", owners=[network.name])
+            raise add_notes_to_error(error, [note]) if note else error.add_fix("correct it")
     return network
 
 

@@ -98,7 +98,7 @@ class Asked:
         """Raise an InputError if the user has said anything, although the network is of another `kind`."""
         stated = [key for key, value in vars(self).items() if value is not None]
         if stated:
-            raise InputError(f"{name}: this is {kind}; leave out {' and '.join(stated)}")
+            raise InputError(f"this is {kind}", f"leave out {' and '.join(stated)}", owners=[name])
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -149,10 +149,11 @@ class Columns:
                 return column
         elif names:  # the user has given an unknown name, so list the names in the header
             error = UnknownNameError("column", name, [*filter(None, names)])
-            raise InputError(f"{self.file}: {error}")
+            raise InputError.of(error).add_owners(self.file)
         raise InputError(
-            f"{self.file}: there is no column {name!r:.80}; use a number from {self.first} to "
-            f"{self.first + self.width - 1}. {self._describe_first_rows()}"
+            f"there is no column {name!r:.80}",
+            f"use a number from {self.first} to {self.first + self.width - 1}. {self._describe_first_rows()}",
+            owners=[self.file],
         )
 
     def doubt(self, reason: str, *readings: tuple[int, Sequence[int]]) -> InputError:
@@ -163,8 +164,9 @@ class Columns:
             target_arguments = [self._choose_name_or_number(target) for target in targets]
             suggestions.append(advice(self.file, self.asked, source_argument, target_arguments))
         return InputError(
-            f"{self.file}: {reason}; name the columns source and target, or use {' or '.join(suggestions)}. "
-            f"{self._describe_first_rows()}"
+            reason,
+            f"name the columns source and target, or use {' or '.join(suggestions)}. {self._describe_first_rows()}",
+            owners=[self.file],
         )
 
     def _choose_name_or_number(self, column: int) -> str | int:

@@ -19,6 +19,7 @@ from numpy.typing import NDArray
 from scipy.sparse import coo_array, csr_array
 
 from ....core.errors import InputError, quote_value
+from ....core.notes import Note, NoteKind
 from ....core.text_form import written
 from ...spreadsheets.choice import choose, in_condition
 from ...spreadsheets.column_use import ColumnUse
@@ -115,7 +116,7 @@ class Edges:
         weights = None if weight_column is None else self._read_weights(weight_column)
         notes = list(self.notes)
         if weights is not None and (weights != 1).any():
-            notes.append(f"weights from `{weight_column}`")
+            notes.append(Note(f"weights from `{weight_column}`", NoteKind.WEIGHTS))
         if weight is not None:
             notes.extend(self.unused(weight_column))
 
@@ -186,8 +187,9 @@ class Edges:
         if weight != "weight":
             available = ", ".join(f"{name:.40}" for name in self.columns) or "none"
             raise InputError(
-                f"{self.file}: there is no column {weight!r:.80} with the weights of edges; use one of the columns "
-                f"({available}), or weight=none"
+                f"there is no column {weight!r:.80} with the weights of edges",
+                f"use one of the columns ({available}), or weight=none",
+                owners=[self.file],
             )
 
         # The user has named no column, so the default rule applies.
@@ -236,9 +238,9 @@ def of_matrix(
     """
     if weight not in (None, "weight"):
         raise InputError(
-            f"{file}: a matrix has no column {quote_value(weight)}; "
-            "omit `weight` to use the entries of the matrix, or use "
-            "weight=none"
+            f"a matrix has no column {quote_value(weight)}",
+            "omit `weight` to use the entries of the matrix, or use weight=none",
+            owners=[file],
         )
     asked = asked or Asked()
     Asked(nobody=asked.nobody).refuse(file, "a matrix")  # raises an error if the user has given `nobody`
@@ -267,13 +269,13 @@ def _select_entries(file: Path, matrix: Any, labels: Sequence[str] | None, where
         [str(names[source]), str(names[target]), f"{weight:.16e}"]
         for source, target, weight in zip(*links.coords, links.data, strict=True)
     ]
-    selected_rows, _, note = choose(file, ("source", "target", "weight"), rows, where)
+    selected_rows, _, note = choose(file, ("source", "target", "weight"), rows, where, row_noun="entries")
 
     is_selected = np.isin(np.arange(len(rows)), [*selected_rows])
     links.data = np.where(is_selected, links.data, 0)
     selected = links.tocsr()
     selected.eliminate_zeros()
-    return selected, note.replace(" rows ", " entries ", 1)
+    return selected, note
 
 
 def _lists_both_ways(

@@ -99,7 +99,9 @@ def _find_named_ends(columns: Columns, guess: tuple[int, int]) -> Ends:
     source = None if asked.source is None else columns.find(asked.source)
     named_columns = targets if source is None else [*targets, source]
     if len({*named_columns}) < len(named_columns):
-        raise InputError(f"{columns.file}: source and target name a column twice; name each column once")
+        raise InputError(
+            "source and target name a column twice", "name each column once", owners=[columns.file]
+        )
     if source is not None and targets:
         return source, (*targets,)
 
@@ -108,7 +110,9 @@ def _find_named_ends(columns: Columns, guess: tuple[int, int]) -> Ends:
     without_weights = [column for column in candidates if columns.name(column).lower() not in WEIGHTS]
     candidates = without_weights or candidates
     if not candidates:
-        raise InputError(f"{columns.file}: target names all columns; leave out the column with the sources")
+        raise InputError(
+            "target names all columns", "leave out the column with the sources", owners=[columns.file]
+        )
 
     guessed_source, guessed_target = guess
     guessed_end = guessed_source if source is None else guessed_target

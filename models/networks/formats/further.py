@@ -16,6 +16,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ....core.errors import InputError, quote_value
+from ....core.notes import Note, NoteKind
 from ...spreadsheets.choice import in_condition
 from ...spreadsheets.decimals import is_missing
 from ..phrases import count
@@ -53,7 +54,9 @@ def further(columns: Columns, ends: Collection[int]) -> dict[str, Any]:
             if not is_valid.all():
                 unknown_kind = by_name[name][int(np.argmin(is_valid))]  # the first invalid entry
                 raise InputError(
-                    f"{columns.file}: {name} is {quote_value(unknown_kind)}; write directed or undirected"
+                    f"{name} is {quote_value(unknown_kind)}",
+                    "write directed or undirected",
+                    owners=[columns.file],
                 )
             arguments["arcs"] = (kinds == "directed").to_numpy()
             del by_name[name]
@@ -141,8 +144,10 @@ def only_ties(edges: Edges, weight: str | None) -> tuple[Edges, str | None]:
     if len(tie_columns) > 1 and weight:
         example = _choose_name_or_number(tie_columns[0], edges.numbers)
         raise InputError(
-            f"{edges.file}: the columns {', '.join(tie_columns):.80} have 0 or 1 for each pair; choose the column that "
-            f"says which pairs are linked, such as weight={example}, or use weight=none to link all pairs"
+            f"the columns {', '.join(tie_columns):.80} have 0 or 1 for each pair",
+            f"choose the column that says which pairs are linked, such as weight={example}, or use weight=none to "
+            "link all pairs",
+            owners=[edges.file],
         )
     if len(tie_columns) != 1:
         return edges, weight
@@ -164,7 +169,8 @@ def _drop_unlinked_pairs(edges: Edges, name: str, ties: NDArray[np.float64], not
         key: ties[linked_rows] if key == name else column.iloc[linked_rows]
         for key, column in edges.columns.items()
     }
-    note_on_dropped = f"{count(len(edges.sources) - len(linked_rows), 'pair')} without a link in `{name}`"
+    dropped = count(len(edges.sources) - len(linked_rows), "pair")
+    note_on_dropped = Note(f"{dropped} without a link in `{name}`", NoteKind.UNLINKED_PAIRS)
     return replace(
         edges,
         sources=edges.sources[linked_rows],
@@ -218,9 +224,10 @@ def _warn_of_all_pairs(edges: Edges, unused: Sequence[str]) -> Edges:
     denies_a_fifth = 5 * (zeros + gaps) >= pair_count
     if denies_a_fifth and (zeros + gaps > 2 or only_column_has_zeros):
         raise InputError(
-            f"{edges.file}: read as {count(edges.n, 'node')} with links in all {pair_count} rows, but the unused "
-            f"column {quote_value(name)} has {'0 or nothing' if gaps else 0} in {zeros + gaps} of them; {fix}, and "
-            "weight=none links all pairs"
+            f"read as {count(edges.n, 'node')} with links in all {pair_count} rows, but the unused column "
+            f"{quote_value(name)} has {'0 or nothing' if gaps else 0} in {zeros + gaps} of them",
+            f"{fix}, and weight=none links all pairs",
+            owners=[edges.file],
         )
     return replace(edges, notes=(*edges.notes, f"all pairs are linked; {fix}"))
 

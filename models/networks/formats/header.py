@@ -264,7 +264,9 @@ def _refuse_node_list_or_title(
         # Users count columns from 1, including the empty ones on the left of a workbook.
         first_number = sheet.left + 1
         fix = advice(sheet.file, asked, first_number + source, [first_number + target])
-        raise InputError(f"{sheet.file}: {LIST_OF_NODES}; name the columns source and target, or use {fix}")
+        raise InputError(
+            LIST_OF_NODES, f"name the columns source and target, or use {fix}", owners=[sheet.file]
+        )
 
     # A title leaves the cell above the targets empty.
     lacks_target_name = len(header) > 1 and not header[target]

@@ -84,7 +84,7 @@ def network_of(
             as_edge = advice(
                 columns.file, columns.asked, source + columns.first, [targets[0] + columns.first]
             )
-            raise InputError(f"{columns.file}: {reason}; delete it, or use {as_edge} if it is an edge")
+            raise InputError(reason, f"delete it, or use {as_edge} if it is an edge", owners=[columns.file])
 
     # A table with only the columns friend1 and friend2 is no survey, because neither person is the respondent.
     targets_are_answers = any(asks_for_names(columns.name(target)) for target in targets)
@@ -173,8 +173,9 @@ def _require_names(columns: Columns, ends: Sequence[int]) -> None:
             other_advice = "" if is_source else ", or use nobody='NA' if the row has a node without links"
             if columns.file is FRAME:
                 raise InputError(
-                    f"given: {row_label} has a node without a name (None or NaN); remove the row{other_advice}; pandas "
-                    "keeps the name NA with keep_default_na=False"
+                    f"{row_label} has a node without a name (None or NaN)",
+                    f"remove the row{other_advice}; pandas keeps the name NA with keep_default_na=False",
+                    owners=["given"],
                 )
             raise InputError(
                 f"{columns.file}, {row_label}: {columns.name(end) or 'a node'} is empty; add it, or delete the "

@@ -170,13 +170,15 @@ def refuse_two_readings(sheet: Sheet) -> None:
     fix = "write 'name' in the first cell if they are ids, or 0 if they are weights"
     if sheet.file is FRAME and not corner:
         fix = "read the file with index_col=0 if they are ids, or with header=None if they are weights"
-    elif any(note.startswith("title") for note in sheet.notes):  # only a gap shows where such a table begins
+    elif sheet.had_title:  # only a gap shows where such a table begins
         fix = f"delete the title, and {fix}"
     if not all(above) or not all(row[0] for row in sheet.rows[1:]):
         fix += "; ids must be complete"
     raise InputError(
-        f"{sheet.file}: the diagonal of this matrix is empty, so the numbers in its first row "
-        f"({', '.join(filter(None, above)):.40}) could be ids or weights; {fix}"
+        "the diagonal of this matrix is empty, so the numbers in its first row "
+        f"({', '.join(filter(None, above)):.40}) could be ids or weights",
+        fix,
+        owners=[sheet.file],
     )
 
 

@@ -50,8 +50,9 @@ def read(file: Path, weight: str | None, directed: bool | None, asked: Asked | N
     sheet = rows_of(file, asked.sheet)
     if "{" in (sheet.text if is_workbook(file) else files.text(file)):
         raise InputError(
-            f"{file}: this is a multiline adjacency list of networkx, whose edges have data; write the graph with "
-            "networkx.write_graphml, or with networkx.write_adjlist without the data"
+            "this is a multiline adjacency list of networkx, whose edges have data",
+            "write the graph with networkx.write_graphml, or with networkx.write_adjlist without the data",
+            owners=[file],
         )
     has_header = sheet.had_comment_sign  # in this format, a header can only stand behind a #
     if asked.where is not None:

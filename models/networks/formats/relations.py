@@ -51,7 +51,7 @@ def choose_relation(
     fix = f"choose one by its name or its number, as in {_write_choice(file, names, directed)}"
     if weight is None:
         fix += ", which also reads its weights; weight=none needs a file with only one"
-    raise InputError(f"{file}: {problem}; {fix}")
+    raise InputError(problem, fix, owners=[file])
 
 
 def describe_relation_use(titles: Mapping[int, str], number: int) -> ColumnUse:

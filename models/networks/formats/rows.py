@@ -44,7 +44,7 @@ def rows_of(file: Path, sheet: str | None = None, names: Collection[str] = ()) -
         whole = _pad_header(fill_diagonal(whole))
         tidy = _restore_last_links(tidy_sheet(whole, count_column_names), whole)
     if not tidy.rows:
-        raise InputError(f"{file}: the file has no edges; add at least one")
+        raise InputError("the file has no edges", "add at least one", owners=[file])
     return tidy
 
 
@@ -97,9 +97,7 @@ def _restore_last_links(tidy: Sheet, whole: Sheet) -> Sheet:
 
     `whole` is the sheet before it was tidied.
     """
-    # Only a note of the tidied sheet shows that totals were left out.
-    note = next((note for note in tidy.notes if " at the end left out: " in note), None)
-    if note is None:
+    if not tidy.note_on_totals:
         return tidy
 
     tidy_rows = list(tidy.strip_rows())
@@ -108,7 +106,8 @@ def _restore_last_links(tidy: Sheet, whole: Sheet) -> Sheet:
     if not is_link(first_omitted_row, [row for _, row in tidy_rows]):
         return tidy
     text = "\n".join([*tidy.text.split("\n")[:last_line], *whole.text.split("\n")[last_line:]])
-    return replace(tidy, text=text, notes=tuple(other for other in tidy.notes if other != note))
+    notes = tuple(note for note in tidy.notes if note != tidy.note_on_totals)
+    return replace(tidy, text=text, notes=notes, note_on_totals="")
 
 
 def _clean_networkx_text(text: str) -> str:

@@ -52,8 +52,9 @@ def refuse_scores(columns: Columns, index: "pd.Index[Any] | None" = None) -> Non
     if not has_named_rows and not _are_scores(table, has_names=False, has_words=has_words):
         return
     raise InputError(
-        f"{columns.file}: this seems to be a matrix of scores that is not square; {AS_LIST}; if each row is an edge, "
-        f"use {advice(columns.file, columns.asked, 1, [2])}"
+        "this seems to be a matrix of scores that is not square",
+        f"{AS_LIST}; if each row is an edge, use {advice(columns.file, columns.asked, 1, [2])}",
+        owners=[columns.file],
     )
 
 

@@ -120,8 +120,9 @@ def refuse_stack_in_array(file: Path, array: Any) -> None:
         return
     if array.ndim == 3 and len(array) > 1 and array.shape[1] == array.shape[2]:
         raise InputError(
-            f"{file}: the array has {len(array)} stacked matrices of {array.shape[1]} nodes; use only one, such as "
-            "array[0]"
+            f"the array has {len(array)} stacked matrices of {array.shape[1]} nodes",
+            "use only one, such as array[0]",
+            owners=[file],
         )
     if array.ndim != 2 or len(array) <= array.shape[1]:
         return
@@ -129,9 +130,10 @@ def refuse_stack_in_array(file: Path, array: Any) -> None:
     blocks = _find_blocks(_Rows(enumerate(rows)), Asked())
     if blocks:
         raise InputError(
-            f"{file}: {_describe_blocks(blocks)}; use only one, such as array[:{blocks[0][-1].line + 1}]; if it is one "
-            "table with two modes, give a list of edges (row, column, weight) in which rows and columns have different "
-            "names"
+            _describe_blocks(blocks),
+            f"use only one, such as array[:{blocks[0][-1].line + 1}]; if it is one table with two modes, give a "
+            "list of edges (row, column, weight) in which rows and columns have different names",
+            owners=[file],
         )
 
 
@@ -149,7 +151,7 @@ def _describe_blocks(blocks: list[list[_Row]]) -> str:
 
 
 def _create_error(file: Path, blocks: list[list[_Row]], fix: str) -> InputError:
-    return InputError(f"{file}: {_describe_blocks(blocks)}; {fix}; {_TWO_MODES}")
+    return InputError(_describe_blocks(blocks), f"{fix}; {_TWO_MODES}", owners=[file])
 
 
 def _advise_condition(header: Sequence[str], blocks: list[list[_Row]]) -> str | None:

@@ -91,14 +91,16 @@ def _require_edges(sheet: Sheet, header: list[str] | None) -> None:
         )
     if header and len(sheet.rows) == 1:
         fix = "" if known_ends(header) else ", or write source,target above the only line if it is an edge"
-        raise InputError(f"{sheet.file}: the file has no edges; add at least one{fix}")
+        raise InputError("the file has no edges", f"add at least one{fix}", owners=[sheet.file])
 
 
 def _columns(sheet: Sheet, header: list[str] | None, guess: tuple[int, int], asked: Asked) -> Columns:
     """Return the columns of a table. Those that could have the ends keep names such as 007."""
     width = len(header or sheet.rows[0])
     if max(guess) >= width and not asked.ends:
-        raise InputError(f"{sheet.file}: only one column has nodes; write each edge as 'source,target'")
+        raise InputError(
+            "only one column has nodes", "write each edge as 'source,target'", owners=[sheet.file]
+        )
     padded = {
         place for row in sheet.rows for place, entry in enumerate(row[:width]) if entry[:1] == "0" != entry
     }
@@ -108,7 +110,7 @@ def _columns(sheet: Sheet, header: list[str] | None, guess: tuple[int, int], ask
     names = range(width) if asked.ends else sorted({*guess, *padded})
     table = sheet.frame(width, names, skip_first=header is not None)
     if table.empty:
-        raise InputError(f"{sheet.file}: the file has no edges; add at least one")
+        raise InputError("the file has no edges", "add at least one", owners=[sheet.file])
     return Columns(
         file=sheet.file,
         table=table,

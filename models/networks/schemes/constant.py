@@ -76,8 +76,9 @@ class Constant(Scheme):
             limit = spectrum(network).largest_stable_step
             if self.alpha >= limit * _BELOW:
                 raise InputError(
-                    f"constant: alpha={self.alpha} on {network.name}: averaging converges only if alpha < 2/lambda_n "
-                    f"= {limit:.6g}; use a smaller alpha or best-constant (or allow_unstable=True to see the "
-                    "divergence)"
+                    f"alpha={self.alpha} on {network.name}: averaging converges only if alpha < 2/lambda_n = "
+                    f"{limit:.6g}",
+                    "use a smaller alpha or best-constant (or allow_unstable=True to see the divergence)",
+                    owners=["constant"],
                 )
         return self.alpha * network.arc_weights

@@ -42,7 +42,7 @@ def with_nodes(topology: Any, nodes: Any) -> Any:
     if not topology.size_parameters:
         raise InputError(f"{topology} has a fixed size; omit n, or use a network such as ring or grid")
     if not isinstance(nodes, Real) or not 2 <= nodes <= MOST_NODES or nodes % 1 != 0:  # type: ignore[operator]
-        raise InputError(f"{name}: n={quote_value(nodes)} must be an integer from 2 to {MOST_NODES}")
+        raise InputError(f"n={quote_value(nodes)} must be an integer from 2 to {MOST_NODES}", owners=[name])
 
     count = int(float(nodes))
     require_room(f"{name}(n={count})", nodes=count, edges=0)

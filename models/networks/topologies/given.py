@@ -69,7 +69,9 @@ def _read_network(value: Any, directed: bool | None, reading: _Reading) -> Netwo
         )
     if reading.weight is not None:
         raise InputError(
-            "given: only a data frame or a networkx graph has weights with names; leave out weight"
+            "only a data frame or a networkx graph has weights with names",
+            "leave out weight",
+            owners=["given"],
         )
     # With weight=None, the user asks for a network without weights.
     network = _convert_to_network(value, directed)
@@ -139,12 +141,16 @@ def _is_edge(item: Any) -> bool:
 
 def _build_from_edges(edges: list[tuple[Any, ...]], *, directed: bool) -> Network:
     if len({len(edge) for edge in edges}) > 1:
-        raise InputError("given: only some edges have a weight; give a weight to all edges or to none")
+        raise InputError(
+            "only some edges have a weight", "give a weight to all edges or to none", owners=["given"]
+        )
     import pandas as pd
 
     ends = (end for edge in edges for end in edge[:2])
     if any(end is None or end != end for end in ends):  # only NaN differs from itself
-        raise InputError("given: an edge has a node without a name (None or NaN); remove such edges")
+        raise InputError(
+            "an edge has a node without a name (None or NaN)", "remove such edges", owners=["given"]
+        )
 
     source_names = [str(edge[0]) for edge in edges]
     target_names = [str(edge[1]) for edge in edges]
@@ -153,7 +159,9 @@ def _build_from_edges(edges: list[tuple[Any, ...]], *, directed: bool) -> Networ
         weights = np.array([float(edge[2]) for edge in edges]) if len(edges[0]) == 3 else None
     except (TypeError, ValueError):
         raise InputError(
-            "given: the weight of an edge is not a number; write edges as (source, target, weight)"
+            "the weight of an edge is not a number",
+            "write edges as (source, target, weight)",
+            owners=["given"],
         ) from None
     ids, labels = numbered(names)  # the ids have one row for the sources, and one for the targets
     return Network.from_edges(

@@ -62,8 +62,10 @@ class Gnm(RandomTopology):
             )
         if self.connected == "redraw" and self.m < self.n - 1:
             raise InputError(
-                f"m={self.m}, n={self.n}: a connected network needs n - 1 edges; use m >= {self.n - 1}, or "
-                "connected='giant' or connected='any'"
+                f"m={self.m}, n={self.n}: a connected network needs n - 1 edges",
+                f"use m >= {self.n - 1}, or connected='giant' or connected='any'",
+                setting="m",
+                changes=[("m", self.n - 1), ("connected", "giant"), ("connected", "any")],
             )
         return self
 

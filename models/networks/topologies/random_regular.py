@@ -65,8 +65,9 @@ class RandomRegular(RandomTopology):
             )
         if self.n * self.d % 2 and not self.directed:
             raise InputError(
-                f"n={self.n}, d={self.d}: n*d must be even, because every edge has two ends; use n={self.n + 1} "
-                f"or d={self.d + 1 if self.d + 1 < self.n else self.d - 1}"
+                f"n={self.n}, d={self.d}: n*d must be even, because every edge has two ends",
+                f"use n={self.n + 1} or d={self.d + 1 if self.d + 1 < self.n else self.d - 1}",
+                changes=[("n", self.n + 1), ("d", self.d + 1 if self.d + 1 < self.n else self.d - 1)],
             )
         return self
 

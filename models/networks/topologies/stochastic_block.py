@@ -95,11 +95,15 @@ class StochasticBlock(RandomTopology):
         groups = len(self.sizes)
         if not self._is_square:
             raise InputError(
-                f"matrix: {groups} groups need {groups} rows of {groups} probabilities; change matrix or sizes"
+                f"{groups} groups need {groups} rows of {groups} probabilities",
+                "change matrix or sizes",
+                owners=["matrix"],
             )
         if not np.array_equal(self.probabilities, self.probabilities.T):
             raise InputError(
-                "matrix: links have no direction, so the matrix must be symmetric; use a matrix such as (P + P.T)/2"
+                "links have no direction, so the matrix must be symmetric",
+                "use a matrix such as (P + P.T)/2",
+                owners=["matrix"],
             )
         return self
 

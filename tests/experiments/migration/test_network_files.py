@@ -56,7 +56,7 @@ REFUSALS = {
 }
 PROGRAM = """
 import pathlib, pickle, sys, accord
-from accord.experiments.replays.run_file import write_run
+from accord.experiments.sharing.run_file import write_run
 from accord.models import Generals
 matrices = {}
 for name, text in pickle.load(sys.stdin.buffer).items():

@@ -14,6 +14,7 @@ def test_a_hidden_sheet_is_read_only_on_request(tmp_path):
         "name": "Shown",
         "start": (1, 1),
         "rows": [[2]],
+        "formula_notes": [],
         "notes": [],
     }
     assert _cells(file, "Hidden", 9)["rows"] == [[1]]
