@@ -3,22 +3,15 @@
 The column `uncovered` has the same reason in the terms of the code.
 """
 
-import re
-
 from ...core.parameters import get_public_name
 from ...models.agreement import AgreementModel
 from ...models.messages.base import MessageModel
+from ...models.messages.guarantees import list_shortfalls
+from ...models.messages.shortfalls import ProtocolLimit, Shortfall, TooFewParties, TooFewRoutes
 from ..labels import plural
 from ..vocabulary.text_forms import write_text_form
 
 __all__ = ["explain_bounds", "reword_bound"]
-
-_REWORDINGS = {
-    r"needs n >= (\d+) (to tolerate \d+ traitors?), and n=(\d+)": r"needs at least \1 {parties} \2, but has only \3",
-    r"(relays need connectivity .* traitors?), and .* has (\d+)": r"\1, but this network has connectivity \2",
-    r"(is configured to tolerate \d+ traitors?), and": r"\1, but",
-    r"to tolerate (\d+ traitor)": r"to tolerate f = \1",
-}
 
 
 def explain_bounds(model: AgreementModel) -> str:
@@ -28,26 +21,54 @@ def explain_bounds(model: AgreementModel) -> str:
     >>> explain_bounds(Generals(network="complete(n=6)", traitors=2, allow_below_bound=True))
     'Outside the proven bounds: Bracha needs at least 7 parties to tolerate f = 2 traitors, but has only 6.'
     """
-    if not model.verdict.safety_note:
+    reason = model.verdict.uncovered
+    if not reason:
         return ""
-    note = f"{reword_bound(model, model.verdict.safety_note)}."
-    if not isinstance(model, MessageModel) or "is configured" in note:
-        return note
+    shortfall = _find_shortfalls(model).get(reason)
+    if shortfall is None or not isinstance(model, MessageModel):
+        return f"{model.verdict.safety_note}."
 
+    note = f"Outside the proven bounds: {_write_shortfall(model, shortfall)}."
     f, traitors = model.party_setup.f, model.scenario.traitors
-    has_other_f = "f = " in note and f"f = {traitors} " not in note
-    if has_other_f or "is proven for" in note:
+    has_other_f = isinstance(shortfall, TooFewParties | TooFewRoutes) and shortfall.f != traitors
+    if has_other_f or (isinstance(shortfall, ProtocolLimit) and shortfall.depends_on_f):
         note += f" The protocol is configured for f = {f}, and this run has {plural(traitors, 'traitor')}."
     return note
 
 
 def reword_bound(model: AgreementModel, text: str) -> str:
-    """Return a text of a verdict in which the bounds and the name of the protocol are in words."""
+    """Return a text of a verdict in which any shortfall of the run that it quotes is in words."""
+    if isinstance(model, MessageModel):
+        for typed, shortfall in _find_shortfalls(model).items():
+            text = text.replace(typed, _write_shortfall(model, shortfall))
+    return text
+
+
+def _find_shortfalls(model: AgreementModel) -> dict[str, Shortfall]:
+    """Return the shortfalls of a run, by the text with which its verdict quotes them."""
     if not isinstance(model, MessageModel):
-        return text
-    _, parties = model.party_nouns
-    for pattern, words in _REWORDINGS.items():
-        text = re.sub(pattern, words.format(parties=parties), text)
-    name = get_public_name(type(model.scenario.protocol))
-    protocol = write_text_form(name, model.scenario.choices("protocol"))
-    return text.replace(f": {name} ", f": {protocol} ")
+        return {}
+    shortfalls = list_shortfalls(model.scenario, model.network, model.party_setup.inputs)
+    return {str(shortfall): shortfall for shortfall in shortfalls}
+
+
+def _write_shortfall(model: MessageModel, shortfall: Shortfall) -> str:
+    if isinstance(shortfall, TooFewRoutes):
+        demand = f"relays need connectivity {shortfall.needed} {_write_aim(shortfall.f)}"
+        return f"{demand}, but this network has connectivity {shortfall.connectivity}"
+
+    protocol = shortfall.protocol
+    if protocol == get_public_name(type(model.scenario.protocol)):  # and not the name of a class of agents
+        protocol = write_text_form(protocol, model.scenario.choices("protocol"))
+    if isinstance(shortfall, ProtocolLimit):
+        return f"{protocol} {shortfall.predicate}"
+    if isinstance(shortfall, TooFewParties):
+        _, parties = model.party_nouns
+        demand = f"{protocol} needs at least {shortfall.needed} {parties} {_write_aim(shortfall.f)}"
+        return f"{demand}, but has only {shortfall.n}"
+    are = "is" if shortfall.traitors == 1 else "are"
+    return f"{protocol} is configured {_write_aim(shortfall.f)}, but there {are} {shortfall.traitors}"
+
+
+def _write_aim(f: int) -> str:
+    return f"to tolerate f = {plural(f, 'traitor')}"

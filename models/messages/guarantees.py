@@ -21,11 +21,12 @@ from ...agents.party.stage import find_parts_with_agents
 from ...core.catalogue import find_catalogue
 from ...core.errors import InputError
 from ...core.parameters import get_public_name
-from ...core.protocol_bounds import AGENTS_WITHOUT_PROOF
+from ...core.protocol_bounds import AGENTS_WITHOUT_PROOF, PROTOCOL_WITHOUT_PROOF
 from ..networks.built import check_enough_honest_parties
 from ..networks.network import Network
 from ..networks.routes import connectivity, is_complete
 from .channels import Row
+from .shortfalls import ProtocolLimit, Shortfall, TooFewParties, TooFewRoutes, TooManyTraitors, write_traitors
 from .simulation import DIGITS
 
 if TYPE_CHECKING:
@@ -38,6 +39,7 @@ __all__ = [
     "describe_exceeded_bound",
     "effective_traitors",
     "is_safety_required_of_traitors",
+    "list_shortfalls",
     "may_lie",
     "most_tolerated",
     "recovers_fully",
@@ -121,15 +123,13 @@ def _count_traitors_on_routes(scenario: MessageScenario) -> int:
     return scenario.f if isinstance(scenario.f, int) else effective_traitors(scenario)
 
 
-def _describe_cut(scenario: MessageScenario, network: Network) -> str:
-    """Return why traitors can stop or forge the messages between some honest parties; empty if they cannot."""
+def _find_cut(scenario: MessageScenario, network: Network) -> TooFewRoutes | None:
+    """Return why traitors can stop or forge the messages between some honest parties; None if they cannot."""
     traitors = _count_traitors_on_routes(scenario)
     needed = count_routes_against(scenario, traitors)
     if not scenario.relay or is_complete(network) or (least := connectivity(network)) >= needed:
-        return ""
-    return (
-        f"relays need connectivity {needed} to tolerate {_traitors(traitors)}, and {network.name} has {least}"
-    )
+        return None
+    return TooFewRoutes(network.name, traitors, needed, least)
 
 
 def _count_assumed_traitors(scenario: MessageScenario, network: Network) -> int:
@@ -235,7 +235,7 @@ def _check_bounds(scenario: MessageScenario, network: Network, f: int, unsuited:
         most = max((fewer for fewer in range(f) if protocol.least(fewer) <= n), default=None)
         fewer = f" or {named} <= {most}" if most is not None else ""
         raise InputError(
-            f"{named}={f}, n={n}: {_name(scenario)} needs n >= {protocol.least(f)} to tolerate {_traitors(f)}",
+            f"{named}={f}, n={n}: {_name(scenario)} needs n >= {protocol.least(f)} to tolerate {write_traitors(f)}",
             f"use n >= {protocol.least(f)}{fewer} {on_purpose}",
             setting=named,
             changes=[("network.n", protocol.least(f)), permission],
@@ -248,14 +248,14 @@ def _check_bounds(scenario: MessageScenario, network: Network, f: int, unsuited:
             f"protocol={protocol}: {wrong} {on_purpose}", setting="protocol", changes=[permission]
         ) from None
 
-    if _describe_cut(scenario, network):
+    if _find_cut(scenario, network):
         f, least = _count_traitors_on_routes(scenario), connectivity(network)
         needed = count_routes_against(scenario, f)
         most = count_traitors_for_routes(scenario, least)
         fewer = f", or {named} <= {most}" if most >= 0 else ""
         raise InputError(
             f"{named}={f}, relay=True: {_name(scenario)} needs {needed} disjoint routes to tolerate "
-            f"{_traitors(f)}, and {network.name} has connectivity {least}",
+            f"{write_traitors(f)}, and {network.name} has connectivity {least}",
             f"use a network of connectivity {needed}, such as 'harary(k={needed}, n={max(n, needed + 1)})'{fewer} "
             f"{on_purpose}",
             setting=named,
@@ -281,29 +281,47 @@ def _check_agents(scenario: MessageScenario) -> None:
 
 def uncovered(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> str:
     """Return the reason why the protocol does not guarantee safety in a run; empty if safety is guaranteed."""
+    return str(_find_safety_gap(scenario, network, inputs))
+
+
+def list_shortfalls(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> list[Shortfall]:
+    """Return those reasons of `uncovered`, `unguaranteed` and `describe_exceeded_bound` that have fields."""
+    gaps = [
+        _find_safety_gap(scenario, network, inputs),
+        _find_termination_gap(scenario, network, inputs),
+        _find_exceeded_bound(scenario, network),
+    ]
+    return [gap for gap in gaps if isinstance(gap, Shortfall)]
+
+
+def _find_safety_gap(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> Shortfall | str:
     if isinstance(scenario.protocol, Agents):
         return f"{scenario.protocol} is {AGENTS_WITHOUT_PROOF}"
     if reason := _find_broken_condition(scenario, network, inputs):
         return reason
     unproven = scenario.protocol.unproven(network.n, _count_assumed_traitors(scenario, network))
-    return f"{_name(scenario)} is {unproven}" if unproven else ""
+    if not unproven:
+        return ""
+    return ProtocolLimit(_name(scenario), f"is {unproven}", depends_on_f=unproven != PROTOCOL_WITHOUT_PROOF)
 
 
 def describe_exceeded_bound(scenario: MessageScenario, network: Network) -> str:
     """Return why a run is beyond the bounds of a class of agents, which has only `f`; empty if it is within them."""
-    return _describe_excess(scenario, network, str(scenario.protocol)) or _describe_cut(scenario, network)
+    return str(_find_exceeded_bound(scenario, network) or "")
 
 
-def _describe_excess(scenario: MessageScenario, network: Network, protocol: str) -> str:
-    """Return a text if there are more traitors than `f`; otherwise an empty one."""
+def _find_exceeded_bound(scenario: MessageScenario, network: Network) -> Shortfall | None:
+    return _find_excess(scenario, network, str(scenario.protocol)) or _find_cut(scenario, network)
+
+
+def _find_excess(scenario: MessageScenario, network: Network, protocol: str) -> TooManyTraitors | None:
     f, traitors = scenario.choose_f_for_network(network), effective_traitors(scenario)
-    if traitors <= f:
-        return ""
-    are = "is" if traitors == 1 else "are"
-    return f"{protocol} is configured to tolerate {_traitors(f)}, and there {are} {traitors}"
+    return TooManyTraitors(protocol, f, traitors) if traitors > f else None
 
 
-def _find_broken_condition(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> str:
+def _find_broken_condition(
+    scenario: MessageScenario, network: Network, inputs: Sequence[Value]
+) -> Shortfall | str:
     """Return the condition of the protocol that a run breaks; empty if it breaks none.
 
     Thresholds that the user can weaken, such as the size of a quorum, are not checked here.
@@ -312,21 +330,20 @@ def _find_broken_condition(scenario: MessageScenario, network: Network, inputs: 
     f = _count_assumed_traitors(scenario, network)
     traitors = effective_traitors(scenario)
     if network.n < protocol.least(f):
-        return (
-            f"{_name(scenario)} needs n >= {protocol.least(f)} to tolerate {_traitors(f)}, and n={network.n}"
-        )
+        return TooFewParties(_name(scenario), f, protocol.least(f), network.n)
 
     # a cut can only withhold authenticated messages, which harms the safety of synchronous protocols alone
     is_safe_when_cut = protocol.authenticates and protocol.timing is not Timing.SYNCHRONOUS
-    if not is_safe_when_cut and (reason := _describe_cut(scenario, network)):
-        return reason
+    if not is_safe_when_cut and (cut := _find_cut(scenario, network)):
+        return cut
 
-    if reason := _describe_excess(scenario, network, _name(scenario)):
-        return reason
+    if excess := _find_excess(scenario, network, _name(scenario)):
+        return excess
     if traitors and scenario.conduct.faults > protocol.faults:
-        return f"{_name(scenario)} tolerates only {protocol.faults.name.lower()} faults"
+        return ProtocolLimit(_name(scenario), f"tolerates only {protocol.faults.name.lower()} faults")
     if scenario.liars and scenario.client_conduct.faults > protocol.client_faults:
-        return f"{_name(scenario)} tolerates only {protocol.client_faults.name.lower()} faults of clients"
+        faults = protocol.client_faults.name.lower()
+        return ProtocolLimit(_name(scenario), f"tolerates only {faults} faults of clients")
 
     if unsuited := protocol.unsuited(inputs):
         return f"{_name(scenario)}: {unsuited}"
@@ -361,11 +378,17 @@ def unguaranteed(scenario: MessageScenario, network: Network, inputs: Sequence[V
 
     Weakened thresholds are ignored, because a run with weakened thresholds must also terminate.
     """
+    return str(_find_termination_gap(scenario, network, inputs))
+
+
+def _find_termination_gap(
+    scenario: MessageScenario, network: Network, inputs: Sequence[Value]
+) -> Shortfall | str:
     protocol, row = scenario.protocol, Row.of(scenario.channel.with_network(network))
-    if reason := _find_broken_condition(scenario, network, inputs) or _describe_cut(scenario, network):
+    if reason := _find_broken_condition(scenario, network, inputs) or _find_cut(scenario, network):
         return reason
     if protocol.blocks and scenario.traitors:
-        return f"{_name(scenario)} may block if a party fails"
+        return ProtocolLimit(_name(scenario), "may block if a party fails")
 
     # allowed, because they do not all fail at the same time
     if scenario.traitors > scenario.choose_f_for_network(network):
@@ -384,7 +407,3 @@ def unguaranteed(scenario: MessageScenario, network: Network, inputs: Sequence[V
 
 def _name(scenario: MessageScenario) -> str:
     return get_public_name(type(scenario.protocol))
-
-
-def _traitors(number: int) -> str:
-    return "1 traitor" if number == 1 else f"{number} traitors"
