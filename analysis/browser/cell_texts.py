@@ -7,12 +7,12 @@ from functools import partial
 import pandas as pd
 
 from ...experiments.frames.bounds import has_declared_share
-from ...experiments.frames.outcomes import find_quantity
+from ...experiments.frames.outcomes import find_quantity, is_property
 from ..labels import number, share
 from ..questions.tally import describe_tally, list_tally_sentences
 from ..runs.quantities import quantities
 from ..statistics.endings import read_outcome
-from ..vocabulary.results import SHARE_OF_RUNS, is_built_in_quantity, name_result
+from ..vocabulary.results import SHARE_OF_RUNS, is_built_in_quantity, name_property, name_result
 
 __all__ = [
     "AT_LEAST",
@@ -124,8 +124,11 @@ def name_result_of_run(runs: pd.DataFrame, name: str) -> str:
     """Return the title of a result in a single run. A share of runs is then an answer, such as "yes" or "held"."""
     if is_built_in_quantity(runs, name) and quantities[name].is_share:
         return quantities[name].title
+    judged = name.removesuffix("_held")
+    if is_property(runs, judged):
+        return name_property(runs, judged).words
     title = name_result(runs, name)
-    return title.words.removesuffix(" held") if title.unit == SHARE_OF_RUNS else str(title)
+    return title.words if title.unit == SHARE_OF_RUNS else str(title)
 
 
 def run_texts(runs: pd.DataFrame, name: str, index: "pd.Index[int]") -> list[str]:

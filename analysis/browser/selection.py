@@ -17,7 +17,7 @@ from ..runs.outcomes import list_properties
 from ..runs.quantities import quantities
 from ..vocabulary.factors import name_factor
 from ..vocabulary.levels import name_levels_in_words
-from ..vocabulary.results import name_result
+from ..vocabulary.results import name_property, name_result
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -229,7 +229,7 @@ def outcomes(result: Result) -> dict[str, str]:
     for name in list_properties(result):
         title = name_result(result.runs, name)
         labels[f"{name} held"] = str(title)
-        labels[f"{name} violated"] = str(title).replace(" held (", " violated (")
+        labels[f"{name} violated"] = str(title._replace(words=f"{name_property(result.runs, name)} violated"))
 
     columns = result.columns["runs"]
     # A quantity is an outcome that is computed from the columns.

@@ -15,7 +15,7 @@ from ...experiments.user_code.model_types import has_network
 from ...models.catalogue import models
 from ...models.scenario import Scenario
 from ..vocabulary.factors import name_factor
-from ..vocabulary.levels import write_setting, write_value
+from ..vocabulary.levels import shorten_factor_title, write_value
 from .address import Address
 from .controls import changed
 from .error_messages import message_of
@@ -45,7 +45,7 @@ def list_switches(playback: Playback) -> list[Switch]:
         sized = [value.format(n=model.network.n) for value in values or scenario.choices(field)]
         by_text = {write_value(parts, field, value.partition("(")[0]): value for value in sized}
         # The title of a figure's panel has the short form, such as "Traitors: 3", with which all rows fit in one line.
-        label = write_setting(name_factor(parts, field), "").removesuffix(": ")
+        label = shorten_factor_title(name_factor(parts, field))
         switches.append(Switch(label, field, by_text))
     return switches
 

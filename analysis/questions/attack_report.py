@@ -26,6 +26,7 @@ from ..statistics.endings import GAPS
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.pages import FOOTNOTE_HEIGHT, add_footnote
 from ..styles.style import BLACK, BLUE, COLUMN, GREY, VERMILION, axes, style, use_print_settings
+from ..vocabulary.results import name_property
 from .attack_answer import Attack, answer, describe_event, restate_by_ranking, theory
 from .report_parts import reproduction_lines, save_report_figure
 from .response_names import name_response
@@ -151,7 +152,9 @@ def progress(found: Attack, *, ax: Axes | None = None) -> Axes:
     ax.set_xlabel(f"Strategy ({empty:,} without a result)" if empty else "Strategy")
     bound = ", lower bound" if "value_unfinished" in table.columns else ""
     title = name_response(found.check, found.response.name)
-    words = title.words.replace(" held", " violated") if found.response.is_property else title.words
+    words = title.words
+    if found.response.is_property:
+        words = f"{name_property(found.check.runs, found.response.name)} violated"
     ax.set_ylabel(fill(str(title._replace(words=words + bound)), _LABEL_LENGTH))
     # inside, the legend would hide strategies
     legend = ax.legend(loc="upper center", bbox_to_anchor=(0.45, -0.18), ncols=2)

@@ -18,7 +18,14 @@ from .factors import find_built_in_fields, list_catalogue_names
 from .text_forms import name_objects, show_names, write_text_form
 from .title import Title
 
-__all__ = ["name_levels_in_words", "name_none", "show_level_words", "write_setting", "write_value"]
+__all__ = [
+    "name_levels_in_words",
+    "name_none",
+    "shorten_factor_title",
+    "show_level_words",
+    "write_setting",
+    "write_value",
+]
 
 _MAX_EXACT_LENGTH = 8  # a longer number is rounded
 # For all other built-in parameters, None is the default, and lets accord choose a value.
@@ -81,11 +88,17 @@ def write_setting(factor: Title, level: str) -> str:
     >>> write_setting(Title("k"), "4")
     'k = 4'
     """
+    words = shorten_factor_title(factor)
+    return f"{words} = {level}" if len(words) == 1 else f"{words}: {level}"
+
+
+def shorten_factor_title(factor: Title) -> str:
+    """Return the title of a factor as it stands before a level, such as "Traitors"."""
     words = str(factor)
     if words.startswith("Number of "):
         counted = words.removeprefix("Number of ")
-        words = counted[0].upper() + counted[1:]
-    return f"{words} = {level}" if len(words) == 1 else f"{words}: {level}"
+        return counted[0].upper() + counted[1:]
+    return words
 
 
 def write_value(runs: pd.DataFrame, parameter: str, value: object) -> str:

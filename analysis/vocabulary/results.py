@@ -28,6 +28,7 @@ __all__ = [
     "is_built_in_quantity",
     "name_column",
     "name_mean",
+    "name_property",
     "name_result",
     "name_share_of_runs",
     "name_step_result",
@@ -138,6 +139,13 @@ def name_column(name: str, column: Column) -> Title:
     return write_own_name(name)._replace(unit="monetary units" if column.unit == "money" else column.unit)
 
 
+def name_property(runs: pd.DataFrame, name: str) -> Title:
+    """Return the title of a property itself, such as "Agreement"."""
+    model = find_declaring_model(runs)
+    declared = {} if model is None else {known.name: known.title for known in model.properties}
+    return Title(declared.get(name) or heading(name))
+
+
 def _name_verdict(runs: pd.DataFrame, name: str) -> Title | None:
     """Return the title of a property, or of the step of its verdict; None for other results."""
     judged = name if is_property(runs, name) else name.removesuffix("_held").removesuffix("_step")
@@ -145,9 +153,8 @@ def _name_verdict(runs: pd.DataFrame, name: str) -> Title | None:
         return None
     model = find_declaring_model(runs)
     properties = () if model is None else model.properties
-    declared = {known.name: known.title for known in properties}
     timed = {known.name for known in properties if known.times_success}
-    title = Title(declared.get(judged) or heading(judged))
+    title = name_property(runs, judged)
     if name == f"{judged}_step":
         is_time_to_success = judged == "termination" or judged in timed
         if is_time_to_success and not runs.loc[runs[name].notna(), judged].isin(["violated"]).any():

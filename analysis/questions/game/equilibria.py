@@ -66,14 +66,18 @@ class Equilibria(ReturnsFrameCopies):
     def answer(self) -> str:
         """The menu, a paragraph for each equilibrium, and the cautions."""
         lines = [f"Menu of the {role}: {', '.join(choices)}." for role, choices in self.menu.items()]
+        shown_errors = []
         for place, rows in self.equilibria.groupby("equilibrium"):
             whole, payoffs = rows.iloc[0], rows.drop_duplicates("role")
+            errors = list(map(_error, payoffs["payoff_se"], payoffs["payoff"]))
+            shown_errors += errors
             gains = ", ".join(
-                f"{_format_number(row['payoff'])}{_error(row['payoff_se'], row['payoff'])} for one {row['role']}"
-                for _, row in payoffs.iterrows()
+                f"{_format_number(payoff)}{error} for one {role}"
+                for payoff, error, role in zip(payoffs["payoff"], errors, payoffs["role"], strict=True)
             )
             if not np.isnan(whole["welfare"]):
                 error = _error(100 * whole["welfare_se"], 100)
+                shown_errors.append(error)
                 gains += f"; welfare is {100 * whole['welfare']:z.0f}{error} % of that under honesty"
             regret, bound = (_format_number(whole[name]) or "unknown" for name in ("regret", "regret_high"))
             noun = "Candidate" if whole["kind"] == UNDECIDED else "Equilibrium"
@@ -83,7 +87,7 @@ class Equilibria(ReturnsFrameCopies):
                 f"  Gain: {gains}.",
                 f"  Regret: {regret} (at most {bound}).",
             ]
-        if " ± " in "".join(lines):
+        if any(shown_errors):
             lines.append("± marks a standard error.")
         if self.equilibria.empty:
             lines.append("No equilibrium was found.")
