@@ -15,11 +15,10 @@ from accord.core.standard_attacks import SHORTHANDS
 from accord.experiments.frames.column_owners import note_inherited_columns
 from accord.experiments.frames.columns import schema
 from accord.experiments.frames.outcomes import is_cut, is_unfinished
-from accord.models import Column, PriceLedger
+from accord.models import Column, Duration, PriceLedger
 from accord.models.catalogue import models
 from accord.models.deals.base import DealingModel
 from accord.models.declarations import AGREEMENT
-from accord.models.records import Duration
 from accord.models.society.run import SocietyRun
 
 ATTACKED = [
