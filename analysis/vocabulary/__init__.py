@@ -6,9 +6,9 @@ the titles up, and `levels` writes the values of a factor. `text_forms` does so 
 `settings` names those of one run. `cautions` has the sentences that warn a reader.
 
 Captions and notes need whole sentences. `setting_sentences` writes those on the `fixed_values` of a sweep, from
-`setting_clauses`, the `size_sentence` and the `named_levels`. `clauses` fills the `clause_templates` with `parts` and
-`plain_values`. `level_phrases` puts a level into a sentence about results, and `sweeps`
-gives a sweep its title.
+`setting_clauses`, the `size_sentence`, the `traitor_sentences`, the `compared_parts` and the `named_levels`.
+`clauses` fills the `clause_templates` with `parts` and `plain_values`. `level_phrases` puts a level into a sentence
+about results, and `sweeps` gives a sweep its title.
 
 The console speaks to the programmer instead, and shows what can be typed. `factor_labels` has these forms.
 """

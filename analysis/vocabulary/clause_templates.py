@@ -197,7 +197,7 @@ TEMPLATES_OF_PARTS = {
 Networks are nouns. Conducts, placements, and the tactics and strategies of single parties are what a subject does.
 """
 
-TEMPLATES_OF_VALUES = {
+TEMPLATES_OF_VALUES: dict[str, dict[object, str]] = {
     "Trading network": {None: "all traders can trade with each other"},
     "Number of faulty clients": {1: "one client is faulty", "": "{value} clients are faulty"},
     "Number of retransmissions": {1: "there is one retransmission"},

@@ -5,7 +5,7 @@ Only accord's own titles and parts have wordings that fit a sentence. Any other 
 """
 
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from numbers import Real
 from string import Formatter
 from typing import Any, NamedTuple
@@ -20,7 +20,14 @@ from .plain_values import add_article, write_plain_value
 from .text_forms import name_parameter, write_text_form
 from .title import Title, lower_first_word
 
-__all__ = ["Clause", "name_part", "write_decisive_clause", "write_part_clause", "write_value_clause"]
+__all__ = [
+    "Clause",
+    "list_placed_parameters",
+    "name_part",
+    "write_decisive_clause",
+    "write_part_clause",
+    "write_value_clause",
+]
 
 _OPTIONAL_PASSAGE = re.compile(r"\[(\??)([^][|<>]*(?:<[^<>]*>[^][|<>]*)*)\|?([^][]*)\]")
 _BY_NUMBER = re.compile(r"<([^<>|]*)\|([^<>]*)>")
@@ -63,9 +70,8 @@ def write_part_clause(
     >>> write_part_clause("engine", Title("Engine"), Part("mine", False, {"k": 2}, ["k"]), step="")
     Clause(text='engine = “mine” (k = 2)', is_equation=True)
     """
-    templates = TEMPLATES_OF_PARTS.get(field, {})
-    template = (templates.get(part.name) if part.is_built_in else None) or templates.get("")
-    is_equation = template is None
+    template = _find_part_template(field, part)
+    is_equation = not template
     template = _choose_passages(template or "{name}", part)
     template = _BY_NUMBER.sub(r"\2" if is_singular else r"\1", template)
 
@@ -76,14 +82,21 @@ def write_part_clause(
     return Clause(f"{title.phrase} = {text}" if is_equation else text, is_equation)
 
 
+def list_placed_parameters(field: str, part: Part) -> set[str]:
+    """Return the parameters of a part that its clause has even if they are not stated."""
+    return _list_fields(_choose_passages(_find_part_template(field, part), part))
+
+
 def write_decisive_clause(part: Part, shown: Collection[str]) -> str:
     """Return a clause with the decisive parameter of a compared part; empty if it is unknown or `shown` anyway."""
     template = DECISIVE_CLAUSES.get(part.name, "") if part.is_built_in else ""
     fields = _list_fields(template)
     known = {parameter for parameter, value in part.values.items() if value is not None}
-    if not template or not fields <= known - set(shown):
+    if not template or not fields <= known:
         return ""
-    return template.format_map(_list_words(part, "step")) + _write_other_parameters(part, {*fields, *shown})
+    others = _write_other_parameters(part, {*fields, *shown})
+    is_news = bool(others) or fields.isdisjoint(shown)
+    return template.format_map(_list_words(part, "step")) + others if is_news else ""
 
 
 def write_value_clause(name: str, title: Title | None, value: Any) -> Clause:
@@ -117,6 +130,11 @@ def write_value_clause(name: str, title: Title | None, value: Any) -> Clause:
 def name_part(name: str) -> str:
     """Return the words for a built-in part within a sentence. Only proper names keep their capitals."""
     return lower_first_word(write_text_form(name, [name]))
+
+
+def _find_part_template(field: str, part: Part) -> str:
+    templates = TEMPLATES_OF_PARTS.get(field, {})
+    return (templates.get(part.name) if part.is_built_in else None) or templates.get("", "")
 
 
 def _choose_passages(template: str, part: Part) -> str:
@@ -171,7 +189,7 @@ def _write_other_parameters(part: Part, placed: Collection[str]) -> str:
 
 
 def _find_value_template(title: Title, value: Any) -> str:
-    templates: Mapping[Any, str] = TEMPLATES_OF_VALUES.get(title.words, {})
+    templates = TEMPLATES_OF_VALUES.get(title.words, {})
     if isinstance(value, list | tuple):
         return templates.get(list, "")
     if not isinstance(value, str | Real | None):

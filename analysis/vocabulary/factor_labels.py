@@ -62,11 +62,8 @@ def factor_labels(result: Result, factor: str, *, keeps_typed: bool = False) -> 
     return labels
 
 
-def define_named_levels(result: Result, factor: str, *, is_brief: bool = False) -> dict[str, str]:
-    """Return what each named level of a factor stands for, by its name. Parameters with defaults are written too.
-
-    With `is_brief`, only those defaults are written that are whole numbers, such as sizes and degrees.
-    """
+def define_named_levels(result: Result, factor: str) -> dict[str, str]:
+    """Return what each named level of a factor stands for, by its name. Parameters with defaults are written too."""
     objects = _build_level_objects(result, factor)
     definitions = {}
     for level, name in result._levels.get_names(factor).items():
@@ -78,8 +75,6 @@ def define_named_levels(result: Result, factor: str, *, is_brief: bool = False) 
         for component in objects[level].joined:
             fields = type(component).model_fields
             fixed_fields = [field for field in fields if f"{factor}.{field}" not in result.factors]
-            if is_brief:
-                fixed_fields = [field for field in fixed_fields if type(getattr(component, field)) is int]
             shown_parameters[get_public_name(type(component))] = fixed_fields
         definitions[name] = spelled(objects[level], shown_parameters)
     return definitions

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 import pandas as pd
 
@@ -13,6 +13,7 @@ from .clauses import name_part
 from .factor_labels import find_level_label
 from .factors import list_catalogue_names, name_factor
 from .levels import name_levels_in_words
+from .plain_values import add_article
 from .title import Title
 
 __all__ = ["write_level_phrase", "write_setting_phrase"]
@@ -20,30 +21,40 @@ __all__ = ["write_level_phrase", "write_setting_phrase"]
 _SHAPES = ("balanced-tree", "gnm", "grid", "hypercube", "path", "ring", "star", "torus", "wheel")
 # by factor, or by factor and level
 _TEMPLATES = {
-    "conduct": "under the attack “{Name}”",
-    "conduct=honest": "with traitors that act honestly",
-    "institution": "in the {name}",
-    "institution=posted-prices": "with {name}",
-    "mechanism": "with {name}",
-    **{f"mechanism={name}": "with a {name}" for name in ("quorum", "signed-median", "signed-quorum")},
-    "network": "on the {name} network",
-    **{f"network={name}": "on the {name}" for name in _SHAPES},
-    "procedure": "with {name}",
-    "protocol": "with {name}",
-    "rule": "with the {name} rule",
-    "tactic": "with the {name} tactic",
-    "trader": "with the {name} strategy",
+    "conduct": ("under", "the attack “{Name}”"),
+    "conduct=honest": ("with", "traitors that act honestly"),
+    "institution": ("in", "the {name}"),
+    "institution=posted-prices": ("with", "{name}"),
+    "mechanism": ("with", "{name}"),
+    **{f"mechanism={name}": ("with", "a {name}") for name in ("quorum", "signed-median", "signed-quorum")},
+    "network": ("on", "the {name} network"),
+    **{f"network={name}": ("on", "the {name}") for name in _SHAPES},
+    "procedure": ("with", "{name}"),
+    "protocol": ("with", "{name}"),
+    "rule": ("with", "the {name} rule"),
+    "tactic": ("with", "the {name} tactic"),
+    "trader": ("with", "the {name} strategy"),
 }
+
+
+class _Phrase(NamedTuple):
+    """A level with its preposition, such as "with" and "9 traitors"."""
+
+    preposition: str
+    rest: str
+
+    def __str__(self) -> str:
+        return f"{self.preposition} {self.rest}"
 
 
 def write_setting_phrase(result: Result, levels: Mapping[Any, Any]) -> str:
     """Return the levels of several factors, such as "with 9 traitors and a quorum on the torus"."""
     ordered = sorted(levels, key=lambda factor: factor not in ("traitors", SHARE))
-    phrases = [write_level_phrase(result, factor, levels[factor]) for factor in ordered]
-    things = [phrase.removeprefix("with ") for phrase in phrases if phrase.startswith("with ")]
+    phrases = [_build_phrase(result, factor, levels[factor]) for factor in ordered]
+    things = [phrase.rest for phrase in phrases if phrase.preposition == "with"]
     joined = [f"with {join_names(things)}"] if things else []
-    absent = [phrase for phrase in phrases if phrase.startswith("without ")]
-    places = [phrase for phrase in phrases if not phrase.startswith("with")]
+    absent = [str(phrase) for phrase in phrases if phrase.preposition == "without"]
+    places = [str(phrase) for phrase in phrases if phrase.preposition not in ("with", "without")]
     return " ".join(filter(None, [" and ".join([*joined, *absent]), *places]))
 
 
@@ -55,6 +66,10 @@ def write_level_phrase(result: Result, factor: str, level: object) -> str:
     >>> [write_level_phrase(result, *setting) for setting in [("network", "torus"), ("traitors", 0), ("traitors", 1)]]
     ['on the torus', 'without traitors', 'with 1 traitor']
     """
+    return str(_build_phrase(result, factor, level))
+
+
+def _build_phrase(result: Result, factor: str, level: object) -> _Phrase:
     title = name_factor(result.runs, factor)
     labels = name_levels_in_words(result, factor)
     words = find_level_label(level, labels)
@@ -64,43 +79,50 @@ def write_level_phrase(result: Result, factor: str, level: object) -> str:
     if template and is_built_in and not result._levels.get_names(factor) and " + " not in words:
         short, bracket, parameters = words.partition(" (")
         has_namesake = sum(label.partition(" (")[0] == short for label in labels.values()) > 1
-        phrase = template.format(name=name_part(name), Name=short)
-        return phrase + bracket + parameters if has_namesake else phrase
+        preposition, rest = template
+        rest = rest.format(name=name_part(name), Name=short)
+        return _Phrase(preposition, rest + bracket + parameters if has_namesake else rest)
     if factor == "network":
-        return f"on the network “{words}”"
+        return _Phrase("on", f"the network “{words}”")
     if factor in ("traitors", SHARE):
         amount = pd.to_numeric(str(level), errors="coerce")
         if pd.isna(amount) or factor == "traitors":
             words = "0" if pd.isna(amount) else number(amount)
             noun = title.phrase.removeprefix("number of ") if factor == "traitors" else "traitors"
-            return _write_plain_phrase(Title(f"Number of {noun}"), words, is_number=True)
-        return f"with {share(amount)} traitors" if amount else "without traitors"
+            return _build_number_phrase(Title(f"Number of {noun}"), words)
+        return _Phrase("with", f"{share(amount)} traitors") if amount else _Phrase("without", "traitors")
     if result._levels.get_names(factor):
-        return f"with the {title.phrase} “{words}”"
-    return _write_plain_phrase(title, words, is_number=bool(re.fullmatch(r"-?[\d.]+(e[+-]\d+)?", words)))
+        return _Phrase("with", f"the {title.phrase} “{words}”")
+    if re.fullmatch(r"-?[\d.]+(e[+-]\d+)?", words):
+        return _build_number_phrase(title, words)
+    return _build_word_phrase(title, words)
 
 
-def _write_plain_phrase(title: Title, words: str, *, is_number: bool) -> str:
+def _build_word_phrase(title: Title, words: str) -> _Phrase:
     if words in ("Yes", "No") and not title.is_own:
-        return f"{'with' if words == 'Yes' else 'without'} {title.phrase}"
+        return _Phrase("with" if words == "Yes" else "without", title.phrase)
     if words in ("None", "none"):
-        return f"with no {title.phrase}"
+        return _Phrase("with", f"no {title.phrase}")
     if words == "Unlimited":
-        return f"with an unlimited {title.phrase}"
+        return _Phrase("with", f"an unlimited {title.phrase}")
     if words == "Default":
-        return f"with the default {title.phrase}"
-    if not is_number:
-        return f"with the {title.phrase} “{words}”"
+        return _Phrase("with", f"the default {title.phrase}")
+    return _Phrase("with", f"the {title.phrase} “{words}”")
+
+
+def _build_number_phrase(title: Title, words: str) -> _Phrase:
     if title.is_own or len(title.words) == 1:
-        return f"with {title.words} = {words}"
+        return _Phrase("with", f"{title.words} = {words}")
 
     counted = title.phrase.removeprefix("number of ")
     if counted != title.phrase or re.fullmatch(r"[a-z]+[^su]s", counted):
+        if words == "0":
+            return _Phrase("without", counted)
         singular = re.sub(r"(?<=[^s])s\b", "", counted.replace("ies", "ys"), count=1)
-        return (
-            f"without {counted}" if words == "0" else f"with {words} {singular if words == '1' else counted}"
-        )
+        return _Phrase("with", f"{words} {singular if words == '1' else counted}")
     if " that " in title.words:
-        return f"if the {title.phrase} is {words}"
+        return _Phrase("if", f"the {title.phrase} is {words}")
+    if re.fullmatch(r"[a-z]+ [a-z]+[^su]s", title.phrase):  # "max steps" takes no article
+        return _Phrase("with", f"{title.phrase} = {words}")
     unit = f" {title.unit}" if title.unit.isalpha() and words != "1" else ""
-    return f"with {'an' if title.phrase[0] in 'aeio' else 'a'} {title.phrase} of {words}{unit}"
+    return _Phrase("with", f"{add_article(title.phrase)} of {words}{unit}")

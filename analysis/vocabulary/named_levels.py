@@ -10,10 +10,9 @@ from .factors import find_built_in_fields, name_factor
 from .fixed_values import FixedSetting, read_level_setting
 from .setting_clauses import find_parts, join_deeds, write_clauses
 from .size_sentence import name_network
+from .traitor_sentences import FIELDS_OF_TRAITORS
 
 __all__ = ["define_levels"]
-
-_OF_TRAITORS = ("conduct", "placement", "client_conduct", "server_conduct", "server_placement")
 
 
 def define_levels(result: Result, runs: pd.DataFrame, shown: Collection[str]) -> str:
@@ -52,6 +51,6 @@ def _define_level(runs: pd.DataFrame, setting: FixedSetting) -> str:
     if any(clause.is_equation for clause in clauses):
         return f"means {join_names(texts)}"
     parts = find_parts(runs, setting)
-    if setting.name in _OF_TRAITORS and parts and not parts[0].party:
+    if setting.name in FIELDS_OF_TRAITORS and parts and not parts[0].party:
         return f"means that traitors {join_deeds(texts)}"
     return f"means that {join_deeds(texts)}"

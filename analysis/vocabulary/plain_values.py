@@ -34,7 +34,8 @@ def write_plain_value(value: Any, parameter: str = "") -> str:
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(value, Real):
-        return f"{value:,}" if isinstance(value, Integral) and abs(value) > 9999 else f"{float(value):.10g}"
+        is_long_integer = isinstance(value, Integral) and abs(int(value)) > 9999
+        return f"{value:,}" if is_long_integer else f"{float(value):.10g}"
     if isinstance(value, Mapping | list | tuple):
         return _write_collection(value)
     if parameter == "path":

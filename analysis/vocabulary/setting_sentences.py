@@ -1,44 +1,34 @@
 """What is the same in all runs of a sweep, in the sentences that an author would write below a table."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from itertools import chain
 from typing import NamedTuple
 
 import pandas as pd
 
 from ...core.assumptions import Assumption, AssumptionKind
-from ...core.parameters import Parameters
 from ...experiments.result import Result
 from ...models.shares import SHARE
 from ..labels import join_names, plural
 from ..runs.assumptions import find_assumptions
 from ..runs.dependent_defaults import DependentDefault
 from ..runs.fault_thresholds import find_fixed_threshold
-from ..runs.moves import are_all_conducts_changed, was_conduct_replaced
 from ..runs.setting_columns import find_model_class, get_field_name
 from .call_settings import write_call_clauses
-from .clauses import Clause, write_decisive_clause
+from .clauses import Clause
+from .compared_parts import list_decisive_conducts, state_decisive_parameter
 from .default_notes import describe_defaults
-from .factor_labels import factor_labels
 from .factors import find_built_in_fields, find_declaring_model, name_factor
-from .fixed_values import FixedSetting, build_stored_value, read_fixed_settings
-from .move_sentences import state_moves
+from .fixed_values import FixedSetting, read_fixed_settings
 from .named_levels import define_levels
-from .parts import read_parts
-from .plain_values import read_calls
-from .setting_clauses import find_parts, join_deeds, write_clauses, write_part_clauses
+from .sentences import form_sentences
+from .setting_clauses import find_parts, write_clauses
 from .size_sentence import state_size
+from .traitor_sentences import FIELDS_OF_TRAITORS, state_traitors
 
-__all__ = ["SettingSentences", "form_sentences", "state_settings"]
+__all__ = ["SettingSentences", "state_settings"]
 
 _MECHANISMS = ("institution", "mechanism", "protocol", "rule", "procedure")  # they come first
 _IN_SIZE_SENTENCE = ("network", "traitors", SHARE)
-_OF_TRAITORS = {
-    "traitors": ("placement", "conduct"),
-    "faulty clients": ("client_conduct",),
-    "faulty servers": ("server_placement", "server_conduct"),
-}
-_MAX_CLAUSES = 3  # in one sentence
 
 
 class SettingSentences(NamedTuple):
@@ -81,10 +71,9 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
         group = defaults if name in settings and not settings[name].is_needed else chosen
         group += clauses[name]
     chosen += map(Clause, _list_assumed_clauses(result, runs, assumptions, shown))
-    defaults += map(Clause, _list_decisive_conducts(result, runs, shown))
+    defaults += map(Clause, list_decisive_conducts(result, runs, shown))
 
     noun = name_factor(runs, "traitors").phrase.removeprefix("number of ")
-    traitors = [*_state_deeds(runs, noun, special), *_state_conduct_notes(assumptions), state_moves(runs)]
     equations = [clause.text for clause in (*chosen, *defaults) if clause.is_equation]
     others = [_state_equations(equations), _state_stored_dependencies(runs, assumptions)]
     return SettingSentences(
@@ -92,36 +81,14 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
         size=state_size(result, runs, special, noun),
         chosen=_list_texts(chosen),
         defaults=[text for text in _list_texts(defaults) if text not in _list_texts(chosen)],
-        traitors=" ".join(filter(None, traitors)),
+        traitors=state_traitors(runs, noun, special, assumptions),
         others=" ".join(filter(None, others)),
     )
 
 
-def form_sentences(clauses: Sequence[str]) -> list[str]:
-    """Return sentences of a few clauses each. No clause is left alone.
-
-    >>> form_sentences(["there is no escrow", "prices are posted", "bids are shaded", "traitors collude"])
-    ['There is no escrow, and prices are posted.', 'Bids are shaded, and traitors collude.']
-    """
-    sentences = []
-    rest = list(clauses)
-    while rest:
-        size = 2 if len(rest) == _MAX_CLAUSES + 1 else _MAX_CLAUSES
-        sentences.append(_write_sentence(rest[:size]))
-        del rest[:size]
-    return sentences
-
-
-def _write_sentence(clauses: Sequence[str]) -> str:
-    *others, last = clauses
-    has_inner_joints = any(", " in clause or " and " in clause for clause in others)
-    text = "; ".join(clauses) if has_inner_joints or not others else f"{', '.join(others)}, and {last}"
-    return f"{text[0].upper()}{text[1:]}."
-
-
 def _has_own_sentence(runs: pd.DataFrame, setting: FixedSetting) -> bool:
     """Return whether a setting belongs to the size or to the traitors. A user's Mesa model can have the same names."""
-    names = [*_IN_SIZE_SENTENCE, *chain.from_iterable(_OF_TRAITORS.values())]
+    names = [*_IN_SIZE_SENTENCE, *FIELDS_OF_TRAITORS]
     has_value = setting.values[0] is not None
     return setting.name in names and has_value and bool(find_built_in_fields(runs, setting.name))
 
@@ -182,76 +149,12 @@ def _list_assumed_clauses(
         if assumption.kind is AssumptionKind.ROLE:
             yield assumption.explanation.clause
         elif assumption.kind in (AssumptionKind.THRESHOLD, AssumptionKind.CHOICE) and is_compared:
-            yield _write_decisive_clause(result, runs, name, assumption.values[0])
+            yield state_decisive_parameter(result, runs, name, assumption.values[0])
         elif assumption.kind is AssumptionKind.CONDUCT and not name:
             yield f"the attack of the {assumption.subject} consists of {join_names(assumption.values, 'or')}"
         if assumption.kind in (AssumptionKind.CHOICE, AssumptionKind.CONDUCT):
             yield assumption.explanation.remark
     yield from write_call_clauses(result)
-
-
-def _list_decisive_conducts(result: Result, runs: pd.DataFrame, shown: Collection[str]) -> Iterator[str]:
-    """Yield a clause for each compared conduct whose label lacks its decisive parameter."""
-    if "conduct" not in shown or "conduct" not in result.factors or find_model_class(runs) is None:
-        return
-    levels_by_name: dict[str, list[str]] = {}
-    for level in map(str, runs["conduct"].unique()):
-        levels_by_name.setdefault(level.partition("(")[0], []).append(level)
-    for name, levels in levels_by_name.items():
-        is_defined = levels[0] in result._levels.get_names("conduct")
-        if len(levels) == 1 and not is_defined and not was_conduct_replaced(runs, name):
-            yield _write_decisive_clause(result, runs, "conduct", levels[0])
-
-
-def _write_decisive_clause(result: Result, runs: pd.DataFrame, factor: str, text: str) -> str:
-    """Return the clause for one of the compared parts, without what the labels or other factors show."""
-    value = build_stored_value(runs, factor, text)
-    if not isinstance(value, Parameters) or len(value.joined) != 1:
-        return ""
-    (part,) = read_parts([value], text, ())
-    shown = [other.removeprefix(f"{factor}.") for other in result.factors if other.startswith(f"{factor}.")]
-    named = result._levels.get_names(factor)
-    for level, label in factor_labels(result, factor, keeps_typed=True).items():
-        for name, parameters in read_calls(str(level) if level in named else label):
-            if name == part.name:
-                shown += parameters
-    if any(str(level).partition("(")[0] == part.name for level in named) and part.name == "quorum":
-        return ""  # the definition of the name has the size
-    return write_decisive_clause(part, shown)
-
-
-def _state_deeds(runs: pd.DataFrame, noun: str, settings: Mapping[str, FixedSetting]) -> Iterator[str]:
-    """Yield for each kind of traitors where they are and what they do, as far as this is fixed."""
-    has_one = "traitors" in runs and runs["traitors"].dtype.kind in "iu" and runs["traitors"].max() == 1
-    for kind, fields in _OF_TRAITORS.items():
-        is_singular = has_one and kind == "traitors"
-        subject = noun if kind == "traitors" else kind
-        deeds: list[str] = []
-        sentences: list[str] = []
-        for setting in (settings[field] for field in fields if field in settings):
-            parts = find_parts(runs, setting)
-            is_replaced = setting.name == "conduct" and are_all_conducts_changed(runs)
-            clauses = write_part_clauses(
-                runs, setting.name, parts, is_singular=is_singular and not is_replaced
-            )
-            texts = [clause.text for clause in clauses]
-            if any(part.party for part in parts):
-                sentences += form_sentences(
-                    [f"at the start, {text}" for text in texts] if is_replaced else texts
-                )
-            elif is_replaced and texts:
-                sentences.append(f"At the start, {subject} are set to {join_deeds(texts)}.")
-            else:
-                deeds += texts
-        if deeds:
-            subject = f"The {subject.removesuffix('s')}" if is_singular else subject.capitalize()
-            yield f"{subject} {join_deeds(deeds)}."
-        yield from sentences
-
-
-def _state_conduct_notes(assumptions: Sequence[Assumption]) -> list[str]:
-    notes = [note.explanation.remark for note in assumptions if note.kind is AssumptionKind.CONDUCT_NOTE]
-    return form_sentences([*filter(None, notes)])
 
 
 def _state_equations(equations: Sequence[str]) -> str:

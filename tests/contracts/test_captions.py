@@ -42,7 +42,7 @@ QUESTIONS = {
                 "drift(rate=0.01, swing=0.3)",
                 "drift by 0.01 per step (amplitude of the quote's oscillation = 0.3)",
             ),
-            ("tolerance", 0.00099999, "tolerance for agreement is 0.00099999"),
+            ("tolerance", 0.0099999, "tolerance for agreement is 0.0099999"),
             ("max_steps", 3, " 3 steps"),
         ],
         {"weights": "Metropolis weights", "placement": "placed at random"},

@@ -5,7 +5,8 @@ from enum import IntEnum
 from itertools import groupby
 
 from ...labels import plural
-from ...vocabulary.setting_sentences import SettingSentences, form_sentences
+from ...vocabulary.sentences import form_sentences
+from ...vocabulary.setting_sentences import SettingSentences
 from ...vocabulary.title import lower_first_word
 
 __all__ = ["MAX_WORDS", "Rank", "fit_note", "name_attacks", "rank_settings"]
