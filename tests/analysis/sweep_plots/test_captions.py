@@ -160,5 +160,5 @@ def test_the_log_and_the_caption_name_an_averaged_factor(caplog):
         "tick": [0.01, 0.05],
     }
     grid = accord.sweep("market", factors, record=()).plot("trades")
-    assert "Means are taken over all levels of tick size." in grid.caption
+    assert "Means are taken over all levels of tick size (0.01 and 0.05)." in grid.caption
     assert "The means cover all levels of tick." in caplog.text

@@ -48,7 +48,10 @@ def test_each_point_is_the_worst_row_of_the_summary(attacked, name, choose):
 @pytest.mark.heavy
 def test_the_figure_names_the_worst_attack_and_seaborn_draws_its_runs(attacked):
     grid = attacked.plot(kind="line")
-    assert "the lowest mean over all levels of conduct of traitors and placement of traitors" in grid.caption
+    assert (
+        "the lowest mean over all levels of conduct of traitors (silent and forging) and placement of traitors "
+        "(random and witnesses)."
+    ) in grid.caption
     assert " ".join(grid.axes[0, 0].get_ylabel().split()) == "Share of true prices, worst attack"
     assert [ax.get_title() for ax in grid.axes.flat] == ["Mechanism: Quorum", "Mechanism: Merkle proofs"]
     means = attacked.runs.groupby([*SHOWN, "conduct", "placement"])["true_share"].mean()
