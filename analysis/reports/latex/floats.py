@@ -17,7 +17,7 @@ __all__ = ["make_label", "typeset_floats"]
 
 _JUSTIFICATIONS = {"l": r"\raggedright", "c": r"\centering", "r": r"\raggedleft"}
 _MAX_WAITING_FLOATS = 16  # LaTeX stops if too many floats wait for a page
-_MAX_WORD_LENGTH = 45  # in the caption and the note
+_MAX_WORD_LENGTH = 30  # in the caption and the note
 _COMMENT_WIDTH = 118
 _LABEL_OF_KIND = r"\ifdefined\accordKIND\else\gdef\accordKIND{}\label{tab:KIND}\fi"
 
