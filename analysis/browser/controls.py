@@ -30,7 +30,7 @@ from .traitor_settings import choose_acting_conduct, drop_named_nodes
 __all__ = ["Control", "changed", "controls", "find_implied_edits", "with_needs"]
 
 _MAX_SLIDER_RANGE = 200  # longest range of a slider; on longer ones, a value would be hard to reach
-_MAX_TRIES = 30  # largest number of scenarios that a change tries
+_MAX_TRIES = 50  # largest number of scenarios that a change tries
 _KIND_BY_ANNOTATION = {
     bool: "switch",
     int: "whole",
@@ -171,7 +171,7 @@ def with_needs(scenario: Scenario, edits: Mapping[str, str]) -> tuple[Scenario, 
         except InputError as error:
             errors.append(error)
 
-        for path, text in _suggest_fixes(scenario, errors[-1], edits):
+        for path, text in _suggest_fixes(scenario, errors[-1], edits, needed):
             next_try = {**needed, path: text}
             if next_try not in tries:
                 tries.append(next_try)
@@ -184,11 +184,12 @@ def _do_paths_overlap(first: str, second: str) -> bool:
 
 
 def _suggest_fixes(
-    scenario: Scenario, refusal: InputError, edits: Mapping[str, str]
+    scenario: Scenario, refusal: InputError, edits: Mapping[str, str], needed: Mapping[str, str]
 ) -> Iterator[tuple[str, str]]:
     """Yield settings that may avoid an error, each as a path and a text. None of them undoes an edit.
 
-    These are the changes that the error advises. If none is possible, they are the defaults of parts.
+    These are the changes that the error advises. If it advises no other settings than those that are already
+    `needed`, the defaults of parts follow.
     """
 
     def is_possible(path: str) -> bool:
@@ -198,9 +199,9 @@ def _suggest_fixes(
 
     for error in refusal.list_errors():
         advised = [(path, text) for path, text in error.changes if is_possible(path)]
-        yield from advised or [
-            (path, text) for path, text in _list_resets(scenario, error) if is_possible(path)
-        ]
+        yield from advised
+        if all(path in needed for path, _ in advised):
+            yield from ((path, text) for path, text in _list_resets(scenario, error) if is_possible(path))
 
 
 def _list_resets(scenario: Scenario, error: InputError) -> Iterator[tuple[str, str]]:

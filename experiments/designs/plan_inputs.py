@@ -12,7 +12,7 @@ from ...core.parameters import Parameters, get_public_name, is_of_accord
 from ...models.agreement import AgreementModel
 from ...models.networks import weights_over_time
 from ...models.networks.built import build
-from ...models.networks.network import Network
+from ...models.networks.network import Network, describe_size_and_notes
 from ...models.networks.topologies.file import File
 from ...models.networks.topologies.given import Given
 from ...models.networks.wrappers import list_given_networks
@@ -79,10 +79,9 @@ class PlanInputs:
         lines = []
         for part in self._list_parts():
             if not isinstance(part, FromTable) and _is_input(part):
-                summary = build(part, np.random.default_rng(0)).summary
-                if id(part) in names:
-                    summary = f"{names[id(part)]}: {summary.removeprefix('given: ')}"
-                lines.append(summary)
+                network = build(part, np.random.default_rng(0))
+                name = names.get(id(part))
+                lines.append(network.summary if name is None else _summarise_named_network(network, name))
             lines += [table.summary for table in find_table_parts(part)]
         return [*dict.fromkeys(lines), *self.design.sources]
 
@@ -165,6 +164,11 @@ def _has_input(level: Any) -> bool:
     return any(map(_is_input, (level, *inner))) or (
         is_of_accord(type(level)) and bool(collect_file_checksums([level_to_json(level)]))
     )
+
+
+def _summarise_named_network(network: Network, name: str) -> str:
+    """Return the summary of a network that the user has named. A graph without a name of its own is called "given"."""
+    return f"{name}: {describe_size_and_notes(network) if network.name == 'given' else network.summary}"
 
 
 def _is_input(level: Any) -> bool:

@@ -40,7 +40,10 @@ def implies_equilibrium_bids(scenario: MarketScenario) -> bool:
     if _is_equilibrium_known(scenario, disturbed=scenario.disturbed):
         return True
     if "trader" not in scenario.model_fields_set and _needs_trader(scenario):
-        raise InputError(_ask_for_trader(scenario), changes=[("trader", "truthful")])
+        changes = [("trader", "truthful")]
+        if scenario.disturbed == "network":
+            changes.append(("network", "None"))
+        raise InputError(_ask_for_trader(scenario), changes=changes)
     return False
 
 

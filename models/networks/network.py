@@ -40,7 +40,7 @@ from .room import MAX_EDGES, MAX_NODES, require_room
 if TYPE_CHECKING:
     import networkx as nx
 
-__all__ = ["MAX_EDGES", "MAX_NODES", "Network", "require_room", "select_nodes"]
+__all__ = ["MAX_EDGES", "MAX_NODES", "Network", "describe_size_and_notes", "require_room", "select_nodes"]
 
 
 SELF_WEIGHT: Final = "self_weight"
@@ -697,11 +697,7 @@ class Network:
         >>> Network.from_edges(3, [0, 1, 1], [1, 2, 2], name="data/path.gml").summary
         'path.gml: 3 nodes, 2 edges, 1 parallel edge merged'
         """
-        links = f"directed, {count(self.m, 'arc')}" if self.directed else count(self.m, "edge")
-        phrases = [f"{PurePath(self.name).name}: {count(self.n, 'node')}", links]
-        if self.edge_weights is not None and not find_note(self.notes, NoteKind.WEIGHTS):
-            phrases.append("weighted")
-        return ", ".join([*phrases, *self.notes])
+        return f"{PurePath(self.name).name}: {describe_size_and_notes(self)}"
 
     def __repr__(self) -> str:
         weighted = "" if self.edge_weights is None else ", weighted"
@@ -799,3 +795,12 @@ def _update_weight(attributes: dict[Any, Any], weight: float, is_weighted: bool)
     elif not is_weighted and attributes.get("weight") not in (None, 1):
         del attributes["weight"]
     return attributes
+
+
+def describe_size_and_notes(network: Network) -> str:
+    """Return the summary of a network without its name."""
+    links = f"directed, {count(network.m, 'arc')}" if network.directed else count(network.m, "edge")
+    phrases = [count(network.n, "node"), links]
+    if network.edge_weights is not None and not find_note(network.notes, NoteKind.WEIGHTS):
+        phrases.append("weighted")
+    return ", ".join([*phrases, *network.notes])

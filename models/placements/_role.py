@@ -45,9 +45,8 @@ class RolePlacement(Placement):
         """Return the traitors' nodes, ascending, given the role of each node. Raise InputError if too few have it."""
         nodes = np.flatnonzero([role == self.role for role in roles])
         if not len(nodes):
-            raise InputError(
-                self._describe_missing_role(), changes=[("placement", "random"), ("domain", "trade")]
-            )
+            changes = [("domain", "trade"), ("network", "complete(n=2)")]
+            raise InputError(self._describe_missing_role(), changes=changes)
         return np.sort(draw_from_group(self, nodes, traitors, rng))
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> Indices:

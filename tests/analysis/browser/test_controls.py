@@ -187,6 +187,8 @@ def needed(scene: str, path: str, text: str) -> dict[str, str]:
         ),
         ("defaulting-hub", "procedure", "sealed-offers", {}),
         ("crashed-coordinator", "protocol", "ben-or-byzantine", {}),
+        ("bluffing-neighbours", "placement", "buyer", {"network": "complete(n=2)", "traitors": "1"}),
+        ("two-jobs", "network", "davis-southern-women", {"roles": "None", "domain": "random"}),
         ("one-stubborn-family", "network", "ring", {"placement": "random"}),
     ],
 )
