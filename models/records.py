@@ -1,16 +1,19 @@
 """Records: the results that a model writes for each run. Measures and figures use these results."""
 
 import re
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from enum import StrEnum
 from shlex import quote
-from typing import Any, Literal, NamedTuple, Self, TypedDict, Unpack, get_args
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, Self, TypedDict, Unpack, get_args
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ..core.errors import InputError, UnknownNameError, quote_value
+
+if TYPE_CHECKING:
+    import pandas as pd
 
 __all__ = [
     "CALLS_COLUMN",
@@ -22,11 +25,14 @@ __all__ = [
     "ColumnOptions",
     "Detail",
     "Duration",
+    "Endings",
+    "Quantity",
     "Record",
     "RunColumns",
     "Worse",
     "by_column",
     "choose_unused_column_names",
+    "combine_properties",
     "find_price_column",
     "format_party_names",
     "has_traitors",
@@ -101,12 +107,33 @@ class Duration(NamedTuple):
     ends_with_agreement: bool = False
 
 
+class Endings(NamedTuple):
+    """The declaration of a column of texts that says why a run ended. A text can list several endings.
+
+    Parameters
+    ----------
+    cut
+        The endings of runs that a limit has stopped. Without this declaration, a run counts as cut if its termination
+        is inconclusive at the step limit.
+    out_of_events
+        The one of them that stands for the limit of events.
+    blocked
+        The ending of runs in which honest parties wait forever.
+    """
+
+    cut: tuple[str, ...]
+    out_of_events: str = ""
+    blocked: str = ""
+
+
 class ColumnOptions(TypedDict, total=False):
     """The optional declarations of a `Column`."""
 
     title: str
     worse: Worse
     duration: Duration
+    endings: Endings
+    is_agreed_value: bool
     is_magnitude: bool
     is_outcome: bool
     heading: str
@@ -134,6 +161,10 @@ class Column:
         that is missing if the attack succeeds.
     duration
         Marks a time that some runs may not see to its end, such as a latency.
+    endings
+        Marks the column that says why a run ended.
+    is_agreed_value
+        Marks the value on which the parties have agreed. Lists of runs show it next to the headline results.
     is_magnitude
         Marks a distance or a price in the unit "value", "utility" or "opinion". Other columns in these units have a
         sign, so that their intervals can reach below 0.
@@ -158,6 +189,8 @@ class Column:
     _: KW_ONLY
     worse: Worse | None = field(default=None, compare=False, repr=False)
     duration: Duration | None = field(default=None, compare=False, repr=False)
+    endings: Endings | None = field(default=None, compare=False, repr=False)
+    is_agreed_value: bool = field(default=False, compare=False, repr=False)
     is_magnitude: bool = field(default=False, compare=False, repr=False)
     is_outcome: bool = field(default=False, compare=False, repr=False)
     heading: str = field(default="", compare=False, repr=False)
@@ -230,6 +263,114 @@ class Column:
     def of_utility(cls, meaning: str, **declared: Unpack[ColumnOptions]) -> Self:
         """Return a column of the utilities of negotiators."""
         return cls("float64", "utility", meaning, **declared)
+
+
+class Quantity(NamedTuple):
+    """A result that is computed from the columns of a run when these are read, so that old sweeps have it, too.
+
+    A subject declares its quantities by name in `QUANTITIES`, in a file `quantities.py` of its folder. Each is offered
+    for all runs that have the columns that it needs.
+
+    Parameters
+    ----------
+    title
+        The name in charts.
+    needs
+        The columns of the frame of runs that `of` reads.
+    of
+        Function that returns the value of each run in a frame.
+    is_share
+        Whether the values are true or false. Summaries then show the share of runs, and otherwise the mean. That
+        is a fraction from 0 to 1, unless the quantity is a duration or a distance.
+    properties
+        The properties that hold if the quantity is true, the main one first. Their verdicts say which runs decided it.
+    fails
+        Function that marks further runs in which the quantity is surely false.
+    is_awaited
+        Whether the quantity can still grow after any step. A run that was cut then leaves it open, unless it had lost
+        its quorum.
+    tested
+        Function that marks the runs in which the quantity could have become true.
+    is_duration
+        Whether the quantity is a time, which is missing if it has not ended.
+    marks
+        Further columns that identify the models for which the title is true.
+    is_distance
+        Whether the quantity is a distance, which is at least 0 and has no upper bound.
+    meaning
+        The definition that `accord show` and the reference give.
+    total
+        For a fraction, the column with its denominator. The fraction is a yes or no in a run whose total is 1.
+    mean_title
+        The name of the mean over runs, with its unit, if `title` does not suit it.
+    is_within_limit
+        Whether the quantity counts only what a run has achieved before its limit, so that a cut lowers it.
+    counts_from_stabilisation
+        Whether the quantity is a time that begins when the delays of the channel become bounded. `of` then returns the
+        time since the start of the run.
+    parameters
+        The parameters of the model that `of` reads if the runs have them.
+    yields_to_reporter
+        Whether a user's reporter may have the same name. It then takes the place of the quantity.
+    worse, definition, note, kind_of_runs
+        The same declarations as those of a `Column`.
+
+    See Also
+    --------
+    accord.analysis.statistics.endings.read_outcome : The values without the runs that did not decide the quantity.
+    """
+
+    title: str
+    needs: tuple[str, ...]
+    of: "Callable[[pd.DataFrame], pd.Series[Any]]"
+    is_share: bool = True
+    properties: tuple[str, ...] = ()
+    fails: "Callable[[pd.DataFrame], pd.Series[bool]] | None" = None
+    is_awaited: bool = False
+    tested: "Callable[[pd.DataFrame], pd.Series[bool]] | None" = None
+    is_duration: bool = False
+    marks: tuple[str, ...] = ()
+    is_distance: bool = False
+    meaning: str = ""
+    total: str | None = None
+    mean_title: str = ""
+    is_within_limit: bool = False
+    worse: Worse | None = None
+    definition: str = ""
+    note: str = ""
+    kind_of_runs: str = ""
+    counts_from_stabilisation: bool = False
+    parameters: tuple[str, ...] = ()
+    yields_to_reporter: bool = False
+
+    @property
+    def is_fraction(self) -> bool:
+        """Whether all values lie between 0 and 1."""
+        return not (self.is_duration or self.is_distance)
+
+    def mark_yes_or_no(self, runs: "pd.DataFrame") -> "pd.Series[bool]":
+        """Mark the runs in which the quantity can only be 0 or 1."""
+        import pandas as pd
+
+        if self.total is None:
+            return pd.Series(self.is_share, index=runs.index)
+        return ~(runs[self.total].astype("float64") > 1)  # a failed run has no total
+
+    def fits_columns(self, columns: Collection[str]) -> bool:
+        """Return whether the quantity should be offered for runs with these columns."""
+        return all(name in columns for name in (*self.needs, *self.marks))
+
+
+def combine_properties(title: str, *properties: str) -> Quantity:
+    """Return the quantity that is true if some properties held."""
+    return Quantity(
+        title,
+        properties,
+        lambda runs: (runs[list(properties)] == "held").all(axis=1),
+        properties=properties,
+        meaning=f"whether these properties held: {', '.join(properties)}",
+        worse="lower",
+    )
 
 
 PARTY_POSITION = Column.of_integer(

@@ -97,7 +97,8 @@ def _tabulate_replicates(runs: DataFrame, has_unanswered: "Series[bool]", keys: 
     unanswered = runs[has_unanswered & is_replicate_unanswered].drop_duplicates(keys)
     without_costs = unanswered.filter([*keys, "status", "termination", "ended"]).assign(waits=True)
     with_costs = _compute_marginal_costs(runs[~has_unanswered], keys).assign(waits=False)
-    return concat([with_costs, without_costs], ignore_index=True)
+    replicates = concat([with_costs, without_costs], ignore_index=True)
+    return replicates.assign(model=runs["model"].iloc[0])  # the model declares which endings are cuts
 
 
 def _add_formulas(marginal: DataFrame) -> DataFrame:

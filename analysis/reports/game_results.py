@@ -17,7 +17,7 @@ import numpy as np
 import pandas as pd
 
 from ...agents.bargaining.points import shown, value_points
-from ...models.bargaining.deal_quality import measure_session, solve_bargain
+from ...models.bargaining.deal_quality import solve_bargain
 from ...models.bargaining.session import Table
 from ...models.deals.deal import Ending
 from .games import find_persons, format_points, format_terms, format_utility, make_printable, name_parties
@@ -137,7 +137,7 @@ def _assess_deal(table: Table) -> Iterator[str]:
     if losers:
         yield f"For {' and '.join(losers)}, this deal is no better than no deal."
 
-    distance = measure_session(table)["frontier_distance"]
+    distance = solve_bargain(table.bargain).measure_frontier_distance(table.agreed_utilities())
     if distance > 0:
         yield (
             "Another deal was better for one party and worse for none. "

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from ...models.agreement import AgreementModel
 from ...models.catalogue import models
 from ...models.declarations import ResultRules
-from ...models.records import Column, Duration
+from ...models.records import Column, Duration, Endings
 from ..user_code.loading import find_known_model
 
 if TYPE_CHECKING:
@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 __all__ = [
     "find_declared_column",
     "find_duration",
+    "find_endings",
     "find_model_of_runs",
     "find_model_or_base",
     "find_result_rules",
@@ -57,6 +58,15 @@ def find_duration(runs: "pd.DataFrame", name: str) -> Duration | None:
     model = find_model_or_base(runs)
     column = None if model is None else model.outcomes.get(name)
     return None if column is None else column.duration
+
+
+def find_endings(runs: "pd.DataFrame") -> tuple[str, Endings]:
+    """Return the column that says why the runs ended, and its declaration. Both are empty if the runs have none."""
+    model = find_model_or_base(runs) or AgreementModel
+    for name, column in model.outcomes.items():
+        if column.endings is not None and name in runs.columns:
+            return name, column.endings
+    return "", Endings(cut=())
 
 
 def find_result_rules(runs: "pd.DataFrame") -> ResultRules:

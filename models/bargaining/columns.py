@@ -14,7 +14,7 @@ from ...agents.bargaining.tactics import Tactic
 from ..deals.base import DealingModel
 from ..deals.deal import Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
-from ..records import Column, Duration
+from ..records import Column, Duration, Endings
 from .deal_quality import GAINED, measure_session, solve_bargain
 from .history import HISTORY
 from .offers import OFFERS, describe_outcome
@@ -108,7 +108,8 @@ OUTCOMES: dict[str, Column] = {
         "endings of the sessions: agreed, breached (a party broke the deal), deadline, left (a party left), broken "
         "off (at random), stuck (the procedure ended without a deal), invalid (a party gave no valid answer), "
         "refused (a language model refused), filtered (a filter stopped its answer), "
-        "outbid (a party signed with others) or open (the run reached the step limit)"
+        "outbid (a party signed with others) or open (the run reached the step limit)",
+        endings=Endings(cut=("open",)),
     ),
     "deal": Column.of_text(
         "agreed value of each issue; each numeric issue also has a column `issue_NAME`, with its mean over the "

@@ -107,6 +107,11 @@ class Standing(NamedTuple):
     opposition: float
     zone: bool
 
+    def measure_frontier_distance(self, utilities: NDArray[np.float64]) -> float:
+        """Return the distance of the utilities of a deal from the Pareto frontier."""
+        # the same numbers as from `np.linalg.norm`, whose checks take longer than these short sums
+        return sqrt(np.square(self.frontier - utilities).sum(axis=1).min())
+
 
 def solve_bargain(bargain: Bargain) -> Standing:
     """Return the theoretical solutions of a bargain. The result is cached as long as the bargain exists."""
@@ -147,8 +152,7 @@ def measure_session(table: RecordedSession) -> dict[str, float]:
 
     theory = solve_bargain(table.bargain)
     utilities = table.agreed_utilities()
-    # the same numbers as from `np.linalg.norm`, whose checks take longer than these short sums
-    measures["frontier_distance"] = sqrt(np.square(theory.frontier - utilities).sum(axis=1).min())
+    measures["frontier_distance"] = theory.measure_frontier_distance(utilities)
     for name, point in zip(_DISTANCES, theory.points, strict=True):
         if point is not None:
             difference = utilities - point

@@ -23,7 +23,7 @@ from ...agents.party.base import Party
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, Theory
 from ..networks.network import Network
-from ..records import Column, Duration, rows_to_step_columns
+from ..records import Column, Duration, Endings, rows_to_step_columns
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
@@ -104,7 +104,8 @@ class Deadlock(AgreementModel[DeadlockScenario]):
     outcomes: ClassVar[dict[str, Column]] = {
         "ended": Column.of_text(
             "ending of the run: finished, repeats (the recovery repeats the same states forever), inconsistent (one "
-            "process carried out a common plan alone) or open (the run reached the step limit)"
+            "process carried out a common plan alone) or open (the run reached the step limit)",
+            endings=Endings(cut=("open",)),
         ),
         "recovery_time": Column.of_rounds(
             "rounds until the deadlock ended; missing if it did not end", duration=Duration()

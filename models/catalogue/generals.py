@@ -34,7 +34,7 @@ from ..declarations import AGREEMENT, Event, ResultRules
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..messages.abandonment import has_honest_activity
 from ..messages.assumptions import GeneralsAssumptions, describe_first_node
-from ..messages.base import ACCUSATIONS, CONNECTIVITY, COVERED, EVENTS, UNCOVERED, MessageModel
+from ..messages.base import ACCUSATIONS, CONNECTIVITY, COVERED, ENDINGS, EVENTS, UNCOVERED, MessageModel
 from ..messages.batch import BatchResult, simulate_batches
 from ..messages.generals_scenario import GeneralsScenario
 from ..messages.guarantees import (
@@ -110,7 +110,8 @@ class Generals(MessageModel[GeneralsScenario]):
         "uncovered": UNCOVERED,
         "ended": Column.of_text(
             "ending of the run: decided, blocked (some honest parties can no longer decide), step-limit, "
-            "event-limit, or schedule-limit (the run was repeated from a schedule, and the schedule ended)"
+            "event-limit, or schedule-limit (the run was repeated from a schedule, and the schedule ended)",
+            endings=ENDINGS,
         ),
         "value": Column(
             "float64",
@@ -118,6 +119,7 @@ class Generals(MessageModel[GeneralsScenario]):
             "the common decision of all honest parties; in approximate agreement, the earliest of their decisions; "
             "missing if some of them did not decide, or if they disagree",
             can_be_bit=True,
+            is_agreed_value=True,
             title="Decided value",
             worse="neither",
         ),

@@ -30,7 +30,7 @@ from ..deals.frame import build_deal_columns, deal_outcomes
 from ..declarations import AGREEMENT, Event, Feature, ResultRules, Theory, ToleranceCriterion
 from ..limits import UTILITIES, Sizes
 from ..messages.assumptions import MessageAssumptions
-from ..messages.base import CONNECTIVITY, MessageModel
+from ..messages.base import CONNECTIVITY, ENDINGS, MessageModel
 from ..messages.scenario import MessageScenario, declare_relay_field
 from ..messages.simulation import Decision
 from ..networks.built import build
@@ -190,7 +190,8 @@ class Treaty(MessageModel[TreatyScenario]):
         "ended": Column.of_text(
             "ending of the run: ratified (by all honest parties), partly (by some honest parties), rejected, "
             "conflict (several deals), step-limit, event-limit, or schedule-limit (the run was repeated from a "
-            "schedule, and the schedule ended)"
+            "schedule, and the schedule ended)",
+            endings=ENDINGS,
         ),
         "deal": Column(
             "Int64",

@@ -38,7 +38,7 @@ from ..declarations import Feature, Theory
 from ..networks.network import Network
 from ..networks.routes import connectivity, is_complete
 from ..placements._search import find_worst_placement
-from ..records import Column
+from ..records import Column, Endings
 from ..seeds import UNUSED, Purpose
 from ..verdict import Kind
 from .assumptions import MessageAssumptions
@@ -56,6 +56,7 @@ __all__ = [
     "ACCUSATIONS",
     "CONNECTIVITY",
     "COVERED",
+    "ENDINGS",
     "EVENTS",
     "UNCOVERED",
     "MessageModel",
@@ -81,6 +82,9 @@ COVERED = Column.of_flag(
     kind_of_runs="within the proven bounds",
 )
 UNCOVERED = Column.of_text("reason why the run is outside the proven bounds; empty if it is within")
+ENDINGS = Endings(
+    cut=("step-limit", "event-limit", "schedule-limit"), out_of_events="event-limit", blocked="blocked"
+)
 EVENTS = Column(
     "int64",
     "events",

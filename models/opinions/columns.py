@@ -78,6 +78,7 @@ OUTCOMES: dict[str, Column] = {
         "opinion",
         "mean of the final honest opinions; missing if they do not agree",
         can_be_bit=True,
+        is_agreed_value=True,
         title="Consensus value",
         worse="neither",
     ),

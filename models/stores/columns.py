@@ -1,6 +1,6 @@
 """The columns that the frames of all stores have."""
 
-from ..messages.base import ACCUSATIONS, CONNECTIVITY, COVERED, EVENTS, UNCOVERED
+from ..messages.base import ACCUSATIONS, CONNECTIVITY, COVERED, ENDINGS, EVENTS, UNCOVERED
 from ..records import PARTY_POSITION, Column, Duration
 
 __all__ = ["FRAME_OUTCOMES", "OUTCOMES", "PARTY_OUTCOMES", "STEP_OUTCOMES"]
@@ -21,7 +21,8 @@ OUTCOMES = {
     "ended": Column.of_text(
         "ending of the run: answered (all commands of honest clients), blocked (some of them can no longer be "
         "answered), step-limit, event-limit, or schedule-limit (the run was repeated from a schedule, and the "
-        "schedule ended)"
+        "schedule ended)",
+        endings=ENDINGS,
     ),
     "asked": Column(
         "int64", "commands", "commands of all honest clients", title="Number of commands", worse="neither"

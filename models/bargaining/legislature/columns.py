@@ -3,7 +3,7 @@
 from functools import partial
 
 from ...deals.frame import deal_outcomes
-from ...records import PARTY_POSITION, Column, Duration
+from ...records import PARTY_POSITION, Column, Duration, Endings
 
 __all__ = ["DEALS", "PARTIES", "RUNS", "STEPS"]
 
@@ -13,7 +13,8 @@ RUNS = {
     "nodes": Column("int64", "members", "number of members"),
     "needed": Column("int64", "votes", "number of votes that pass a proposal"),
     "ended": Column.of_text(
-        "ending of the run: agreed, deadline, broken off (at random) or open (the run reached the step limit)"
+        "ending of the run: agreed, deadline, broken off (at random) or open (the run reached the step limit)",
+        endings=Endings(cut=("open",)),
     ),
     "proposals": Column("int64", "proposals", "number of proposals, one for each round"),
     "round": Column.of_rounds(

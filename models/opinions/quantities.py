@@ -1,19 +1,21 @@
-"""The final error of an opinion model, which follows from the stored mean and disagreement."""
+"""The quantities of the opinion models: the final error, which follows from the stored mean and disagreement."""
 
 import shlex
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
+from ..records import Quantity
+
 if TYPE_CHECKING:
     from pandas import DataFrame, Series
 
-__all__ = ["compute_final_error"]
+__all__ = ["QUANTITIES"]
 
 _DEFAULT_TOLERANCE = 1e-6  # of the opinion models; runs have the column only if the user has set it
 
 
-def compute_final_error(runs: "DataFrame") -> "Series[float]":
+def _compute_final_error(runs: "DataFrame") -> "Series[float]":
     """Return the root mean square distance of the final honest opinions from their initial mean."""
     has_means = {"initial_mean", "final_mean"} <= {*runs.columns}  # vectors store only the distance
     shift = runs["final_mean"] - runs["initial_mean"] if has_means else runs["shift"]
@@ -33,3 +35,22 @@ def _count_names(names: str) -> int:
     """Return the number of parties in a list of names. `shlex` is slow, so it reads only the lists with quotes."""
     has_quotes = "'" in names or '"' in names
     return len(shlex.split(names) if has_quotes else names.split())
+
+
+QUANTITIES = {
+    "final_error": Quantity(
+        "Distance from the honest mean",
+        ("final_disagreement", "nodes", "traitor_nodes", "average"),
+        _compute_final_error,
+        is_share=False,
+        is_distance=True,
+        parameters=("tolerance",),
+        meaning="root mean square distance of the final honest opinions from their initial mean; it is positive even "
+        "if the traitors never lie, because this mean omits their opinions, so compare it with the honest control, "
+        '`control={"conduct": "honest"}`',
+        mean_title="Distance from the initial honest mean",
+        yields_to_reporter=True,
+        worse="higher",
+        note="The distance is the root mean square over the final honest opinions.",
+    ),
+}

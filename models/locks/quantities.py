@@ -1,0 +1,9 @@
+"""The quantities of locks."""
+
+from ..records import combine_properties
+
+__all__ = ["QUANTITIES"]
+
+QUANTITIES = {
+    "exclusive": combine_properties("Mutual exclusion", "agreement")._replace(marks=("longest_wait",)),
+}
