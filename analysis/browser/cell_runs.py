@@ -10,6 +10,7 @@ from html import escape
 import pandas as pd
 
 from ...core.errors import InputError
+from ...experiments.frames.declarations import find_model_or_base
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 from ..labels import number
@@ -54,8 +55,8 @@ def listed(
     candidates = ("run", *result.factors, "replicate", "status")
     setting_columns = [name for name in candidates if name not in constant]
     result_columns = [*find_headlines(result).names, *list_properties(result), "steps"]
-    if "value" in runs.columns:
-        result_columns.append("value")
+    declared = (find_model_or_base(runs) or AgreementModel).outcomes
+    result_columns += [name for name, column in declared.items() if column.is_agreed_value and name in runs]
     columns = [_format_settings(result, page_runs, name) for name in setting_columns]
     columns += [
         (name_result_of_run(result.runs, name), _format_results(result, page_runs, name))

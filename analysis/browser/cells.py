@@ -13,8 +13,10 @@ from typing import Any, NamedTuple
 import numpy as np
 import pandas as pd
 
+from ...experiments.frames.declarations import find_duration, find_model_or_base
 from ...experiments.frames.outcomes import with_failed_negotiations
 from ...experiments.result import Result
+from ...models.declarations import Feature
 from ..labels import number, plural, share, span
 from ..questions.tally import has_gaps, marks_of
 from ..runs.outcomes import list_properties
@@ -289,7 +291,7 @@ def _place_runs(result: Result, selection: Selection, runs: pd.DataFrame, outcom
     """Return the columns with the cell, the harmful setting and the value of each run. `Cell` explains their names."""
     indices = places(result, runs)
     without_factor = np.zeros(len(runs), dtype=np.intp)
-    is_latency = selection.shown.startswith("latency") and "unanswered" in runs
+    waits = _find_unanswered_column(runs, selection.shown)
     lower, upper = outcome.compute_range()
     return {
         "row": indices.get(selection.rows, without_factor),
@@ -297,8 +299,15 @@ def _place_runs(result: Result, selection: Selection, runs: pd.DataFrame, outcom
         "value": lower,
         "upper": upper,
         "harm": _name_settings(result, indices, worst(result, selection)),
-        "unanswered": runs["unanswered"].to_numpy(float, na_value=0.0) if is_latency else 0.0,
+        "unanswered": runs[waits].to_numpy(float, na_value=0.0) if waits in runs else 0.0,
     }
+
+
+def _find_unanswered_column(runs: pd.DataFrame, name: str) -> str:
+    """Return the column with the share of the commands that a store's latency omits; empty for other results."""
+    model, duration = find_model_or_base(runs), find_duration(runs, name)
+    is_store = model is not None and Feature.STORE in (model.has or ())
+    return duration.waits if is_store and duration is not None else ""
 
 
 def _name_settings(result: Result, indices: Mapping[str, Any], factors: Sequence[str]) -> Any:

@@ -38,6 +38,7 @@ from ...models.scenario import Scenario
 from ...models.verdict import Status
 from ..questions.tally import marks_of, tally_of
 from ..runs.frame_cautions import find_explained_cuts, list_frame_cautions
+from ..runs.quantities import quantities
 from ..statistics.endings import read_outcome
 from ..statistics.missing_values import (
     describe_missing_values,
@@ -304,9 +305,11 @@ class SmallSweep:
             statuses = {name: judgement.status for name, judgement in verdict.items()}
             cell = tuple(int(level_indices[name][point]) for name in self.levels)
             self._runs_by_cell.setdefault(cell, []).append(Watched(address, statuses))
-            row = {**record.run, "max_steps": model.scenario.max_steps}
-            if "final_error" in model.headlines and hasattr(model.scenario, "tolerance"):
-                row["tolerance"] = model.scenario.tolerance
+            row = {
+                **record.run,
+                "max_steps": model.scenario.max_steps,
+                **_read_parameters_of_quantities(model),
+            }
             if self._ledger_code is not None:  # the mechanism decides whether `false_share` has an interval
                 row["mechanism"] = written(vars(model.scenario)["mechanism"])
             self._hidden.append(record.hidden)
@@ -421,3 +424,10 @@ class SmallSweep:
             baselines = find_baselines(settings, gain_texts, self.levels, get_model_address(self._plan.model))
             runs = add_gain_changes(runs, gain_texts, baselines)
         return append_honest_means(runs, pd.DataFrame(hidden))
+
+
+def _read_parameters_of_quantities(model: AgreementModel) -> dict[str, Any]:
+    """Return the parameters on which the quantities among a model's headlines depend."""
+    headlines = [quantities[name] for name in model.headlines if name in quantities]
+    names = [name for quantity in headlines for name in quantity.parameters]
+    return {name: getattr(model.scenario, name) for name in names if hasattr(model.scenario, name)}

@@ -1,6 +1,8 @@
 """Columns declare what shared code needs to know about them, and shared analysis names none of a particular model."""
 
 import ast
+import inspect
+from importlib import import_module
 from pathlib import Path
 
 import accord
@@ -12,10 +14,14 @@ from accord.analysis.sweep_plots.content import plan_picture
 from accord.analysis.sweep_plots.roles import Choice
 from accord.core.errors import InputError
 from accord.core.standard_attacks import SHORTHANDS
+from accord.experiments.frames import declarations, derived
+from accord.experiments.frames import quantities as shared_quantities
 from accord.experiments.frames.column_owners import note_inherited_columns
 from accord.experiments.frames.columns import schema
 from accord.experiments.frames.outcomes import is_cut, is_unfinished
-from accord.models import Column, Duration, PriceLedger
+from accord.experiments.frames.quantities import is_blocked
+from accord.experiments.user_code.loading import get_model_address
+from accord.models import Column, Duration, Endings, PriceLedger
 from accord.models.catalogue import models
 from accord.models.deals.base import DealingModel
 from accord.models.declarations import AGREEMENT
@@ -28,13 +34,26 @@ ATTACKED = [
 ]
 
 ANALYSIS = Path(accord.__file__).parent / "analysis"
-SHARED_FOLDERS = ("reports", "robustness", "runs", "statistics", "sweep_plots", "tolerance", "vocabulary")
-EXEMPT_FILES = (
-    "runs/quantities.py",  # it declares a quantity
-    "reports/game_results.py",  # it is only about negotiations at which a person plays
-)
-COMMON_COLUMNS = {*DealingModel.shared_outcomes, "covered", "uncovered", "ended"}
-"""The columns that mean the same in all models with a network, with traitors, with deals or with proofs."""
+SUBJECT_FOLDERS = ("figures", "laboratory", "measures", "run_plots", "styles", "subjects", "theory")
+"""The folders of `analysis` with files for particular subjects. All others are shared."""
+COMMON_COLUMNS = {*DealingModel.shared_outcomes, "covered", "uncovered"}
+"""The columns that base classes define: those of `DealingModel`, and the record of `AgreementModel.uncovered`."""
+HOMONYMS = {
+    "browser/cells.py": {"unanswered"},  # a field of its cells
+    "browser/download.py": {"deal"},  # the number of a row
+    "browser/film.py": {"offers"},  # a key for the script of the page
+    "browser/home.py": {"coalition"},  # the model
+    "browser/plots.py": {"distance"},  # an option of ECharts
+    "browser/transport.py": {"ended"},  # a word on the page
+    "notebook.py": {"ended"},
+    "questions/fitting/diagnosis.py": {"groups"},  # of observations
+    "questions/fitting/own_statistics.py": {"offers"},  # an attribute
+    # the price of a deal in a user's table of observations
+    **{f"questions/fitting/{name}.py": {"price"} for name in ("exclusions", "observed", "reader")},
+    # a column of the table of equilibria
+    **{f"questions/game/{name}.py": {"welfare"} for name in ("equilibria", "figure", "outlook", "solving")},
+}
+"""The words that mean something else than a result of the runs in a shared file."""
 ORDINARY_WORDS = {
     "after", "alpha", "claims", "cost", "deals", "drift", "events", "height", "key",
     "messages", "nearest", "needed", "order", "quotes", "rejected", "round", "rounds", "safe",
@@ -206,17 +225,81 @@ folder / "tables", options["value"]
     ]
 
 
+def list_own_columns(file: Path) -> set[str]:
+    """Return the results that a file may name because it has the name of their model."""
+    model = models.get(file.stem.replace("_", "-"))
+    return set() if model is None else set(model.outcomes)
+
+
 @pytest.mark.slow
 def test_shared_analysis_names_no_column_of_a_particular_model():
-    files = [*ANALYSIS.glob("*.py")]
-    files += [file for folder in SHARED_FOLDERS for file in (ANALYSIS / folder).rglob("*.py")]
-    paths = [file.relative_to(ANALYSIS).as_posix() for file in files]
-    found = {
-        path: find_named_columns((ANALYSIS / path).read_text(encoding="utf-8"))
-        for path in paths
-        if path not in EXEMPT_FILES
+    files = {file.relative_to(ANALYSIS).as_posix(): file for file in ANALYSIS.rglob("*.py")}
+    shared = {path: file for path, file in files.items() if path.split("/")[0] not in SUBJECT_FOLDERS}
+    assert len(shared) > 200
+    found = {}
+    for path, file in shared.items():
+        names = {name for _, name in find_named_columns(file.read_text(encoding="utf-8"))}
+        if foreign := names - list_own_columns(file):
+            found[path] = foreign
+    assert found == HOMONYMS, "let a Column or result_rules declare this"
+
+
+@pytest.mark.parametrize(
+    "module", [declarations, derived, shared_quantities], ids=lambda module: module.__name__
+)
+def test_the_code_that_derives_results_names_no_column_of_a_particular_model(module):
+    names = {name for _, name in find_named_columns(inspect.getsource(module))}
+    assert names <= {"solved"}  # it needs only verdicts
+
+
+@pytest.mark.parametrize("name", [name for name, model in models.items() if "covered" in model.outcomes])
+def test_the_columns_on_proofs_record_the_attribute_of_the_base_class(name):
+    for traitors in (0, 2):
+        model = models[name](traitors=traitors, max_steps=1, rng=1).run()
+        outcome = model.outcome()
+        assert outcome["covered"] == (not model.uncovered)
+        assert outcome.get("uncovered", model.uncovered) == model.uncovered
+
+
+def test_no_two_subjects_declare_the_same_quantity():
+    files = (ANALYSIS.parent / "models").glob("*/quantities.py")
+    modules = [import_module(f"accord.models.{file.parent.name}.quantities") for file in files]
+    names = [name for module in modules for name in module.QUANTITIES]
+    assert sorted([*names, "tolerated", "solved"]) == sorted(quantities)
+
+
+@pytest.mark.parametrize("name", [name for name, model in models.items() if "ended" in model.outcomes])
+def test_the_declared_cuts_are_among_the_documented_endings(name):
+    column = models[name].outcomes["ended"]
+    assert column.endings.cut
+    assert [ending for ending in column.endings.cut if ending not in column.meaning] == []
+
+
+class TimedLedger(PriceLedger):
+    outcomes = PriceLedger.outcomes | {
+        "fate": Column.of_text("ending of the run", endings=Endings(cut=("timeout",), blocked="stuck"))
     }
-    assert len(found) > 100
-    assert not {path: names for path, names in found.items() if names}, (
-        "let a Column or result_rules declare this"
-    )
+
+
+class UndeclaredLedger(PriceLedger):
+    outcomes = PriceLedger.outcomes | {"ended": Column.of_text("ending of the run")}
+
+
+def tabulate_endings(model, column):
+    runs = {
+        "model": get_model_address(model),
+        "termination": "inconclusive",
+        "max_steps": 9,
+        "steps": [3, 3, 3, 9],
+    }
+    return pd.DataFrame(runs | {column: ["timeout", "stuck", "left timeout", "no-timeout"]})
+
+
+def test_a_model_declares_its_own_words_for_cut_and_blocked_runs():
+    runs = tabulate_endings(TimedLedger, "fate")
+    assert is_cut(runs).tolist() == [True, False, True, False]
+    assert is_blocked(runs).tolist() == [False, True, False, False]
+
+
+def test_without_declared_endings_the_step_limit_shows_the_cut_runs():
+    assert is_cut(tabulate_endings(UndeclaredLedger, "ended")).tolist() == [False, False, False, True]
