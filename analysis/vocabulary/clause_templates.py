@@ -100,7 +100,7 @@ TEMPLATES_OF_PARTS = {
         "loss": "messages are lost[ with probability {p}]",
         "majority-ring": "each node reaches a different majority[ from {step} {at} to {until}]",
         "partition": "the network is partitioned[ from {step} {at} to {until}]",
-        "reordering": "some messages are reordered",
+        "reordering": "messages are subject to reordering",
         "stabilisation": "the network stabilises[ at {step} {at}]",
         "uniform": "delays are uniform[ between {low} and {high:step}]",
     },

@@ -48,9 +48,9 @@ def describe_defaults(runs: pd.DataFrame, defaults: Sequence[DependentDefault]) 
 
 
 def _has_threshold_note(default: DependentDefault) -> bool:
-    """Return whether a parameter is a fault threshold that follows only the traitors, or belongs to a protocol."""
+    """Return whether a parameter follows only the traitors, and is a fault threshold or belongs to a protocol."""
     follows_traitors = set(default.factors) <= {"traitors", SHARE}
-    return (default.name in FAULT_THRESHOLDS and follows_traitors) or default.name.startswith("protocol.")
+    return follows_traitors and (default.name in FAULT_THRESHOLDS or default.name.startswith("protocol."))
 
 
 def _name_default(runs: pd.DataFrame, default: DependentDefault) -> str:
