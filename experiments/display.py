@@ -157,8 +157,9 @@ class Summarised(Displayed):
         """Draw the means of a result with their 95 % intervals against the factors. The numbers are those of `summary`.
 
         A note above the panels has the cautions, and counts the runs that did not end normally. A ring marks a point
-        outside the proven bounds. The grid's `caption` has the definitions and methods, and hints go to the log. Fonts,
-        sizes and colours that you have set in matplotlib or seaborn are used.
+        outside the proven bounds. The grid's `caption` has the settings, definitions and methods, and
+        ``caption.latex()`` escapes it for a paper. Hints go to the log. Fonts, sizes and colours that you have set in
+        matplotlib or seaborn are used.
 
         Parameters
         ----------
@@ -170,9 +171,9 @@ class Summarised(Displayed):
             The factor on the horizontal axis, or "step" for values over time. For a Mesa model, "time" also works. The
             default is the first factor whose levels are numbers, or else the first one that varies.
         by
-            The factor that colours show. Up to two further factors have panels. If even more factors vary, the
-            standard attacks and placements are combined first: a point shows the worst of their means, if it is known
-            whether high or low values are bad. Other factors are averaged, and the caption names them.
+            The factor that colours show. Up to two further factors have panels. The standard attacks and
+            placements get none unless `col` or `row` names them: a point shows the worst of their means, if it is known
+            whether high or low values are bad. Factors without room are averaged, and the caption names them.
         against
             The level of a factor, such as ``{"traitors": 0}``. The picture then has the paired differences to this
             level, as in `summary`.

@@ -59,10 +59,12 @@ def write_caption(picture: Picture, look: Look) -> str:
 def _state_subject(picture: Picture) -> str:
     """Return the first sentence, such as "Median latency by number of traitors and protocol."."""
     roles = picture.roles
-    first, *others = (estimates.label for estimates in picture.estimates.values())
+    first, *others = (estimates.title for estimates in picture.estimates.values())
     subject = join_names([first.words, *(title.phrase for title in others)])
     if roles.x == STEP:
         subject += " over time"
+    if picture.worst_ends.keys() == picture.estimates.keys():
+        subject += ", under the worst attack"
     factors = _list_shown_factors(picture)
     return f"{subject}, by {_join_factors(picture, factors)}." if factors else f"{subject}."
 
