@@ -134,6 +134,7 @@ class ColumnOptions(TypedDict, total=False):
     duration: Duration
     endings: Endings
     is_agreed_value: bool
+    is_count: bool
     is_magnitude: bool
     is_outcome: bool
     heading: str
@@ -165,6 +166,9 @@ class Column:
         Marks the column that says why a run ended.
     is_agreed_value
         Marks the value on which the parties have agreed. Lists of runs show it next to the headline results.
+    is_count
+        Marks a count that is stored as a real number, because it is a mean or can be missing. Its intervals end at 0,
+        as those of integers do.
     is_magnitude
         Marks a distance or a price in the unit "value", "utility" or "opinion". Other columns in these units have a
         sign, so that their intervals can reach below 0.
@@ -191,6 +195,7 @@ class Column:
     duration: Duration | None = field(default=None, compare=False, repr=False)
     endings: Endings | None = field(default=None, compare=False, repr=False)
     is_agreed_value: bool = field(default=False, compare=False, repr=False)
+    is_count: bool = field(default=False, compare=False, repr=False)
     is_magnitude: bool = field(default=False, compare=False, repr=False)
     is_outcome: bool = field(default=False, compare=False, repr=False)
     heading: str = field(default="", compare=False, repr=False)

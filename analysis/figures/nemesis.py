@@ -14,11 +14,11 @@ from ..statistics.summary import summarise
 from ..styles.levels import label_log_axis
 from ..styles.pages import add_legend
 from ..styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE
-from ..styles.undecided import explain_unanswered_commands
 from ..subjects.stores import nemeses
 from ..vocabulary.results import name_result
 from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
+from ._unanswered_commands import explain_unanswered_commands
 
 __all__ = ["nemesis"]
 

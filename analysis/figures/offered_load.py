@@ -11,11 +11,11 @@ from ..runs.scenarios import require_finished_runs
 from ..statistics.summary import summarise
 from ..styles.levels import draw_points, label_log_axis
 from ..styles.style import GREY
-from ..styles.undecided import explain_unanswered_commands
 from ..vocabulary.factors import name_factor
 from ..vocabulary.results import name_result
 from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
+from ._unanswered_commands import explain_unanswered_commands
 
 __all__ = ["offered_load"]
 

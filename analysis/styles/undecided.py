@@ -11,14 +11,12 @@ from matplotlib.transforms import Bbox
 from numpy.typing import ArrayLike, NDArray
 from pandas import DataFrame
 
-from ..labels import plural
-from .style import BLACK, SMALL, font_size
+from .style import SMALL, font_size
 
 __all__ = [
     "UNDECIDED_LABEL",
     "UNDECIDED_LOOK",
     "cover_cells",
-    "explain_unanswered_commands",
     "mark_range",
     "mark_undecided",
     "note",
@@ -74,16 +72,6 @@ def mark_undecided(
     for place in at[np.isnan(values)].tolist():
         ax.update_datalim([(place, 1)], updatey=False)
         ax.text(place, 0.5, "?", color=colour, ha="center", va="center", transform=ax.get_xaxis_transform())
-
-
-def explain_unanswered_commands(ax: Axes, runs: DataFrame, quantity: str) -> None:
-    """Explain the open marks of a store whose commands did not all get an answer. Its latencies also get a note."""
-    count = int((runs["answered"] < runs["asked"]).sum())
-    if not count:
-        return
-    if quantity == "latency":
-        note(ax, f"Lower bounds: commands got no answer in {count:,} of {plural(len(runs), 'run')}.")
-    ax.plot([], [], "o", color=BLACK, markerfacecolor="white", markersize=4, label="Some commands unanswered")
 
 
 def cover_cells(ax: Axes, parts: NDArray[np.float64], left: float = 0, lowest: float = 0) -> None:

@@ -114,12 +114,14 @@ class Disks(StoreModel[DisksScenario]):
             "hashes / claim",
             "mean number of hashes to verify an accepted claim; missing if no claim was accepted",
             worse="neither",
+            is_count=True,
         ),
         "hashes_max": Column(
             "float64",
             "hashes / claim",
             "largest number of hashes to verify an accepted claim; missing if no claim was accepted",
             worse="neither",
+            is_count=True,
         ),
         "hashes_read": Column(
             "float64",
@@ -127,6 +129,7 @@ class Disks(StoreModel[DisksScenario]):
             "mean number of hashes for an answered read, including the hashes for rejected claims; missing if no "
             "read was answered",
             worse="neither",
+            is_count=True,
         ),
         "proof_bytes": Column(
             "float64",

@@ -210,7 +210,9 @@ class Ledgers(AgreementModel[LedgersScenario]):
         "stale": Column.of_number(
             "share of blocks that became stale; 0 for all ledgers except proof of work"
         ),
-        "messages": Column("float64", "messages", "mean number of messages for each transaction"),
+        "messages": Column(
+            "float64", "messages", "mean number of messages for each transaction", is_count=True
+        ),
         "tied_latency": Column.of_rounds(
             "time until a transaction is final if half of the nodes first prefer a conflicting one; `latency` if the "
             "ledger orders blocks before the nodes vote on them; missing if there is no decision"

@@ -16,6 +16,7 @@ from accord.core.errors import InputError
 from accord.core.standard_attacks import SHORTHANDS
 from accord.experiments.frames import declarations, derived
 from accord.experiments.frames import quantities as shared_quantities
+from accord.experiments.frames.bounds import find_bounds
 from accord.experiments.frames.column_owners import note_inherited_columns
 from accord.experiments.frames.columns import schema
 from accord.experiments.frames.outcomes import is_cut, is_unfinished
@@ -34,7 +35,7 @@ ATTACKED = [
 ]
 
 ANALYSIS = Path(accord.__file__).parent / "analysis"
-SUBJECT_FOLDERS = ("figures", "laboratory", "measures", "run_plots", "styles", "subjects", "theory")
+SUBJECT_FOLDERS = ("figures", "laboratory", "measures", "run_plots/diagrams", "subjects", "theory")
 """The folders of `analysis` with files for particular subjects. All others are shared."""
 COMMON_COLUMNS = {*DealingModel.shared_outcomes, "covered", "uncovered"}
 """The columns that base classes define: those of `DealingModel`, and the record of `AgreementModel.uncovered`."""
@@ -52,6 +53,10 @@ HOMONYMS = {
     **{f"questions/fitting/{name}.py": {"price"} for name in ("exclusions", "observed", "reader")},
     # a column of the table of equilibria
     **{f"questions/game/{name}.py": {"welfare"} for name in ("equilibria", "figure", "outlook", "solving")},
+    # the fates of a message and of a party
+    **{f"run_plots/sequences/{name}.py": {"lost"} for name in ("chart", "sheet", "text")},
+    "run_plots/sequences/content.py": {"restarts"},
+    "run_plots/sequences/lines.py": {"lost", "restarts"},
 }
 """The words that mean something else than a result of the runs in a shared file."""
 ORDINARY_WORDS = {
@@ -234,7 +239,11 @@ def list_own_columns(file: Path) -> set[str]:
 @pytest.mark.slow
 def test_shared_analysis_names_no_column_of_a_particular_model():
     files = {file.relative_to(ANALYSIS).as_posix(): file for file in ANALYSIS.rglob("*.py")}
-    shared = {path: file for path, file in files.items() if path.split("/")[0] not in SUBJECT_FOLDERS}
+    shared = {
+        path: file
+        for path, file in files.items()
+        if not path.startswith(tuple(f"{name}/" for name in SUBJECT_FOLDERS))
+    }
     assert len(shared) > 200
     found = {}
     for path, file in shared.items():
@@ -303,3 +312,16 @@ def test_a_model_declares_its_own_words_for_cut_and_blocked_runs():
 
 def test_without_declared_endings_the_step_limit_shows_the_cut_runs():
     assert is_cut(tabulate_endings(UndeclaredLedger, "ended")).tolist() == [False, False, False, True]
+
+
+class CountingLedger(PriceLedger):
+    outcomes = PriceLedger.outcomes | {
+        "audits": Column("float64", "audits", "audits per server", is_count=True),
+        "balance": Column("float64", "entries", "number of true entries minus that of false ones"),
+    }
+
+
+def test_the_declaration_and_not_the_meaning_ends_an_interval_at_zero():
+    runs = pd.DataFrame({"model": get_model_address(CountingLedger), "audits": [0.5, 3], "balance": [0.5, 3]})
+    bounds = {name: find_bounds(runs, name, CountingLedger.outcomes[name]) for name in ("audits", "balance")}
+    assert bounds == {"audits": (0, None), "balance": (None, None)}

@@ -36,6 +36,7 @@ RUNS = {
         "float64",
         "members",
         "number of members with a positive share in the proposal that passed; missing if no proposal passed",
+        is_count=True,
     ),
     "votes": Column(
         "float64",
