@@ -133,3 +133,18 @@ def test_workers_return_the_parts_of_a_caution_about_runs():
     assert (caution.subject, caution.value) == ("tactic", "stubborn")
     assert caution.fix.startswith("use a tactic that concedes")
     assert caution.occurrence == "seen in run 0 with tactic=stubborn"
+
+
+class TaxedMarket(accord.models.Market):
+    class Scenario(accord.models.Market.Scenario):
+        def cautions(self):
+            caution = Caution.decisive("tax", f"tax={self.tax:g} is high", value=self.tax, fix="lower it")
+            return [caution] if self.tax > 1 else []
+
+
+def test_a_selection_has_the_numbers_of_its_own_settings():
+    result = accord.sweep(TaxedMarket, tax=[0, 1.25, 1.5], periods=1, shouts=20, seed=1)
+    assert result.cautions == ["tax=1.25 is high; lower it"]
+    assert result.select(tax=1.5).cautions == ["tax=1.5 is high; lower it"]
+    assert result.select(tax=1.5).cautions[0].value == "1.5"
+    assert result.select(tax=0).cautions == []

@@ -99,7 +99,7 @@ def test_no_worker_outlives_its_sweep(walk: Any) -> None:
 @pytest.mark.parametrize("name", models)
 def test_workers_import_the_models_of_accord(name, monkeypatch) -> None:
     # the message also has the users' folders and guest agents, which earlier tests have left in this process
-    monkeypatch.setattr("accord.experiments.executors.block.GUESTS", {})
+    monkeypatch.setattr("accord.experiments.plans.job.GUESTS", {})
     monkeypatch.setattr(FINDER, "folders", {})
     monkeypatch.setattr(FINDER, "renamed", {})
     # in an editable installation, only a finder of setuptools knows where accord is
