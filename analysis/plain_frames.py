@@ -219,12 +219,12 @@ def _read_table(result: Result, table: str) -> pd.DataFrame:
     error: InputError = UnknownNameError("table", table, [*known, "agents", *computed, *own])
     if table == "nodes":
         error = InputError(
-            "the table 'nodes' needs a model with the column traitor_nodes, such as a core model or a Society; "
-            "use the table 'agents' for the recorded values"
+            "the table 'nodes' needs a model with the column traitor_nodes, such as a core model or a Society",
+            "use the table 'agents' for the recorded values",
         )
     if "tables" in result.columns and not is_recorded:
         raise InputError(
-            f"{error}; for a table of the DataCollector, repeat the sweep with record=('tables',)"
+            f"{error}", "for a table of the DataCollector, repeat the sweep with record=('tables',)"
         )
     raise error
 

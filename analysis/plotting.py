@@ -111,7 +111,8 @@ def _draw_picture(
 
         if len(columns) > 1:
             raise InputError(
-                'plot takes one column, or one list; name factors as in plot("steps", x="traitors", by="rule")'
+                "plot takes one column, or one list",
+                'name factors as in plot("steps", x="traitors", by="rule")',
             )
 
         chosen = columns[0] if columns else options.pop("y", None)
@@ -124,7 +125,9 @@ def _draw_picture(
         panel = options.pop("panel", None)
         if columns or options:
             given = ", ".join([*map(quote_value, columns), *options])
-            raise InputError(f"{given}: a single run has no columns to choose; call plot() without arguments")
+            raise InputError(
+                f"{given}: a single run has no columns to choose", "call plot() without arguments"
+            )
         from .run_plots.picture import picture, picture_on
         from .styles.fitting import check_place
 
@@ -132,17 +135,17 @@ def _draw_picture(
         return picture(drawn, width=width, panel=panel) if ax is None else picture_on(ax, drawn, panel)
     if isinstance(drawn, type) and issubclass(drawn, mesa.Model):
         raise InputError(
-            f"{drawn.__name__} is a class; plot a model of it, as in accord.plot({drawn.__name__}())"
+            f"{drawn.__name__} is a class", f"plot a model of it, as in accord.plot({drawn.__name__}())"
         )
     if isinstance(drawn, pd.DataFrame) and hasattr(type(drawn), "_draw"):  # the table of `Result.tolerance`
         if columns or options.keys() - {"shows_cautions"}:
             raise InputError(
-                "the table of tolerance() has only one figure; select its rows, and give only ax, width or "
-                "shows_cautions"
+                "the table of tolerance() has only one figure",
+                "select its rows, and give only ax, width or shows_cautions",
             )
         return cast(Any, drawn)._draw(ax=ax, width=width, **options)
     given = "a DataFrame" if isinstance(drawn, pd.DataFrame) else quote_value(drawn)
     raise InputError(
-        f"{given} cannot be drawn; plot a model, such as accord.models.Averaging(rng=1), or the result of "
-        "accord.sweep(...)"
+        f"{given} cannot be drawn",
+        "plot a model, such as accord.models.Averaging(rng=1), or the result of accord.sweep(...)",
     )

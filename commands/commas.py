@@ -60,8 +60,8 @@ def _refuse_divided_path(factor: str, pieces: list[str]) -> None:
             continue
         if not all(is_existing_permitted_file(piece.strip()) for piece in consecutive):
             raise InputError(
-                f"{factor}: a comma separates levels, but {quote_value(path)} is one file; "
-                f"write {format_text_argument(factor, path)}"
+                f"{factor}: a comma separates levels, but {quote_value(path)} is one file",
+                f"write {format_text_argument(factor, path)}",
             )
 
 

@@ -156,11 +156,13 @@ def _split(text: str) -> list[str]:
         masked = outermost(text)  # underscores replace everything in quotes and brackets
     except InputError:
         raise InputError(
-            f"--against {quote_value(text)} lacks a quotation mark or a bracket; add it"
+            f"--against {quote_value(text)} lacks a quotation mark or a bracket", "add it"
         ) from None
     words = [text[match.start() : match.end()] for match in re.finditer(r"\S+", masked)]
     if not words:
-        raise InputError("--against is empty; give the changes of the setting, such as --against trader=zip")
+        raise InputError(
+            "--against is empty", "give the changes of the setting, such as --against trader=zip"
+        )
     return [_remove_shell_quotes(word) for word in words]
 
 

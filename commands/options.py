@@ -217,10 +217,10 @@ def levels_of(
         factor = factor.strip()
         if not (equals and factor and text.strip()):
             raise InputError(
-                f"{quote_value(setting)} is not a setting; write FACTOR=LEVELS, such as traitors=0,1,2"
+                f"{quote_value(setting)} is not a setting", "write FACTOR=LEVELS, such as traitors=0,1,2"
             )
         if factor in levels:
-            raise InputError(f"{factor} is set twice; write all its levels in one setting")
+            raise InputError(f"{factor} is set twice", "write all its levels in one setting")
         is_searched_range = is_search and _RANGE_WITHOUT_STEP.fullmatch(text)
         if is_searched_range or (read_range is not None and read_range(factor, text)):
             levels[factor] = text
@@ -262,7 +262,7 @@ def widths_of(until: list[str] | None) -> dict[str, float] | None:
             widths[outcome.strip()] = float(width)
         except ValueError:
             raise InputError(
-                f"{quote_value(text)} is not a width; write OUTCOME=WIDTH, such as steps=2"
+                f"{quote_value(text)} is not a width", "write OUTCOME=WIDTH, such as steps=2"
             ) from None
     return widths or None
 
@@ -324,8 +324,8 @@ def _split_off_condition(setting: str, factors: list[str]) -> tuple[str, str | N
     condition_pattern = "|".join(["[<>=]", "True", *factor_patterns])
     if text and not re.search(condition_pattern, condition):
         raise InputError(
-            f"{factor}: the word 'if' begins a condition, but {quote_value(condition)} names no factor; for one text, "
-            f"write {format_text_argument(factor, text)}"
+            f"{factor}: the word 'if' begins a condition, but {quote_value(condition)} names no factor",
+            f"for one text, write {format_text_argument(factor, text)}",
         )
     return setting[:if_index], condition
 
@@ -336,7 +336,8 @@ def single_levels_of(settings: list[str] | None, more: list[str] | None) -> dict
     for factor, levels in (levels_of(settings, more) or {}).items():
         if len(levels) > 1:
             raise InputError(
-                f"{factor} has {len(levels)} levels, but a single run needs one; give one level, or use accord sweep"
+                f"{factor} has {len(levels)} levels, but a single run needs one",
+                "give one level, or use accord sweep",
             )
         level_by_factor[factor] = levels[0]
     with_classes: dict[str, Any] = with_own_parts(level_by_factor)
@@ -373,8 +374,8 @@ def check_sweep(folder: Path) -> None:
             f" under {name_first_version(manifest)}" if manifest and has_other_revision(manifest) else ""
         )
         raise InputError(
-            f"{folder} belongs to accord attack, incentives, fit or threshold; repeat that command{version} to "
-            f"continue it and to write its report{alternative}"
+            f"{folder} belongs to accord attack, incentives, fit or threshold",
+            f"repeat that command{version} to continue it and to write its report{alternative}",
         )
 
 
@@ -391,4 +392,4 @@ def check_writable(out: Path) -> None:
         with TemporaryFile(dir=existing_folder):
             pass
     except OSError as error:
-        raise InputError(f"{out} cannot be written ({error.strerror}); give another --out") from None
+        raise InputError(f"{out} cannot be written ({error.strerror})", "give another --out") from None

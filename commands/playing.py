@@ -65,13 +65,17 @@ def play(
     speakers = find_language_model_parts(model_class.Scenario(**levels))
     has_person = any(not speaker.needs_server for speaker in speakers)
     if not has_person:
-        raise InputError("no party is a person; use accord play negotiation tactic=person, or rivals=person")
+        raise InputError(
+            "no party is a person", "use accord play negotiation tactic=person, or rivals=person"
+        )
 
     candidates = (Path("results") / f"game-{number}" for number in count(1))
     unused = (candidate for candidate in candidates if not candidate.exists())
     folder = out or next(unused)
     if folder.exists():  # the answers that are recorded there would be used in place of the person's
-        raise InputError(f"{folder} exists, but each game needs a new folder; give another --out, or omit it")
+        raise InputError(
+            f"{folder} exists, but each game needs a new folder", "give another --out, or omit it"
+        )
 
     terminal = Terminal()
     try:
@@ -214,7 +218,7 @@ def reply_of(turn: "Turn", typed: str) -> "Reply":
         )
     if arguments.strip():
         raise InputError(
-            f"{word} takes no values, but has {quote_value(arguments.strip())}; write a text after #"
+            f"{word} takes no values, but has {quote_value(arguments.strip())}", "write a text after #"
         )
     return Reply(answers[word.lower()], text.strip())
 
@@ -228,7 +232,7 @@ def _read_outcome(turn: "Turn", typed: str) -> int:
     try:
         words = [word.removesuffix(",") for word in shlex.split(typed)]
     except ValueError:
-        raise InputError("a quotation mark is not closed; close it, and write a text after #") from None
+        raise InputError("a quotation mark is not closed", "close it, and write a text after #") from None
 
     value_by_issue = {}
     for word in words:

@@ -96,7 +96,7 @@ def replay(
     has_settings = any("=" in argument for argument in arguments)
     is_new_run = has_settings or _is_model_name(where)
     if seed is not None and not is_new_run:
-        raise InputError(f"--seed {seed} needs a model, and {where} has recorded runs; remove --seed")
+        raise InputError(f"--seed {seed} needs a model, and {where} has recorded runs", "remove --seed")
 
     log_messages: list[LogMessage] = []
     finished_run: AgreementModel | None = None
@@ -133,7 +133,7 @@ def _read_window(start: float | None, end: float | None) -> tuple[float, float] 
     first = start or 0.0
     last = inf if end is None else end
     if first > last:
-        raise InputError(f"--from {first:g} must not be later than --to {last:g}; exchange the two times")
+        raise InputError(f"--from {first:g} must not be later than --to {last:g}", "exchange the two times")
     return first, last
 
 
@@ -191,7 +191,7 @@ def shrink(
     if out is None:
         out = where.with_suffix(".shrunk.json") if run is None else where / "shrunk" / f"{run}.json"
     if out.suffix != ".json":
-        raise InputError(f"{out}: a run file must end in .json; use {out.with_suffix('.json')}")
+        raise InputError(f"{out}: a run file must end in .json", f"use {out.with_suffix('.json')}")
 
     original, log_messages = _repeat_run(where, run, model, code)
     _show_log_messages(log_messages, min_level=WARNING)
@@ -261,7 +261,7 @@ def _read_run_number(arguments: list[str]) -> int | None:
         return None
     if len(arguments) > 1 or not arguments[0].isdecimal():
         raise InputError(
-            f"{quote_value(' '.join(arguments))} is not the number of a run; give one number, such as 3"
+            f"{quote_value(' '.join(arguments))} is not the number of a run", "give one number, such as 3"
         )
     return int(arguments[0])
 
@@ -276,9 +276,9 @@ def _run_model(
     from accord.models.mesa_model import add_open_parameters
 
     if where.suffix == ".json" or (where.is_dir() and str(where) not in load_catalogue("model")):
-        raise InputError(f"the settings of the runs in {where} are recorded; remove {' '.join(settings)}")
+        raise InputError(f"the settings of the runs in {where} are recorded", f"remove {' '.join(settings)}")
     if model_option is not None:
-        raise InputError(f"--model needs a folder of results, but {where} is a model; remove --model")
+        raise InputError(f"--model needs a folder of results, but {where} is a model", "remove --model")
     levels = single_levels_of(settings, None)
     # If a Mesa model takes any keyword argument, the user's settings become its parameters.
     model_class = add_open_parameters(load_model(str(where)), levels)
@@ -292,7 +292,7 @@ def _run_model(
 def recorded_run(file: str, settings: Mapping[str, str]) -> "AgreementModel":
     """Return the run of a run file."""
     if settings:
-        raise InputError(f"the settings of the run in {file} are recorded; remove {', '.join(settings)}")
+        raise InputError(f"the settings of the run in {file} are recorded", f"remove {', '.join(settings)}")
     model, log_messages = _repeat_run(Path(file), run=None, model_option=None)
     _show_log_messages(log_messages, min_level=WARNING)
     return model
@@ -316,15 +316,16 @@ def _repeat_run(
         model = None if model_option is None else load_model(model_option)
     if where.suffix == ".json":
         if run is not None:
-            raise InputError(f"{where} contains one run; remove the run number {run}")
+            raise InputError(f"{where} contains one run", f"remove the run number {run}")
         with _collect_log_messages() as messages:
             return read_run(where, model, code=code), messages
     if where.is_file():
-        raise InputError(f"{where} is neither a folder of results nor a run file; use {where.parent}")
+        raise InputError(f"{where} is neither a folder of results nor a run file", f"use {where.parent}")
     result = Result.open(where, code=code)
     if run is None:
         raise InputError(
-            f"{where} contains {len(result.runs)} runs; add a run number, such as {_suggest_run_number(result)}"
+            f"{where} contains {len(result.runs)} runs",
+            f"add a run number, such as {_suggest_run_number(result)}",
         )
     with _collect_log_messages() as messages:
         return result.replay(run, model), messages

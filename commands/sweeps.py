@@ -79,8 +79,8 @@ def run(
 
     if study in load_catalogue("model") and study not in load_catalogue("study"):
         raise InputError(
-            f"{study} is a model, not a study; "
-            f"use {format_shell_command('accord', 'sweep', study)}, or see accord list studies"
+            f"{study} is a model, not a study",
+            f"use {format_shell_command('accord', 'sweep', study)}, or see accord list studies",
         )
     chosen: Study = read_study(study) if study.endswith(".toml") else load_catalogue("study")[study]
     for kind, names in (("measure", chosen.measures), ("figure", chosen.figures)):
@@ -172,8 +172,8 @@ def sweep(
 
     if model in load_catalogue("study") and model not in load_catalogue("model"):
         raise InputError(
-            f"{model} is a study, not a model; "
-            f"use {format_shell_command('accord', 'run', model)}, or see accord list models"
+            f"{model} is a study, not a model",
+            f"use {format_shell_command('accord', 'run', model)}, or see accord list models",
         )
     folder = out or Path("results") / file_name(model.rpartition(":")[2].lower())
     details = [

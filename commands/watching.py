@@ -68,12 +68,14 @@ def watch(
 
     if model is not None and model not in models and Path(model).is_dir():
         if results is not None:
-            raise InputError(f"{model} is a folder, and --results names another one; name only one of them")
+            raise InputError(f"{model} is a folder, and --results names another one", "name only one of them")
         results, model = Path(model), None
     if results is not None:
         register_code(results, code)
     elif code:
-        raise InputError("--code names the classes of a results folder; name the folder: accord watch FOLDER")
+        raise InputError(
+            "--code names the classes of a results folder", "name the folder: accord watch FOLDER"
+        )
     levels = options.single_levels_of(settings, more)
     chosen = {factor: format_with_tuples(level) for factor, level in levels.items()}
     run = recorded_run(model, chosen) if model is not None and model.endswith(".json") else None
@@ -99,7 +101,7 @@ def watch(
         page = requested.link if chosen or seed is not None else str(named)
     elif chosen:
         raise InputError(
-            f"{', '.join(chosen)} cannot be set without a model; name the model: accord watch MODEL"
+            f"{', '.join(chosen)} cannot be set without a model", "name the model: accord watch MODEL"
         )
     if seed is not None and (model is None or run is not None):
         typer.echo(f"accord: --seed {seed} has no effect here; use it with the name of a model", err=True)

@@ -77,7 +77,9 @@ class ByParty(Parameters):
         if isinstance(choice, cls):
             return choice
         if not isinstance(choice, Mapping):
-            raise InputError(f"{quote_value(choice)} must name {cls._pairs}; write {{NAME: {cls._example}}}")
+            raise InputError(
+                f"{quote_value(choice)} must name {cls._pairs}", f"write {{NAME: {cls._example}}}"
+            )
         if isinstance(choice.get("parties"), list):  # the result of `canonical`
             choice = dict(choice["parties"])
         return cls(**{str(name): part for name, part in choice.items()})
@@ -192,7 +194,7 @@ class PerParty(Parameters):
             number = float("nan")
         if not isfinite(number):
             shown = "an empty entry" if entry is None else quote_value(entry)
-            raise InputError(f"{shown} is not a number; give a number, such as 0.5")
+            raise InputError(f"{shown} is not a number", "give a number, such as 0.5")
         return number
 
     def among(self, names: Sequence[str], entries: Sequence[Any]) -> Self:
@@ -242,7 +244,7 @@ def name_in(choice: Any) -> Any:
         _, positional, keywords = parse_text_form(choice)
         arguments = [*positional, *keywords.values()]
         if len(arguments) != 1:
-            raise InputError(f"{quote_value(choice)} must name one attribute; write attribute(name=NAME)")
+            raise InputError(f"{quote_value(choice)} must name one attribute", "write attribute(name=NAME)")
         return arguments[0]
     return choice
 

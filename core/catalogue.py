@@ -262,7 +262,8 @@ class Catalogue(Mapping[str, T], Generic[T]):
             chosen = chosen.convert_to(self.noun)
         if getattr(type(chosen), "stands_for", self.noun) != self.noun:
             raise InputError(
-                f"{chosen} is a class of agents that cannot be the {self.noun}; {advise_on_class(self.noun)}"
+                f"{chosen} is a class of agents that cannot be the {self.noun}",
+                f"{advise_on_class(self.noun)}",
             )
         return chosen
 
@@ -359,13 +360,14 @@ class Catalogue(Mapping[str, T], Generic[T]):
         parts = [self._read_entry(part) for part in split_outside_brackets(text, "+")]
         if len(parts) > _MAX_JOINED_PARTS:
             raise InputError(
-                f"a {self.noun} can have at most {_MAX_JOINED_PARTS} parts, not {len(parts)}; join fewer"
+                f"a {self.noun} can have at most {_MAX_JOINED_PARTS} parts, not {len(parts)}", "join fewer"
             )
         joined, *others = parts
         for part in others:
             if not hasattr(joined, "__add__"):
                 raise InputError(
-                    f"{quote_value(f'{joined} + {part}')}: a {self.noun} cannot be joined to another; choose one"
+                    f"{quote_value(f'{joined} + {part}')}: a {self.noun} cannot be joined to another",
+                    "choose one",
                 )
             joined += part
         return joined
@@ -374,12 +376,11 @@ class Catalogue(Mapping[str, T], Generic[T]):
         """Create the object of an entry, a label or a class of the user, with positional and named parameters."""
         if ".py:" in name and name not in OWN:
             raise InputError(
-                f"{shorten_text(name)} is code that accord has not imported; "
-                f"import the class, and give the {self.noun} "
-                "itself"
+                f"{shorten_text(name)} is code that accord has not imported",
+                f"import the class, and give the {self.noun} itself",
             )
         if name in GUESTS:
-            raise InputError(f"{name} is a negotiator of NegMAS; write negmas(agent={name})")
+            raise InputError(f"{name} is a negotiator of NegMAS", f"write negmas(agent={name})")
 
         # `but` returns a copy of a part with other parameters.
         labelled = get_labelled_classes()

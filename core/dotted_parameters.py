@@ -146,7 +146,7 @@ def _merge_parameter_into_choice(
             raise place_error_in_field(error, part) from None
         was_set = is_given and parameter in list_changed_parameters(chosen)
         if was_set and getattr(merged, parameter) != getattr(chosen, parameter):
-            raise InputError(f"{part}.{parameter} is given twice; give it once")
+            raise InputError(f"{part}.{parameter} is given twice", "give it once")
         return merged
 
     if isinstance(chosen, str) and isinstance(text_to_value(chosen), Mapping):
@@ -157,12 +157,13 @@ def _merge_parameter_into_choice(
             chosen = {"name": name, **named}
     if not isinstance(chosen, Mapping):
         raise InputError(
-            f"{part}.{parameter} cannot change {part}={quote_value(chosen)}; write {part}='name({parameter}=...)'"
+            f"{part}.{parameter} cannot change {part}={quote_value(chosen)}",
+            f"write {part}='name({parameter}=...)'",
         )
 
     chosen = {str(key): setting for key, setting in chosen.items()}  # names of parties can be numbers
     if parameter in chosen and is_given and _list_entries(chosen[parameter]) != _list_entries(value):
-        raise InputError(f"{part}.{parameter} is given twice; give it once")
+        raise InputError(f"{part}.{parameter} is given twice", "give it once")
     return {**chosen, parameter: value}
 
 

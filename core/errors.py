@@ -395,7 +395,7 @@ def optional(package: str, need: str, extra: str) -> Iterator[None]:
             raise MissingPackageError(need, extra) from None
         command = format_install_command("--upgrade", package)
         raise InputError(
-            f"{need}, whose import fails ({type(error).__name__}: {error}); repair it with: {command}"
+            f"{need}, whose import fails ({type(error).__name__}: {error})", f"repair it with: {command}"
         ) from None
 
 

@@ -23,7 +23,8 @@ def require_memory(least_bytes: float, subject: str, fix: str) -> None:
     if least_bytes > limit:
         raise InputError(
             f"{subject} would need at least {least_bytes / 1e9:,.1f} GB of memory, but this process can use only "
-            f"{limit / 1e9:,.1f} GB; {fix}"
+            f"{limit / 1e9:,.1f} GB",
+            fix,
         )
 
 

@@ -52,8 +52,8 @@ def _check_path(name: str, settings: Any, path: str) -> None:
     addition = f"If it is a new key, first add {quote_value(path)} to {name}"
     if "[" in path:
         raise InputError(
-            f"{name}.{path} does not exist, because brackets in a factor select no item; use dots for the keys of a "
-            f"dict, or give a list as a whole. {addition}"
+            f"{name}.{path} does not exist, because brackets in a factor select no item",
+            f"use dots for the keys of a dict, or give a list as a whole. {addition}",
         )
     if similar := _find_similar_path(path, [*map(str, entries), *flatten_entries(settings)]):
         raise InputError(f"{name}.{path} does not exist; did you mean {name}.{similar}? {addition}")

@@ -53,8 +53,8 @@ class OwnFiles:
             paths = _list_names([str(self.folder / name) for name in obstacles])
             them = "it" if len(obstacles) == 1 else "them"
             raise InputError(
-                f"accord does not replace {paths}, which it did not write, or which you have edited; "
-                f"move or rename {them}, or choose another folder for the output"
+                f"accord does not replace {paths}, which it did not write, or which you have edited",
+                f"move or rename {them}, or choose another folder for the output",
             )
 
     def write_files(

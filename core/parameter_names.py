@@ -46,6 +46,6 @@ def add_suffixes(given: Mapping[str, _Value], fields: Collection[str]) -> dict[s
     for name, value in given.items():
         factor = find_factor_name(name, fields)
         if factor != name and factor in given:
-            raise InputError(f"{name} and {factor} are the same parameter; give it once")
+            raise InputError(f"{name} and {factor} are the same parameter", "give it once")
         renamed[factor] = value
     return renamed

@@ -37,7 +37,7 @@ def only_from(*folders: Path | str) -> Iterator[None]:
 def permitted(path: str) -> Path:
     """Return the path of a file, or raise an InputError if `only_from` does not permit it."""
     if "\0" in path:
-        raise InputError(f"{quote_value(path)}: a path cannot contain null characters; remove them")
+        raise InputError(f"{quote_value(path)}: a path cannot contain null characters", "remove them")
     file = _expand_home(path)
     if _permitted_paths is not None:
         # check the path itself first, because resolving links reads the file system
@@ -48,9 +48,8 @@ def permitted(path: str) -> Path:
             is_permitted = False
         if not is_permitted:
             raise InputError(
-                f"{shorten_text(path)}: this server reads only files that were named on its command line; "
-                "start it with "
-                "accord watch MODEL --set network=FILE"
+                f"{shorten_text(path)}: this server reads only files that were named on its command line",
+                "start it with accord watch MODEL --set network=FILE",
             )
     return file
 

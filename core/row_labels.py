@@ -32,7 +32,7 @@ def remember_row_labels(part: object, field: str, given: Any) -> None:
     if not hasattr(given, "iloc"):
         return
     if given.ndim == 2 and isinstance(vars(part)[field], tuple):
-        raise InputError(f"{field} cannot be a DataFrame; give one of its rows or columns")
+        raise InputError(f"{field} cannot be a DataFrame", "give one of its rows or columns")
 
     index = given.index
     could_be_row_numbers = index.name is None and index.dtype.kind in "iu"

@@ -71,8 +71,8 @@ def replace_entries(name: str, settings: Any, changes: Mapping[str, Any], model:
         changed = _copy_with_entries(settings, replaced, model)
     except SharedEntryError as error:
         raise InputError(
-            f"{type(settings).__name__} writes to {name}.{error}, which accord cannot copy for each level; "
-            f"let the class create a new object instead, or give whole objects as the levels of {name}"
+            f"{type(settings).__name__} writes to {name}.{error}, which accord cannot copy for each level",
+            f"let the class create a new object instead, or give whole objects as the levels of {name}",
         ) from None
     except SettingWarning:  # the user has turned warnings into errors
         raise
@@ -80,7 +80,7 @@ def replace_entries(name: str, settings: Any, changes: Mapping[str, Any], model:
         raise InputError.from_validation(error, name, getattr(type(settings), "model_fields", {})) from None
     except Exception as error:  # the checks in the user's class can raise any error
         raise InputError(
-            f"{name} refuses {quote_value(replaced)} ({type(error).__name__}: {error}); give other levels"
+            f"{name} refuses {quote_value(replaced)} ({type(error).__name__}: {error})", "give other levels"
         ) from None
     _check_other_entries_survive(name, settings, replaced)
     return changed
@@ -178,7 +178,7 @@ def _check_other_entries_survive(name: str, settings: Any, replaced: Collection[
         fix = f"give whole objects as the levels of {name}"
         if not is_in_place:
             raise InputError(
-                f"{start}, which would change {name}.{key} from {quote_value(old)} to {quote_value(new)}; {fix}"
+                f"{start}, which would change {name}.{key} from {quote_value(old)} to {quote_value(new)}", fix
             )
         caution = Caution.decisive(
             f"{name}.{key}",
@@ -236,7 +236,8 @@ def _check_has_entries(name: str, settings: Any, factor: str) -> None:
     if not is_settings_object(settings):
         raise InputError(
             f"{factor} cannot change {name}={quote_value(settings)}, which is not a dict, a dataclass, a named tuple "
-            f"or a pydantic model; give whole objects as the levels of {name}"
+            f"or a pydantic model",
+            f"give whole objects as the levels of {name}",
         )
 
 

@@ -106,7 +106,7 @@ def parse_text_form(text: str) -> tuple[str, list[Any], dict[str, Any]]:
         if equals and key.isidentifier():
             if key in named:
                 raise InputError(
-                    f"cannot read {quote_value(text)}: {shorten_text(key)} is given twice; give it once"
+                    f"cannot read {quote_value(text)}: {shorten_text(key)} is given twice", "give it once"
                 )
             named[key] = text_to_value(value.strip(), is_path=is_path_parameter(key))
         elif named:
@@ -183,7 +183,8 @@ def outermost(text: str, whole: str | None = None) -> str:
             depth -= 1
         if depth < 0:
             raise InputError(
-                f"cannot read {quote_value(whole)}: {char!r} closes no bracket; remove it, or add the opening bracket"
+                f"cannot read {quote_value(whole)}: {char!r} closes no bracket",
+                "remove it, or add the opening bracket",
             )
     if depth or _has_open_quote(text):
         raise InputError(f"cannot read {quote_value(whole)}: a bracket or quote is missing")

@@ -72,7 +72,7 @@ def find_agent_class(values: Iterable[Any], noun: str) -> Any:
         if isinstance(value, type) and hasattr(value, "as_part"):
             return value
         if isinstance(value, type) and hasattr(value, "create_agents"):
-            raise InputError(f"{value.__name__} is a plain agent of Mesa; {advise_on_class(noun)}")
+            raise InputError(f"{value.__name__} is a plain agent of Mesa", f"{advise_on_class(noun)}")
     return None
 
 
@@ -93,5 +93,6 @@ def require_classes(choice: Mapping[Any, Any], entries: Container[str], noun: st
             raise InputError(
                 f"{quote_value(party)} has {quote_value(value)}, "
                 f"but a built-in {noun} cannot be mixed with classes "
-                f"of agents; give each party a class, or give one {noun} for all parties"
+                f"of agents",
+                f"give each party a class, or give one {noun} for all parties",
             )

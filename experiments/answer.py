@@ -82,8 +82,9 @@ class Answer(Parameters):
         for _, name, form, _ in Formatter().parse(self.text):
             if name is not None and name not in self.cells:
                 raise InputError(
-                    f"the answer names {quote_value(name)}, which is not a cell; use {', '.join(self.cells)}"
+                    f"the answer names {quote_value(name)}, which is not a cell",
+                    f"use {', '.join(self.cells)}",
                 )
             if form and len(form) > 5:  # a folder of unknown origin could ask for a huge text
-                raise InputError(f"the format {quote_value(form)} is too long; use one such as .0% or ,.1f")
+                raise InputError(f"the format {quote_value(form)} is too long", "use one such as .0% or ,.1f")
         return self

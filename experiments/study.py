@@ -151,7 +151,7 @@ class Study(Parameters):
         """
         if self.small == Small():
             raise InputError(
-                f"study {self.name} has no small version; define one with [small], or run the full study"
+                f"study {self.name} has no small version", "define one with [small], or run the full study"
             )
         small: Study = self.but(
             factors=self.small.factors,
@@ -225,10 +225,11 @@ def read_study(path: Path | str) -> Study:
         if "Cannot overwrite a value" not in str(error):
             raise
         raise InputError(
-            f'{error}; give each key once, and put a name with a dot in quotes, as in "network.connected" = "giant"'
+            f"{error}",
+            'give each key once, and put a name with a dot in quotes, as in "network.connected" = "giant"',
         ) from None
     except FileNotFoundError:
-        raise InputError(f"there is no study file {path}; check the path") from None
+        raise InputError(f"there is no study file {path}", "check the path") from None
     except OSError as error:
         raise InputError(f"{path} cannot be read: {error.strerror}") from None
 

@@ -196,7 +196,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
             seed = parameters.pop("seed")
             if rng is not None and seed is not None:
                 raise InputError(
-                    f"rng={quote_value(rng)}, seed={quote_value(seed)}: both set the seed; use only one of them"
+                    f"rng={quote_value(rng)}, seed={quote_value(seed)}: both set the seed",
+                    "use only one of them",
                 )
             rng = seed if rng is None else rng
 
@@ -207,9 +208,9 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
             scenario.warn_of_missing_traitors()
         elif not isinstance(scenario, self.Scenario):
             raise InputError(
-                f"scenario={quote_value(scenario)} does not fit this model; "
+                f"scenario={quote_value(scenario)} does not fit this model",
                 f"use {type(self).__name__}.Scenario(...), or "
-                f"give parameters by name, as in {type(self).__name__}(max_steps=100)"
+                f"give parameters by name, as in {type(self).__name__}(max_steps=100)",
             )
         elif parameters:
             raise InputError(
@@ -510,7 +511,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
             missing = cls.outcomes.keys() - outcome.keys()
             raise InputError(
                 f"{cls.__name__}.outcome() does not return {', '.join(sorted(missing))}, but {cls.__name__}.outcomes "
-                "declares these columns; return their values, or remove them from outcomes"
+                "declares these columns",
+                "return their values, or remove them from outcomes",
             )
 
         judged = judgements_to_columns(verdict.properties, [verdict.judgements], labels)
@@ -567,7 +569,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         clash = sorted(USAGE.keys() & {*self.outcomes, *self.Scenario.model_fields})
         if clash:
             raise InputError(
-                f"runs with a language model have the column {clash[0]}; rename it in your model"
+                f"runs with a language model have the column {clash[0]}", "rename it in your model"
             )
 
         self._usage = Usage(vars(self.seed).get("records"))
@@ -592,9 +594,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
                 kind = type(self).__name__
                 changed = name if name == "scenario" else f"model.scenario.but({name}=...)"
                 raise InputError(
-                    f"{name}={quote_value(value)}: the parameters of a model cannot change after its creation; "
-                    "create a "
-                    f"new model with {kind}({changed}, rng=model.seed)"
+                    f"{name}={quote_value(value)}: the parameters of a model cannot change after its creation",
+                    f"create a new model with {kind}({changed}, rng=model.seed)",
                 )
             super().__setattr__(name, value)
 

@@ -83,7 +83,7 @@ class Limit:
             return
         found = f"{round(count):,} {self.noun} are" if count < 1e18 else f"more than 1e18 {self.noun} are"
         if count > self.elsewhere:
-            raise InputError(f"{found} above the limit of {self.elsewhere:,.0f}; {self.fix}")
+            raise InputError(f"{found} above the limit of {self.elsewhere:,.0f}", self.fix)
         LargeSize(refusal=f"{found} above the browser's limit of {self.in_browser:,}; {self.fix}")
 
 

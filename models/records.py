@@ -79,7 +79,7 @@ def parse_details(record: Iterable[str]) -> frozenset[Detail]:
 
 def _parse_detail(name: str) -> Detail:
     if name == "agents":
-        raise InputError("record='agents': the table of agents is called parties; use record=('parties',)")
+        raise InputError("record='agents': the table of agents is called parties", "use record=('parties',)")
     try:
         return Detail(name)
     except ValueError:
@@ -206,7 +206,7 @@ class Column:
     def __post_init__(self) -> None:
         if self.worse is not None and self.worse not in get_args(Worse):
             raise InputError(
-                f"worse={quote_value(self.worse)} is no direction; use 'lower', 'higher' or 'neither'"
+                f"worse={quote_value(self.worse)} is no direction", "use 'lower', 'higher' or 'neither'"
             )
 
     @classmethod

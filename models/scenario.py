@@ -248,7 +248,8 @@ class Scenario(Parameters):
         if has_count and self.__dict__["traitors"] != count:
             raise InputError(
                 f"traitors={self.__dict__['traitors']}, but {SHARE}={share:g} means {count} of the {parties} "
-                "parties; give only one of the two"
+                "parties",
+                "give only one of the two",
             )
         self.__dict__["traitors"] = count
 
@@ -317,8 +318,8 @@ class Scenario(Parameters):
             if name not in self.per_party:
                 others = f"; this is possible only for {', '.join(self.per_party)}" if self.per_party else ""
                 raise InputError(
-                    f"{name}={part!s:.60} cannot differ between parties in this model{others}; give one value for all "
-                    "parties"
+                    f"{name}={part!s:.60} cannot differ between parties in this model{others}",
+                    "give one value for all parties",
                 )
         return found
 

@@ -190,7 +190,8 @@ class Seed:
             )
         if rng > _LARGEST:
             raise InputError(
-                f"rng={quote_value(rng)} must be less than 2**63, to fit a 64-bit column; use a smaller seed"
+                f"rng={quote_value(rng)} must be less than 2**63, to fit a 64-bit column",
+                "use a smaller seed",
             )
         return cls(int(rng), replicate)
 

@@ -167,8 +167,8 @@ class GuestSession:
         GuestSession.__init__(self, *opening)
         if any(self._move(*seen) != act for seen, act in moves):
             raise InputError(
-                f"the NegMAS agent {self._name} does not repeat its moves, so its session cannot be copied; "
-                "copy the model before its first step"
+                f"the NegMAS agent {self._name} does not repeat its moves, so its session cannot be copied",
+                "copy the model before its first step",
             )
 
     def _step(self) -> Any:

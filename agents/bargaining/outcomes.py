@@ -94,7 +94,8 @@ class _Listed(Issue):
         if len(self._levels) < len(self.values):
             twice = next(value for level, value in enumerate(self.values) if self._levels[value] != level)
             raise InputError(
-                f"issue {quote_value(self.name)} has the value {quote_value(twice)} twice; list each value once"
+                f"issue {quote_value(self.name)} has the value {quote_value(twice)} twice",
+                "list each value once",
             )
         return self
 
@@ -124,7 +125,8 @@ class _Listed(Issue):
         """The values as numbers, (size,)."""
         if not self.is_ordered or not all(isinstance(value, int | float) for value in self.values):
             raise InputError(
-                f"issue {quote_value(self.name)}: its values are not quantities; make it an integer or continuous issue"
+                f"issue {quote_value(self.name)}: its values are not quantities",
+                "make it an integer or continuous issue",
             )
         return np.array(self.values, dtype=np.float64)
 
@@ -212,7 +214,8 @@ class Continuous(Issue):
         if not math.isfinite(self.high - self.low):
             raise InputError(
                 f"issue {quote_value(self.name)}: the interval from low={self.low:g} to high={self.high:g} is too "
-                "wide to calculate with; use numbers closer to 0"
+                "wide to calculate with",
+                "use numbers closer to 0",
             )
         return self
 
@@ -225,7 +228,8 @@ class Continuous(Issue):
     def _last(self) -> int:
         if self.levels is None:
             raise InputError(
-                f"issue {quote_value(self.name)} is continuous; set its number of levels, or use space.gridded(levels)"
+                f"issue {quote_value(self.name)} is continuous",
+                "set its number of levels, or use space.gridded(levels)",
             )
         return self.levels - 1
 
@@ -291,11 +295,11 @@ class Space:
     def __post_init__(self) -> None:
         object.__setattr__(self, "issues", tuple(self.issues))
         if not self.issues:
-            raise InputError("an outcome space needs at least one issue; give issues=[...]")
+            raise InputError("an outcome space needs at least one issue", "give issues=[...]")
         names = self.names
         if len(set(names)) < len(names):
             twice = next(name for name in names if names.count(name) > 1)
-            raise InputError(f"two issues are called {quote_value(twice)}; give them different names")
+            raise InputError(f"two issues are called {quote_value(twice)}", "give them different names")
 
     def __reduce__(self) -> tuple[Any, ...]:
         return (Space, (self.issues,))  # without the cached columns, which can be computed again
@@ -317,7 +321,9 @@ class Space:
         sizes = tuple(issue.size for issue in self.issues)
         for issue, size in zip(self.issues, sizes, strict=True):
             if size is None:
-                raise InputError(f"issue {quote_value(issue.name)} is continuous; use space.gridded(levels)")
+                raise InputError(
+                    f"issue {quote_value(issue.name)} is continuous", "use space.gridded(levels)"
+                )
         return sizes  # type: ignore[return-value]
 
     @property
@@ -335,13 +341,14 @@ class Space:
         """
         if len(self.issues) > _MOST_ISSUES:
             raise InputError(
-                f"{len(self.issues)} issues are more than the limit of {_MOST_ISSUES}; use fewer issues"
+                f"{len(self.issues)} issues are more than the limit of {_MOST_ISSUES}", "use fewer issues"
             )
         if self.size > MOST_OUTCOMES:
             count = f"{self.size:,}" if self.size < 10**12 else f"about 1e{int(math.log10(self.size))}"
             raise InputError(
                 f"{count} outcomes ({' x '.join(map(str, self.shape)):.80}) are more than the "
-                f"limit of {MOST_OUTCOMES:,}; use fewer issues or levels"
+                f"limit of {MOST_OUTCOMES:,}",
+                "use fewer issues or levels",
             )
         return self
 
@@ -387,7 +394,8 @@ class Space:
         if not isinstance(outcome, Mapping):
             if len(outcome) != len(self.issues):
                 raise InputError(
-                    f"the outcome has {len(outcome)} values for {len(self.issues)} issues; give one for each issue"
+                    f"the outcome has {len(outcome)} values for {len(self.issues)} issues",
+                    "give one for each issue",
                 )
             outcome = dict(zip(self.names, outcome, strict=True))
         unknown = next((name for name in outcome if name not in self.names), None)
@@ -395,7 +403,9 @@ class Space:
             raise UnknownNameError("issue", unknown, self.names, most=80)
         missing = next((name for name in self.names if name not in outcome), None)
         if missing is not None:
-            raise InputError(f"the outcome has no value for {quote_value(missing)}; give every issue a value")
+            raise InputError(
+                f"the outcome has no value for {quote_value(missing)}", "give every issue a value"
+            )
         index = 0
         for issue, size in zip(self.issues, self.shape, strict=True):
             index = index * size + issue.level(outcome[issue.name])

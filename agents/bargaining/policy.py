@@ -47,8 +47,8 @@ def act_of(view: View, offer: int | None, action: Any) -> Act:
     number = action.item() if isinstance(action, np.integer | np.ndarray) and action.size == 1 else action
     if type(number) is not int or not 0 <= number < ACTIONS:
         raise InputError(
-            f"action={quote_value(action)} is not an action; "
-            f"use 0 to accept, or an integer from 1 to {ACTIONS - 1} to offer"
+            f"action={quote_value(action)} is not an action",
+            f"use 0 to accept, or an integer from 1 to {ACTIONS - 1} to offer",
         )
     if number == 0 and offer is not None:
         return Answer.ACCEPT
@@ -64,7 +64,7 @@ class Policy(Tactic):
     @model_validator(mode="after")
     def _decides_alone(self) -> Self:
         if "accept" in list_changed_parameters(self):
-            raise InputError(f"the tactic {get_public_name(type(self))} accepts with action 0; omit accept")
+            raise InputError(f"the tactic {get_public_name(type(self))} accepts with action 0", "omit accept")
         return self
 
     @abstractmethod

@@ -70,8 +70,8 @@ class Profile:
         object.__setattr__(self, "utilities", self._round_to_reservation())
         if not 0 < self.discount <= 1:
             raise InputError(
-                f"{self._label}: discount={self.discount:g} must lie above 0 and be at most 1; "
-                "use a factor such as 0.9, or 1 for no discounting"
+                f"{self._label}: discount={self.discount:g} must lie above 0 and be at most 1",
+                "use a factor such as 0.9, or 1 for no discounting",
             )
 
     def _round_to_reservation(self) -> NDArray[np.float64]:
@@ -266,8 +266,8 @@ def _validate_utilities(utilities: ArrayLike, label: str) -> NDArray[np.float64]
     array = np.array(utilities, dtype=np.float64)
     if array.ndim != 1 or not array.size:
         raise InputError(
-            f"{label}: utilities have the shape {array.shape}; give a list with one number for each outcome, and at "
-            "least one number"
+            f"{label}: utilities have the shape {array.shape}",
+            "give a list with one number for each outcome, and at least one number",
         )
 
     wrong = np.flatnonzero(~np.isfinite(array))

@@ -248,7 +248,8 @@ def _columns(utilities: ArrayLike) -> Floats:
     table = np.asarray(utilities, dtype=np.float64)
     if table.ndim != 2 or not table.size:
         raise InputError(
-            f"utilities have the shape {table.shape}; give the shape (outcomes, parties), with at least one of each"
+            f"utilities have the shape {table.shape}",
+            "give the shape (outcomes, parties), with at least one of each",
         )
     if not np.isfinite(table).all():
         number, party = np.argwhere(~np.isfinite(table))[0]

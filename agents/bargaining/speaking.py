@@ -21,7 +21,8 @@ class Speaking(Tactic):
     def _decides_alone(self) -> Self:
         if "accept" in list_changed_parameters(self):
             raise InputError(
-                f"the tactic {get_public_name(type(self))} decides itself which offers it accepts; omit accept"
+                f"the tactic {get_public_name(type(self))} decides itself which offers it accepts",
+                "omit accept",
             )
         return self
 
@@ -46,7 +47,7 @@ class Speaking(Tactic):
         """Return the party's offer. Raise InputError if it leaves, because no offer may replace this answer."""
         act = self.respond(view, None)
         if isinstance(act, Answer):
-            raise InputError(f"the tactic {self} left instead of bidding; call its method respond, not bid")
+            raise InputError(f"the tactic {self} left instead of bidding", "call its method respond, not bid")
         return act
 
     def approves(self, view: View, text: int, standing: int) -> bool:

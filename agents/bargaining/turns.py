@@ -41,7 +41,7 @@ class Reply(NamedTuple):
             return cls(Answer(act), text)
         if not (act.isascii() and act.isdigit() and len(act) < 10):
             raise InputError(
-                f"{quote_value(act)} is not a move; write accept, leave or the number of an outcome"
+                f"{quote_value(act)} is not a move", "write accept, leave or the number of an outcome"
             )
         return cls(int(act), text)
 
@@ -99,15 +99,15 @@ class Turn(NamedTuple):
         """
         (act, text), space = reply, self.view.space
         if len(text) > LONGEST_TEXT:
-            raise InputError(f"the text has {len(text)} characters; write at most {LONGEST_TEXT}")
+            raise InputError(f"the text has {len(text)} characters", f"write at most {LONGEST_TEXT}")
         if act is Answer.ACCEPT and self.question.offer is None:
-            raise InputError("there is no offer to accept; make an offer, or leave")
+            raise InputError("there is no offer to accept", "make an offer, or leave")
         if isinstance(act, Answer):
             return json.dumps({"move": act.value, "offer": None, "text": text})
         if not self.can_offer:
-            raise InputError("no round is left for another offer; accept or leave")
+            raise InputError("no round is left for another offer", "accept or leave")
         if act >= space.size:
-            raise InputError(f"there is no outcome {act}; use a number from 0 to {space.size - 1}")
+            raise InputError(f"there is no outcome {act}", f"use a number from 0 to {space.size - 1}")
         return json.dumps({"move": "offer", "offer": space.outcome(act), "text": text})
 
 

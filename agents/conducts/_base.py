@@ -314,7 +314,7 @@ class Conduct(Parameters, ABC):
         """Raise InputError unless parties that make deals can have this conduct."""
         if not self.deals and self.defines("keeps"):
             raise InputError(
-                f"conduct={self}: only the model market calls keeps; define honours for other models"
+                f"conduct={self}: only the model market calls keeps", "define honours for other models"
             )
         if not self.deals:
             raise self._unable("makes no deals, because it only changes messages", "deals")
@@ -329,7 +329,7 @@ class Conduct(Parameters, ABC):
 
         able = [name for name, kind in conducts.items() if kind.works_on(setting)]
         return InputError(
-            f"conduct={self}: {get_public_name(type(self))} {reason}; use one of {', '.join(able)}"
+            f"conduct={self}: {get_public_name(type(self))} {reason}", f"use one of {', '.join(able)}"
         )
 
     def __add__(self, other: "Conduct") -> "Conduct":
@@ -453,7 +453,7 @@ class Joined(Conduct):
         """
         if opinions:
             raise InputError(
-                f"conduct={self}: conducts can be joined for messages and deals only; use a single conduct"
+                f"conduct={self}: conducts can be joined for messages and deals only", "use a single conduct"
             )
         for part in self.parts:
             part.check(opinions=opinions, n=n)

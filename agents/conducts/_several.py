@@ -31,7 +31,7 @@ class Several(PerParty, Conduct):
             entry = conducts.choose(name or "honest")
         conduct: Conduct = entry
         if conduct.adaptive or isinstance(conduct, Several):
-            raise InputError(f"{conduct} chooses the traitors itself; use the conduct of a single traitor")
+            raise InputError(f"{conduct} chooses the traitors itself", "use the conduct of a single traitor")
         return conduct if conduct.lies else None
 
     def among(self, names: Any, entries: Any) -> Self:

@@ -184,7 +184,7 @@ class Breach(Conduct):
     def check_dealing(self) -> None:
         """Raise InputError if a parameter for markets is given."""
         if names := self._changed_market_parameters:
-            raise InputError(f"conduct={self}: {names[0]} works only in the model market; omit {names[0]}")
+            raise InputError(f"conduct={self}: {names[0]} works only in the model market", f"omit {names[0]}")
 
 
 def _is_defenceless(outlook: Outlook, trader: int) -> bool:

@@ -104,8 +104,9 @@ class LanguageModel(Speaker, Conduct):
     def _unable(self, reason: str, setting: Setting) -> InputError:
         """Return the error for a model that cannot use this conduct. The message is the same for every reason."""
         return InputError(
-            f"conduct={self} needs a model that states its rules in words, and must be the only conduct; use one of "
-            "the models averaging (with opinions that are single numbers) and market, or the tactic language-model"
+            f"conduct={self} needs a model that states its rules in words, and must be the only conduct",
+            "use one of "
+            "the models averaging (with opinions that are single numbers) and market, or the tactic language-model",
         )
 
 

@@ -50,8 +50,8 @@ class Selective(Conduct, WithNodes):
     def _chosen_once(self) -> Self:
         if self.nodes is not None and "share" in list_changed_parameters(self):
             raise InputError(
-                f"share={self.share:g}: `nodes` already lists the parties that receive nothing; use share or nodes, "
-                "not both"
+                f"share={self.share:g}: `nodes` already lists the parties that receive nothing",
+                "use share or nodes, not both",
             )
         return self
 
@@ -68,7 +68,8 @@ class Selective(Conduct, WithNodes):
         beyond = [node for node in self.find_ids(self.nodes or ()) if not 0 <= node < n]
         if beyond:
             raise InputError(
-                f"conduct={self}: there is no party {beyond[0]}; use nodes from 0 to {n - 1}, or names in quotes"
+                f"conduct={self}: there is no party {beyond[0]}",
+                f"use nodes from 0 to {n - 1}, or names in quotes",
             )
 
     def puppet(self, role: Role) -> Puppet:

@@ -57,15 +57,15 @@ class Stubborn(Conduct):
     @classmethod
     def _refuse_infinity(cls, value: Any) -> Any:
         if isinstance(value, str) and value.lower().lstrip("+-") in ("nan", "inf", "infinity"):
-            raise InputError(f"value={value} is not a finite number; give one, or use the conduct silent")
+            raise InputError(f"value={value} is not a finite number", "give one, or use the conduct silent")
         return value
 
     def require_number_or_none(self) -> float | None:
         """Return `value`, or raise InputError if it is a text."""
         if isinstance(self.value, str):
             raise InputError(
-                f"conduct={self}: value must be a number, except in hear of a Society whose says has this choice; "
-                "give a number"
+                f"conduct={self}: value must be a number, except in hear of a Society whose says has this choice",
+                "give a number",
             )
         return self.value
 

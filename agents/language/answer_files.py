@@ -207,7 +207,7 @@ class AnswerFiles:
         """Return the path of a file. Raise InputError if the file or its folder is a symbolic link."""
         for path in (self.path, self.path / name):
             if path.is_symlink():
-                raise InputError(f"{path} is a link, which accord does not follow; replace it by a copy")
+                raise InputError(f"{path} is a link, which accord does not follow", "replace it by a copy")
         return self.path / name
 
     def _find_in_own_folder(self, key: str) -> Answer | None:
@@ -234,8 +234,9 @@ class AnswerFiles:
         answer = _parse_answer(line) if line.startswith(key.encode()) else None
         if answer is None:
             raise InputError(
-                f"the answer {key[:12]} in {self.path / file_name} is damaged; restore the file, or ask again with "
-                f"{format_shell_command('accord', 'resume', self.path.parent)}"
+                f"the answer {key[:12]} in {self.path / file_name} is damaged",
+                f"restore the file, or ask again with "
+                f"{format_shell_command('accord', 'resume', self.path.parent)}",
             )
         return answer
 

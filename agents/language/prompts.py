@@ -69,13 +69,13 @@ def prompts_of(choice: str) -> Prompts:
     try:
         if not file.is_file() or file.stat().st_size > _MAX_FILE_BYTES:
             raise InputError(
-                f"prompts={quote_value(choice)} is neither a set nor a file of at most 1 MiB; "
-                "use first, second, third, or the path of a TOML file"
+                f"prompts={quote_value(choice)} is neither a set nor a file of at most 1 MiB",
+                "use first, second, third, or the path of a TOML file",
             )
         prompts = _parse_custom_prompts(file.read_bytes(), shorten_text(choice))
     except OSError as error:
         raise InputError(
-            f"{shorten_text(choice)}: cannot be read ({error.strerror}); check the path"
+            f"{shorten_text(choice)}: cannot be read ({error.strerror})", "check the path"
         ) from None
     remember(choice)
     return prompts
@@ -95,16 +95,16 @@ def _parse_custom_prompts(content: bytes, path: str) -> Prompts:
         custom = tomllib.loads(content.decode("utf-8-sig"))
     except (ValueError, RecursionError) as error:
         raise InputError(
-            f"{path} is not TOML in UTF-8 ({shorten_text(str(error))}); correct the file"
+            f"{path} is not TOML in UTF-8 ({shorten_text(str(error))})", "correct the file"
         ) from None
 
     defaults = _read_built_in_set("second").templates
     if not any(custom.values()):
-        raise InputError(f'{path} has no template; write [negotiation], and below it rules = "TEXT"')
+        raise InputError(f"{path} has no template", 'write [negotiation], and below it rules = "TEXT"')
     for kind, table in custom.items():
         if kind not in defaults or not isinstance(table, dict):
             raise InputError(
-                f"{path}: {quote_value(kind)} is not a table of templates; use [{'], ['.join(defaults)}]"
+                f"{path}: {quote_value(kind)} is not a table of templates", f"use [{'], ['.join(defaults)}]"
             )
         _check_templates(table, defaults[kind], kind=kind, path=path)
 
@@ -118,13 +118,13 @@ def _check_templates(table: Mapping[str, Any], defaults: Mapping[str, str], *, k
     for template_name, text in table.items():
         if template_name not in defaults or not isinstance(text, str):
             raise InputError(
-                f"{path}: {quote_value(template_name)} in [{kind}] is not a template; "
-                f"give a string for {' or '.join(defaults)}"
+                f"{path}: {quote_value(template_name)} in [{kind}] is not a template",
+                f"give a string for {' or '.join(defaults)}",
             )
         unknown = [f"${name}" for name in Template(text).get_identifiers() if name not in placeholders]
         if unknown or not Template(text).is_valid():
             fault = f"the unknown placeholder {shorten_text(unknown[0])}" if unknown else "a $ without a name"
             raise InputError(
-                f"{path}: {kind}.{template_name} has {fault}; "
-                f"use ${', $'.join(placeholders)}, or $$ for a dollar sign"
+                f"{path}: {kind}.{template_name} has {fault}",
+                f"use ${', $'.join(placeholders)}, or $$ for a dollar sign",
             )

@@ -144,11 +144,12 @@ class Server:
             )
         if "@" in address:
             raise InputError(
-                f"{self._url_variable} contains a name or a password; put the key into {self._key_variable}"
+                f"{self._url_variable} contains a name or a password",
+                f"put the key into {self._key_variable}",
             )
         if not _is_visible_ascii(self._key):
             raise InputError(
-                f"{self._key_variable} contains spaces or special characters; copy the key again"
+                f"{self._key_variable} contains spaces or special characters", "copy the key again"
             )
 
         path = url.path.rstrip("/").removesuffix("/chat/completions") + "/chat/completions"

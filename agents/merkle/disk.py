@@ -57,7 +57,7 @@ class Disk:
             If the size is not between 1 and 2^64 - 1, the greatest size of a tree, or if the block is not bytes.
         """
         if not 1 <= size <= _LARGEST:
-            raise InputError(f"size={size} must be from 1 to {_LARGEST}; use size=1 for the smallest disk")
+            raise InputError(f"size={size} must be from 1 to {_LARGEST}", "use size=1 for the smallest disk")
         return cls._of(size, hashing, _blank(size, _block_to_bytes(block), hashing))
 
     @classmethod
@@ -145,7 +145,7 @@ def _block_to_bytes(block: Any) -> bytes:
     try:
         return bytes(memoryview(block))
     except TypeError:
-        raise InputError(f"a block must be bytes, not {type(block).__name__}; encode it first") from None
+        raise InputError(f"a block must be bytes, not {type(block).__name__}", "encode it first") from None
 
 
 def _first(size: int) -> int:

@@ -54,7 +54,9 @@ class Hashing(Parameters):
     def _check_bits(self) -> "Hashing":
         full_bits = 8 * hashlib.new(self.name).digest_size
         if self.bits is not None and self.bits > full_bits:
-            raise InputError(f"bits={self.bits}: {self.name} has {full_bits} bits; use bits <= {full_bits}")
+            raise InputError(
+                f"bits={self.bits}: {self.name} has {full_bits} bits", f"use bits <= {full_bits}"
+            )
         return self
 
     @cached_property

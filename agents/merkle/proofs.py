@@ -42,11 +42,13 @@ class _Proof:
         for name in number_fields:
             value = getattr(self, name)
             if type(value) is not int or not 0 <= value < 2**64:
-                raise InputError(f"{name} must be an integer from 0 to 2^64 - 1; use the numbers of the tree")
+                raise InputError(
+                    f"{name} must be an integer from 0 to 2^64 - 1", "use the numbers of the tree"
+                )
         hashes = getattr(self, path_field)
         if not _is_list_of_bytes(hashes):
             raise InputError(
-                f"{path_field} must be a list of hashes as bytes; use the result of the tree's method"
+                f"{path_field} must be a list of hashes as bytes", "use the result of the tree's method"
             )
         # The dataclass is frozen, so a plain assignment would fail.
         object.__setattr__(self, path_field, tuple(map(bytes, hashes)))

@@ -227,7 +227,7 @@ class MerkleTree:
         try:
             return self.hashing.leaves(entries)
         except TypeError as error:
-            raise InputError(f"a leaf must be bytes ({error}); encode it first") from None
+            raise InputError(f"a leaf must be bytes ({error})", "encode it first") from None
 
     def _size(self, size: int | None) -> int:
         if size is None:
@@ -237,7 +237,7 @@ class MerkleTree:
 
     def _check(self, name: str, value: int, largest: int) -> None:
         if largest < 0:
-            raise InputError(f"{name}={value}: a tree of size 0 has no leaves; use a larger tree")
+            raise InputError(f"{name}={value}: a tree of size 0 has no leaves", "use a larger tree")
         if not 0 <= value <= largest:
             raise InputError(
                 f"{name}={value} must be from 0 to {largest}; the whole tree has {len(self)} leaves"

@@ -38,7 +38,7 @@ class Outage(Parameters):
     def _comes_back(self) -> "Outage":
         if self.loses != "nothing" and self.recover is None:
             raise InputError(
-                f"loses={self.loses}: a party that never restarts cannot lose data; give recover=..."
+                f"loses={self.loses}: a party that never restarts cannot lose data", "give recover=..."
             )
         return self
 

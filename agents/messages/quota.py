@@ -25,7 +25,7 @@ def read_quota(quota: Any) -> Any:
     if number and not isinstance(quota, bool) and int(quota) >= 1:
         return int(quota)
     raise InputError(
-        f"{quote_value(quota)} is not a quota; use a number of votes from 1, or one of {', '.join(_WORDS)}"
+        f"{quote_value(quota)} is not a quota", f"use a number of votes from 1, or one of {', '.join(_WORDS)}"
     )
 
 

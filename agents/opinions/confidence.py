@@ -41,7 +41,7 @@ class BoundedConfidence(Rule):
     def _parse_bounds(cls, given: Any, usual: Any) -> Any:
         numbers = numbers_in(given)
         if numbers is not None and not is_of_accord(cls):  # `facing` would replace the user's rule
-            raise InputError("a derived rule cannot have a bound for each party; give one number")
+            raise InputError("a derived rule cannot have a bound for each party", "give one number")
         return numbers or usual(given)
 
     @field_serializer("epsilon", mode="wrap")

@@ -224,12 +224,12 @@ class Acting(mesa.Agent):
             stranger = strangers.pop()
             if stranger in self.model.neighbours(self.node):
                 raise InputError(
-                    f"party {self.node} hears {stranger}, but this link is one-way; use say instead"
+                    f"party {self.node} hears {stranger}, but this link is one-way", "use say instead"
                 )
             relay = ", or use relay=True" if hasattr(self.model.scenario, "relay") else ""
             raise InputError(
-                f"party {self.node} has no link to {quote_value(stranger)}; send to self.neighbours or to their "
-                f"nodes{relay}"
+                f"party {self.node} has no link to {quote_value(stranger)}",
+                f"send to self.neighbours or to their nodes{relay}",
             )
 
         self._stage.send_message(self, nodes, _convert_to_number(value), topic, _freeze_data(data))
@@ -248,8 +248,8 @@ class Acting(mesa.Agent):
         if self._stage.turn is not self or self._stage.effects is None:
             if self._is_plain:
                 raise InputError(
-                    f"{type(self).__name__}.{method} needs a model that delivers messages; "
-                    f"{_ADVICE_FOR_SOCIETIES}"
+                    f"{type(self).__name__}.{method} needs a model that delivers messages",
+                    _ADVICE_FOR_SOCIETIES,
                 )
             raise InputError(
                 f"{type(self).__name__}.{method} works only in the agent's own step, if its class is the protocol or "
@@ -280,6 +280,6 @@ def _freeze_data(data: Any) -> Any:
         return tuple(map(_freeze_data, data))
     if not isinstance(data, int | float | str | bytes | Signature | Joint | None):
         raise InputError(
-            f"a message cannot contain {quote_value(data)}; use numbers, strings, bytes, or lists of them"
+            f"a message cannot contain {quote_value(data)}", "use numbers, strings, bytes, or lists of them"
         )
     return data

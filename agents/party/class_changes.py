@@ -21,8 +21,8 @@ def change_class(agent: mesa.Agent, new: type[Any]) -> None:
         agent.__class__ = new
     except TypeError:
         raise InputError(
-            f"an agent of the class {old.__name__} cannot become a {new.__name__}, because their __slots__ differ; "
-            "remove __slots__ from the class of traitors"
+            f"an agent of the class {old.__name__} cannot become a {new.__name__}, because their __slots__ differ",
+            "remove __slots__ from the class of traitors",
         ) from None
     move_opinion(agent, old)
 

@@ -28,8 +28,8 @@ class PublicModel:
             raise AttributeError(name)
         asked = "its neighbours" if name in ("neighbours", "parties_at") else f"model.{name}"
         raise InputError(
-            f"an agent cannot read {asked}, because the values of others are private; use the arguments turn and "
-            "deal, self.model.steps, self.random or a parameter of __init__"
+            f"an agent cannot read {asked}, because the values of others are private",
+            "use the arguments turn and deal, self.model.steps, self.random or a parameter of __init__",
         )
 
 

@@ -76,7 +76,7 @@ class TableTurn:
     def index(self, offer: Mapping[str, Any]) -> int:
         """Return the number of an offer. A number that is not on the grid of its issue goes to the nearest step."""
         if not isinstance(offer, Mapping):
-            raise InputError(f"{quote_value(offer)} is not an offer; give a dict such as {self.asking(0)}")
+            raise InputError(f"{quote_value(offer)} is not an offer", f"give a dict such as {self.asking(0)}")
         nearest = dict(offer)
         for issue, size in zip(self._space.issues, self._space.shape, strict=True):
             number = offer.get(issue.name)
@@ -140,7 +140,7 @@ def hooks(kind: type, names: tuple[str, ...] = HOOKS) -> frozenset[str]:
     uncalled = [name for name in methods if name in unnamed or not isfunction(getattr(kind, name))]
     for missing in sorted({*names} - {*methods}):
         if similar := get_close_matches(missing, uncalled, 1, 0.85):
-            raise InputError(f"{kind.__name__}.{similar[0]} would not be called; name it {missing}")
+            raise InputError(f"{kind.__name__}.{similar[0]} would not be called", f"name it {missing}")
     return frozenset(names).intersection(methods)
 
 
@@ -155,7 +155,7 @@ def call(agent: object, hook: str, *values: Any, otherwise: Any = None) -> Any:
         answer = method(*values)
     if isinstance(otherwise, bool) and not isinstance(answer, bool | np.bool_):
         raise InputError(
-            f"{type(agent).__name__}.{hook} returned {quote_value(answer)}; return True or False"
+            f"{type(agent).__name__}.{hook} returned {quote_value(answer)}", "return True or False"
         )
     return answer
 

@@ -63,8 +63,8 @@ class Stepping(Machine):
         self._stage.names.check(agent, inbox=())
         if agent._opinion_of_accord != self.seat.value and agent.decision is None:
             raise InputError(
-                f"{type(agent).__name__}.__init__ cannot change the opinion, because the run is judged by the inputs; "
-                "set them with the parameter initial"
+                f"{type(agent).__name__}.__init__ cannot change the opinion, because the run is judged by the inputs",
+                "set them with the parameter initial",
             )
         return step
 
@@ -98,7 +98,8 @@ class Stepping(Machine):
         if _SPENT in attributes:
             raise InputError(
                 f"conduct={self._stage.model.scenario.conduct} needs two copies of a running {type(agent).__name__}, "
-                f"which cannot be copied ({attributes[_SPENT]}); keep its state in plain values, or use another conduct"
+                f"which cannot be copied ({attributes[_SPENT]})",
+                "keep its state in plain values, or use another conduct",
             )
         try:
             return deepcopy(attributes, {**self._stage.shared, id(agent): agent, id(part): part})
@@ -139,7 +140,7 @@ class Lying(Puppet):
         for quote in quotes:
             if quote is not None and quote == quote and not is_value(quote):  # NaN is silence, too
                 raise InputError(
-                    f"quote has returned {quote_value(quote)}; return a number, or None for silence"
+                    f"quote has returned {quote_value(quote)}", "return a number, or None for silence"
                 )
         pairs = zip(effect.to, quotes, strict=True)
         lies = [(to, message.saying(quote)) for to, quote in pairs if is_value(quote)]
@@ -169,7 +170,7 @@ def build_messages(protocol: Protocol, seat: Seat, value: Value, topic: str, dat
     if topic and topic not in topics:
         raise UnknownNameError(f"topic of {protocol}:", topic, topics)
     if data is not None:
-        raise InputError(f"the messages of {protocol} have no data; send only a value and a topic")
+        raise InputError(f"the messages of {protocol} have no data", "send only a value and a topic")
     return [message for message in known if topic in ("", _topic(message)) and message.about in (value, None)]
 
 

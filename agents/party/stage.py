@@ -249,7 +249,8 @@ class Stage(Generic[Model_co]):
         if self.turn is not None and not isinstance(self.turn, Traitor):
             raise InputError(
                 f"{type(self.turn).__name__} cannot read the true opinions of others, because this would bypass the "
-                f"lies; read self.{'heard' if self.effects is None else 'inbox'}"
+                f"lies",
+                f"read self.{'heard' if self.effects is None else 'inbox'}",
             )
 
     def read_reporters(self) -> dict[str, list[Any]]:
@@ -296,14 +297,14 @@ def _value(agent: Party | None, reporter: str) -> Any:
         return None
     if not hasattr(agent, reporter) and not agent.is_traitor:  # a traitor can crash before its start
         raise InputError(
-            f"{type(agent).__name__} reports {reporter}, but lacks it; set this attribute in __init__"
+            f"{type(agent).__name__} reports {reporter}, but lacks it", "set this attribute in __init__"
         )
     return getattr(agent, reporter, None)
 
 
 def _refuse_step() -> NoReturn:
     raise InputError(
-        "the model calls the step of all agents itself, so that they act at once; call model.step()"
+        "the model calls the step of all agents itself, so that they act at once", "call model.step()"
     )
 
 

@@ -115,7 +115,7 @@ class Accounts:
         if balances.dtype.kind != "i" or balances.ndim != 2 or (balances < 0).any():
             raise InputError("balances must be non-negative integers, one of each asset for each account")
         if any(sum(row) > _MAX_INT64 for row in balances.tolist()):
-            raise InputError("all balances of an asset together must be less than 2**63; use a larger unit")
+            raise InputError("all balances of an asset together must be less than 2**63", "use a larger unit")
         self.balances: NDArray[np.int64] = balances.astype(np.int64)
         self.numbers = np.zeros(balances.shape[1], dtype=np.int64)
 

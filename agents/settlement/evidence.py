@@ -104,7 +104,8 @@ class Evidence(NamedTuple):
             )
         except (KeyError, TypeError, ValueError, SyntaxError) as error:
             raise InputError(
-                f"this row contains no evidence ({type(error).__name__}: {error}); use a row of the frame 'evidence'"
+                f"this row contains no evidence ({type(error).__name__}: {error})",
+                "use a row of the frame 'evidence'",
             ) from None
         return cls(first, second)
 

@@ -80,7 +80,8 @@ class Address:
         """
         if len(text) > _MAX_LENGTH:
             raise InputError(
-                f"the address is longer than {_MAX_LENGTH} characters; open the model and change its settings there"
+                f"the address is longer than {_MAX_LENGTH} characters",
+                "open the model and change its settings there",
             )
 
         settings: dict[str, str] = {}
@@ -91,7 +92,7 @@ class Address:
             if key == "move":
                 continue
             if key in settings:
-                raise InputError(f"the address sets {key} twice; remove one of the two")
+                raise InputError(f"the address sets {key} twice", "remove one of the two")
             settings[key] = value
 
         seed, replicate = (_parse_whole_number(key, settings.pop(key, "0")) for key in ("seed", "replicate"))
@@ -135,7 +136,7 @@ class Address:
         longer = replace(self, moves=(*self.moves, move), step=None)
         if move not in ("accept", "leave") and len(str(longer)) > _MAX_LENGTH - _RESERVED_LENGTH:
             raise InputError(
-                "the address of this game has no room for this move; write a shorter text, accept or leave"
+                "the address of this game has no room for this move", "write a shorter text, accept or leave"
             )
         return longer
 
@@ -165,7 +166,7 @@ def _format_setting(scenario: Scenario, key: str) -> str:
 def _parse_whole_number(key: str, text: str) -> int:
     if not text.isascii() or not text.isdigit() or len(text) > 19:
         raise InputError(
-            f"{key}={quote_value(text)} must be a whole number, 0 or greater, with at most 19 digits; "
-            "correct it in the address or remove it"
+            f"{key}={quote_value(text)} must be a whole number, 0 or greater, with at most 19 digits",
+            "correct it in the address or remove it",
         )
     return int(text)

@@ -57,7 +57,7 @@ def turn_node(playback: Playback, node: int) -> Playback:
     with playback.lock:
         assert has_network(playback.model)
         if node not in range(playback.model.network.n):
-            raise InputError(f"node={node!r} is not in the network; choose one of its nodes")
+            raise InputError(f"node={node!r} is not in the network", "choose one of its nodes")
         traitors = list_traitors(playback)
         if node in traitors:
             traitors.remove(node)

@@ -44,6 +44,6 @@ def require_watchable(parameters: Parameters) -> None:
             owner = str(parameters) if size else get_name_for_errors(type(parameters))
             count_text = shorten_text(f"{round(count):,}")
             raise InputError(
-                f"{owner}: {name}={count_text} is above the browser's limit of {limit:,}; "
-                f"use a smaller value, {_SWEEP_ADVICE}"
+                f"{owner}: {name}={count_text} is above the browser's limit of {limit:,}",
+                f"use a smaller value, {_SWEEP_ADVICE}",
             )

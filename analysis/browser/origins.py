@@ -35,7 +35,7 @@ def host_names(given: Iterable[str]) -> frozenset[str]:
     for text, name in names.items():
         if not re.fullmatch(r"[\w.:-]+", name):
             raise InputError(
-                f"--name {quote_value(text)} is not a host name; write a name such as lab.example.org"
+                f"--name {quote_value(text)} is not a host name", "write a name such as lab.example.org"
             )
     return frozenset(names.values())
 

@@ -118,7 +118,7 @@ class Playback:
         self.is_secret = has_person(self.scenario)
         if address.moves and not self.is_secret:
             raise InputError(
-                "the address has moves, but no party is a person; remove them, or set tactic=person"
+                "the address has moves, but no party is a person", "remove them, or set tactic=person"
             )
         # Inside ``with self._use_records():``, the run gets the answers of language models that the site allows.
         self._use_records = SITE.allowance.records(self.scenario, address)
@@ -221,7 +221,7 @@ class Playback:
         """
         with self.lock:
             if self.turn is None:
-                raise InputError("it is not your turn; go to the end of the run")
+                raise InputError("it is not your turn", "go to the end of the run")
             self.turn.answer(move)  # raises InputError if the move is not possible
             self.address = self.address.after(str(move))
             self._restart()
@@ -278,7 +278,7 @@ class Playback:
         has_finished_in_time = self.go(_UNTIL_END, within=_OPENING)
         if has_finished_in_time and self._script.made < len(self.address.moves):
             raise InputError(
-                f"the game ends after move {self._script.made}; remove the later moves from the address"
+                f"the game ends after move {self._script.made}", "remove the later moves from the address"
             )
 
     def list_cautions(self) -> list[Caution]:

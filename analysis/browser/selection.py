@@ -84,14 +84,14 @@ class Selection:
                     "results page parameter", key, [*single_keys, "cell", f"{_FILTER_PREFIX}FACTOR"]
                 )
             if len(values) > 1:
-                raise InputError(f"the address sets {key} twice; remove one of the two")
+                raise InputError(f"the address sets {key} twice", "remove one of the two")
 
         arguments: dict[str, Any] = {key: value for key, (value,) in query.items()}
         page = arguments.pop("page", "0")
         if not (page.isascii() and page.isdigit() and len(page) < 10):
             raise InputError(
-                f"page={quote_value(page)} must be a whole number, 0 or greater, with at most 9 digits; "
-                "remove it for the first page"
+                f"page={quote_value(page)} must be a whole number, 0 or greater, with at most 9 digits",
+                "remove it for the first page",
             )
         return cls(kept, cell=cell, page=int(page), **arguments)
 
@@ -117,7 +117,7 @@ class Selection:
         for factor in filter(None, (self.rows, self.columns)):
             _check_name("factor", factor, levels)
         if self.rows and self.rows == self.columns:
-            raise InputError(f"rows and columns are both {self.rows}; choose two factors")
+            raise InputError(f"rows and columns are both {self.rows}", "choose two factors")
 
         # An overview describes the default map: its outcome, its axes, and how its cells treat other factors.
         overview = _choose_overview(result, self.shown)
@@ -163,13 +163,13 @@ class Selection:
         """Raise InputError unless the selected cell has one level of each axis."""
         if not axes:
             raise InputError(
-                f"cell={', '.join(self.cell)} needs a factor with several levels, but this sweep has none; "
-                "remove cell from the address"
+                f"cell={', '.join(self.cell)} needs a factor with several levels, but this sweep has none",
+                "remove cell from the address",
             )
         if len(self.cell) != len(axes):
             raise InputError(
-                f"cell={', '.join(self.cell)} must name one level of {' and one of '.join(axes)}; "
-                "click a cell in the map"
+                f"cell={', '.join(self.cell)} must name one level of {' and one of '.join(axes)}",
+                "click a cell in the map",
             )
         for axis, level in zip(axes, self.cell, strict=True):
             _check_name(f"level of {axis}", level, levels[axis])

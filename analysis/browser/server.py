@@ -113,7 +113,7 @@ def _listen(host: str, port: int) -> socket.socket:
         family, kind, proto, _, where = socket.getaddrinfo(host, port, type=socket.SOCK_STREAM)[0]
     except socket.gaierror:
         raise InputError(
-            f"--host {host}: there is no such host; omit --host to serve only this machine"
+            f"--host {host}: there is no such host", "omit --host to serve only this machine"
         ) from None
     listener = socket.socket(family, kind, proto)
     if sys.platform != "win32":  # on Windows, this option would let two servers share a port
@@ -123,7 +123,8 @@ def _listen(host: str, port: int) -> socket.socket:
     except OSError as error:
         listener.close()
         raise InputError(
-            f"--port {port} on {host} cannot be used ({error.strerror}); use another port, or --port 0 for a free one"
+            f"--port {port} on {host} cannot be used ({error.strerror})",
+            "use another port, or --port 0 for a free one",
         ) from None
     return listener
 

@@ -91,7 +91,8 @@ def _count_runs(levels: Mapping[str, Sequence[object]], replicates: int) -> int:
     runs = int(np.prod([len(values) for values in levels.values()])) * replicates
     if not 0 < runs <= _MOST:
         raise InputError(
-            f"{runs:,} runs: a page computes 1 to {_MOST:,} runs; use fewer levels, or the command accord sweep"
+            f"{runs:,} runs: a page computes 1 to {_MOST:,} runs",
+            "use fewer levels, or the command accord sweep",
         )
     return runs
 
@@ -134,7 +135,7 @@ class SmallSweep:
 
     def __init__(self, playback: Playback, varied: Mapping[str, str], replicates: int) -> None:
         if playback.is_outdated:
-            raise InputError("your code has changed since this run started; press Reset to load it")
+            raise InputError("your code has changed since this run started", "press Reset to load it")
 
         address = playback.canonical
         # Code is watched if the user can edit it while the server runs. A level can name such a class even if the

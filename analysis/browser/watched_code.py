@@ -60,7 +60,7 @@ class WatchedCode:
                 for address in self._parts.values():  # replace no part unless all files can be imported
                     imported(address)
             except SystemExit as error:
-                raise InputError("your file exits when it is imported; remove this call") from error
+                raise InputError("your file exits when it is imported", "remove this call") from error
             for address in self._parts.values():
                 import_part_again(address)
 

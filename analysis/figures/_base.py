@@ -224,8 +224,8 @@ class Figure:
                 first_level = result.runs[varied].tolist()[0]
                 advice = f"one level, as in result.select({varied}={first_level!r})"
             raise InputError(
-                f"ax is one panel, but figure {self._name} needs {len(panels)}, because {varied} varies; leave out "
-                f"ax, or draw {advice}"
+                f"ax is one panel, but figure {self._name} needs {len(panels)}, because {varied} varies",
+                f"leave out ax, or draw {advice}",
             )
 
         with show_level_words(with_short_paths):

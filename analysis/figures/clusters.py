@@ -59,7 +59,8 @@ def clusters(parties: DataFrame, *, ax: Axes) -> None:
     bounds = np.array([bound if isinstance(bound, float) else np.nan for bound in epsilons], dtype=float)
     if np.isnan(bounds).all():
         raise InputError(
-            "figure clusters needs a rule with a confidence bound; sweep rule=hegselmann-krause or rule=deffuant"
+            "figure clusters needs a rule with a confidence bound",
+            "sweep rule=hegselmann-krause or rule=deffuant",
         )
     runs = runs.assign(epsilon=bounds).dropna(subset="epsilon")
     # add the columns `large`, the number of large clusters, and `theory`, the number that is expected

@@ -43,8 +43,8 @@ def _select_stabilising_runs(runs: DataFrame) -> DataFrame:
     runs = runs[stabilises & has_decided_or_waits]
     if runs.empty:
         raise InputError(
-            "figure decision-time needs runs in which an honest party decided, on a network that stabilises; "
-            "sweep channel='stabilisation(at=10)'"
+            "figure decision-time needs runs in which an honest party decided, on a network that stabilises",
+            "sweep channel='stabilisation(at=10)'",
         )
     return runs
 

@@ -51,8 +51,8 @@ def _add_group_gains(result: Result) -> DataFrame:
     cases = cases[cases["due"] > 0]
     if cases.empty:
         raise InputError(
-            "figure efficiency-liars needs a theoretical benchmark of the gains, and these runs have none; "
-            "use the measure liars"
+            "figure efficiency-liars needs a theoretical benchmark of the gains, and these runs have none",
+            "use the measure liars",
         )
     return cases
 

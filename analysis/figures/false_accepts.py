@@ -61,7 +61,7 @@ def false_accepts(runs: DataFrame, *, ax: Axes) -> None:
     runs, cuts = runs[cuts.notna() & (runs["lies"] == 1)], cuts[cuts.notna() & (runs["lies"] == 1)]
     if runs.empty:
         raise InputError(
-            "figure false-accepts needs runs with one lie and truncated hashes; sweep protocol.bits=4..10"
+            "figure false-accepts needs runs with one lie and truncated hashes", "sweep protocol.bits=4..10"
         )
     runs = runs.assign(bits=[cut.bits for cut in cuts], level=[cut.level for cut in cuts])
     runs = runs.assign(law=stores.false_accepts.of(runs).astype(float))

@@ -27,7 +27,7 @@ def _list_cases(result: Result) -> DataFrame:
     if "control" in runs.columns:
         has_lies &= runs["run"] != runs["control"]
     if not has_lies.any():
-        raise InputError("figure lie-effects needs runs with liars; add the factors traitors and conduct")
+        raise InputError("figure lie-effects needs runs with liars", "add the factors traitors and conduct")
 
     panels = [runs.assign(side=title, change=_compute_changes(runs, side)) for side, title in _SIDES.items()]
     return concat([panel[has_lies] for panel in panels], ignore_index=True)

@@ -28,7 +28,7 @@ def _select_runs(result: Result) -> DataFrame:
     runs = runs[runs["rate"].notna()]
     if not len(runs):
         raise InputError(
-            "figure offered-load: no run has a rate; use runs with open-loop clients, such as rate=2"
+            "figure offered-load: no run has a rate", "use runs with open-loop clients, such as rate=2"
         )
     return concat([runs.assign(measured=title) for title in _QUANTITIES.values()], ignore_index=True)
 

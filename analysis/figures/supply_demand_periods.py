@@ -64,7 +64,7 @@ def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
         while model.running and model.clock < period:
             model.step()
         if not 1 <= period <= model.clock:
-            raise InputError(f"the run has no period {period}; use a period from 1 to {model.run().clock}")
+            raise InputError(f"the run has no period {period}", f"use a period from 1 to {model.run().clock}")
 
     schedules = model.schedules.at(period)
     # the model has stopped at the end of the period, so the deals of this period are the last ones so far

@@ -48,8 +48,8 @@ def _choose_options(runs: DataFrame) -> FigureOptions:
     is_society = {"model_seed", "traitor_nodes"} <= columns
     if is_society and not {"agreement", "validity"} <= columns:
         raise InputError(
-            "figure tolerance-map cannot know when a run of a society succeeds; use the table "
-            'result.tolerance(criterion), with a criterion such as "abs(bias) <= 10"'
+            "figure tolerance-map cannot know when a run of a society succeeds",
+            'use the table result.tolerance(criterion), with a criterion such as "abs(bias) <= 10"',
         )
 
     options = _OPTIONS.copy()

@@ -62,13 +62,17 @@ def _market(table: Export, parameters: dict[str, Any]) -> Frames:
     periods, prices = column_numbers(table, "period", least=1), np.array(column_numbers(table, "price"))
     last = int(max(periods, default=1))
     if last > _MOST_PERIODS:  # probably a date
-        raise InputError(f"{table.file}: period {last} exceeds {_MOST_PERIODS:,}; number the periods from 1")
+        raise InputError(
+            f"{table.file}: period {last} exceeds {_MOST_PERIODS:,}", "number the periods from 1"
+        )
     # no quotes are simulated, and truthful traders suit every valuation and price range
     scenario = MarketScenario(**{"periods": last, "trader": "truthful", **parameters})
     if "valuation" not in parameters or scenario.valuation.is_random:
-        raise InputError("observed deals need known values; give valuation=TABLE with trader, side, value")
+        raise InputError("observed deals need known values", "give valuation=TABLE with trader, side, value")
     if scenario.periods < last:
-        raise InputError(f"periods={scenario.periods}, but period {last} has a deal; use periods >= {last}")
+        raise InputError(
+            f"periods={scenario.periods}, but period {last} has a deal", f"use periods >= {last}"
+        )
     rows_without_deal = np.flatnonzero(lacks_deal(table))
     if len(rows_without_deal):
         row = int(rows_without_deal[0])

@@ -80,7 +80,9 @@ def observed_negotiations(
     require_columns(table, [*names, "round"] if is_discounted else names)
     rounds = column_numbers(table, "round", least=0) if is_discounted else [0] * len(table.rows)
     if table.labels is None and len(table.original) <= len(names):  # empty rows of a file are left out
-        raise InputError(f"{table.file}: rows without a deal would be lost; number the rows in a column talk")
+        raise InputError(
+            f"{table.file}: rows without a deal would be lost", "number the rows in a column talk"
+        )
     columns = [_values(table, name, issue) for name, issue in zip(names, space.issues, strict=True)]
     failures = lacks_deal(table)
     if "accepted" in table.columns and "accepted" not in names:

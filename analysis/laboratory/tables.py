@@ -54,7 +54,8 @@ def require_columns(table: Spreadsheet, columns: list[str]) -> None:
     if lacking := [name for name in columns if name not in table.columns]:
         advice = f"name yours with columns=['{lacking[0]}=COLUMN']"
         raise InputError(
-            f"{table.file}: there is no column {quote_value(lacking[0])}; give {', '.join(columns)}, or {advice}"
+            f"{table.file}: there is no column {quote_value(lacking[0])}",
+            f"give {', '.join(columns)}, or {advice}",
         )
 
 

@@ -162,8 +162,8 @@ class Measure:
         if self.beside:
             if second_frame is None:
                 raise InputError(
-                    f"the measure {self._name} also needs the {self.beside}; "
-                    f'use measures["{self._name}"].of(result)'
+                    f"the measure {self._name} also needs the {self.beside}",
+                    f'use measures["{self._name}"].of(result)',
                 )
             columns_by_frame = {"steps": self.needs_steps, "parties": self.needs_parties}
             needed_columns = columns_by_frame.get(self.beside, ())

@@ -55,8 +55,8 @@ def balanced_outcomes(runs: DataFrame, parties: DataFrame) -> DataFrame:
     runs = runs.assign(pie=pie_sizes).dropna(subset="pie")
     if runs.empty:
         raise InputError(
-            "measure balanced-outcomes needs runs in which each party can divide one pie; use domain=pie and "
-            "capacity=1, without roles, powers and reservation values"
+            "measure balanced-outcomes needs runs in which each party can divide one pie",
+            "use domain=pie and capacity=1, without roles, powers and reservation values",
         )
 
     final_rows = select_last_steps(parties[parties["run"].isin(runs["run"])])

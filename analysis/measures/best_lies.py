@@ -66,8 +66,8 @@ def best_lies(runs: DataFrame) -> DataFrame:
     runs = runs[(runs["traitors"] == 1) & runs["factor"].notna()]
     if runs.empty:
         raise InputError(
-            "measure best-lies needs runs in which one unit misreports its costs, but there are none; "
-            "sweep traitors=1 with conduct='misreport(factor=...)'"
+            "measure best-lies needs runs in which one unit misreports its costs, but there are none",
+            "sweep traitors=1 with conduct='misreport(factor=...)'",
         )
 
     by = factors(runs, "payment", "placement", pooled=["conduct"])

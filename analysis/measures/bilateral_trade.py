@@ -39,7 +39,8 @@ def bilateral_trade(runs: DataFrame) -> DataFrame:
     if weights.isna().all():
         raise InputError(
             "measure bilateral-trade needs procedure=sealed-offers, domain='trade(low=0, high=1)', and "
-            "chatterjee-samuelson as tactic and rivals, with the k of the procedure; run the study double-auction"
+            "chatterjee-samuelson as tactic and rivals, with the k of the procedure",
+            "run the study double-auction",
         )
     runs = runs[weights.notna()].assign(k=weights)
     runs = runs.assign(reached=6 * runs["welfare"], tables=runs.get("tables", 1))

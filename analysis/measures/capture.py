@@ -53,8 +53,8 @@ def capture(runs: DataFrame) -> DataFrame:
     ]
     if runs.empty:
         raise InputError(
-            "measure capture needs runs of a linear rule with one stubborn traitor, but there are none; "
-            "sweep traitors=1 with rule=linear and conduct=stubborn"
+            "measure capture needs runs of a linear rule with one stubborn traitor, but there are none",
+            "sweep traitors=1 with rule=linear and conduct=stubborn",
         )
     ended = select_finished_runs(runs)
     theory = DataFrame(

@@ -62,8 +62,8 @@ def connectivity(runs: DataFrame) -> DataFrame:
     runs = runs[runs["relay"].astype(bool)] if "relay" in runs.columns else runs[:0]
     if runs.empty:
         raise InputError(
-            "measure connectivity needs runs in which messages were relayed, but there are none; "
-            "sweep relay=True over networks that are not complete"
+            "measure connectivity needs runs in which messages were relayed, but there are none",
+            "sweep relay=True over networks that are not complete",
         )
     by = factors(runs, "protocol", "network", "traitors")
     table = summarise(runs, by, shares={"solved": read_outcome(runs, "solved")})

@@ -47,7 +47,8 @@ def conservation(runs: DataFrame) -> DataFrame:
     if runs.empty:
         raise InputError(
             "measure conservation needs runs without traitors under a rule that conserves the mean, but "
-            "there are none; sweep traitors=0 with rule=linear"
+            "there are none",
+            "sweep traitors=0 with rule=linear",
         )
 
     low, high = runs["initial_low"], runs["initial_high"]

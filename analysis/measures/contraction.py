@@ -30,8 +30,8 @@ def _cases(runs: DataFrame) -> DataFrame:
     runs = runs[[getattr(rule, "is_linear", False) for rule in read_field_values(runs, "rule")]]
     if runs.empty:
         raise InputError(
-            "measure contraction needs runs without traitors under a linear rule, but there are none; "
-            "sweep traitors=0 with rule=linear"
+            "measure contraction needs runs without traitors under a linear rule, but there are none",
+            "sweep traitors=0 with rule=linear",
         )
     return runs
 

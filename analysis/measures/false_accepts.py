@@ -62,7 +62,7 @@ def false_accepts(runs: DataFrame) -> DataFrame:
     measured = cuts.notna() & ((runs["lies"] == 1) | runs["lies"].isna())
     if not measured.any():
         raise InputError(
-            "measure false-accepts needs runs with one lie and truncated hashes; sweep protocol.bits=4..10"
+            "measure false-accepts needs runs with one lie and truncated hashes", "sweep protocol.bits=4..10"
         )
     runs, cuts = runs[measured], cuts[measured]
     runs = runs.assign(cut=[cut.level for cut in cuts], bits=[cut.bits for cut in cuts])

@@ -150,8 +150,8 @@ def select_paper_markets(runs: DataFrame) -> DataFrame:
     runs = runs[is_paper_market].assign(market=markets[is_paper_market].astype(int))
     if runs.empty:
         raise InputError(
-            "the measure gode-sunder needs runs of the paper's markets without traitors, but there are none; "
-            "sweep valuation='gode-sunder(market=1)' and traitors=0"
+            "the measure gode-sunder needs runs of the paper's markets without traitors, but there are none",
+            "sweep valuation='gode-sunder(market=1)' and traitors=0",
         )
     return runs
 

@@ -69,8 +69,8 @@ def robustness(runs: DataFrame) -> DataFrame:
     runs = runs[(runs["expected"] != _OTHER) & (runs["traitors"] > 0)]
     if runs.empty:
         raise InputError(
-            "measure robustness needs runs with traitors under the rule w-msr, but there are none; "
-            "sweep traitors=1 or more with rule=w-msr"
+            "measure robustness needs runs with traitors under the rule w-msr, but there are none",
+            "sweep traitors=1 or more with rule=w-msr",
         )
     by = factors(runs, "network", pooled=["traitors"])
     table = summarise(runs, by)

@@ -35,6 +35,6 @@ def validity(runs: DataFrame) -> DataFrame:
     require_rows_and_columns(runs, ("traitors", "rule"), "measure validity")
     runs = runs[runs["traitors"] > 0]
     if runs.empty:
-        raise InputError("measure validity needs runs with traitors, but there are none; sweep traitors=1")
+        raise InputError("measure validity needs runs with traitors, but there are none", "sweep traitors=1")
     by = factors(runs, "rule", "network", "traitors")
     return summarise(runs, by, shares={"valid": judge_properties(runs, "validity")})

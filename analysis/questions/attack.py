@@ -331,8 +331,8 @@ def _check_question(response: Response, attempts: Sequence[_Attempt]) -> None:
     strategies = {str(attempt.strategy) for attempt in attempts}
     if len(strategies) == 1:
         raise InputError(
-            f"the traitors have only one strategy, {strategies.pop()}; let them choose more, for example without "
-            "a setting for the placement"
+            f"the traitors have only one strategy, {strategies.pop()}",
+            "let them choose more, for example without a setting for the placement",
         )
 
     values = np.array([attempt.values for attempt in attempts])
@@ -341,7 +341,7 @@ def _check_question(response: Response, attempts: Sequence[_Attempt]) -> None:
     has_undecided_runs = any(count_undecided(attempt.tally) for attempt in attempts)
     if not has_value.any() and not has_undecided_runs:
         raise InputError(
-            f"response={response.name} is empty in all {values.size} runs; choose another response"
+            f"response={response.name} is empty in all {values.size} runs", "choose another response"
         )
 
 
@@ -366,7 +366,7 @@ def _check_influence(response: Response, attempts: Sequence[_Attempt], is_placem
     else:
         advice = "use a greater budget, another response or other settings"
     raise InputError(
-        f"response={response.name} did not change: all {len(attempts)} strategies led to {outcome}; {advice}"
+        f"response={response.name} did not change: all {len(attempts)} strategies led to {outcome}", advice
     )
 
 

@@ -191,7 +191,8 @@ def is_plain_name(runs: pd.DataFrame, response: str, *, noun: str = "response") 
     is_property = f"{response}_step" in runs.columns  # each property has such a second column
     if not (is_property or is_bool_dtype(values) or has_no_type):
         raise InputError(
-            f"the {noun} {quote_value(response)} is not true or false; write a comparison, such as '{response} > ...'"
+            f"the {noun} {quote_value(response)} is not true or false",
+            f"write a comparison, such as '{response} > ...'",
         )
     return True
 
@@ -228,12 +229,12 @@ def evaluate_in_runs(
         property_names = [str(name) for name in runs.columns if f"{name}_step" in runs.columns]
         properties = f"a property ({', '.join(property_names)}) or " if property_names else ""
         raise InputError(
-            f"the {noun} {quote_value(response)} cannot be evaluated ({' '.join(str(error).split())}); "
-            f"use {properties}a condition on columns of the results, such as 'steps < 100'"
+            f"the {noun} {quote_value(response)} cannot be evaluated ({' '.join(str(error).split())})",
+            f"use {properties}a condition on columns of the results, such as 'steps < 100'",
         ) from None
     if not isinstance(is_true, pd.Series) or not is_bool_dtype(is_true):
         raise InputError(
-            f"the {noun} {quote_value(response)} must be true or false for each run; write a comparison, such as "
-            "'steps < 100'"
+            f"the {noun} {quote_value(response)} must be true or false for each run",
+            "write a comparison, such as 'steps < 100'",
         )
     return is_true.astype("boolean").set_axis(runs.index)

@@ -177,7 +177,7 @@ class _SingleSpace:
             return self
         is_changed = field in self.fixed and field in list_changed_parameters(self.build_conduct())
         if is_changed or field in self.ranges:
-            raise InputError(f"conduct.{field} is given twice; give it once")
+            raise InputError(f"conduct.{field} is given twice", "give it once")
         ends: Any = _parse_range(self.conduct_class, field, text, self.fixed)
         fixed = {name: value for name, value in self.fixed.items() if name != field}
         return replace(self, fixed=fixed, ranges={**self.ranges, field: ends})

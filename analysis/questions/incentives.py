@@ -240,7 +240,7 @@ def _with_deals(model: type[AgreementModel], factors: Mapping[str, Any]) -> type
     if not issubclass(model, DealingModel):
         known = ", ".join(list_accepting_models("conduct", "bluff"))
         raise InputError(
-            f"{get_name_for_errors(model.Scenario)} has no liars that make deals; use one of {known}"
+            f"{get_name_for_errors(model.Scenario)} has no liars that make deals", f"use one of {known}"
         )
     return add_open_parameters(model, factors)
 
@@ -254,20 +254,20 @@ def _settings(
     for name, own in settings.items():
         if name.partition(".")[0] in ("traitors", "traitor_share", "placement"):
             raise InputError(
-                f"{name} has no effect, because the parties choose from the menu; remove this setting"
+                f"{name} has no effect, because the parties choose from the menu", "remove this setting"
             )
         if len(own) > 1:
-            raise InputError(f"{name} has several levels, but a game needs one; ask once for each")
+            raise InputError(f"{name} has several levels, but a game needs one", "ask once for each")
     return {name: own[0] for name, own in settings.items()}, lies
 
 
 def _lies(model: type[AgreementModel], factors: Mapping[str, Any]) -> Strategies:
     """Return the conducts and the nodes among which one liar chooses."""
     if str(traitors := factors.get("traitors", 1)) not in ("1", "[1]"):
-        raise InputError(f"traitors={traitors}: incentives tries all numbers of liars; remove this setting")
+        raise InputError(f"traitors={traitors}: incentives tries all numbers of liars", "remove this setting")
     space = Strategies.of(model, {**factors, "traitors": 1})
     if several := sorted(space.levels.keys() - {"placement"}):
-        raise InputError(f"{several[0]} has several levels, but a liar cannot choose it; ask once for each")
+        raise InputError(f"{several[0]} has several levels, but a liar cannot choose it", "ask once for each")
     scenario = space.check(space.defaults[0])
     if "placement" in factors or space.network is not None:
         return space

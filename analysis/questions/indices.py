@@ -359,6 +359,6 @@ def _check_power_of_2(samples: int) -> None:
     if samples & (samples - 1):  # this is 0 only if a single bit is set
         next_power = 2 ** samples.bit_length()
         raise InputError(
-            f"samples={samples} must be a power of 2, because the points fill the ranges evenly only then; use "
-            f"{next_power // 2} or {next_power}"
+            f"samples={samples} must be a power of 2, because the points fill the ranges evenly only then",
+            f"use {next_power // 2} or {next_power}",
         )

@@ -144,7 +144,7 @@ def ranges_of(model: type[AgreementModel], factors: Mapping[str, Any]) -> dict[s
     for factor, (first_level, *_) in listed_levels.items():
         if isinstance(first_level, str) and _ONE_END.fullmatch(first_level):
             raise InputError(
-                f"{factor}={first_level} lacks an end; write two numbers, such as {factor}=0.1..0.5"
+                f"{factor}={first_level} lacks an end", f"write two numbers, such as {factor}=0.1..0.5"
             )
 
     listed_design = Design(listed_levels)
@@ -167,7 +167,9 @@ def _read_number_range(model: type[AgreementModel], listed_design: Design, facto
     takes_int = _accepts_type_of(field, 1)
     takes_float = _accepts_type_of(field, 0.5)
     if not (takes_int or takes_float):
-        raise InputError(f"{factor}={ends}: {factor} takes no numbers; list its values, separated by commas")
+        raise InputError(
+            f"{factor}={ends}: {factor} takes no numbers", "list its values, separated by commas"
+        )
     # If the parameter takes both types, None lets the ends of the range decide.
     is_whole = None if takes_int and takes_float else takes_int
     # the parameters of Mesa models often have no declared type, but a default such as 0.5

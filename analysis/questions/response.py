@@ -121,7 +121,7 @@ class Response(NamedTuple):
                     is_padded=is_declared_share(outcome, column),
                 )
         if name is None:
-            raise InputError(f"the response is missing; choose one of {', '.join(sorted(responses))}")
+            raise InputError("the response is missing", f"choose one of {', '.join(sorted(responses))}")
         if name not in responses and trial is not None:
             responses = cls._find_in_result(trial(), name) | responses
         if name not in responses:

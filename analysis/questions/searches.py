@@ -61,16 +61,15 @@ def searches_of(plan: Plan, factor: str, target: float, confidence: float) -> li
     levels = design.levels.get(factor)
     if levels is None:
         raise InputError(
-            f"{quote_value(factor)} is not a factor of this study, which has {', '.join(design.levels)}; "
-            "give its levels, "
-            f"such as {factor}=0..10"
+            f"{quote_value(factor)} is not a factor of this study, which has {', '.join(design.levels)}",
+            f"give its levels, such as {factor}=0..10",
         )
     if len(levels) < 2:
-        raise InputError(f"{factor} has one level; give a range to search, such as {factor}=0..10")
+        raise InputError(f"{factor} has one level", f"give a range to search, such as {factor}=0..10")
     if not are_numbers(levels):
         raise InputError(
-            f"{factor} has levels that are not numbers, such as {level_to_label(levels[0])}; "
-            "choose a factor with numbers"
+            f"{factor} has levels that are not numbers, such as {level_to_label(levels[0])}",
+            "choose a factor with numbers",
         )
 
     # For each factor, `level_indices` has the index of its level at each point of the design.
@@ -91,7 +90,7 @@ def searches_of(plan: Plan, factor: str, target: float, confidence: float) -> li
         searches.append(Search(points, values[points], Crossing(len(points), target, confidence)))
     if all(len(search.points) < 2 for search in searches):
         raise InputError(
-            f"where={quote_value(design.where)} leaves one level of {factor}; change the condition"
+            f"where={quote_value(design.where)} leaves one level of {factor}", "change the condition"
         )
     return searches
 
@@ -146,7 +145,8 @@ def run_searches(
         if not levels_without_traitors and set(changes).intersection(list_changes(result.runs)):
             raise InputError(
                 f"the response {quote_value(response)} needs runs without traitors, which the search can add only if "
-                "their number is a factor; add it to the factors, as in traitors=2"
+                "their number is a factor",
+                "add it to the factors, as in traitors=2",
             )
         result = result.only(range(len(active) * replicates))  # drops the added runs without traitors
         _add_outcomes(result, resolve_response(result, response), active, level_indices, replicates)
@@ -173,8 +173,8 @@ def _add_outcomes(
         errors = result.failed["error"]
         reason = f"all runs failed: {errors.iloc[0]}" if len(errors) else "no run has this result"
         raise InputError(
-            f"the response {quote_value(response)} is missing, because {reason}; "
-            "choose another response or other settings"
+            f"the response {quote_value(response)} is missing, because {reason}",
+            "choose another response or other settings",
         )
 
     notes = describe_covered_agents(result, response)

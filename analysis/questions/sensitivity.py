@@ -137,7 +137,7 @@ def sensitivity(
     ranges = ranges_of(model_class, factors)
     varying = {factor: span for factor, span in ranges.items() if span.varies}
     if not varying:
-        raise InputError("no parameter varies; give at least one a range, such as traitors=0..6")
+        raise InputError("no parameter varies", "give at least one a range, such as traitors=0..6")
     estimator = _choose_method(method, varying.values())
     samples = estimator.samples if samples is None else samples
     _check_samples(samples, estimator.least, method)
@@ -217,7 +217,8 @@ def _check_number_of_runs(method: Method, parameter_count: int, samples: int, re
     if int(samples) * runs_per_sample > MOST_RUNS:
         raise InputError(
             f"samples={quote_value(samples)}: each sample needs {runs_per_sample:,} runs, and a sweep has at "
-            f"most {MOST_RUNS:,} runs; use fewer samples"
+            f"most {MOST_RUNS:,} runs",
+            "use fewer samples",
         )
 
 
@@ -284,7 +285,7 @@ def _simulate_first_run(model: type[AgreementModel], design: Design, response: s
         result = sweep(model, design, record=needed_record([response]), progress=False)
     if result.runs["status"][0] != "ok":
         raise InputError(
-            f"the first run failed ({result.runs['error'][0]}); correct the model or its parameters"
+            f"the first run failed ({result.runs['error'][0]})", "correct the model or its parameters"
         )
     return result
 

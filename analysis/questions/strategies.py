@@ -107,8 +107,8 @@ class Strategies:
         fields = model.Scenario.model_fields
         if not {"traitors", "conduct"} <= set(fields):
             raise InputError(
-                f"{get_name_for_errors(model.Scenario)} has no traitors that follow a conduct; use one of "
-                f"{', '.join(list_accepting_models('conduct', 'silent'))}"
+                f"{get_name_for_errors(model.Scenario)} has no traitors that follow a conduct",
+                f"use one of {', '.join(list_accepting_models('conduct', 'silent'))}",
             )
         if has_byzantine_level(factors):
             attacks = model.Scenario.standard_attacks
@@ -132,7 +132,7 @@ class Strategies:
         level_count = len(levels_by_factor.get(count_factor, ()))
         if level_count > 1:
             problem = f"{count_factor} has {level_count} levels, but the number of traitors is not part of a strategy"
-            raise InputError(f"{problem}; give one level")
+            raise InputError(f"{problem}", "give one level")
 
         # A factor such as "conduct.share" becomes part of the conducts, because the search replaces the whole conduct.
         conduct_factors = [factor for factor in levels_by_factor if factor.partition(".")[0] == "conduct"]
@@ -301,11 +301,12 @@ def _find_candidates(
     if scenario is None:
         raise InputError(
             f"conduct={', '.join(map(str, names))}: there is no lie to choose, because honest traitors follow the "
-            "rules; add another conduct, or remove this setting to search all of them"
+            "rules",
+            "add another conduct, or remove this setting to search all of them",
         )
     assert hasattr(scenario, "traitors")
     if not scenario.traitors:
-        raise InputError("traitors=0: nobody attacks; use traitors=1 or more")
+        raise InputError("traitors=0: nobody attacks", "use traitors=1 or more")
     if named_conducts is None and takes_accusations(scenario):
         _, accusers = _find_candidates(model, settings, [*accusing, "breach + slander", "slander + breach"])
         candidates |= accusers

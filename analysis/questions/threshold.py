@@ -191,8 +191,8 @@ def _check_answer(answer: Threshold, folder: Path | None) -> None:
     folder_note = f" (the runs are in {folder})" if folder else ""
     if not answer.table["runs"].any():
         raise InputError(
-            f"no run decided {quote_value(answer.response)}; choose other settings or another response{folder_note}. "
-            f"{answer.caution}"
+            f"no run decided {quote_value(answer.response)}",
+            f"choose other settings or another response{folder_note}. {answer.caution}",
         )
 
     # Undecided runs can hide a crossing. The answer is then returned, and its caution explains this.
@@ -205,8 +205,8 @@ def _check_answer(answer: Threshold, folder: Path | None) -> None:
         advice = f". {OUTAGE_ADVICE}" if may_be_outage and answer.response != "unanswered == 0" else ""
         raise InputError(
             f"the share of runs with {quote_value(answer.response)} stays {sides} the "
-            f"target {answer.target:g} at all levels of {answer.factor}; "
-            f"choose other levels, or another target{folder_note}{advice}"
+            f"target {answer.target:g} at all levels of {answer.factor}",
+            f"choose other levels, or another target{folder_note}{advice}",
         )
 
 
@@ -231,7 +231,7 @@ def _check_axis(plan: Plan, factor: str, by: str | None) -> None:
     numeric = [name for name in numeric if name != factor]
     if by is not None and by not in numeric:
         advice = f"use one of {', '.join(numeric)}" if numeric else "give several numbers as its levels"
-        raise InputError(f"by={quote_value(by)} is not another factor with several numbers; {advice}")
+        raise InputError(f"by={quote_value(by)} is not another factor with several numbers", advice)
 
 
 def _choose_budget(
@@ -240,7 +240,8 @@ def _choose_budget(
     """Return the largest number of runs, after a check that they can be enough for intervals."""
     if runs is not None and (not isinstance(runs, int) or isinstance(runs, bool) or runs < 1):
         raise InputError(
-            f"runs={quote_value(runs)} must be an integer of at least 1; leave it out for a tenth of the grid"
+            f"runs={quote_value(runs)} must be an integer of at least 1",
+            "leave it out for a tenth of the grid",
         )
     budget = grid_runs // _SAVING_FACTOR if runs is None else runs
     # In the best case, all runs on one side of the crossing succeed, and all on the other side fail. Each side then
@@ -255,7 +256,7 @@ def _choose_budget(
             else f"runs={runs}"
         )
         raise InputError(
-            f"{source}, but the intervals for the target {target:g} need at least {least_runs} runs; use "
-            f"runs={least_runs} or more, or fewer levels of the other factors"
+            f"{source}, but the intervals for the target {target:g} need at least {least_runs} runs",
+            f"use runs={least_runs} or more, or fewer levels of the other factors",
         )
     return budget

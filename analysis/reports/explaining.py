@@ -80,7 +80,7 @@ def catalogue(kind: str | None = None) -> Text:
         lines = _list_all_names()
     elif not is_kind(kind) and _is_entry(kind):
         command = format_shell_command("accord", "show", kind)
-        raise InputError(f"{kind} is an entry, not a kind; use {command}")
+        raise InputError(f"{kind} is an entry, not a kind", f"use {command}")
     else:
         lines = _summarise_entries(parse_kind(kind))
     return Text("\n".join(lines))
@@ -102,7 +102,7 @@ def show(name: str | type) -> Text:
     """
     if not isinstance(name, str | type):
         raise InputError(
-            f'{quote_value(name)} is not a name or a class; call accord.show("w-msr"), for example'
+            f"{quote_value(name)} is not a name or a class", 'call accord.show("w-msr"), for example'
         )
     if isinstance(name, type) or _is_class_address(name):
         return Text("\n".join(explain_own_class(name)))
@@ -322,5 +322,5 @@ def _summarise_file_as_network(name: str) -> str:
         return _summarise_network(name)
     except InputError as error:
         raise InputError(
-            f"{error}; if the file has another content than a network, name its kind, as in domain:{name}"
+            f"{error}", f"if the file has another content than a network, name its kind, as in domain:{name}"
         ) from None

@@ -102,7 +102,7 @@ def _check_across(result: Result, across: object) -> None:
     varied = list_varied_factors(result)
     if not isinstance(across, str) or across not in varied:
         fix = f"use one of {', '.join(varied)}" if varied else "this sweep has none, so leave it out"
-        raise InputError(f"across={quote_value(across)} must be one factor that varies; {fix}")
+        raise InputError(f"across={quote_value(across)} must be one factor that varies", fix)
 
 
 def build_paper_table(

@@ -207,12 +207,12 @@ def _read_sweep(result: Result) -> _Subject:
     model = find_known_model(result.model)
     if model is None:
         raise InputError(
-            f"{result.folder} has runs of your own model, which is not loaded; import it first, or use "
-            f"{format_shell_command('--model', result.model)} on the command line"
+            f"{result.folder} has runs of your own model, which is not loaded",
+            f"import it first, or use {format_shell_command('--model', result.model)} on the command line",
         )
     if result.runs.empty:
         resume = format_resume_advice(result.folder)
-        raise InputError(f"{result.folder} has no finished runs; compute them with {resume}")
+        raise InputError(f"{result.folder} has no finished runs", f"compute them with {resume}")
 
     question = (result.manifest.get("study") or {}).get("question")
     experiments = [*describe_design(result), "", *describe_provenance(result)]

@@ -210,15 +210,15 @@ def _check_sweep_can_be_repeated(result: Result) -> None:
     require_rows_and_columns(result.runs, (), "robustness")
     if has_sampled_design(result):
         raise InputError(
-            "robustness compares settings that differ in one factor, which a sample lacks; sweep a grid of a few "
-            "levels, or use accord.sensitivity"
+            "robustness compares settings that differ in one factor, which a sample lacks",
+            "sweep a grid of a few levels, or use accord.sensitivity",
         )
     if USAGE.keys() <= result.columns["runs"].keys():
         raise InputError(_SPEAKERS_REFUSAL)
     if result.runs["status"].isin([RunStatus.TIMEOUT, RunStatus.CRASHED]).any():
         raise InputError(
-            "robustness has no time limit, so it does not repeat runs that timed out or crashed; select the other "
-            "settings first"
+            "robustness has no time limit, so it does not repeat runs that timed out or crashed",
+            "select the other settings first",
         )
 
 

@@ -56,14 +56,14 @@ def _build_own_variant(original: Original, parameter: str, level: Level) -> Vari
     )
     if parameter in original.swept_among_treated or merges_settings:
         raise InputError(
-            f"the sweep already varies {parameter}; add the value to its levels, or select one level first"
+            f"the sweep already varies {parameter}", "add the value to its levels, or select one level first"
         )
     for position, changed in levels.items():
         for factor in changed:
             if _is_overruled(original, settings[position], parameter, level.value, by=factor):
                 raise InputError(
-                    f"the sweep's factor {factor} would overrule this entry of your alternative for {parameter}; "
-                    f'name only the entry to change, as in **{{"{parameter}.NAME": ...}}, or sweep without {factor}'
+                    f"the sweep's factor {factor} would overrule this entry of your alternative for {parameter}",
+                    f'name only the entry to change, as in **{{"{parameter}.NAME": ...}}, or sweep without {factor}',
                 )
     return Variant(f"{parameter}={level.name or format_value(level.value)}", parameter, levels)
 

@@ -107,14 +107,14 @@ def _choose_column(result: Result, column: object) -> str:
     if not isinstance(column, str) or column in (*result.factors, *NO_OUTCOMES, "seconds"):
         example = find_headlines(result).names[0]
         raise InputError(
-            f'{quote_value(column)} is not a result to test; name one, as in robustness("{example}")'
+            f"{quote_value(column)} is not a result to test", f'name one, as in robustness("{example}")'
         )
 
     name = find_meant_column(result, column) if column else find_headlines(result).names[0]
     outcome = read_outcome(add_reporter_means(result, [name]).runs, name)
     if outcome.compute_range().lower.isna().all():
         advice = advise_on_missing_change(result.runs, name).replace("`", "") or "name another result"
-        raise InputError(f"no run has a value of {name}; {advice}")
+        raise InputError(f"no run has a value of {name}", advice)
     return name
 
 
@@ -128,7 +128,7 @@ def _count_replicates(original: Original, asked: int | None) -> list[int]:
     check_integer("replicates", asked, MIN_PAIRS)
     if seeds and asked > len(seeds):
         raise InputError(
-            f"replicates={asked}, but the sweep lists {len(seeds)} seeds; repeat it with more seeds"
+            f"replicates={asked}, but the sweep lists {len(seeds)} seeds", "repeat it with more seeds"
         )
     return [int(asked)] * len(original.settings)
 
@@ -168,10 +168,12 @@ def _repeat_original(
         number = settings[position].point * result.replicates + replicate
         errors = repetition.failed.set_index("run")["error"]
         if error := errors.get(position * repetition.replicates + replicate):
-            raise InputError(f"run {number} now fails ({error}); remove the cause, and call robustness again")
+            raise InputError(
+                f"run {number} now fails ({error})", "remove the cause, and call robustness again"
+            )
         raise InputError(
-            f"run {number} now gives another value of {column}, which would look like the effect of an assumption; "
-            "if the code has changed, repeat the sweep, and otherwise take all random numbers from the model's rng"
+            f"run {number} now gives another value of {column}, which would look like the effect of an assumption",
+            "if the code has changed, repeat the sweep, and otherwise take all random numbers from the model's rng",
         )
     return stored if can_reuse_runs else repeated
 

@@ -61,7 +61,7 @@ def build_variants(original: Original, own: Mapping[str, Any]) -> list[Variant]:
         if original.model.reported_assumptions.alternatives or read_call_settings(original.result):
             reason = "none of the model's alternatives applies to this sweep"
         example = f"result.robustness({_suggest_parameter(original)}=[...])"
-        raise InputError(f"{reason}; give your own, as in {example} in Python")
+        raise InputError(f"{reason}", f"give your own, as in {example} in Python")
     return variants
 
 

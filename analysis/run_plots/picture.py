@@ -123,8 +123,8 @@ def picture_on(ax: Axes, model: "mesa.Model", panel: int | None = None) -> Axes:
     panels = _choose_content(model, panel).panels
     if len(panels) > 1:
         raise InputError(
-            "ax is one panel, but the picture of this run has two; add panel=0 for the parties, or panel=1 for the "
-            "values over time"
+            "ax is one panel, but the picture of this run has two",
+            "add panel=0 for the parties, or panel=1 for the values over time",
         )
     use_print_settings(ax.figure.figure)
     # What the user has already drawn keeps its colours and its formulas.
@@ -206,8 +206,8 @@ def _choose_content(model: "mesa.Model", panel: int | None) -> _Content:
     panels = content.panels
     if not isinstance(panel, int) or not -len(panels) <= panel < len(panels):
         raise InputError(
-            f"panel={quote_value(panel)}: the picture of this run has {plural(len(panels), 'panel')}; use "
-            f"{' or '.join(f'panel={index}' for index in range(len(panels)))}"
+            f"panel={quote_value(panel)}: the picture of this run has {plural(len(panels), 'panel')}",
+            f"use {' or '.join(f'panel={index}' for index in range(len(panels)))}",
         )
     return content._replace(panels=[panels[panel]])
 
@@ -246,8 +246,8 @@ def _draw_chart(chart: SequenceChart, ax: Axes, model: "mesa.Model") -> None:
     sheet = Sheet(chart, width)
     if height < 0.9 * sheet.height:
         raise InputError(
-            f"ax is {height:.1f} inches high, but the sequence chart of this run needs {sheet.height:.1f}; make it "
-            "higher, or give width in place of ax"
+            f"ax is {height:.1f} inches high, but the sequence chart of this run needs {sheet.height:.1f}",
+            "make it higher, or give width in place of ax",
         )
     ax.set(xlim=(0, sheet.width), ylim=(-max(sheet.height, height), 0))
     ax.set_axis_off()

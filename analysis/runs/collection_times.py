@@ -59,7 +59,7 @@ def index_by_time(result: Result, steps: pd.DataFrame, name: str, clock: str) ->
     times = _read_times(result, clock).dropna()
     if (times.groupby("run")["time"].diff() < 0).any():
         raise InputError(
-            f'{clock} decreases during a run, so it cannot be the horizontal axis; use x="step" instead'
+            f"{clock} decreases during a run, so it cannot be the horizontal axis", 'use x="step" instead'
         )
 
     values = steps[["run", "step"]].assign(value=steps[name].astype(float))

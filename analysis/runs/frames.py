@@ -37,11 +37,11 @@ def require_rows_and_columns(frame: pd.DataFrame, columns: Iterable[str], asker:
     """
     if not isinstance(frame, pd.DataFrame):
         raise InputError(
-            f"{asker} needs a result, a model or a frame such as result.runs, but it got {quote_value(frame)}; "
-            "pass the result that accord.sweep() returned"
+            f"{asker} needs a result, a model or a frame such as result.runs, but it got {quote_value(frame)}",
+            "pass the result that accord.sweep() returned",
         )
     if frame.empty:
-        raise InputError(f"{asker} needs rows, but the frame is empty; include runs that have finished")
+        raise InputError(f"{asker} needs rows, but the frame is empty", "include runs that have finished")
     missing = [column for column in columns if column not in frame.columns]
     if not missing:
         return

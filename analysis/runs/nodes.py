@@ -100,8 +100,8 @@ def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
                 network, labels, roles = _rebuild_network(plan, scenario, int(replicate))
             if not (has_warned or counts_final_links) and pd.notna(edges) and edges != network.m:
                 raise InputError(
-                    f"run {run} had {edges} links, but its settings now give a network with {network.m}; repeat the "
-                    "sweep in another folder"
+                    f"run {run} had {edges} links, but its settings now give a network with {network.m}",
+                    "repeat the sweep in another folder",
                 )
 
             is_traitor = recorded_traitors.mark_nodes(run, traitors, labels)
@@ -142,7 +142,7 @@ def _rebuild_network(
         model = plan.model(scenario, rng=seed, record=())
     if not has_network(model):
         raise InputError(
-            f"the table 'nodes' needs a network; set self.network in {plan.model.__name__}.setup"
+            "the table 'nodes' needs a network", f"set self.network in {plan.model.__name__}.setup"
         )
     labels = [model.label(node) for node in range(model.network.n)]
     if isinstance(model, Negotiation) and model.seating.roles is not None:

@@ -140,7 +140,7 @@ def _require_model_class(row: Row) -> type[AgreementModel]:
     model_class = find_known_model(str(row["model"]))
     if model_class is None:
         raise InputError(
-            f"to repeat a run of {row['model']}, this class must be loaded; import it first, or use "
-            f"{format_shell_command('--model', row['model'])} on the command line"
+            f"to repeat a run of {row['model']}, this class must be loaded",
+            f"import it first, or use {format_shell_command('--model', row['model'])} on the command line",
         )
     return model_class

@@ -120,7 +120,7 @@ def add_reporter_advice(error: InputError, result: Result, *names: str) -> Input
     for name in names:
         is_reporter = name in party_columns and is_user_column(party_columns, name)
         if is_reporter and name not in numeric_reporters:
-            return InputError(f"the reporter {name} is not a number; give each number its own reporter")
+            return InputError(f"the reporter {name} is not a number", "give each number its own reporter")
 
     if _has_user_model(result) and not _has_recorded_reporters(result):
         return error.add_fix("for the mean of a reporter of agents, repeat the sweep in another folder")

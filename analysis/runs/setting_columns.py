@@ -54,8 +54,8 @@ def find_model_class(frame: pd.DataFrame) -> type[AgreementModel] | None:
     names = list(frame["model"].unique()) if "model" in frame.columns else []
     if len(names) > 1:
         raise InputError(
-            f"the frame has runs of several models ({', '.join(map(str, names))}); select one model, "
-            f"for example with runs[runs['model'] == {names[0]!r}]"
+            f"the frame has runs of several models ({', '.join(map(str, names))})",
+            f"select one model, for example with runs[runs['model'] == {names[0]!r}]",
         )
     return find_known_model(str(names[0])) if len(names) else None
 
@@ -76,7 +76,7 @@ def explain_missing_columns(frame: pd.DataFrame, asker: str) -> Iterator[None]:
         fix = "keep the column `model`, which accord needs to add missing settings"
         if name:
             fix = f"import {name} first, so that accord knows the defaults"
-        raise InputError(f"{asker} needs the column {error}, but the frame does not have it; {fix}") from None
+        raise InputError(f"{asker} needs the column {error}, but the frame does not have it", fix) from None
 
 
 def list_settings(

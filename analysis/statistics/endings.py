@@ -272,7 +272,7 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
     except (TypeError, ValueError):
         kind = "lists" if has_lists(column) else "strings"
         raise InputError(
-            f"{name} contains {kind}, which have no mean; use one of {', '.join(_list_result_names(runs))}"
+            f"{name} contains {kind}, which have no mean", f"use one of {', '.join(_list_result_names(runs))}"
         ) from None
 
     unfinished = is_unfinished(runs, name)

@@ -280,5 +280,5 @@ def compute_ratio_terms(
 def _check_confidence(confidence: float) -> None:
     if not 0 < confidence < 1:
         raise InputError(
-            f"confidence={quote_value(confidence)} must lie between 0 and 1; use for example 0.95"
+            f"confidence={quote_value(confidence)} must lie between 0 and 1", "use for example 0.95"
         )

@@ -55,7 +55,7 @@ def list_column_names(columns: Iterable[Any]) -> list[str]:
     for name in names:
         if not isinstance(name, str):
             raise InputError(
-                f'{quote_value(name)} is not a result of the runs; name results as in summary("steps")'
+                f"{quote_value(name)} is not a result of the runs", 'name results as in summary("steps")'
             )
     return list(dict.fromkeys(names))
 
@@ -98,7 +98,7 @@ def _build_summary(
     result = add_reporter_means(result, requested)
     if versus is not None and against is None:
         raise InputError(
-            "versus compares the changes from a baseline; name one, as in against={'traitors': 0}"
+            "versus compares the changes from a baseline", "name one, as in against={'traitors': 0}"
         )
 
     runs = result.runs
@@ -129,7 +129,7 @@ def _read_outcomes(result: Result, runs: pd.DataFrame, names: Sequence[str]) -> 
     for name in names:
         if name in list_varied_factors(result):
             raise InputError(
-                f'{quote_value(name)} is not a result of the runs; name results as in summary("steps")'
+                f"{quote_value(name)} is not a result of the runs", 'name results as in summary("steps")'
             )
     try:
         return {name: read_outcome(runs, name) for name in names}
@@ -205,8 +205,8 @@ def _pair_changes(first: Pairs, second: Pairs) -> Pairs:
     has_partners = (pairs.partners >= 0).any()  # -1 stands for no partner
     if has_common_factor or not has_partners:
         raise InputError(
-            "against and versus need different factors, and runs with all combinations of their levels; for "
-            "example, sweep traitors and network, and name one of them in each"
+            "against and versus need different factors, and runs with all combinations of their levels",
+            "for example, sweep traitors and network, and name one of them in each",
         )
     return pairs
 

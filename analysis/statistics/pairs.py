@@ -184,18 +184,21 @@ def pair_with_baseline(result: Result, against: Mapping[str, Any], option: str =
             raise UnknownNameError("factor with several levels", factor, list_varied_factors(result))
         if isinstance(level, list | tuple | range) and len(level) > 1:
             raise InputError(
-                f"{option} has several levels of {factor}; name one, such as {quote_value(level[0])}"
+                f"{option} has several levels of {factor}", f"name one, such as {quote_value(level[0])}"
             )
 
     is_baseline = result.runs["run"].isin(result.select(**against).runs["run"]).to_numpy()
     if is_baseline.all() or not is_baseline.any():
-        raise InputError(f"{option}={quote_value(against)} leaves no two runs to compare; name another level")
+        raise InputError(
+            f"{option}={quote_value(against)} leaves no two runs to compare", "name another level"
+        )
     pairs = pair_runs(result, list(against), is_baseline)
     if (pairs.partners < 0).all():
         raise InputError(
             f"{option}={quote_value(against)}: "
             "no run has a partner with this level, the same other settings and the same "
-            f"random numbers; repeat the sweep with control={quote_value(dict(against))}"
+            f"random numbers",
+            f"repeat the sweep with control={quote_value(dict(against))}",
         )
     return pairs
 

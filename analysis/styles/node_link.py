@@ -59,7 +59,8 @@ def ends_of_run(
     if len(last) != network.n:
         raise InputError(
             f"{asker} draws one run at one step, but the frame has {len(last)} rows for the {network.n} nodes of "
-            f"{network.name}; give the rows of one run, with the columns `run` and `step`"
+            f"{network.name}",
+            "give the rows of one run, with the columns `run` and `step`",
         )
     return network, first, last
 

@@ -33,8 +33,8 @@ def save_states(graph: "nx.DiGraph[int]", path: Path | str) -> Path:
     check_format(path)
     if path.suffix != ".graphml" and len(graph) > _MAX_DRAWN_STATES:
         raise InputError(
-            f"{path}: a figure of {len(graph):,} states is not readable; use {path.stem}.graphml, or at most "
-            f"{_MAX_DRAWN_STATES:,} states"
+            f"{path}: a figure of {len(graph):,} states is not readable",
+            f"use {path.stem}.graphml, or at most {_MAX_DRAWN_STATES:,} states",
         )
     path.parent.mkdir(parents=True, exist_ok=True)
     if path.suffix == ".graphml":
@@ -49,7 +49,9 @@ def save_states(graph: "nx.DiGraph[int]", path: Path | str) -> Path:
 def check_format(path: Path) -> None:
     """Raise InputError if the suffix of a file is unknown."""
     if path.suffix not in _FORMATS:
-        raise InputError(f"{path}: a state graph is saved as {', '.join(_FORMATS)}; use {path.stem}.graphml")
+        raise InputError(
+            f"{path}: a state graph is saved as {', '.join(_FORMATS)}", f"use {path.stem}.graphml"
+        )
 
 
 def _is_single_value(decisions: str) -> bool:

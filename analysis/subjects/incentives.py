@@ -63,7 +63,9 @@ def pairs_of(runs: pd.DataFrame, parties: pd.DataFrame) -> pd.DataFrame:
     is_new = lying & ~lied
     if (is_wrong := (lied & ~lying).any(axis=1) | (is_new.sum(axis=1) > 1)).any():
         placement = done["placement"][is_wrong].iloc[0]
-        raise InputError(f"placement={placement} moves other traitors when it adds one; use placement=random")
+        raise InputError(
+            f"placement={placement} moves other traitors when it adds one", "use placement=random"
+        )
     change = np.where(is_new, after - before, 0).sum(axis=1)  # a party without sessions has no rows
     change[np.abs(change) <= _ROUNDING * np.abs(before).max(axis=1, initial=0)] = 0
     role = roles.reindex(done["run"]).to_numpy()[np.arange(len(done)), is_new.argmax(axis=1)]
@@ -86,7 +88,7 @@ def _pair_runs(runs: pd.DataFrame) -> pd.DataFrame:
         parts.append(later.merge(controls, on=names, suffixes=("", "_before")))
     pairs = pd.concat(parts).sort_values("run", ignore_index=True)
     if pairs.empty:
-        raise InputError("incentives need runs that differ only by one traitor; sweep traitors=0..4")
+        raise InputError("incentives need runs that differ only by one traitor", "sweep traitors=0..4")
     pairs["is_paired"] &= pairs["is_paired_before"]
     pairs["is_cut"] |= pairs["is_cut_before"]
     return pairs.assign(control=pairs["run_before"])

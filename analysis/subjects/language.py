@@ -116,7 +116,8 @@ def spoken(runs: DataFrame) -> DataFrame:
 
     if not rows:
         raise InputError(
-            "no run has a language model and one other party; use tactic='language-model(model=NAME)' for one party"
+            "no run has a language model and one other party",
+            "use tactic='language-model(model=NAME)' for one party",
         )
     speaker_columns = DataFrame(rows)
     run_indices = speaker_columns.pop("index")

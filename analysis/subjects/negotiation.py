@@ -155,8 +155,8 @@ def with_seller(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
     has_one_seller = runs["run"].map(seller_rows_by_run["party"].nunique()) == 1
     if not has_one_seller.any():
         raise InputError(
-            f"{asker} needs runs with exactly one seller; use domain=trade, network=star and "
-            "roles=\"{0: seller, '*': buyer}\""
+            f"{asker} needs runs with exactly one seller",
+            "use domain=trade, network=star and roles=\"{0: seller, '*': buyer}\"",
         )
 
     # A party has a row for each of its sessions, so the only seller has as many rows as there are buyers.

@@ -46,8 +46,8 @@ def require_two_sides(runs: DataFrame, asker: str) -> None:
     others = [tactics for tactics in runs["tactics"].unique() if tactics != "{}"]
     if others:
         raise InputError(
-            f"{asker} compares `tactic` with `rivals`, but some parties have other tactics (tactics={others[0]}); "
-            "select the runs without them, or use the frame of parties"
+            f"{asker} compares `tactic` with `rivals`, but some parties have other tactics (tactics={others[0]})",
+            "select the runs without them, or use the frame of parties",
         )
 
 
@@ -83,8 +83,8 @@ def _build_encounters(runs: DataFrame) -> DataFrame:
     on_both_sides = set(runs["tactic"].unique()) & set(runs["rivals"].unique())
     if not on_both_sides:
         raise InputError(
-            "a tournament needs tactics that were used on both sides, but there are no such tactics; sweep `tactic` "
-            "and `rivals` over the same tactics"
+            "a tournament needs tactics that were used on both sides, but there are no such tactics",
+            "sweep `tactic` and `rivals` over the same tactics",
         )
 
     runs = runs[runs["tactic"].isin(on_both_sides) & runs["rivals"].isin(on_both_sides)]

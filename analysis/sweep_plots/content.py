@@ -229,9 +229,9 @@ def _is_over_time(result: Result, y: str, x: str, by: str, factors: Sequence[str
     """Return whether the horizontal axis has the steps. Raise InputError if the result cannot be drawn like this."""
     is_final = _has_final_value(result, y)
     if not is_final and x not in ("", STEP):
-        raise InputError(f'{y} is recorded only over time; use x="step" and by="{x}"')
+        raise InputError(f"{y} is recorded only over time", f'use x="step" and by="{x}"')
     if is_final and not x and list(factors) == [by]:
-        raise InputError(f'{by} is the only factor with several levels; use x="{by}"')
+        raise InputError(f"{by} is the only factor with several levels", f'use x="{by}"')
     has_steps = "steps" in result.manifest["plan"]["record"]
     has_curve = has_steps and y in list_step_columns(result)
     return x == STEP or not is_final or (has_curve and not factors)
@@ -271,8 +271,8 @@ def _require_steps(result: Result, names: Sequence[str]) -> None:
     if is_reporter and "trajectories" not in result.manifest["plan"]["record"]:
         advice = '; to draw a reporter of agents over time, repeat the sweep with record=["trajectories"]'
     raise InputError(
-        f"{y} is one number for each run; draw it against a factor, or a column over time "
-        f"({', '.join(recorded) or 'none'}){advice}"
+        f"{y} is one number for each run",
+        f"draw it against a factor, or a column over time ({', '.join(recorded) or 'none'}){advice}",
     )
 
 

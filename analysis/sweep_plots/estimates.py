@@ -127,7 +127,7 @@ def by_setting(
     has_explained_gaps = any(mask.any() for reason, mask in outcome.gaps.items() if reason != "missing")
     if outcome.values.isna().all() and not has_explained_gaps:
         advice = advise_on_missing_change(runs, name).replace("`", "") or "draw another result"
-        raise InputError(f"no run has a value of {name}; {advice}")
+        raise InputError(f"no run has a value of {name}", advice)
 
     is_inapplicable = _mark_inapplicable_runs(runs, name)
     if "missing" in outcome.gaps:
@@ -218,9 +218,9 @@ def over_time(
     steps = _read_steps(result, name)
     if not pd.api.types.is_numeric_dtype(steps[name]):
         kind = "lists" if has_lists(steps[name]) else "strings"
-        raise InputError(f"{name} contains {kind}, which have no mean; draw a column with numbers")
+        raise InputError(f"{name} contains {kind}, which have no mean", "draw a column with numbers")
     if steps[name].isna().all():
-        raise InputError(f"no run has a value of {name}; draw another result")
+        raise InputError(f"no run has a value of {name}", "draw another result")
 
     column = _find_step_declaration(result, name)
     clock = time_column or find_event_clock(result)

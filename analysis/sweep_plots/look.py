@@ -46,7 +46,7 @@ def choose_look(picture: Picture, options: Mapping[str, Any], ax: Axes | None) -
     of_marks = {name: value for name, value in options.items() if name not in GRID_OPTIONS + FACTOR_OPTIONS}
     kind = of_marks.get("kind", "line")
     if kind not in _KINDS:
-        raise InputError(f"kind={quote_value(kind)} is unknown; use one of {', '.join(_KINDS)}")
+        raise InputError(f"kind={quote_value(kind)} is unknown", f"use one of {', '.join(_KINDS)}")
     seaborn_options = {} if of_marks == {"errorbar": None} else of_marks
 
     # seaborn has numbers on its horizontal axis only for lines and dots

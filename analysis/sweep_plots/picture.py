@@ -60,12 +60,12 @@ def draw(
     requested = [] if y is None else list_column_names([y])
     names = [name for name in requested if name]
     if len(names) > 1 and ax is not None:
-        raise InputError("ax is one panel, but each result needs its own; leave out ax, or name one result")
+        raise InputError("ax is one panel, but each result needs its own", "leave out ax, or name one result")
     has_options = any((x, by, against, options))
     if figure:
         if names or has_options:
             raise InputError(
-                f"figure {figure} chooses its own columns; give either figure or the other arguments"
+                f"figure {figure} chooses its own columns", "give either figure or the other arguments"
             )
         return _draw_from_catalogue(result, figure, ax=ax, width=width, shows_cautions=shows_cautions)
 

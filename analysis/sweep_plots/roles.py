@@ -70,10 +70,10 @@ def choose_factors(x: str, by: str, options: Mapping[str, Any]) -> Choice:
     hue, col, row = (factor or "" for factor in chosen.values())
     if by and hue and by != hue:
         raise InputError(
-            f"by={quote_value(by)} and hue={quote_value(hue)} both choose the colours; give only one"
+            f"by={quote_value(by)} and hue={quote_value(hue)} both choose the colours", "give only one"
         )
     if row and options.get("col_wrap"):
-        raise InputError("col_wrap fills several rows, so it cannot be combined with row; give only one")
+        raise InputError("col_wrap fills several rows, so it cannot be combined with row", "give only one")
     return Choice(x, by or hue, col, row)
 
 
@@ -95,17 +95,19 @@ def check_factors(result: Result, choice: Choice) -> None:
     """Raise InputError unless the factors that the user has chosen can be drawn together."""
     for option, factor in {"by": choice.by, "col": choice.col, "row": choice.row}.items():
         if factor and factor in (choice.x, STEP):
-            raise InputError(f"{factor} belongs on the horizontal axis; choose another factor for {option}")
+            raise InputError(
+                f"{factor} belongs on the horizontal axis", f"choose another factor for {option}"
+            )
     for factor in filter(None, choice):
         if factor not in (*list_varied_factors(result), STEP):
             raise UnknownNameError("factor with several levels", factor, [*list_varied_factors(result), STEP])
 
     if choice.col and choice.col == choice.row:
-        raise InputError(f"col and row are both {choice.col}; give only one")
+        raise InputError(f"col and row are both {choice.col}", "give only one")
     for factor in filter(None, (choice.col, choice.row)):
         if result.runs[factor].nunique() > MAX_LEVELS:
             raise InputError(
-                f"{factor} has more than {MAX_LEVELS} levels, too many for panels; use it as x or hue"
+                f"{factor} has more than {MAX_LEVELS} levels, too many for panels", "use it as x or hue"
             )
 
 
@@ -209,6 +211,6 @@ def require_one_panel(runs: pd.DataFrame, roles: Roles) -> None:
     level = runs[name].tolist()[0]
     chosen = f"{name}={level!r}" if name.isidentifier() else f"**{ ({name: level})!r}"
     raise InputError(
-        f"ax is one panel, but each level of {name} needs its own; leave out ax, or choose one level first, as in "
-        f"result.select({chosen})"
+        f"ax is one panel, but each level of {name} needs its own",
+        f"leave out ax, or choose one level first, as in result.select({chosen})",
     )

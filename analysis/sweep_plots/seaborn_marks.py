@@ -113,8 +113,9 @@ def _refuse_unknown_option(error: Exception, options: Mapping[str, Any], kind: s
     match = re.search(r"(?:unexpected keyword|multiple values for) argument '(\w+)'", str(error))
     if match and match[1] in options:
         raise InputError(
-            f"plot has no option {quote_value(match[1])}; use an option of seaborn.{kind}plot, or width for the size; "
-            "change the axes afterwards, as in result.plot(...).set(xscale='log', title='Prices')"
+            f"plot has no option {quote_value(match[1])}",
+            f"use an option of seaborn.{kind}plot, or width for the size; "
+            "change the axes afterwards, as in result.plot(...).set(xscale='log', title='Prices')",
         ) from None
 
 

@@ -183,7 +183,7 @@ def common_value_gain(institution: str, bidders: int, error: float) -> float:
     [4.0, 3.0, 2.0]
     """
     if bidders < 2:
-        raise InputError(f"bidders={bidders}: this equilibrium needs competition; use bidders >= 2")
+        raise InputError(f"bidders={bidders}: this equilibrium needs competition", "use bidders >= 2")
     # The winner pays its signal minus the error (first price), the second signal minus (n - 2) / n errors (second
     # price), or the mean of the second and the lowest signal (English).
     second = 2 * (bidders - 1) / bidders
@@ -196,18 +196,18 @@ def common_value_gain(institution: str, bidders: int, error: float) -> float:
 def _check_auction(bidders: int, units: int, reserve: float) -> None:
     _check_bidders(bidders)
     if units < 1:
-        raise InputError(f"units={units}: an auction needs at least one unit; use units >= 1")
+        raise InputError(f"units={units}: an auction needs at least one unit", "use units >= 1")
     if not 0 <= reserve <= 1:
-        raise InputError(f"reserve={reserve:g} is outside the values; use a number from 0 to 1")
+        raise InputError(f"reserve={reserve:g} is outside the values", "use a number from 0 to 1")
 
 
 def _checked_error(error: float) -> float:
     if not error >= 0:
-        raise InputError(f"error={error:g} is a distance; use error >= 0")
+        raise InputError(f"error={error:g} is a distance", "use error >= 0")
     return error
 
 
 def _check_bidders(bidders: int) -> int:
     if bidders < 1:
-        raise InputError(f"bidders={bidders}: an auction needs at least one bidder; use bidders >= 1")
+        raise InputError(f"bidders={bidders}: an auction needs at least one bidder", "use bidders >= 1")
     return bidders

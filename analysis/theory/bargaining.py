@@ -41,7 +41,8 @@ def rubinstein(own: float, other: float) -> float:
     _check(own=own, other=other)
     if own == other == 1:
         raise InputError(
-            "own=1, other=1: without a cost of waiting every division is an equilibrium; use a smaller discount factor"
+            "own=1, other=1: without a cost of waiting every division is an equilibrium",
+            "use a smaller discount factor",
         )
     return (1 - other) / ((1 - own) + own * (1 - other))  # 1 - d1 d2, written so that no digits cancel
 
@@ -72,7 +73,7 @@ def stahl(rounds: int, own: float, other: float) -> float:
     [1.0, 0.1, 0.91, 0.181, 0.342801, 0.526302]
     """
     if rounds < 1:
-        raise InputError(f"rounds={rounds}: there must be at least one proposal; use rounds >= 1")
+        raise InputError(f"rounds={rounds}: there must be at least one proposal", "use rounds >= 1")
     _check(own=own, other=other)
     pairs, last = divmod(rounds, 2)
     if own == other == 1:
@@ -107,7 +108,7 @@ def unanimity(n: int, discount: float) -> float:
     0.3571429
     """
     if n < 1:
-        raise InputError(f"n={n}: there must be at least one party; use n >= 1")
+        raise InputError(f"n={n}: there must be at least one party", "use n >= 1")
     _check(discount=discount)
     return 1 / (1 + (n - 1) * discount)
 

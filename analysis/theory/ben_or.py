@@ -70,7 +70,9 @@ def worst_rounds(n: int, f: int, *, sees_coins: bool = False) -> Floats:
     """
     _check(n, f)
     if n > LARGEST:
-        raise InputError(f"n={n}: rounding errors hide the worst case for n > {LARGEST}; use n <= {LARGEST}")
+        raise InputError(
+            f"n={n}: rounding errors hide the worst case for n > {LARGEST}", f"use n <= {LARGEST}"
+        )
     majority = _majority(n)
     # whether the adversary can hide the majority from a party; if not, all parties propose its value and decide
     hidden = np.array([2 * (max(ones, n - ones) - f) <= n for ones in range(n + 1)])
@@ -153,7 +155,7 @@ def random_rounds(n: int, f: int) -> Floats:
 
 def _check(n: int, f: int) -> None:
     if not n > 2 * f >= 0:
-        raise InputError(f"n={n}, f={f}: Ben-Or needs n > 2f >= 0; use n >= {2 * max(f, 0) + 1}")
+        raise InputError(f"n={n}, f={f}: Ben-Or needs n > 2f >= 0", f"use n >= {2 * max(f, 0) + 1}")
 
 
 def _majority(n: int) -> list[int | None]:

@@ -107,6 +107,6 @@ def _check_unit_range(name: str, given: ArrayLike) -> Floats:
     outside = ~((values >= 0) & (values <= 1))  # written so that NaN counts as outside
     if outside.any():
         raise InputError(
-            f"{name}={values[outside].flat[0]:g} must be from 0 to 1; scale values and costs to this range"
+            f"{name}={values[outside].flat[0]:g} must be from 0 to 1", "scale values and costs to this range"
         )
     return values

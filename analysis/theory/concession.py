@@ -51,7 +51,7 @@ def polynomial(time: ArrayLike, beta: float, *, k: float = 0.0, deadline: float 
     """
     passed = _compute_elapsed_share(time, beta, deadline)
     if not 0 <= k <= 1:
-        raise InputError(f"k={k:g}: the share conceded at the start must be in [0, 1]; use k=0..1")
+        raise InputError(f"k={k:g}: the share conceded at the start must be in [0, 1]", "use k=0..1")
     return k + (1 - k) * passed ** (1 / beta)
 
 
@@ -72,7 +72,7 @@ def exponential(time: ArrayLike, beta: float, *, k: float = 0.1, deadline: float
     """
     passed = _compute_elapsed_share(time, beta, deadline)
     if not 0 < k <= 1:
-        raise InputError(f"k={k:g}: the exponential curve needs 0 < k <= 1; use a small k, such as 0.01")
+        raise InputError(f"k={k:g}: the exponential curve needs 0 < k <= 1", "use a small k, such as 0.01")
     grown: Floats = np.exp((1 - passed) ** beta * np.log(k))
     return grown
 
@@ -109,7 +109,7 @@ def crossing(
     for name, (low, high) in (("buyer", buyer), ("seller", seller)):
         if not -np.inf < low <= high < np.inf:
             raise InputError(
-                f"{name}=({low:g}, {high:g}): prices must be finite and ascending; give the lower one first"
+                f"{name}=({low:g}, {high:g}): prices must be finite and ascending", "give the lower one first"
             )
 
     def bids(time: float) -> float:
@@ -128,12 +128,13 @@ def _compute_elapsed_share(time: ArrayLike, beta: float, deadline: float) -> Flo
     """Return the share of the deadline that has passed, at most 1."""
     times = np.asarray(time, dtype=float)
     if not 0 < beta < np.inf:
-        raise InputError(f"beta={beta:g}: beta must be finite and greater than 0; use a value such as 1")
+        raise InputError(f"beta={beta:g}: beta must be finite and greater than 0", "use a value such as 1")
     if not 0 < deadline < np.inf:
         raise InputError(
-            f"deadline={deadline:g}: a deadline must be finite and greater than 0; use 1 for times from 0 to 1"
+            f"deadline={deadline:g}: a deadline must be finite and greater than 0",
+            "use 1 for times from 0 to 1",
         )
     if not (times >= 0).all():
-        raise InputError(f"time={times[~(times >= 0)].flat[0]:g}: times start at 0; use time >= 0")
+        raise InputError(f"time={times[~(times >= 0)].flat[0]:g}: times start at 0", "use time >= 0")
     passed: Floats = np.minimum(times, deadline) / deadline
     return passed

@@ -118,9 +118,9 @@ def one_proposer(n: int, quota: int, discount: float) -> Floats:
 
 def _check(n: int, quota: int, discount: float) -> None:
     if n < 1:
-        raise InputError(f"n={n}: there must be at least one party; use n >= 1")
+        raise InputError(f"n={n}: there must be at least one party", "use n >= 1")
     if not 1 <= quota <= n:
-        raise InputError(f"quota={quota}, n={n}: a quota is from 1 to n votes; use quota=1..{n}")
+        raise InputError(f"quota={quota}, n={n}: a quota is from 1 to n votes", f"use quota=1..{n}")
     if not 0 < discount <= 1:
         raise InputError(
             f"discount={discount:g}: a discount factor must be in (0, 1]; use 1 if waiting costs nothing"

@@ -86,7 +86,7 @@ def _modes(W: csr_array) -> tuple[NDArray[np.float64], NDArray[np.float64]]:  # 
     """
     if abs(W - W.T).max() > 1e-12:
         raise InputError(
-            "the modes are orthogonal only if the weight matrix is symmetric; use a symmetric scheme"
+            "the modes are orthogonal only if the weight matrix is symmetric", "use a symmetric scheme"
         )
     values, vectors = np.linalg.eigh(W.toarray() - 1 / W.shape[0])
     return values, vectors

@@ -56,8 +56,8 @@ def surplus_split(pie: float, disagreement: tuple[float, float], weight: float =
     surplus = pie - first - second
     if not surplus >= 0:
         raise InputError(
-            f"disagreement=({first:g}, {second:g}), pie={pie:g}: there is no zone of agreement; "
-            f"use points that sum to at most the pie"
+            f"disagreement=({first:g}, {second:g}), pie={pie:g}: there is no zone of agreement",
+            "use points that sum to at most the pie",
         )
     return first + weight * surplus, second + (1 - weight) * surplus
 
@@ -141,7 +141,8 @@ def utilitarian(a: float = 1.0, b: float = 0.5, scale: float = 1.0) -> float:
     if max(a, b) > 1 or a == b == 1:
         raise InputError(
             f"a={a:g}, b={b:g}: the greatest sum is unique for every scale only if both powers are at most 1 and at "
-            "least one of them is less than 1; use powers such as a=1, b=0.5"
+            "least one of them is less than 1",
+            "use powers such as a=1, b=0.5",
         )
     # the root of a x^(a - 1) = s b (1 - x)^(b - 1); without a root, one party gets the whole pie
     return _solve_log_balance(1 - a, 1 - b, log(a) - log(scale) - log(b))
@@ -174,7 +175,7 @@ def zeuthen(steps: int, a: float = 1.0, b: float = 1.0) -> float:
     (0.5, 0.67)
     """
     if steps < 2:
-        raise InputError(f"steps={steps}: a pie needs at least two pieces; use steps >= 2")
+        raise InputError(f"steps={steps}: a pie needs at least two pieces", "use steps >= 2")
     below = min(max(int(nash(a, b) * steps), 1), steps - 1)
 
     def product(share: int) -> float:  # logarithm of the product of utilities
@@ -205,19 +206,19 @@ def _check_powers(a: float, b: float) -> None:
     for name, power in (("a", a), ("b", b)):
         if not 0 < power < float("inf"):
             raise InputError(
-                f"{name}={power:g}: a power must be finite and greater than 0; use 1 for a linear utility"
+                f"{name}={power:g}: a power must be finite and greater than 0", "use 1 for a linear utility"
             )
 
 
 def _check_scale(scale: float) -> None:
     if not 0 < scale < float("inf"):
         raise InputError(
-            f"scale={scale:g}: a scale must be finite and greater than 0; use 1 for equal scales"
+            f"scale={scale:g}: a scale must be finite and greater than 0", "use 1 for equal scales"
         )
 
 
 def _check_weight(weight: float) -> None:
     if not 0 <= weight <= 1:
         raise InputError(
-            f"weight={weight:g}: a weight must be from 0 to 1; use 0.5 for equal bargaining power"
+            f"weight={weight:g}: a weight must be from 0 to 1", "use 0.5 for equal bargaining power"
         )

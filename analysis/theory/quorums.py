@@ -103,7 +103,7 @@ def availability(n: int, quorum: int, p: float) -> float:
     0.99144
     """
     if not 0 <= p <= 1:
-        raise InputError(f"p={p:g} must be a probability; give one from 0 to 1")
+        raise InputError(f"p={p:g} must be a probability", "give one from 0 to 1")
     try:
         return fsum(comb(n, up) * (1 - p) ** up * p ** (n - up) for up in range(max(0, quorum), n + 1))
     except OverflowError:  # from 1,030 parties on, a binomial coefficient can exceed the greatest float

@@ -91,10 +91,11 @@ def passes(n: int, quorum: int, p: float, *, silent: int = 0, willing: int = 0) 
     """
     drawn = n - 1 - silent - willing
     if not 0 <= p <= 1:
-        raise InputError(f"p={p:g} must be a probability; give one from 0 to 1")
+        raise InputError(f"p={p:g} must be a probability", "give one from 0 to 1")
     if drawn < 0:
         raise InputError(
-            f"silent={silent}, willing={willing}: besides the proposer, there are only {n - 1} parties; use fewer liars"
+            f"silent={silent}, willing={willing}: besides the proposer, there are only {n - 1} parties",
+            "use fewer liars",
         )
     least = max(0, quorum - 1 - willing)
     enough = range(least, drawn + 1)

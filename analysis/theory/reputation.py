@@ -87,4 +87,4 @@ def gain_of_last_breach(loot: float, gain: float, remaining: int) -> float:
 def _check_counts(**counts: int) -> None:
     for name, count in counts.items():
         if count < 0:
-            raise InputError(f"{name}={count} is negative; use {name} >= 0")
+            raise InputError(f"{name}={count} is negative", f"use {name} >= 0")

@@ -146,7 +146,9 @@ def tolerated_traitors(
     r = r_robustness(network, time_limit=time_limit) if r is None else r
     if r == 0:
         reason = "no party influences all others" if network.is_connected else "the network is disconnected"
-        raise InputError(f"{network.name}: {reason}, so no rule can reach agreement; use its giant component")
+        raise InputError(
+            f"{network.name}: {reason}, so no rule can reach agreement", "use its giant component"
+        )
     traitors = (r - 1) // 2
     try:
         while not equivocating and traitors + 2 <= r:
@@ -162,7 +164,7 @@ def _at_least_two(given: Any) -> Network:
     network = as_network(given)
     if network.n < 2:
         raise InputError(
-            f"{network.name}: robustness compares two sets of nodes; use a network with two nodes or more"
+            f"{network.name}: robustness compares two sets of nodes", "use a network with two nodes or more"
         )
     return network
 

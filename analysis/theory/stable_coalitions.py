@@ -57,8 +57,9 @@ def stable_coalitions(game: Abatement) -> list[tuple[int, ...]]:
     """
     if game.n > ENUMERABLE:
         raise InputError(
-            f"{game.n} countries have too many coalitions to try; use at most {ENUMERABLE} countries, stable_size for "
-            "equal countries, or runs of the model coalition"
+            f"{game.n} countries have too many coalitions to try",
+            f"use at most {ENUMERABLE} countries, stable_size for "
+            "equal countries, or runs of the model coalition",
         )
     every = (members for size in range(game.n + 1) for members in combinations(range(game.n), size))
     return [members for members in every if not game.movers(members)]

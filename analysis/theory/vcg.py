@@ -97,7 +97,9 @@ def units_auction(bids: Sequence[Sequence[float]], units: int) -> Outcome:
         raise InputError(f"{len(bids)} bidders, units={units}: use at least one bidder and one unit")
     for bidder, unit_bids in enumerate(bids):
         if any(later > before for before, later in pairwise(unit_bids)):
-            raise InputError(f"bidder {bidder} bids more for a later unit; give its bids in descending order")
+            raise InputError(
+                f"bidder {bidder} bids more for a later unit", "give its bids in descending order"
+            )
 
     all_bids = np.array([bid for unit_bids in bids for bid in unit_bids], dtype=np.float64)
     bidder_of_bid = np.repeat(np.arange(len(bids)), [len(unit_bids) for unit_bids in bids])

@@ -98,11 +98,13 @@ def _check_weights_and_quota(weights: Iterable[float], quota: int) -> tuple[tupl
     for weight in numbers:
         if not (weight >= 0 and float(weight).is_integer()):
             raise InputError(
-                f"the weight {quote_value(weight)} is not a number of votes; use whole numbers from 0"
+                f"the weight {quote_value(weight)} is not a number of votes", "use whole numbers from 0"
             )
     votes = tuple(map(int, numbers))
     if not (1 <= quota <= sum(votes) and float(quota).is_integer()):
-        raise InputError(f"quota={quota} is not possible with {sum(votes)} votes; use quota=1..{sum(votes)}")
+        raise InputError(
+            f"quota={quota} is not possible with {sum(votes)} votes", f"use quota=1..{sum(votes)}"
+        )
     return votes, int(quota)
 
 
@@ -139,9 +141,10 @@ def _count_decisive(weights: tuple[int, ...], quota: int, by_size: bool) -> list
         # the suggested divisor is a power of ten that reduces the table to less than a thousandth of the limit
         zeros = "0" * len(str(table_bytes // (MOST_BYTES // 1000)))
         raise InputError(
-            f"exact power indices of {n:,} members with these weights need more than {MOST_BYTES / 1e9:.0f} GB; divide "
+            f"exact power indices of {n:,} members with these weights need more than {MOST_BYTES / 1e9:.0f} GB",
+            f"divide "
             f"the weights and the quota by {shorten_text('1' + zeros)} and round them, or use at most {MOST_MEMBERS} "
-            "members with fewer than 9e18 votes"
+            "members with fewer than 9e18 votes",
         )
     return _count_by_size(votes, quota) if by_size else _count_regardless_of_size(votes, quota)
 

@@ -252,5 +252,5 @@ def _log_choose(above: ArrayLike, below: int) -> Floats:
 def _check_parties_and_coins(n: int, coins: int) -> None:
     if n < 2 or coins < 1:
         raise InputError(
-            f"n={n}, coins={coins}: exchange needs two parties and a coin; use n >= 2 and coins >= 1"
+            f"n={n}, coins={coins}: exchange needs two parties and a coin", "use n >= 2 and coins >= 1"
         )

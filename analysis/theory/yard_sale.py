@@ -56,8 +56,8 @@ def taxed_distribution(ratio: float) -> tuple[Floats, Floats]:
     """
     if not RATIOS[0] <= ratio <= RATIOS[1]:
         raise InputError(
-            f"tax / stake^2 = {ratio:g}: the distribution is not computed for this ratio; use one from "
-            f"{RATIOS[0]:g} to {RATIOS[1]:g}"
+            f"tax / stake^2 = {ratio:g}: the distribution is not computed for this ratio",
+            f"use one from {RATIOS[0]:g} to {RATIOS[1]:g}",
         )
     width = 12 / np.sqrt(ratio)  # both tails are negligible beyond this distance from the mean, in logarithms
     logs = np.linspace(-min(width, 8), min(width, 12), _POINTS)

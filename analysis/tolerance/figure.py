@@ -55,7 +55,8 @@ def draw_tolerance(
     panels = [factor for factor in factors[:-1] if len(factor.levels) > 1]
     if ax is not None and panels:
         raise InputError(
-            f"ax is one panel, but each level of {panels[0].name} needs its own; leave out ax, or select rows first"
+            f"ax is one panel, but each level of {panels[0].name} needs its own",
+            "leave out ax, or select rows first",
         )
 
     most = int(numbers[["tolerated", "fails_at", "proven"]].fillna(1).to_numpy().max())

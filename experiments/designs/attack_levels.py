@@ -74,6 +74,6 @@ def check_condition_names_real_conducts(scenario_class: type[Scenario], conditio
         levels = list(scenario_class._get_standard_levels(factor))
         if levels and f"'{word}'" in text:
             raise InputError(
-                f"a condition cannot test for {word}, because several {factor}s take its place; write "
-                f"{factor} in {levels}"
+                f"a condition cannot test for {word}, because several {factor}s take its place",
+                f"write {factor} in {levels}",
             )

@@ -224,7 +224,8 @@ class Design:
         if self._size > _MAX_POINTS_FOR_WHERE:
             raise InputError(
                 f"the design has {self._size} points, but a condition or a control can apply to at most "
-                f"{_MAX_POINTS_FOR_WHERE}; split the sweep"
+                f"{_MAX_POINTS_FOR_WHERE}",
+                "split the sweep",
             )
 
         kept = (
@@ -242,7 +243,8 @@ class Design:
 
         if not len(kept):
             raise InputError(
-                f"where={quote_value(self.where)} excludes all {self._size} points; change the condition or the levels"
+                f"where={quote_value(self.where)} excludes all {self._size} points",
+                "change the condition or the levels",
             )
         return kept
 
@@ -254,8 +256,8 @@ class Design:
 
         if self._size * len(where) > _MAX_WORK_FOR_WHERE:
             raise InputError(
-                f"where has {len(where)} characters, which is too long for a design of {self._size} points; shorten "
-                "it, or split the sweep"
+                f"where has {len(where)} characters, which is too long for a design of {self._size} points",
+                "shorten it, or split the sweep",
             )
 
         # compare labels: a design that is read from a manifest has only these, and must keep the same points
@@ -272,15 +274,15 @@ class Design:
         except Exception as error:  # pandas raises exceptions of many types
             message = " ".join(str(error).split())
             raise InputError(
-                f"where={quote_value(where)} cannot be evaluated ({type(error).__name__}: {message}); "
+                f"where={quote_value(where)} cannot be evaluated ({type(error).__name__}: {message})",
                 "write a comparison "
-                f'of factors, such as "traitors <= `network.n` - 2"; the factors are {_quote_factors(self.levels)}'
+                f'of factors, such as "traitors <= `network.n` - 2"; the factors are {_quote_factors(self.levels)}',
             ) from None
 
         if not all(isinstance(answer, pd.Series) and pd.api.types.is_bool_dtype(answer) for answer in judged):
             raise InputError(
-                f"where={quote_value(where)} must be true or false at each point; write a comparison, such as "
-                f"{_quote_factors(list(self.levels)[:1])} == ..."
+                f"where={quote_value(where)} must be true or false at each point",
+                f"write a comparison, such as {_quote_factors(list(self.levels)[:1])} == ...",
             )
         return np.concatenate([answer.to_numpy(dtype=bool) for answer in judged])
 
@@ -353,11 +355,11 @@ def _read_control_levels(read: Mapping[str, tuple[Any, ...]], control: Mapping[s
             )
         (level, *more) = list_levels(_import_named_classes(factor, parse_levels(given, f"control {factor}")))
         if more:
-            raise InputError(f"the control has {len(more) + 1} levels of {factor}; give one level")
+            raise InputError(f"the control has {len(more) + 1} levels of {factor}", "give one level")
         if all(are_equivalent_levels(other, level.value) for other in read[factor]):
             raise InputError(
-                f"{factor}={level_to_label(level.value)} is the control and the only level; "
-                f"add another level of {factor}"
+                f"{factor}={level_to_label(level.value)} is the control and the only level",
+                f"add another level of {factor}",
             )
         found[factor] = adopt_label(level, read[factor])
     return found
@@ -393,7 +395,7 @@ def paired(
     if len(set(sizes.values())) > 1:
         text = ", ".join(f"{factor} has {size}" for factor, size in sizes.items())
         raise InputError(
-            f"paired factors must have the same number of levels: {text}; use grid for every combination"
+            f"paired factors must have the same number of levels: {text}", "use grid for every combination"
         )
 
     if control:

@@ -89,7 +89,7 @@ def build_levels(model: type[AgreementModel], design: Design) -> dict[str, tuple
     for factor, levels in _apply_network_options(model, design.levels).items():
         part, _, parameter = factor.partition(".")
         if parameter and _is_set_by_levels(model, part, parameter, design.levels.get(part, ())):
-            raise InputError(f"{factor} is also set in a level of {part}; set it in one place")
+            raise InputError(f"{factor} is also set in a level of {part}", "set it in one place")
         _reject_mistyped_ranges(factor, levels, find_field_of_factor(model, design, factor))
         if part == factor and not set(map(type, levels)) <= PLAIN:
             levels = replace_values(levels, [build_part(fields[factor], level) for level in levels])
@@ -179,8 +179,8 @@ def _apply_network_options(
         values = {repr(level): level for level in dotted[factor]}.values()
         if not all(can_apply_later(level, fixed, {factor: value}) for level in objects for value in values):
             raise InputError(
-                f"{factor} can have only one level for a network that was made in Python; save the network as a file, "
-                "such as with to_csv, and give its path"
+                f"{factor} can have only one level for a network that was made in Python",
+                "save the network as a file, such as with to_csv, and give its path",
             )
 
     read = {key: build_network(level, fixed) for key, level in given.items()}

@@ -63,7 +63,7 @@ def expand_levels(given: Any, factor: str = "levels", *, distinct: bool = True) 
     elif isinstance(given, Mapping) and "from" in given and "name" not in given:
         read = _expand_range_mapping(factor, given)
     elif isinstance(given, set | frozenset):
-        raise InputError(f"{factor} is a set, but the levels need an order to number the runs; give a list")
+        raise InputError(f"{factor} is a set, but the levels need an order to number the runs", "give a list")
     elif isinstance(given, range):
         read = given
     elif isinstance(given, list | tuple | Iterator) or getattr(given, "ndim", 0) == 1:
@@ -74,10 +74,10 @@ def expand_levels(given: Any, factor: str = "levels", *, distinct: bool = True) 
 
     if not read:
         raise InputError(
-            f"{factor} has no levels; give at least one, or remove the factor to use its default"
+            f"{factor} has no levels", "give at least one, or remove the factor to use its default"
         )
     if len(read) > MOST_LEVELS:
-        raise InputError(f"{factor} has more than {MOST_LEVELS} levels; split the sweep")
+        raise InputError(f"{factor} has more than {MOST_LEVELS} levels", "split the sweep")
     if distinct and not isinstance(read, range):
         check_levels_are_distinct(factor, read)
     return tuple(read)
@@ -95,9 +95,8 @@ def check_levels_are_distinct(factor: str, read: Iterable[Any]) -> None:
         text = level_to_key(level)
         if text in seen:
             raise InputError(
-                f"{factor} has the level {shorten_text(level_to_label(level))} twice; "
-                "give it once, or put the list in brackets if "
-                "it is one level"
+                f"{factor} has the level {shorten_text(level_to_label(level))} twice",
+                "give it once, or put the list in brackets if it is one level",
             )
         seen.add(text)
 
@@ -169,16 +168,17 @@ def _expand_range(factor: str, first: str, last: str, step: str | None = None) -
     has_whole_ends = all(number == number.to_integral_value() for number in (start, stop))
     if step is None and start != stop and not has_whole_ends:
         raise InputError(
-            f"{factor}={first}..{last} has no step; write {factor}=FIRST..LAST..STEP, such as "
-            f"{factor}={first}..{last}..{float((stop - start) / 4):g}"
+            f"{factor}={first}..{last} has no step",
+            f"write {factor}=FIRST..LAST..STEP, such as "
+            f"{factor}={first}..{last}..{float((stop - start) / 4):g}",
         )
 
     with localcontext(Context(traps=[])):  # a quotient that is too large is then infinite
         size = (stop - start) / width
     if size >= MOST_LEVELS:
         raise InputError(
-            f"{factor}: the range {first}..{last} has more than {MOST_LEVELS} levels; use a larger step, or split the "
-            "sweep"
+            f"{factor}: the range {first}..{last} has more than {MOST_LEVELS} levels",
+            "use a larger step, or split the sweep",
         )
 
     if all(
@@ -195,7 +195,7 @@ def _parse_decimals(factor: str, ends: Mapping[str, str]) -> list[Decimal]:
     for (name, text), number in zip(ends.items(), numbers, strict=True):
         if not number.is_finite():
             raise InputError(
-                f"{factor}: {name}={shorten_text(text)} must be a finite number; write a range such as "
-                "{from = 0, to = 4}"
+                f"{factor}: {name}={shorten_text(text)} must be a finite number",
+                "write a range such as {from = 0, to = 4}",
             )
     return numbers

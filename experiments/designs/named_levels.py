@@ -42,7 +42,7 @@ def named(levels: Mapping[str, Any]) -> NamedLevels:
         )
     for name in levels:
         if not isinstance(name, str) or not name.strip():
-            raise InputError(f"named: {quote_value(name)} is not a name; use a string, as in {{'Few': 1}}")
+            raise InputError(f"named: {quote_value(name)} is not a name", "use a string, as in {'Few': 1}")
 
     listed = NamedLevels(levels.values())
     listed.names = tuple(levels)

@@ -120,8 +120,8 @@ def _nest_grid(points: list[_Point], condition: str, below: Design) -> list[_Poi
         if twice := next((factor for factor in below.levels if factor in point), None):
             named = ", ".join(f"{factor}={level_to_label(level.value)}" for factor, level in point.items())
             raise InputError(
-                f"the nested factor {twice} under {quote_value(condition)} already has a level at {named}; "
-                "give it in one place, or change the condition"
+                f"the nested factor {twice} under {quote_value(condition)} already has a level at {named}",
+                "give it in one place, or change the condition",
             )
         expanded += [point | inner for inner in inner_points]
     return expanded
@@ -143,7 +143,7 @@ def _describe_lost_nested_levels(
 def _check_size(size: int) -> None:
     if size > MOST_LEVELS:
         raise InputError(
-            f"a design with nested factors can have at most {MOST_LEVELS} points; split the sweep"
+            f"a design with nested factors can have at most {MOST_LEVELS} points", "split the sweep"
         )
 
 
@@ -194,7 +194,7 @@ def _change_part(model: type[AgreementModel], factor: str, level: Level, changes
         return level.refine_value(replace_entries(factor, part, changes, model), changes)
     if not isinstance(part, Parameters):
         raise InputError(
-            f"{factor}={level_to_label(part)} has no {' or '.join(changes)}; change the condition"
+            f"{factor}={level_to_label(part)} has no {' or '.join(changes)}", "change the condition"
         )
 
     changed = part.but(**changes)

@@ -41,11 +41,13 @@ class Part:
         match = _FORM.fullmatch(text)
         if match is None:
             raise InputError(
-                f"part={quote_value(text)} is not a part of a sweep; write the third of 40 parts as 3/40"
+                f"part={quote_value(text)} is not a part of a sweep", "write the third of 40 parts as 3/40"
             )
         number, total = map(int, match.groups())
         if not 1 <= number <= total:
-            raise InputError(f"part={text:.80} does not exist; use a part from 1/{total} to {total}/{total}")
+            raise InputError(
+                f"part={text:.80} does not exist", f"use a part from 1/{total} to {total}/{total}"
+            )
         return cls(number, total)
 
     @classmethod

@@ -42,8 +42,8 @@ def _sobol(rng: np.random.Generator, points: int, dimensions: int) -> NDArray[np
     if not is_power_of_two:
         next_power = 2 ** points.bit_length()
         raise InputError(
-            f"points={points}: a Sobol sequence covers the ranges evenly only if the number of points is a power of 2; "
-            f"use points={next_power // 2}, points={next_power} or design='latin-hypercube'"
+            f"points={points}: a Sobol sequence covers the ranges evenly only if the number of points is a power of 2",
+            f"use points={next_power // 2}, points={next_power} or design='latin-hypercube'",
         )
     sample: NDArray[np.float64] = qmc.Sobol(dimensions, rng=rng).random(points)
     return sample
@@ -116,7 +116,7 @@ def read_range(factor: str, given: Any, is_whole: bool | None = None) -> Range |
     elif _is_range_mapping(given):
         if unknown := set(given) - {"from", "to", "scale"}:
             raise InputError(
-                f"{factor}: unknown key {quote_value(min(unknown))} of a range; use from, to and scale"
+                f"{factor}: unknown key {quote_value(min(unknown))} of a range", "use from, to and scale"
             )
         if given.get("scale", "linear") not in ("linear", "log"):
             raise InputError(f"{factor}: scale={quote_value(given['scale'])} must be 'linear' or 'log'")
@@ -134,12 +134,12 @@ def read_range(factor: str, given: Any, is_whole: bool | None = None) -> Range |
     if not np.isfinite([low, high]).all():
         raise InputError(f"{setting}: the ends of a range must be finite numbers, such as {factor}=0.1..0.9")
     if low > high:
-        raise InputError(f"{setting}: the range is reversed; write {factor}={last}..{first}")
+        raise InputError(f"{setting}: the range is reversed", f"write {factor}={last}..{first}")
     if low == high:
-        raise InputError(f"{setting}: the range has only one number; write {factor}={first}")
+        raise InputError(f"{setting}: the range has only one number", f"write {factor}={first}")
     if is_log and low <= 0:
         raise InputError(
-            f"{setting}: a logarithmic scale needs a range above 0; begin with a positive number"
+            f"{setting}: a logarithmic scale needs a range above 0", "begin with a positive number"
         )
 
     if is_whole is None:
@@ -147,7 +147,7 @@ def read_range(factor: str, given: Any, is_whole: bool | None = None) -> Range |
         is_whole = all("." not in str(end) and "e" not in str(end).lower() for end in (first, last))
     if is_whole and not (low.is_integer() and high.is_integer()):
         raise InputError(
-            f"{setting}: {factor} takes only whole numbers; give whole numbers as the ends of its range"
+            f"{setting}: {factor} takes only whole numbers", "give whole numbers as the ends of its range"
         )
     if is_whole:
         return Range(int(low), int(high), is_log, is_whole)
@@ -198,8 +198,8 @@ def draw_sample(
     combinations = prod(map(_count_levels, varied.values()))
     if combinations <= points:
         raise InputError(
-            f"points={points}: the factors have only {combinations} combinations of levels; use design='grid' to run "
-            "each of them once"
+            f"points={points}: the factors have only {combinations} combinations of levels",
+            "use design='grid' to run each of them once",
         )
 
     # A share is a coordinate in the unit cube. The array has a row for each point and a column for each varied factor.

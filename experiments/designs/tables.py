@@ -73,7 +73,7 @@ def parts_of_table(given: Any) -> tuple[str, str | None, str | None, str | None]
     if unknown:
         raise UnknownNameError("parameter of a table", unknown.pop(), ("path", "sheet", "where", "encoding"))
     if "path" not in settings:
-        raise InputError("the table has no path; write file(path=FILE, sheet=SHEET)")
+        raise InputError("the table has no path", "write file(path=FILE, sheet=SHEET)")
     sheet, where, encoding = (
         None if settings.get(key) is None else str(settings[key]) for key in ("sheet", "where", "encoding")
     )
@@ -124,7 +124,7 @@ def _read_points(
     """
     if len(sheet.rows) > MOST_LEVELS:
         raise InputError(
-            f"{name} has {len(sheet.rows)} points and can have at most {MOST_LEVELS}; split the sweep"
+            f"{name} has {len(sheet.rows)} points and can have at most {MOST_LEVELS}", "split the sweep"
         )
     unused = [column for column in sheet.columns if column.partition(".")[0] not in parameters]
     # a column that is no parameter must number the rows, or occur in the condition `where`
@@ -138,7 +138,7 @@ def _read_points(
                 f"{hint}remove it, or rename it to one of {', '.join(parameters)}"
             )
     if not sheet.rows or len(unused) == len(sheet.columns):
-        raise InputError(f"{name} has no points; add a row for each point, and a column for each factor")
+        raise InputError(f"{name} has no points", "add a row for each point, and a column for each factor")
 
     points = Points()
     for column in sheet.columns:
@@ -181,8 +181,8 @@ def _check_rows(sheet: Spreadsheet, points: Points, name: str) -> None:
         if combination in first_rows:
             first = first_rows[combination]
             raise InputError(
-                f"{name}, {sheet.place(row)} repeats {sheet.place(first)}, and would have equal results; remove it, "
-                "and use replicates"
+                f"{name}, {sheet.place(row)} repeats {sheet.place(first)}, and would have equal results",
+                "remove it, and use replicates",
             )
         first_rows[combination] = row
 

@@ -140,7 +140,7 @@ def _restore_series(form: Mapping[str, Any]) -> Any:
 
 def _follow_recipe(form: Mapping[str, Any], plain: Any, find_class: Callable[[str], Any]) -> Any:
     if "recipe" not in form:
-        raise InputError("a folder cannot store it; repeat your call of sweep, which continues the folder")
+        raise InputError("a folder cannot store it", "repeat your call of sweep, which continues the folder")
 
     kind = find_class(form["class"])
     # a folder of unknown origin can name any function, which must not be called
@@ -149,7 +149,7 @@ def _follow_recipe(form: Mapping[str, Any], plain: Any, find_class: Callable[[st
             return kind[form["member"]] if form["recipe"] == "member" else kind(form["value"])
         if issubclass(kind, tuple):
             return kind._make(plain)
-    raise InputError(f"{form['class']} no longer has this value; undo this change")
+    raise InputError(f"{form['class']} no longer has this value", "undo this change")
 
 
 def _is_derived_from_built_in(value: Any) -> bool:

@@ -82,7 +82,7 @@ def _choose_name(factor: str, first: Level, second: Level) -> Level:
     """Return the one of two equal levels to which other factors have added less."""
     if first.name != second.name and not (first.added or second.added):
         raise InputError(
-            f"{factor}: {quote_value(first.name)} and {quote_value(second.name)} name the same level; "
-            "give it one name"
+            f"{factor}: {quote_value(first.name)} and {quote_value(second.name)} name the same level",
+            "give it one name",
         )
     return min(first, second, key=lambda level: len(level.added))

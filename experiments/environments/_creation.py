@@ -36,9 +36,9 @@ def environment(
     modules = iter_modules([str(Path(__file__).parent)])
     known = sorted(module.name for module in modules if not module.name.startswith("_"))
     if model not in known:
-        raise InputError(f"model={quote_value(model)} has no environment; use {' or '.join(known)}")
+        raise InputError(f"model={quote_value(model)} has no environment", f"use {' or '.join(known)}")
     if seeds := sorted(parameters.keys() & {"rng", "seed", "replicate"}):
-        raise InputError(f"an environment has no parameter {seeds[0]}; use env.reset(seed=1)")
+        raise InputError(f"an environment has no parameter {seeds[0]}", "use env.reset(seed=1)")
     with optional("pettingzoo", "environments need PettingZoo", "learning"):
         import_module("pettingzoo")
     # the file `negotiation.py` defines `NegotiationEnvironment`
@@ -47,7 +47,7 @@ def environment(
     if not gymnasium:
         return env
     if len(env.possible_agents) > 1:
-        raise InputError(f"seats={quote_value(seats)} has several seats; use one, or omit gymnasium=True")
+        raise InputError(f"seats={quote_value(seats)} has several seats", "use one, or omit gymnasium=True")
     from ._single_seat import SingleSeat
 
     return SingleSeat(env, {"model": model, "seats": seats, "gymnasium": True, **parameters})

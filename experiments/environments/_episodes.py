@@ -28,7 +28,8 @@ def checked_seats(seats: Any, parties: int) -> list[int]:
     nodes = [node for node in range(parties) if node in given]
     if not nodes or len(nodes) != len(given):
         raise InputError(
-            f"seats={quote_value(seats)} must list different nodes from 0 to {parties - 1}; use a list such as [0]"
+            f"seats={quote_value(seats)} must list different nodes from 0 to {parties - 1}",
+            "use a list such as [0]",
         )
     return nodes
 
@@ -59,7 +60,7 @@ class Episodes(ABC, Generic[ScenarioT]):
 
     def __init__(self, seats: Sequence[int], render_mode: Any = None, **parameters: Any) -> None:
         if render_mode is not None:
-            raise InputError(f"render_mode={quote_value(render_mode)} does not exist; use env.model.plot()")
+            raise InputError(f"render_mode={quote_value(render_mode)} does not exist", "use env.model.plot()")
         self._scenarios: list[ScenarioT] = []
         warnings: list[Warning] = []
         for drawn in product(*(_pool(name, parameters[name]) for name in sorted(parameters))):

@@ -95,7 +95,7 @@ class MarketEnvironment(Episodes[MarketScenario], ParallelEnv):  # type: ignore[
         """Hold a period. Return the observations, rewards, terminations, truncations and infos."""
         model, names = self.model, self.agents
         if not names:
-            raise InputError("no episode is running; call env.reset() first")
+            raise InputError("no episode is running", "call env.reset() first")
         if not isinstance(actions, Mapping) or actions.keys() != set(names):
             raise InputError(
                 f"actions={quote_value(actions)}: give a dict with one action for each of {names}"
@@ -122,7 +122,7 @@ class MarketEnvironment(Episodes[MarketScenario], ParallelEnv):  # type: ignore[
         session, space = self.model.session, self.action_spaces[name]
         numbers = np.asarray(action)
         if numbers.dtype.kind not in "iu" or not space.contains(numbers.astype(np.int64)):
-            raise InputError(f"{name} got the action {quote_value(action)}; use an action of {space}")
+            raise InputError(f"{name} got the action {quote_value(action)}", f"use an action of {space}")
         own = numbers.ravel().tolist()[: len(session.claims[self._nodes[name]])]
         return [(self._prices[0] + number - 1) * session.tick if number else nan for number in own]
 
@@ -134,7 +134,8 @@ class MarketEnvironment(Episodes[MarketScenario], ParallelEnv):  # type: ignore[
         if model.widest_range != self._prices or max(map(len, units)) > self._units:
             raise InputError(
                 f"valuation={self.scenario.valuation} draws the number of units or the permitted prices, but an "
-                "environment has fixed actions; use another valuation, or Market.submit_sealed"
+                "environment has fixed actions",
+                "use another valuation, or Market.submit_sealed",
             )
         for name, node in self._nodes.items():
             paid, own = [deal.outcome for deal in deals if node in deal.parties], units[node]

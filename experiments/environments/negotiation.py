@@ -42,13 +42,13 @@ class NegotiationEnvironment(Episodes[NegotiationScenario], AECEnv):  # type: ig
         self.model = Negotiation(scenario, rng=Seed.of(0))
         if len(self.model.tables) > 1 or scenario.network.is_random:
             raise InputError(
-                f"an environment has one session, but network={scenario.network} can have several; omit network, or "
-                "make the moves with Negotiation.wait_for"
+                f"an environment has one session, but network={scenario.network} can have several",
+                "omit network, or make the moves with Negotiation.wait_for",
             )
         nodes = checked_seats(seats, self.model.network.n)
         if idle := [node for node in nodes if node not in self.model.tables[0].nodes]:
             raise InputError(
-                f"the party {idle[0]} has no session; use seats={list(self.model.tables[0].nodes[:1])}"
+                f"the party {idle[0]} has no session", f"use seats={list(self.model.tables[0].nodes[:1])}"
             )
         return scenario, nodes, [node for node in self.model.tables[0].nodes if node not in nodes]
 
@@ -86,7 +86,7 @@ class NegotiationEnvironment(Episodes[NegotiationScenario], AECEnv):  # type: ig
         PettingZoo allows no episode without a step. If a rival has left at once, the first action has no effect.
         """
         if not self.agents:
-            raise InputError("no episode is running; call env.reset() first")
+            raise InputError("no episode is running", "call env.reset() first")
         if self.terminations[self.agent_selection] or self.truncations[self.agent_selection]:
             self._was_dead_step(action)
             return

@@ -58,7 +58,7 @@ def connect_to_cluster(cluster: Any) -> Iterator["Client"]:
         from distributed.comm.addressing import get_address_host_port
     if isinstance(cluster, Client):
         if cluster.asynchronous:
-            raise InputError("the Client is asynchronous; create it without asynchronous=True")
+            raise InputError("the Client is asynchronous", "create it without asynchronous=True")
         with _reaching(cluster):
             _check_versions(cluster)
         yield cluster
@@ -68,8 +68,8 @@ def connect_to_cluster(cluster: Any) -> Iterator["Client"]:
             get_address_host_port(cluster, strict=True)
         except ValueError as error:
             raise InputError(
-                f"{cluster!r} is not the address of a Dask scheduler ({error}); write it as tcp://HOST:PORT, such as "
-                "tcp://10.0.0.1:8786"
+                f"{cluster!r} is not the address of a Dask scheduler ({error})",
+                "write it as tcp://HOST:PORT, such as tcp://10.0.0.1:8786",
             ) from None
     elif not hasattr(cluster, "scheduler_address"):
         raise InputError(
@@ -260,7 +260,8 @@ class _Tasks:
             return
         except ImportError as error:
             raise InputError(
-                f"a Dask worker cannot use accord ({error}); install accord in the environment of all workers"
+                f"a Dask worker cannot use accord ({error})",
+                "install accord in the environment of all workers",
             ) from None
         except (CancelledError, OSError):
             if future.status == "error":  # the worker itself has raised the exception
@@ -318,15 +319,15 @@ def _check_versions(client: "Client") -> None:
         client.run_on_scheduler(software)  # it reads the tasks, but does not compute them
     except ImportError as error:
         raise InputError(
-            f"the Dask scheduler cannot use accord ({type(error).__name__}: {error}); install accord in its "
-            "environment, and restart it"
+            f"the Dask scheduler cannot use accord ({type(error).__name__}: {error})",
+            "install accord in its environment, and restart it",
         ) from None
     here = software()
     for worker, there in client.run(software, on_error="return").items():
         if isinstance(there, Exception):
             raise InputError(
-                f"the Dask worker {worker} cannot use accord ({type(there).__name__}: {there}); install accord in the "
-                "environment of all workers, and restart them"
+                f"the Dask worker {worker} cannot use accord ({type(there).__name__}: {there})",
+                "install accord in the environment of all workers, and restart them",
             )
         problem = difference(worker, there, here)
         if problem:

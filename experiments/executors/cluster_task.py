@@ -206,8 +206,8 @@ def _take_pool(order: Order) -> _Pool:
         full_path = Path(order.current) / Path(path).expanduser()
         if not has_checksum(str(full_path), checksum):
             raise InputError(
-                f"the Dask worker {worker} has no file {path} with the same content as here; move the file to a folder "
-                "that all machines share"
+                f"the Dask worker {worker} has no file {path} with the same content as here",
+                "move the file to a folder that all machines share",
             )
     return _Pool(order)
 

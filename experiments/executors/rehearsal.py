@@ -48,7 +48,8 @@ def check_workers_suit_language_models(
     if cluster is not None:
         raise InputError(
             "runs with a language model or a person cannot use a cluster, because they share their answers through "
-            "the results folder; remove the cluster, and raise ACCORD_LLM_PARALLEL for more simultaneous requests"
+            "the results folder",
+            "remove the cluster, and raise ACCORD_LLM_PARALLEL for more simultaneous requests",
         )
     # a speaker is a language model or a person that decides for a party
     speakers = (speaker for point_speakers in plan.points.speakers.values() for speaker in point_speakers)
@@ -56,7 +57,7 @@ def check_workers_suit_language_models(
     if main_process_speaker is not None and (workers > 1 or time_limit is not None):
         setting = f"workers={workers}" if workers > 1 else f"time_limit={time_limit:g}"
         raise InputError(
-            f"{setting}: {main_process_speaker} can only answer in the main process; remove {setting}"
+            f"{setting}: {main_process_speaker} can only answer in the main process", f"remove {setting}"
         )
 
 

@@ -46,5 +46,6 @@ def _refuse_link(link: Path | None) -> None:
     if link is not None:
         raise InputError(
             f"{link} is a link, and accord does not follow links in a results folder, because they can lead to any "
-            "file; delete it, or replace it by a copy of the file or folder"
+            "file",
+            "delete it, or replace it by a copy of the file or folder",
         )

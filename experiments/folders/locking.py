@@ -33,8 +33,8 @@ class Lock:
             self._unlock = lock_file(folder / ".lock")
         except LockHeldError as error:
             raise InputError(
-                f"another process is writing to {folder}{self._describe_writer()}; wait until it ends, or give "
-                f"another folder for the argument `out`{error.advice}"
+                f"another process is writing to {folder}{self._describe_writer()}",
+                f"wait until it ends, or give another folder for the argument `out`{error.advice}",
             ) from None
         with suppress(OSError):  # the name of the process is only needed for messages
             self._writer.write_text(

@@ -46,7 +46,7 @@ def find_imported_class(name: str) -> Any:
             for word in words[length:]:
                 owner = vars(owner)[word]  # `getattr` could run code
             return owner
-    raise InputError(f"{name} is not imported; import it first")
+    raise InputError(f"{name} is not imported", "import it first")
 
 
 def restore_typed_level(

@@ -41,8 +41,8 @@ def subtract_control_runs(runs: "pd.DataFrame", outcomes: Iterable[str]) -> "pd.
     """
     if "control" not in runs.columns:
         raise InputError(
-            "these runs have no control runs; repeat the sweep with a control, such as "
-            "control={'conduct': 'honest'}"
+            "these runs have no control runs",
+            "repeat the sweep with a control, such as control={'conduct': 'honest'}",
         )
     values = runs[list(outcomes)].astype(float)
     subtracted = values.copy()

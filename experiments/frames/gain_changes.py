@@ -79,8 +79,9 @@ def refuse_changes(names: Collection[str], changes: Iterable[str], tool: str) ->
     refused = [change for change in changes if change in names]
     if refused:
         raise InputError(
-            f"{tool} cannot use {refused[0]}, because it does not give each run a partner without traitors; choose "
-            f"another result, or get {refused[0]} from a sweep that includes traitors=0, with fixed replicates"
+            f"{tool} cannot use {refused[0]}, because it does not give each run a partner without traitors",
+            f"choose "
+            f"another result, or get {refused[0]} from a sweep that includes traitors=0, with fixed replicates",
         )
 
 

@@ -36,7 +36,7 @@ def use_interval(interval: str) -> AbstractContextManager[None]:
     """Switch padding off in a block if `interval` is "t". With "auto", the choice of an outer block still applies."""
     if not isinstance(interval, str) or interval not in ("auto", "t"):
         raise InputError(
-            f"interval={quote_value(interval)} is unknown; use 'auto', or 't' for intervals without padding"
+            f"interval={quote_value(interval)} is unknown", "use 'auto', or 't' for intervals without padding"
         )
     return set_in_block(_allows_padding, allows_padding() and interval == "auto")
 

@@ -77,12 +77,12 @@ def add_needed_trade_names(runs: "pd.DataFrame", names: Iterable[str]) -> "pd.Da
     if "price" in absent:
         issues = [str(name) for name in runs if str(name).startswith("issue_")]
         advice = " or ".join(issues) or "another result, such as total_gain"
-        raise InputError(f"no issue of these runs is clearly the price; use {advice}")
+        raise InputError("no issue of these runs is clearly the price", f"use {advice}")
     if absent:
         name = absent[0]
         raise InputError(
-            f"only runs in the domain trade have {name}; use {TRADE_NAMES[name]}, or {ROLE_GAINS[name]} "
-            "if the parties have roles"
+            f"only runs in the domain trade have {name}",
+            f"use {TRADE_NAMES[name]}, or {ROLE_GAINS[name]} if the parties have roles",
         )
     return runs
 

@@ -86,8 +86,9 @@ def check_same_answers(folders: Sequence[Path]) -> None:
             if first_hash != answer_hash:
                 raise InputError(
                     f"{first_folder} and {folder} have different answers to the request {key[:12]}, so one folder "
-                    f"cannot repeat the runs of both; merge without {folder}, and compute its runs with "
-                    f"{format_shell_command('accord', 'resume', folders[0])}"
+                    f"cannot repeat the runs of both",
+                    f"merge without {folder}, and compute its runs with "
+                    f"{format_shell_command('accord', 'resume', folders[0])}",
                 )
 
 
@@ -108,6 +109,7 @@ def _check_same_prompts(folders: Sequence[Path]) -> None:
         if forbidden_sets:
             raise InputError(
                 f"{earliest} has answers to the {allowed_sets[-1]} set of prompts, and {folder} to another set, so "
-                f"their runs are not comparable; merge without {folder}, and compute its runs with "
-                f"{format_shell_command('accord', 'resume', folders[0])}"
+                f"their runs are not comparable",
+                f"merge without {folder}, and compute its runs with "
+                f"{format_shell_command('accord', 'resume', folders[0])}",
             )

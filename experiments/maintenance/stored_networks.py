@@ -115,7 +115,8 @@ class StoredNetworks:
             summary = self.manifest["plan"]["networks"][sizes[0]["line"]]
             raise InputError(
                 f"run {run} cannot be repeated: it had the network {summary!r}, but today's version reads "
-                f"{today.summary!r}; {advise_first_version(self.manifest)}"
+                f"{today.summary!r}",
+                f"{advise_first_version(self.manifest)}",
             )
 
     def _sample_sizes(self, run: int | None) -> list[tuple[int, int, int | None, Mapping[str, Any]]]:

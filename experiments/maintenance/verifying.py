@@ -127,7 +127,7 @@ def verify(folder: Path | str) -> list[Fault]:
     if not problems and not has_runs:
         remedy = "the call that made this folder" if has_question else format_resume_advice(folder)
         raise InputError(
-            f"{folder} has no finished runs, so there is nothing to verify; compute them with {remedy}"
+            f"{folder} has no finished runs, so there is nothing to verify", f"compute them with {remedy}"
         )
 
     if unchecked := unchecked_files(folder):
@@ -236,7 +236,7 @@ def check_question(folder: Path) -> None:
             f"{folder / fault.file} is {fault.problem}; {first_step}repeat the call that made this folder"
         )
     if not sweeps_in(folder):
-        raise InputError(f"{folder} has no finished runs; compute them with the call that made this folder")
+        raise InputError(f"{folder} has no finished runs", "compute them with the call that made this folder")
 
 
 def unchecked_files(folder: Path) -> list[str]:
@@ -265,8 +265,8 @@ def _refuse_faults(folder: Path, problems: Sequence[Fault]) -> None:
     if problems:
         more = f", and {len(problems) - 1} more files are faulty" if len(problems) > 1 else ""
         raise InputError(
-            f"{folder / problems[0].file} is {problems[0].problem}{more}; repair it with "
-            f"{format_resume_advice(folder)}"
+            f"{folder / problems[0].file} is {problems[0].problem}{more}",
+            f"repair it with {format_resume_advice(folder)}",
         )
 
 

@@ -116,7 +116,8 @@ def explore(
     if isinstance(protocol, Lock):
         if inputs is not None or crashes or traitors or f is not None:
             raise InputError(
-                f"{protocol} is a lock, and its threads have no inputs and no faults; give only the number of threads"
+                f"{protocol} is a lock, and its threads have no inputs and no faults",
+                "give only the number of threads",
             )
         threads = 2 if n is None else n
         return _explore_lock(protocol, threads, _choose_properties(properties, _LOCK_PROPERTIES), budget)
@@ -132,8 +133,8 @@ def explore(
     algorithm: Protocol = protocols.choose(protocol)
     if isinstance(algorithm, Agents):
         raise InputError(
-            f"{algorithm} is a class of agents, whose states accord cannot compare; sweep it in the model generals, or "
-            "derive a class from accord.agents.Protocol"
+            f"{algorithm} is a class of agents, whose states accord cannot compare",
+            "sweep it in the model generals, or derive a class from accord.agents.Protocol",
         )
 
     configured_f = max(crashes, traitors) if f is None else f
@@ -159,7 +160,7 @@ def explore(
         )
         if traitors and model.scenario.conduct.adaptive:
             raise InputError(
-                f"conduct={conduct}: the explorer needs traitors from the start; use another conduct"
+                f"conduct={conduct}: the explorer needs traitors from the start", "use another conduct"
             )
         if has_rounds(algorithm) and not traitors and crashes <= model.scenario.tolerated(n):
             exploration = _explore_by_rounds(model, property_names, budget)
@@ -192,7 +193,7 @@ def _check_whole_numbers(**counts: int | None) -> None:
 def _check_positive(**limits: float | None) -> None:
     for name, limit in limits.items():
         if limit is not None and not limit > 0:  # also refuses NaN
-            raise InputError(f"{name}={limit} must be greater than 0; leave it out for the default")
+            raise InputError(f"{name}={limit} must be greater than 0", "leave it out for the default")
 
 
 def _names_lock_class(protocol: object) -> bool:
@@ -208,10 +209,10 @@ def _check_parties(n: int, inputs: tuple[Value, ...] | None, crashes: int, trait
     """Raise InputError unless the number of parties fits the inputs and the faults."""
     if not 1 <= n <= _MOST_PARTIES:
         bound = "at least 1" if n < 1 else f"at most {_MOST_PARTIES}"
-        raise InputError(f"n={n} must be {bound}; use a small number of parties, such as n=3")
+        raise InputError(f"n={n} must be {bound}", "use a small number of parties, such as n=3")
     if inputs is not None and len(inputs) != n:
         raise InputError(
-            f"inputs={list(inputs)}: there are {len(inputs)} inputs for n={n} parties; give {n} inputs"
+            f"inputs={list(inputs)}: there are {len(inputs)} inputs for n={n} parties", f"give {n} inputs"
         )
     if not 0 <= crashes < n:
         raise InputError(
@@ -219,7 +220,7 @@ def _check_parties(n: int, inputs: tuple[Value, ...] | None, crashes: int, trait
         )
     if crashes and traitors:
         raise InputError(
-            f"crashes={crashes}, traitors={traitors}: a traitor can also stop; use only traitors"
+            f"crashes={crashes}, traitors={traitors}: a traitor can also stop", "use only traitors"
         )
 
 
@@ -435,7 +436,7 @@ def _replay_rounds(model: Generals, graph: RoundGraph, path: Sequence[Any], unti
 def _explore_lock(lock: Lock, threads: int, properties: tuple[str, ...], budget: Budget) -> Exploration:
     if not 1 <= threads <= _MOST_THREADS:
         raise InputError(
-            f"n={threads} must be from 1 to {_MOST_THREADS}; use a small number of threads, such as n=2"
+            f"n={threads} must be from 1 to {_MOST_THREADS}", "use a small number of threads, such as n=2"
         )
     lock_search = LockSearch(lock, threads, budget)
     no_violation = "incomplete" if lock_search.stopped else "proved"

@@ -35,12 +35,12 @@ def read_listed_seeds(seed: Any, replicates: int) -> tuple[int, ...]:
     commonest, count = Counter(seeds).most_common(1)[0]
     if count > 1:
         raise InputError(
-            f"{given} repeats {commonest}, so these replicates would be copies; list each seed once"
+            f"{given} repeats {commonest}, so these replicates would be copies", "list each seed once"
         )
 
     check_integer("replicates", replicates, 1)
     if replicates not in (1, len(seeds)):
-        raise InputError(f"{given} makes one replicate for each seed; remove replicates={replicates}")
+        raise InputError(f"{given} makes one replicate for each seed", f"remove replicates={replicates}")
     return seeds
 
 
@@ -50,15 +50,13 @@ def add_listed_seeds(plan: Plan, seeds: tuple[int, ...]) -> Plan:
     fix = f"give one seed, and use replicates={len(seeds)}"
     if not issubclass(plan.model, MesaModel):
         raise InputError(
-            f"{given}: only a plain Mesa model or a society takes a list of seeds; "
-            f"for {get_public_name(plan.model)}, {fix}"
+            f"{given}: only a plain Mesa model or a society takes a list of seeds",
+            f"for {get_public_name(plan.model)}, {fix}",
         )
     if plan.until is not None:
-        raise InputError(f"{given} fixes the number of replicates, but until adds more; {fix}")
+        raise InputError(f"{given} fixes the number of replicates, but until adds more", fix)
     if plan.design.own_seeds:
-        raise InputError(
-            f"{given} would apply to all points, but those of a sample must be independent; {fix}"
-        )
+        raise InputError(f"{given} would apply to all points, but those of a sample must be independent", fix)
     if "model_seed" in plan.design.levels:
-        raise InputError(f"{given} and the factor model_seed both choose Mesa's seed; remove the factor")
+        raise InputError(f"{given} and the factor model_seed both choose Mesa's seed", "remove the factor")
     return replace(plan, listed_seeds=seeds)

@@ -140,8 +140,8 @@ class Plan:
         for name, given in (("where", where), ("control", control)):
             if isinstance(factors, Design) and given is not None:
                 raise InputError(
-                    f"{name}={quote_value(given)} cannot be combined with a finished design; "
-                    f"use grid(factors, {name}=...)"
+                    f"{name}={quote_value(given)} cannot be combined with a finished design",
+                    f"use grid(factors, {name}=...)",
                 )
 
         model_class = add_open_parameters(
@@ -158,8 +158,8 @@ class Plan:
         if len(design) * int(replicates) > MOST_RUNS:
             fewer = "replicates" if replicates > len(design) else "levels"
             raise InputError(
-                f"{len(design)} points with {shorten_text(replicates)} replicates are more than {MOST_RUNS} runs; use "
-                f"fewer {fewer}, or split the sweep"
+                f"{len(design)} points with {shorten_text(replicates)} replicates are more than {MOST_RUNS} runs",
+                f"use fewer {fewer}, or split the sweep",
             )
 
         plan = cls(model_class, design, int(replicates), Seed.of(seed).number, details)
@@ -325,8 +325,8 @@ class Plan:
         clash = next((factor for factor in self.design.levels if factor in taken), None)
         if clash is not None:
             raise InputError(
-                f"factor {quote_value(clash)} has the same name as a column of the results; "
-                "rename the field or the outcome"
+                f"factor {quote_value(clash)} has the same name as a column of the results",
+                "rename the field or the outcome",
             )
 
     def scenario(self, point: int) -> Scenario:
@@ -355,7 +355,7 @@ def check_seed(seed: Any) -> None:
     """Raise InputError unless the seed of a sweep is a non-negative integer."""
     if seed is None:
         raise InputError(
-            "seed=None is not allowed, because a sweep must be repeatable; give an integer, such as seed=0"
+            "seed=None is not allowed, because a sweep must be repeatable", "give an integer, such as seed=0"
         )
     several = (
         "; for runs with different random numbers, use replicates" if isinstance(seed, list | range) else ""
@@ -369,8 +369,8 @@ def _parse_details_to_record(model: type[AgreementModel], record: Iterable[str])
     for detail in sorted(asked):
         if detail in _MODELS_WITH_DETAIL and detail not in model.frame_outcomes:
             raise InputError(
-                f"record={quote_value(str(detail))}: {get_public_name(model)} has no {detail}; "
-                f"use {_MODELS_WITH_DETAIL[detail]}"
+                f"record={quote_value(str(detail))}: {get_public_name(model)} has no {detail}",
+                f"use {_MODELS_WITH_DETAIL[detail]}",
             )
     return tuple(str(detail) for detail in Detail if detail in asked)
 

@@ -192,11 +192,11 @@ def _read_design_name(design: Any, points: int | None, nested: Mapping[str, obje
 
     if points is not None and name not in METHODS:
         raise InputError(
-            f"points={points} is the size of a sample; choose one with design={' or '.join(METHODS)}"
+            f"points={points} is the size of a sample", f"choose one with design={' or '.join(METHODS)}"
         )
     if nested and name != "grid":
         raise InputError(
-            "nested factors need a full grid; remove the argument design, or list all points in a table"
+            "nested factors need a full grid", "remove the argument design, or list all points in a table"
         )
     return name
 
@@ -363,7 +363,7 @@ def _read_precision(until: Mapping[str, float] | None, replicates: int, most: in
     if most is not None:
         check_integer("most", most, 1)
         if until is None:
-            raise InputError(f"most={most} limits the replicates of a sweep with a precision; add until")
+            raise InputError(f"most={most} limits the replicates of a sweep with a precision", "add until")
     return None if until is None else Precision.of(until, replicates, most)
 
 
@@ -371,10 +371,10 @@ def _add_constant_factors(table: Mapping[str, tuple[Any, ...]], factors: Mapping
     """Return the levels of a table, and the constant levels of the other factors."""
     for factor, given in factors.items():
         if factor in table:
-            raise InputError(f"{factor} is a column of the table and also a factor; give it in one place")
+            raise InputError(f"{factor} is a column of the table and also a factor", "give it in one place")
         if len(expand_levels(given, factor)) > 1:
             raise InputError(
-                f"{factor} has several levels, but a table lists all points; add a column {factor} to it"
+                f"{factor} has several levels, but a table lists all points", f"add a column {factor} to it"
             )
     return {**table, **factors}
 

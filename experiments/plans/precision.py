@@ -82,7 +82,7 @@ class Precision:
         most = max(_MOST, first) if most is None else most
         if first < 2:
             raise InputError(
-                f"replicates={first}, but an interval needs at least 2; use 10 or more for the first round"
+                f"replicates={first}, but an interval needs at least 2", "use 10 or more for the first round"
             )
         if most < first:
             raise InputError(f"most={most} must be at least replicates={first}, the size of the first round")
@@ -95,7 +95,7 @@ class Precision:
             if outcome not in known and not depends_on_domain(outcome, columns):
                 raise UnknownNameError("outcome", outcome, known)
             if outcome in columns and columns[outcome].dtype == "str" and f"{outcome}_step" not in columns:
-                raise InputError(f"until: {outcome} is a string, so it has no mean; use another outcome")
+                raise InputError(f"until: {outcome} is a string, so it has no mean", "use another outcome")
 
     @property
     def rounds(self) -> tuple[int, ...]:

@@ -47,7 +47,9 @@ def estimates(result: "Result") -> "pd.DataFrame":
     import pandas as pd
 
     if "until" not in result.manifest:
-        raise InputError(f"{result.folder} has a fixed number of replicates; repeat the sweep with until=...")
+        raise InputError(
+            f"{result.folder} has a fixed number of replicates", "repeat the sweep with until=..."
+        )
     precision = Precision(**result.manifest["until"])
     runs = add_needed_trade_names(result.runs, precision.widths)
     design, levels = result.design, result.factors

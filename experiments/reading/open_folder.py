@@ -106,7 +106,7 @@ class OpenFolder:
         folder: Path = self.folder
         remedy = "open them in their new place with Result.open, or repeat the sweep"
         if not (folder / MANIFEST).exists():
-            raise InputError(f"the results in {folder.absolute()} have been moved or deleted; {remedy}")
+            raise InputError(f"the results in {folder.absolute()} have been moved or deleted", remedy)
 
         self._follow_model()
         # another folder can have the same links with other attributes
@@ -115,7 +115,7 @@ class OpenFolder:
         if written != self._written:
             manifest, layout = read_manifest_and_layout(folder)
             if not has_same_first_session(self.manifest, manifest):
-                raise InputError(f"another sweep has replaced the results in {folder.absolute()}; {remedy}")
+                raise InputError(f"another sweep has replaced the results in {folder.absolute()}", remedy)
             if reads_runs:
                 self._follow_growth(manifest, layout)
                 self._written = written
@@ -133,7 +133,8 @@ class OpenFolder:
         if not keeps_run_numbers(self._layout, before["factors"], layout, now["factors"]):
             raise InputError(
                 f"a later sweep has given the runs in {self.folder.absolute()} other numbers, so this result can no "
-                "longer read them; open the folder again with Result.open"
+                "longer read them",
+                "open the folder again with Result.open",
             )
 
         is_own = self._layout.wanted

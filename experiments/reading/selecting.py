@@ -114,8 +114,8 @@ def mark_points_with_levels(
     for factor, wanted in given.items():
         if factor not in design.levels:
             raise InputError(
-                f"{factor} is not a factor of this sweep; the factors are {', '.join(design.levels) or 'none'}; use "
-                "result.only(...) to select runs by other columns"
+                f"{factor} is not a factor of this sweep; the factors are {', '.join(design.levels) or 'none'}",
+                "use result.only(...) to select runs by other columns",
             )
         field = None if model is None else find_field_of_factor(model, design, factor)
         wanted_indices = _find_wanted_levels(factor, design.levels[factor], wanted, field, files)

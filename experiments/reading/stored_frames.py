@@ -296,7 +296,7 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
     ) -> "pd.DataFrame":
         if not details & set(self.manifest["plan"]["record"]):
             raise InputError(
-                f"{frame} were not recorded; repeat the sweep with record=({min(details).value!r},)"
+                f"{frame} were not recorded", f"repeat the sweep with record=({min(details).value!r},)"
             )
         return self._read_frame(frame, columns=columns)
 

@@ -188,8 +188,8 @@ def read_run(
     scenario = _rebuild_scenario(model_class, run, files, path.parent)
     if not _has_scheduler(model_class):
         raise InputError(
-            f"{path}: {get_public_name(model_class)} has no schedule, because no scheduler orders its events; "
-            "use another model"
+            f"{path}: {get_public_name(model_class)} has no schedule, because no scheduler orders its events",
+            "use another model",
         )
 
     # `made_by` has the settings, the code and the versions when the file was written. `identity` has those of today.
@@ -197,7 +197,7 @@ def read_run(
     made_by = run.made_by.model_dump()
     difference = describe_identity_difference(made_by, identity)
     if difference:
-        raise InputError(f"{path} cannot be replayed: {difference}; shrink the run again")
+        raise InputError(f"{path} cannot be replayed: {difference}", "shrink the run again")
     properties = [promise.name for promise in model_class.properties]
     if run.until not in (None, *properties):
         raise UnknownNameError("property", run.until, properties)
@@ -240,7 +240,7 @@ def _load_file(path: Path) -> tuple[RunFile, StoredFiles]:
     try:
         if path.stat().st_size > _MAX_BYTES:
             raise InputError(
-                f"{path} has more than {_MAX_BYTES:.2g} bytes, the limit for run files; use a smaller one"
+                f"{path} has more than {_MAX_BYTES:.2g} bytes, the limit for run files", "use a smaller one"
             )
         content = json.loads(read_text(path))
         if not isinstance(content, dict) or "format" not in content:
@@ -248,7 +248,8 @@ def _load_file(path: Path) -> tuple[RunFile, StoredFiles]:
         if content["format"] not in range(1, FORMAT + 1):
             raise InputError(
                 f"{path} has format {content['format']!r:.80}, and this version of accord reads the formats 1 "
-                f"to {FORMAT}; use the version that wrote it"
+                f"to {FORMAT}",
+                "use the version that wrote it",
             )
         run = RunFile.model_validate(with_absolute_paths(content, path.parent))
         if not all(map(is_answer, run.answers.values())):

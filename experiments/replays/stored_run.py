@@ -124,7 +124,7 @@ class StoredRun:
         except InputError as error:
             advice = describe_unlisted_code(self.manifest) or self._advise_other_way()
             raise InputError(
-                f"run {self.number} cannot be repeated from the settings in its folder: {error}; {advice}"
+                f"run {self.number} cannot be repeated from the settings in its folder: {error}", advice
             ) from None
 
     def _advise_other_way(self) -> str:
@@ -144,7 +144,8 @@ class StoredRun:
             if self._draws_other_networks(factor, level, contents.get(factor)):
                 raise InputError(
                     f"run {self.number} cannot be repeated, because the function in {factor} no longer draws the "
-                    "networks of the sweep; restore the variables that it reads, and take its random numbers from seed"
+                    "networks of the sweep",
+                    "restore the variables that it reads, and take its random numbers from seed",
                 )
 
     def _draws_other_networks(self, factor: str, level: Any, content: Any) -> bool:
@@ -184,5 +185,5 @@ class StoredRun:
         difference = describe_identity_difference(expected, identity)
         if difference:
             raise InputError(
-                f"run {self.number} cannot be repeated: {difference}; undo this change, or repeat the sweep"
+                f"run {self.number} cannot be repeated: {difference}", "undo this change, or repeat the sweep"
             )

@@ -125,8 +125,8 @@ class BundleContent:
                 new_path = stored.place(path, taken_names)
             if file is None:
                 raise InputError(
-                    f"{path} has changed or is missing, and {self._folder} has no copy of it; restore the file with "
-                    f"the SHA-256 checksum {checksum}"
+                    f"{path} has changed or is missing, and {self._folder} has no copy of it",
+                    f"restore the file with the SHA-256 checksum {checksum}",
                 )
 
             self.inputs[path] = new_path
@@ -205,7 +205,8 @@ class BundleContent:
         is_unchanged = {key: sha256(content).hexdigest() for key, content in contents.items()} == expected
         if not is_unchanged or (file_or_module.endswith(".py") and not contents):
             raise InputError(
-                f"{address} has changed or is missing, and {self._folder} has no copy of it; restore the file"
+                f"{address} has changed or is missing, and {self._folder} has no copy of it",
+                "restore the file",
             )
         copies_path = copies.relative_to(self._folder).as_posix()
         self.code |= {f"{copies_path}/{key}": content for key, content in contents.items()}
@@ -367,7 +368,7 @@ class BundleContent:
             return run_text(content)
         except (ValueError, KeyError, TypeError, AttributeError):
             raise InputError(
-                f"{path} is not a run file of these results; move it to another folder"
+                f"{path} is not a run file of these results", "move it to another folder"
             ) from None
 
     def _match_inputs(self, run: Mapping[str, Any]) -> dict[str, str]:

@@ -80,9 +80,9 @@ def bundle(folder: Path | str, out: Path | str | None = None, *, all_columns: bo
     else:
         results = [Result.open(folder / sweep) for sweep in (".", *list_added_sweeps(folder))]
     if out.suffix != ".zip":
-        raise InputError(f"{out}: an archive must end in .zip; use {out.with_suffix('.zip')}")
+        raise InputError(f"{out}: an archive must end in .zip", f"use {out.with_suffix('.zip')}")
     if out.exists():
-        raise InputError(f"{out} already exists; delete it, or give another file")
+        raise InputError(f"{out} already exists", "delete it, or give another file")
     for result in results:
         check_runs(result.folder, *read_manifest_and_layout(result.folder))
 

@@ -357,7 +357,7 @@ def _compare_questions(folders: Sequence[Path], notes: set[str]) -> "pd.DataFram
             rows.append(_describe_unmatched_sweep(name_b, sweeps_b[name_b], "run_b"))
     if not tables and not rows:
         raise InputError(
-            f"{folders[0]} has no finished runs; compute them with the call that made this folder"
+            f"{folders[0]} has no finished runs", "compute them with the call that made this folder"
         )
     return _combine_question_tables(rows, tables)
 
@@ -369,8 +369,9 @@ def _check_question_folders(folders: Sequence[Path]) -> None:
         if not is_question(folder):
             Result.open(folder)  # raises a more fitting error if the folder has no results at all
             raise InputError(
-                f"{folder} has one sweep, and {other} has the many sweeps of a question; compare two questions, or "
-                f"give one sweep, such as {other / next(iter(sweeps_in(other)), 'rounds/000')}"
+                f"{folder} has one sweep, and {other} has the many sweeps of a question",
+                f"compare two questions, or "
+                f"give one sweep, such as {other / next(iter(sweeps_in(other)), 'rounds/000')}",
             )
         check_question(folder)
 
@@ -447,8 +448,8 @@ def _check_finished_runs(results: Sequence[Result]) -> None:
     for result in results:
         if result.runs.empty:
             raise InputError(
-                f"{result.folder} has no finished runs; "
-                f"compute them with {format_resume_advice(result.folder)}"
+                f"{result.folder} has no finished runs",
+                f"compute them with {format_resume_advice(result.folder)}",
             )
 
 
@@ -456,6 +457,6 @@ def _check_model(results: Sequence[Result]) -> None:
     one, other = (result.manifest["identity"]["model"] for result in results)
     if one != other:
         raise InputError(
-            f"{results[0].folder} has runs of the model {one}, and {results[1].folder} has runs of {other}; compare "
-            "results of the same model"
+            f"{results[0].folder} has runs of the model {one}, and {results[1].folder} has runs of {other}",
+            "compare results of the same model",
         )

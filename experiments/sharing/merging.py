@@ -90,7 +90,8 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
     sources = [Path(part) for part in parts] or _list_started_parts(folder)
     if not sources:
         raise InputError(
-            f"{folder} has no parts of a sweep, such as {Part(1, 2).folder}; name their folders, or run a part first"
+            f"{folder} has no parts of a sweep, such as {Part(1, 2).folder}",
+            "name their folders, or run a part first",
         )
 
     recover_folder(folder)
@@ -114,8 +115,8 @@ def merge(folder: Path | str, parts: Iterable[Path | str] = ()) -> Result:
             _check_no_replaced_runs(folder, manifest, layout, source, manifests[source])
     if file := find_contradicting_file(folders):
         raise InputError(
-            f"the parts have read different versions of the file {file}; compute the outdated parts again with "
-            "overwrite=True (--overwrite)"
+            f"the parts have read different versions of the file {file}",
+            "compute the outdated parts again with overwrite=True (--overwrite)",
         )
     for source in sources:
         refuse_symbolic_links(source)  # their files are copied
@@ -189,7 +190,7 @@ def _check_no_lost_answers(folder: Path, manifest: Manifest | None) -> None:
     if lost:
         name, problem, _ = lost[0]
         raise InputError(
-            f"{folder / name} is {problem}; restore it, or repair it with {format_resume_advice(folder)}"
+            f"{folder / name} is {problem}", f"restore it, or repair it with {format_resume_advice(folder)}"
         )
 
 
@@ -237,7 +238,7 @@ def _check_no_replaced_runs(
     is_in_part = Part.of(part_manifest["part"]).runs(len(layout.design), layout.replicates)
     if not is_merged and is_in_part[merged_runs].any():
         raise InputError(
-            f"{folder} has the runs that {part.name} has replaced; merge the parts into a new folder"
+            f"{folder} has the runs that {part.name} has replaced", "merge the parts into a new folder"
         )
 
 
@@ -264,7 +265,7 @@ def _check_same_sweep(first: Path, manifest: Manifest, source: Path, other_manif
     )
     if change:
         raise InputError(
-            f"{source} has runs of another sweep than {first}: {change}; merge the parts of one sweep"
+            f"{source} has runs of another sweep than {first}: {change}", "merge the parts of one sweep"
         )
 
 

@@ -54,8 +54,9 @@ class UnreadColumns:
         """Raise InputError if there are unread columns."""
         if self.unread:
             raise InputError(
-                f"the archive would publish data that no run reads ({self.unread}); remove them from the input and "
-                "repeat the runs in a new folder, or publish them with all_columns=True (--all-columns in the shell)"
+                f"the archive would publish data that no run reads ({self.unread})",
+                "remove them from the input and "
+                "repeat the runs in a new folder, or publish them with all_columns=True (--all-columns in the shell)",
             )
 
     def warn(self) -> None:

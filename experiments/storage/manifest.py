@@ -169,8 +169,8 @@ def without_manifest(folder: Path) -> InputError:
     """Return the error for a folder that has no manifest."""
     if _is_damaged(folder):
         return InputError(
-            f"{folder} has lost its {MANIFEST}; "
-            f"restore it from its copy with {format_shell_command('accord', 'resume', folder)}"
+            f"{folder} has lost its {MANIFEST}",
+            f"restore it from its copy with {format_shell_command('accord', 'resume', folder)}",
         )
     if Part.in_folder(folder):
         remedy = f"combine them first: {format_shell_command('accord', 'merge', folder)}"
@@ -181,7 +181,9 @@ def without_manifest(folder: Path) -> InputError:
             "restore this file from a backup, or read the runs with pandas.read_parquet",
             folder,
         )
-    return InputError(f"{folder} holds no results, because it has no {MANIFEST}; give the folder of a sweep")
+    return InputError(
+        f"{folder} holds no results, because it has no {MANIFEST}", "give the folder of a sweep"
+    )
 
 
 def read_manifest_and_layout(folder: Path) -> tuple[Manifest, Layout]:
@@ -209,7 +211,7 @@ def read_manifest_and_layout(folder: Path) -> tuple[Manifest, Layout]:
         reason = f"{path} cannot be read ({type(error).__name__}: {error})"
         if _is_damaged(folder):
             resume = format_shell_command("accord", "resume", folder)
-            raise InputError(f"{reason}; restore it from its copy with {resume}") from error
+            raise InputError(f"{reason}", f"restore it from its copy with {resume}") from error
         # An error with a folder allows the advice to start this folder afresh. A fault of the disk or the network can
         # be temporary, so its error gets no folder.
         refused_folder = None if isinstance(error, OSError) else folder

@@ -309,6 +309,6 @@ def check_complete(folder: Path) -> None:
     """Raise InputError if the shards of a folder are being replaced, or if this was interrupted."""
     if is_interrupted(folder):
         raise InputError(
-            f"{folder} is being rewritten, or this was interrupted; try again, or use "
-            f"{format_shell_command('accord', 'resume', folder)}"
+            f"{folder} is being rewritten, or this was interrupted",
+            f"try again, or use {format_shell_command('accord', 'resume', folder)}",
         )

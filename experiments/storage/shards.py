@@ -507,7 +507,7 @@ def _build_damage_error(path: Path) -> DamageError:
 
 
 def _build_other_sweep_error(path: Path) -> InputError:
-    return InputError(f"{path} belongs to another sweep; remove it from {path.parent}")
+    return InputError(f"{path} belongs to another sweep", f"remove it from {path.parent}")
 
 
 def _convert_column(column: pa.ChunkedArray, declared: Column | None) -> Any:

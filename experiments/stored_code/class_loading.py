@@ -56,7 +56,7 @@ def register_code(folder: Path, code: CodeFiles) -> None:
     for file in files:
         if file.suffix != ".py" or not file.is_file():
             raise InputError(
-                f"there is no Python file {file}; name the file with your classes, such as mine.py"
+                f"there is no Python file {file}", "name the file with your classes, such as mine.py"
             )
     for place in (folder, folder / ADDED_RUNS):
         _named_files[place.resolve()] = [file.resolve() for file in files]
@@ -132,7 +132,7 @@ class ClassLoader:
         address = f"{file}:{given.name}"
         trusted = read_module_source(file, module).files.values()
         if not {*ModelSource.of(address).files.values()} <= {*trusted}:
-            raise InputError(f"{file} works only as a part of its package; use accord replay")
+            raise InputError(f"{file} works only as a part of its package", "use accord replay")
         with forbid_sweeps():
             return str(import_classes_and_rename_levels(address))
 
@@ -156,7 +156,7 @@ class ClassLoader:
             file, module = self._locate_trusted_file(given)
             found = _find_own_definition(_import_file(file, module), given.name)
             if found is None:
-                raise InputError(f"{file} does not define {given.name}; {_advise_naming('FILE.py')}")
+                raise InputError(f"{file} does not define {given.name}", f"{_advise_naming('FILE.py')}")
         self._loaded[given.address] = found
         return found
 
@@ -173,31 +173,33 @@ class ClassLoader:
         need = f"{self._folder} needs the code of {given.name}"
         if given.form == "object":
             raise InputError(
-                f"{need}, which {given.obstacle}; run your script or notebook again, which continues the folder, "
-                "and use the Result that sweep() returns"
+                f"{need}, which {given.obstacle}",
+                "run your script or notebook again, which continues the folder, "
+                "and use the Result that sweep() returns",
             )
         if named := self._find_named_file(given):
             return named
         if given.obstacle:
             raise InputError(
-                f"{need}, which {given.obstacle}; run your script or notebook again, or copy {given.name} with its "
-                f"imports into a file and {_advise_naming('FILE.py')}"
+                f"{need}, which {given.obstacle}",
+                f"run your script or notebook again, or copy {given.name} with its "
+                f"imports into a file and {_advise_naming('FILE.py')}",
             )
 
         copy = locate_source_copies(self._folder.resolve(), given.source) / given.key
         file = given.file if given.file.is_file() else _prefer_installed_file(copy, given)
         if not file.is_file():
             raise InputError(
-                f"{need}, but {given.file} is missing; restore it, or {_advise_naming('FILE.py')}"
+                f"{need}, but {given.file} is missing", f"restore it, or {_advise_naming('FILE.py')}"
             )
         source = read_module_source(file, given.module)
         advice = f"if you trust this code, {_advise_naming(file)}"
         if not source.matches(given.source):
             changed = source.find_changed_or_missing_file(given.source) or given.key
             original = f"; {copy} is a copy of the original file" if copy.is_file() and copy != file else ""
-            raise InputError(f"{need}, but {changed} has changed since the sweep; {advice}{original}")
+            raise InputError(f"{need}, but {changed} has changed since the sweep", f"{advice}{original}")
         if not source.is_remembered() or file.resolve() not in map(Path.resolve, source.files.values()):
-            raise InputError(f"{need}, which you have not run in this place before; {advice}")
+            raise InputError(f"{need}, which you have not run in this place before", advice)
         return file, given.module
 
 
@@ -240,7 +242,7 @@ def _import_file(file: Path, module: str) -> str:
     spec = PathFinder.find_spec(package, [str(folder)])
     if spec is None or (not dot and spec.origin != str(file)):
         raise InputError(
-            f"Python cannot import {file} as {module}; rename it, and {_advise_naming('FILE.py')}"
+            f"Python cannot import {file} as {module}", f"rename it, and {_advise_naming('FILE.py')}"
         )
 
     names = {package, *read_module_source(file, module).local}

@@ -93,7 +93,7 @@ def read_given_classes(manifest: Mapping[str, Any], folder: Path | None = None) 
     try:
         classes = [GivenClass(**entry) for entry in manifest.get("classes", ())]
     except TypeError as error:
-        raise InputError(f"the list of classes cannot be read ({error}); repeat the sweep") from None
+        raise InputError(f"the list of classes cannot be read ({error})", "repeat the sweep") from None
     if folder is None:
         return classes
     return [replace(given, address=make_address_absolute(given.address, folder)) for given in classes]

@@ -235,8 +235,8 @@ class StoredFiles:
             return str(copy)
         if exact:
             raise InputError(
-                f"{path} has changed or is missing, and no copy of it was stored; restore the file with the "
-                f"SHA-256 checksum {self.checksums[path]}"
+                f"{path} has changed or is missing, and no copy of it was stored",
+                f"restore the file with the SHA-256 checksum {self.checksums[path]}",
             )
         return path
 

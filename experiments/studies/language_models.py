@@ -60,16 +60,16 @@ class _WithLanguageModel(Study):
         speaker_levels = {name: expand_levels(self.factors[name], name) for name in speaker_factors}
         if "model" not in speaker_levels:
             raise InputError(
-                f"study {self.name} needs the name of a language model; use --set model=NAME, or --small for a test "
-                "with a scripted server"
+                f"study {self.name} needs the name of a language model",
+                "use --set model=NAME, or --small for a test with a scripted server",
             )
         if "tactics" in self.factors:
             raise InputError(
-                f"study {self.name} uses tactics to place the language model; set tactic and rivals"
+                f"study {self.name} uses tactics to place the language model", "set tactic and rivals"
             )
         is_scripted = SCRIPTED in speaker_levels["model"]
         if is_scripted and len(speaker_levels["model"]) > 1:
-            raise InputError(f"model={SCRIPTED} has its own server; run it without other models")
+            raise InputError(f"model={SCRIPTED} has its own server", "run it without other models")
 
         combinations = product(*speaker_levels.values())
         speakers = [

@@ -95,8 +95,8 @@ def _pickle_with_described_code(thing: Any) -> bytes:
         visitor.dump(thing)
     except Exception as error:
         raise InputError(
-            f"the level {shorten_text(thing)} cannot be stored ({error}); "
-            "create this object in the model, and give only its settings as levels"
+            f"the level {shorten_text(thing)} cannot be stored ({error})",
+            "create this object in the model, and give only its settings as levels",
         ) from None
     return visitor.file.getvalue()
 

@@ -85,8 +85,8 @@ def check_sweeps_are_allowed() -> None:
     """Raise InputError inside `forbid_sweeps`."""
     if _are_sweeps_forbidden.get():
         raise InputError(
-            'this file starts a sweep when it is imported; put the sweep below if __name__ == "__main__":, '
-            "or copy the classes into a file of their own"
+            "this file starts a sweep when it is imported",
+            'put the sweep below if __name__ == "__main__":, or copy the classes into a file of their own',
         )
 
 
@@ -103,7 +103,7 @@ def load_model(model: object, folder: Path | None = None) -> type[AgreementModel
     model_class = adapted(candidate)
     if model_class is None:
         raise InputError(
-            f"{model!r:.80} is not a model; give a name ({', '.join(models)}), a class or 'file.py:Class'"
+            f"{model!r:.80} is not a model", f"give a name ({', '.join(models)}), a class or 'file.py:Class'"
         )
     if not hasattr(model_class, "Scenario"):
         raise InputError(
@@ -281,7 +281,7 @@ def register_model(text: str, model: object) -> None:
     name = text.rpartition(":")[2] if ":" in text else text
     if name not in (model_class.__qualname__, get_public_name(model_class)):
         raise InputError(
-            f"these are runs of the model {name}, not of {model_class.__qualname__}; give model={text!r}"
+            f"these are runs of the model {name}, not of {model_class.__qualname__}", f"give model={text!r}"
         )
     _named_models[text] = model_class
 
@@ -316,14 +316,15 @@ def imported(text: str, folder: Path | None = None) -> Any:
         module = _import_file((folder or Path()) / location)
     elif location == "__main__":
         raise InputError(
-            f"{text} was defined in a script or notebook; run it again, or give the class instead of its name"
+            f"{text} was defined in a script or notebook",
+            "run it again, or give the class instead of its name",
         )
     else:
         try:
             module = import_module(location)
         except ImportError as error:
             raise InputError(
-                f"{text}: cannot import {location} ({error}); give 'file.py:Class' or an installed module"
+                f"{text}: cannot import {location} ({error})", "give 'file.py:Class' or an installed module"
             ) from error
 
     target = module
@@ -348,7 +349,7 @@ def _import_file(path: Path) -> Any:
     """Return a file as a module with a unique name. It runs again if it, or a user's file that it imports, changed."""
     path = path.resolve()
     if not path.is_file():
-        raise InputError(f"there is no file {path}; write the model as path/to/file.py:Class")
+        raise InputError(f"there is no file {path}", "write the model as path/to/file.py:Class")
     source = path.read_text(encoding="utf-8", errors="replace")
     name = module_name(path)
 

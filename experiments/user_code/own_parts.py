@@ -181,7 +181,7 @@ def import_trusted_parts(recorded: Mapping[str, Any], folder: Path) -> None:
         address = make_address_absolute(str(origin["address"]), folder)
         location, _, class_name = address.rpartition(":")
         if f"{Path(location).name}:{class_name}" != name:
-            raise InputError(f"{folder}: the address {address} does not belong to {name}; repeat the sweep")
+            raise InputError(f"{folder}: the address {address} does not belong to {name}", "repeat the sweep")
         checksums = origin["source"]
         if name in OWN and ModelSource.of(_get_address(name), loaded=True).matches(checksums):
             continue  # this process has already imported the same code
@@ -198,7 +198,7 @@ def _check_trust(location: str, class_name: str, checksums: Mapping[str, str], f
     address = f"{location}:{class_name}"
     source = ModelSource.of(address)
     if not source.files:
-        raise InputError(f"{folder} needs the code of {address}, which is missing; restore this file")
+        raise InputError(f"{folder} needs the code of {address}, which is missing", "restore this file")
     if not source.matches(checksums):
         main_file = Path(location).name
         changed_file = source.find_changed_or_missing_file(checksums) or main_file
@@ -208,8 +208,9 @@ def _check_trust(location: str, class_name: str, checksums: Mapping[str, str], f
         raise InputError(f"{message} from {copy}" if copy.exists() else message)
     if not source.is_remembered():
         raise InputError(
-            f"{folder} needs the code of {address}, which you have not run in this place before; if you trust this "
-            f"code, import it with: {format_shell_command('accord', 'show', from_here(address))}"
+            f"{folder} needs the code of {address}, which you have not run in this place before",
+            f"if you trust this "
+            f"code, import it with: {format_shell_command('accord', 'show', from_here(address))}",
         )
 
 
@@ -229,7 +230,7 @@ def _import(file: str, name: str, folder: Path) -> str:
     address = f"{path}:{name}"
     if short_name in OWN and _get_address(short_name) != address:
         raise InputError(
-            f"{path} and {_get_address(short_name)} have the same name in results; rename one of the files"
+            f"{path} and {_get_address(short_name)} have the same name in results", "rename one of the files"
         )
 
     definition = imported(address)
@@ -249,8 +250,9 @@ def _import(file: str, name: str, folder: Path) -> str:
         setattr(definition, OWN_NAME, short_name)  # this attribute has the name in results
     elif not (is_part_or_agent and file.endswith(".py")):
         raise InputError(
-            f"{file}:{name} is not part of a scenario; derive it from a class such as accord.Negotiator or "
-            "accord.agents.Rule, or a NegMAS agent from negmas.sao.SAONegotiator"
+            f"{file}:{name} is not part of a scenario",
+            "derive it from a class such as accord.Negotiator or "
+            "accord.agents.Rule, or a NegMAS agent from negmas.sao.SAONegotiator",
         )
 
     if OWN.get(short_name) is not definition:

@@ -41,8 +41,8 @@ class Asking(Tactic):
         if isinstance(move, str) and move in answers:
             return Answer(move)
         raise InputError(
-            f"{name} returned {quote_value(move)}{' before the first offer' if offer is None else ''}; return "
-            f"{', '.join(map(repr, answers))} or an offer such as {turn.asking(0)}"
+            f"{name} returned {quote_value(move)}{' before the first offer' if offer is None else ''}",
+            f"return {', '.join(map(repr, answers))} or an offer such as {turn.asking(0)}",
         )
 
 

@@ -62,18 +62,22 @@ class Bargain:
         object.__setattr__(self, "profiles", tuple(self.profiles))
         if len(self.profiles) < 2:
             raise InputError(
-                f"the bargain has too few profiles ({len(self.profiles)}); give at least two, one for each party"
+                f"the bargain has too few profiles ({len(self.profiles)})",
+                "give at least two, one for each party",
             )
         for number, profile in enumerate(self.profiles):
             if len(profile) != self.space.size:
                 raise InputError(
                     f"profile {profile.name or number} has {len(profile)} utilities, but the space has "
-                    f"{self.space.size} outcomes; give one utility for each outcome"
+                    f"{self.space.size} outcomes",
+                    "give one utility for each outcome",
                 )
         names = [profile.name for profile in self.profiles if profile.name]
         if len(set(names)) < len(names):
             twice = next(name for name in names if names.count(name) > 1)
-            raise InputError(f"two parties are called {quote_value(twice)}; give each party a different name")
+            raise InputError(
+                f"two parties are called {quote_value(twice)}", "give each party a different name"
+            )
 
     def __repr__(self) -> str:
         name = f" {self.name}" if self.name else ""

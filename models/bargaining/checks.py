@@ -61,7 +61,7 @@ def collect_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic]:
     used = {"tactic": scenario.tactic, "rivals": scenario.rivals}
     if isinstance(scenario.tactic, PerParty):
         if "rivals" in scenario.find_changed():
-            raise InputError(f"tactic={scenario.tactic} gives all parties their tactics; omit rivals")
+            raise InputError(f"tactic={scenario.tactic} gives all parties their tactics", "omit rivals")
         used = {f"the tactic of {name}": tactic for name, tactic in scenario.tactic.by_name.items()}
     return used | {f"tactics.{name}": tactic for name, tactic in scenario.tactics.by_name.items()}
 
@@ -101,14 +101,15 @@ def _check_knowledge(scenario: "NegotiationScenario", seating: Seating, name: st
     can_wait = tactic.needs_discounting and scenario.deadline is None and not scenario.break_off
     if can_wait and any(all(profile.discount == 1 for profile in met) for met in seating.meetings):
         raise InputError(
-            f"{name}={tactic}: without a cost of waiting, every division is an equilibrium; use a deadline, a discount "
-            "factor below 1, or break_off"
+            f"{name}={tactic}: without a cost of waiting, every division is an equilibrium",
+            "use a deadline, a discount factor below 1, or break_off",
         )
 
     if tactic.needs_rivals and len(seating.meetings[0]) > 2:
         raise InputError(
             f"{name}={tactic} is for two parties, but domain={scenario.domain} is for "
-            f"{len(seating.whole.profiles)}; use a tactic that does not need the other party's preferences"
+            f"{len(seating.whole.profiles)}",
+            "use a tactic that does not need the other party's preferences",
         )
 
 
@@ -116,10 +117,12 @@ def _check_pairs(scenario: "NegotiationScenario", who: str, parties: int) -> Non
     """Check that two parties make alternating offers in each session."""
     if not isinstance(scenario.procedure, AlternatingOffers):
         raise InputError(
-            f"{who} needs alternating offers, but procedure={scenario.procedure}; omit procedure"
+            f"{who} needs alternating offers, but procedure={scenario.procedure}", "omit procedure"
         )
     if parties > 2:
-        raise InputError(f"{who} needs sessions of two parties, not {parties}; use a domain for two parties")
+        raise InputError(
+            f"{who} needs sessions of two parties, not {parties}", "use a domain for two parties"
+        )
 
 
 def _check_alternatives(scenario: "NegotiationScenario", seating: Seating) -> None:
@@ -138,7 +141,7 @@ def _check_alternatives(scenario: "NegotiationScenario", seating: Seating) -> No
 
     for name, value in getattr(capacity, "by_name", {}).items():
         if value < 0 or value != int(value):
-            raise InputError(f"{given} gives {name} {value:g} deals; use whole numbers of at least 0")
+            raise InputError(f"{given} gives {name} {value:g} deals", "use whole numbers of at least 0")
     if capacity is not None and seating.roles is None:
         _check_equal_seats(scenario, given)
 
@@ -180,6 +183,6 @@ def _check_equal_seats(scenario: "NegotiationScenario", given: str) -> None:
         )
     if "rivals" in scenario.find_changed() and scenario.rivals != scenario.tactic:
         raise InputError(
-            f"with {given} and without roles, a coin sets the seats, so rivals={scenario.rivals} names no party; use "
-            "tactic for all parties, and tactics={NAME: TACTIC} for single ones"
+            f"with {given} and without roles, a coin sets the seats, so rivals={scenario.rivals} names no party",
+            "use tactic for all parties, and tactics={NAME: TACTIC} for single ones",
         )

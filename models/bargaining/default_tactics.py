@@ -59,8 +59,8 @@ def check_tactic_is_chosen(scenario: "NegotiationScenario", seating: Seating) ->
             changes=[("domain", "trade"), ("procedure", "alternating-offers")],
         )
     raise InputError(
-        f"procedure={procedure} needs a tactic, because the issue of domain={domain} is not a price; give tactic a "
-        f"first offer that concedes, such as '{USUAL_TACTIC}(k=0.5)'"
+        f"procedure={procedure} needs a tactic, because the issue of domain={domain} is not a price",
+        f"give tactic a first offer that concedes, such as '{USUAL_TACTIC}(k=0.5)'",
     )
 
 

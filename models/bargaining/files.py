@@ -121,7 +121,7 @@ def _issue(name: str, given: Any) -> Issue:
             return Categorical(name=name, values=given)
         if not isinstance(given, Mapping):
             raise InputError(
-                f"{quote_value(given)} is not an issue; write a list of values, or {{ low = 0, high = 10 }}"
+                f"{quote_value(given)} is not an issue", "write a list of values, or { low = 0, high = 10 }"
             )
         if "ordered" in given:
             _check_keys("key", given, ("ordered",))
@@ -137,13 +137,15 @@ def _profile(name: str, given: Any, space: Space) -> Profile:
     with files.at(f"parties.{name:.40}"):
         if not isinstance(given, Mapping):
             raise InputError(
-                f"{quote_value(given)} is not a party; write a table with values, weights, reservation and discount"
+                f"{quote_value(given)} is not a party",
+                "write a table with values, weights, reservation and discount",
             )
         _check_keys("key", given, ("values", "weights", "utility", "reservation", "discount"))
         amounts = {key: _number(key, given[key]) for key in ("reservation", "discount") if key in given}
         if "utility" not in given and "values" not in given:
             raise InputError(
-                "a party needs either values or a utility; write values.ISSUE = ..., or utility = 'table([1, 0])'"
+                "a party needs either values or a utility",
+                "write values.ISSUE = ..., or utility = 'table([1, 0])'",
             )
         return Profile(_utilities(given, space), **amounts, name=name)
 
@@ -152,7 +154,7 @@ def _utilities(given: Mapping[str, Any], space: Space) -> NDArray[np.float64]:
     if "utility" in given:
         with files.at("utility"):
             if "weights" in given:
-                raise InputError("weights cannot be combined with a utility; remove weights")
+                raise InputError("weights cannot be combined with a utility", "remove weights")
             utility: Utility = preferences.choose(given["utility"])
             utilities = utility(space)
         return _with_amounts(utility, _table("values", given), space) if "values" in given else utilities
@@ -161,7 +163,7 @@ def _utilities(given: Mapping[str, Any], space: Space) -> NDArray[np.float64]:
         with files.at(key):
             if not isinstance(table, Mapping):
                 raise InputError(
-                    f"{quote_value(table)} is not a table; write {{ {space.names[0]:.40} = ... }}"
+                    f"{quote_value(table)} is not a table", f"write {{ {space.names[0]:.40} = ... }}"
                 )
             _check_keys("issue", table, space.names)
     with files.at("values"):
@@ -176,13 +178,14 @@ def _with_amounts(utility: Utility, values: Mapping[str, Any], space: Space) -> 
     if not isinstance(utility, QuasiLinear) or utility.values:
         raise InputError(
             "a party needs either values or a utility, unless the utility is quasi-linear and has no values of its "
-            "own; remove one of them"
+            "own",
+            "remove one of them",
         )
     with files.at("values"):
         _check_keys("issue", values, space.names)
         if utility.money in values:
             raise InputError(
-                f"{quote_value(utility.money)} is the money, which counts as it is; remove its values"
+                f"{quote_value(utility.money)} is the money, which counts as it is", "remove its values"
             )
         amounts = [
             _worth(issue, values[issue.name]) if issue.name in values else [0.0] * size
@@ -200,16 +203,17 @@ def _worth(issue: Issue, given: Any) -> list[float]:
             return [_number(f"entry {number}", entry) for number, entry in enumerate(given, 1)]
         if not isinstance(given, Mapping):
             raise InputError(
-                f"{quote_value(given)} is neither a list nor a table of utilities; "
-                f"write [0, 1], or {{ VALUE = 0.5, ... }}"
+                f"{quote_value(given)} is neither a list nor a table of utilities",
+                "write [0, 1], or { VALUE = 0.5, ... }",
             )
         if issue.size is None or issue.size > len(given):
             missing = next((name for name in _names(issue) if name not in given), None)
             if missing is None:
                 raise InputError(
-                    "two values have the same name, such as 1 and '1'; write a list with one utility for each value"
+                    "two values have the same name, such as 1 and '1'",
+                    "write a list with one utility for each value",
                 )
-            raise InputError(f"{quote_value(missing)} is missing; add its utility")
+            raise InputError(f"{quote_value(missing)} is missing", "add its utility")
         _check_keys("value", given, list(_names(issue)))
         return [_number(name, given[name]) for name in _names(issue)]
 
@@ -222,24 +226,24 @@ def _table(key: str, given: Mapping[str, Any]) -> Mapping[str, Any]:
     table = _entry(given, key)
     if not isinstance(table, Mapping):
         raise InputError(
-            f"{key:.40}: {quote_value(table)} is not a table; write [{key}] and one line for each entry"
+            f"{key:.40}: {quote_value(table)} is not a table", f"write [{key}] and one line for each entry"
         )
     return table
 
 
 def _entry(given: Mapping[str, Any], key: str) -> Any:
     if key not in given:
-        raise InputError(f"{key:.40} is missing; write {key:.40} = ...")
+        raise InputError(f"{key:.40} is missing", f"write {key:.40} = ...")
     return given[key]
 
 
 def _number(key: str, given: Any) -> float:
     if isinstance(given, bool) or not isinstance(given, int | float):
-        raise InputError(f"{key:.40}: {quote_value(given)} is not a number; write a number without quotes")
+        raise InputError(f"{key:.40}: {quote_value(given)} is not a number", "write a number without quotes")
     try:
         return float(given)
     except OverflowError:
-        raise InputError(f"{key:.40}: the number is too large; use a smaller number") from None
+        raise InputError(f"{key:.40}: the number is too large", "use a smaller number") from None
 
 
 def _check_keys(noun: str, given: Mapping[str, Any], known: Any) -> None:

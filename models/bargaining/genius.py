@@ -74,7 +74,9 @@ def read(domain: Path, profiles: Sequence[Path], *, levels: int, rounds: int | N
     if not profiles:
         others = sorted(file.name for file in domain.parent.glob("[!.]*.xml") if file.name != domain.name)
         hint = f" (files in the same folder: {', '.join(others):.80})" if others else ""
-        raise InputError(f"{domain}: a Genius domain needs the parties' profiles; give profiles=[...]{hint}")
+        raise InputError(
+            f"{domain}: a Genius domain needs the parties' profiles", f"give profiles=[...]{hint}"
+        )
     template = parsed(domain)
     elements = list(_issue_elements(template))
     if not elements:

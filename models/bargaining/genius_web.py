@@ -48,7 +48,8 @@ def read(domain: Path, profiles: Sequence[Path]) -> Bargain:
     with files.at(f"{domain}"):
         if not profiles:
             raise InputError(
-                "GeniusWeb has a profile for each party; give profiles=[...], or write all parties in a .toml file"
+                "GeniusWeb has a profile for each party",
+                "give profiles=[...], or write all parties in a .toml file",
             )
         named = _part(content[_LINEAR], "domain") if _LINEAR in content else content
         listed = _part(named, "issuesValues")
@@ -64,7 +65,9 @@ def read(domain: Path, profiles: Sequence[Path]) -> Bargain:
 def _content(file: Path) -> Mapping[str, Any]:
     values = files.json_values(file, files.text(file))
     if len(values) != 1 or not isinstance(values[0], Mapping):
-        raise InputError(f"{file}: this is not a GeniusWeb file, which has one JSON object; use a .toml file")
+        raise InputError(
+            f"{file}: this is not a GeniusWeb file, which has one JSON object", "use a .toml file"
+        )
     return values[0]
 
 
@@ -73,7 +76,7 @@ def _part(content: Any, key: str) -> Mapping[str, Any]:
     found = content.get(key) if isinstance(content, Mapping) else None
     if not isinstance(found, Mapping):
         raise InputError(
-            f"{shorten_text(key)} is missing, or is not a JSON object; add it, or use a .toml file"
+            f"{shorten_text(key)} is missing, or is not a JSON object", "add it, or use a .toml file"
         )
     return found
 
@@ -85,7 +88,7 @@ def _number(key: str, given: Any) -> float:
     except (InvalidOperation, OverflowError):
         number = nan
     if not isfinite(number):
-        raise InputError(f"{shorten_text(key)}={quote_value(given)} is not a finite number; correct it")
+        raise InputError(f"{shorten_text(key)}={quote_value(given)} is not a finite number", "correct it")
     return number
 
 
@@ -108,13 +111,13 @@ def _issue(name: str, given: Any) -> Issue:
 def _profile(content: Mapping[str, Any], name: str, listed: Mapping[str, Any], space: Space) -> Profile:
     if _LINEAR not in content:
         raise InputError(
-            f"profiles of the kind {quote_value(next(iter(content), ''))} are not supported; "
-            f"use a {_LINEAR}, or write the preferences in a .toml file"
+            f"profiles of the kind {quote_value(next(iter(content), ''))} are not supported",
+            f"use a {_LINEAR}, or write the preferences in a .toml file",
         )
     given = content[_LINEAR]
     if _part(_part(given, "domain"), "issuesValues") != listed:
         raise InputError(
-            "the profile has other issues or values than the domain; use the domain of the profile"
+            "the profile has other issues or values than the domain", "use the domain of the profile"
         )
     weights, parts = _part(given, "issueWeights"), _part(given, "issueUtilities")
     bid = _part(given["reservationBid"], "issuevalues") if given.get("reservationBid") else {}

@@ -103,7 +103,7 @@ def parsed(file: Path) -> Element:
             elements += 1
             element = Element(part["opened"], _attributes(part["attributes"]), file, line)
             if elements > _ELEMENTS:
-                raise InputError(f"{file}: more than {_ELEMENTS:,} elements; use fewer issues or levels")
+                raise InputError(f"{file}: more than {_ELEMENTS:,} elements", "use fewer issues or levels")
             if not part["end"]:
                 element.wrong(f"<{element.tag:.40}> has no end; add > or the missing quotation mark")
             if opened:
@@ -122,7 +122,7 @@ def parsed(file: Path) -> Element:
                 return element
         elif "!ENTITY" in part[0] and not part[0].startswith("<!--"):
             raise InputError(
-                f"{file}, line {line}: entities are not allowed; remove <!ENTITY ...> and its uses"
+                f"{file}, line {line}: entities are not allowed", "remove <!ENTITY ...> and its uses"
             )
     raise InputError(f"{file}, line {line}: not valid XML; {_missing(opened)}")
 

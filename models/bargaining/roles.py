@@ -61,7 +61,8 @@ class GivenRoles(Parameters):
             raise UnknownNameError("party in roles", unknown[0], labels)
         if _OTHERS not in given and (lacking := [label for label in labels if label not in given]):
             raise InputError(
-                f"roles={self!s:.80} has no role for {listed(lacking, 5)}; add '*': ROLE for all other nodes"
+                f"roles={self!s:.80} has no role for {listed(lacking, 5)}",
+                "add '*': ROLE for all other nodes",
             )
         return [given[label if label in given else _OTHERS] for label in labels]
 
@@ -141,7 +142,8 @@ def assign_roles(roles: Roles, network: Network, domain: Domain) -> list[int] | 
         if role not in place:
             raise InputError(
                 f"roles={roles!s:.80} gives {label} the role {quote_value(role)}, but domain={domain} has no such "
-                f"party; use one of {listed(list(place), 10)}"
+                f"party",
+                f"use one of {listed(list(place), 10)}",
             )
     return [place[role] for role in found]
 

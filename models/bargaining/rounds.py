@@ -306,7 +306,8 @@ class Rounds:
         if any(self._tables[index].deal is None for index in self._generators):
             raise InputError(
                 f"procedure={self._procedure} keeps its state in a generator, which cannot be copied in the "
-                "middle of a run; copy the model before its first step, or derive the procedure from Stepwise"
+                "middle of a run",
+                "copy the model before its first step, or derive the procedure from Stepwise",
             )
         return {**vars(self), "_generators": {}}
 

@@ -42,7 +42,7 @@ def save(
     elif file.suffix.lower() == ".xml":
         written = dict(_genius(title, space, profiles, file, rounds))
     else:
-        raise InputError(f"{path}: unknown kind of file {file.suffix!r}; use .toml, or .xml for Genius")
+        raise InputError(f"{path}: unknown kind of file {file.suffix!r}", "use .toml, or .xml for Genius")
     # the user has named only the first file
     profile_files = {other.name: text.encode() for other, text in written.items() if other != file}
     try:
@@ -53,7 +53,7 @@ def save(
     except FileInUseError as error:
         raise InputError(str(error)) from None
     except OSError as error:
-        raise InputError(f"{path}: cannot be written ({error.strerror}); check the folder") from None
+        raise InputError(f"{path}: cannot be written ({error.strerror})", "check the folder") from None
     return tuple(written)
 
 
@@ -88,8 +88,8 @@ def _names(profiles: Sequence[Profile]) -> list[str]:
 def _require_room(count: int) -> None:
     if count > _NUMBERS:
         raise InputError(
-            f"the file would need {count:,} numbers for each party, and the limit is {_NUMBERS:,}; use fewer issues or "
-            "levels"
+            f"the file would need {count:,} numbers for each party, and the limit is {_NUMBERS:,}",
+            "use fewer issues or levels",
         )
 
 
@@ -197,7 +197,8 @@ def _genius(
             issues.append(f'<weight index="{axis + 1}" value="{weight:.15g}"/>')
         if profile.discount < 1 and rounds is None:
             raise InputError(
-                f"{name}: Genius needs one discount factor for all rounds; give their number with rounds=..."
+                f"{name}: Genius needs one discount factor for all rounds",
+                "give their number with rounds=...",
             )
         lines = [
             f"<utility_space party={quoteattr(name)}>",
@@ -216,13 +217,13 @@ def _evaluations(name: str, profile: Profile, space: Space) -> list[Values]:
     whole = _sum(profile.utilities, space)
     if whole is None:
         raise InputError(
-            f"{name}: Genius needs utilities that are sums over the issues; save the bargain as .toml"
+            f"{name}: Genius needs utilities that are sums over the issues", "save the bargain as .toml"
         )
     least, most = profile.utilities.min(), profile.best
     if least < 0 or most > 1 + _ROUNDING:
         raise InputError(
-            f"{name}: Genius needs utilities from 0 to 1, but these are {least:g} to {most:g}; scale them, or save the "
-            "bargain as .toml"
+            f"{name}: Genius needs utilities from 0 to 1, but these are {least:g} to {most:g}",
+            "scale them, or save the bargain as .toml",
         )
     return [part + whole.constant / len(whole.parts) for part in whole.parts]
 

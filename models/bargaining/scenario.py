@@ -243,7 +243,8 @@ class NegotiationScenario(TradingScenario, RoleScenario):
         """Raise InputError unless the procedure can wait for a move from outside."""
         if type(self.procedure) is not AlternatingOffers:
             raise InputError(
-                f"moves from outside need alternating offers, but procedure={self.procedure}; omit procedure"
+                f"moves from outside need alternating offers, but procedure={self.procedure}",
+                "omit procedure",
             )
 
     def _needed_nodes(self) -> int:

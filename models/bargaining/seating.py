@@ -57,7 +57,7 @@ def seat_parties(network: Network, parties: int, domain: Domain) -> list[tuple[i
         )
     if not network.m:
         raise InputError(
-            f"network={network.name} has no link, so nobody can negotiate; use a network with links"
+            f"network={network.name} has no link, so nobody can negotiate", "use a network with links"
         )
 
     lows, highs, _ = network.edge_list
@@ -156,8 +156,8 @@ class Seating:
         if seats := seats_of(self.network, self.roles, parties):
             return seats
         raise InputError(
-            f"network={self.network.name} has no link between different roles, so nobody can negotiate; link nodes "
-            "with different roles, or change roles"
+            f"network={self.network.name} has no link between different roles, so nobody can negotiate",
+            "link nodes with different roles, or change roles",
         )
 
     @cached_property

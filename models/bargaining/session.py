@@ -273,14 +273,15 @@ class Table(RecordedSession):
     def checked(self, act: Act, offer: int | None) -> Act:
         """Return an act that is given from outside, or raise an InputError if it is not possible now."""
         if act is Answer.ACCEPT and offer is None:
-            raise InputError("act=Answer.ACCEPT: there is no offer to accept; make an offer, or leave")
+            raise InputError("act=Answer.ACCEPT: there is no offer to accept", "make an offer, or leave")
         if isinstance(act, Answer):
             return act
 
         if isinstance(act, bool) or not isinstance(act, int | np.integer) or not 0 <= act < self.space.size:
             raise InputError(
-                f"act={quote_value(act)} is not a move; use Answer.ACCEPT, Answer.LEAVE or the number of an outcome, "
-                f"from 0 to {self.space.size - 1}"
+                f"act={quote_value(act)} is not a move",
+                f"use Answer.ACCEPT, Answer.LEAVE or the number of an outcome, "
+                f"from 0 to {self.space.size - 1}",
             )
         return int(act)
 

@@ -106,7 +106,8 @@ class BiasedAveragingScenario(PartyScenario):
         network = build_undirected_network(self.topology, rng).require_connected(offers_any=False)
         if self.biased > network.n:
             raise InputError(
-                f"biased={self.biased}, but {network.name} has {network.n} nodes; use biased <= {network.n}"
+                f"biased={self.biased}, but {network.name} has {network.n} nodes",
+                f"use biased <= {network.n}",
             )
         return network
 

@@ -120,8 +120,8 @@ class ChainScenario(Scenario):
         """Check the attacker's share, and the number of miners if it is known."""
         if self.share is not None and self.share >= 0.5:
             raise InputError(
-                f"share={self.share:g}: with half of the computing power or more, an attacker can replace every block; "
-                "use share < 0.5"
+                f"share={self.share:g}: with half of the computing power or more, an attacker can replace every block",
+                "use share < 0.5",
             )
         size = self.network.size
         if size is not None and not self.network.is_random:

@@ -168,9 +168,11 @@ class CoalitionScenario(PartyScenario):
         """Check that all parameters describe the same countries, and that their numbers are within the limits."""
         n = self.size
         if n > _MAX_COUNTRIES:
-            raise InputError(f"benefits and costs describe {n} countries; use at most {_MAX_COUNTRIES}")
+            raise InputError(f"benefits and costs describe {n} countries", f"use at most {_MAX_COUNTRIES}")
         if self.names is not None and n != len(self.names):
-            raise InputError(f"countries={n}, but the table has {len(self.names)} countries; omit countries")
+            raise InputError(
+                f"countries={n}, but the table has {len(self.names)} countries", "omit countries"
+            )
         for name, numbers in zip(self.per_party, self.numbers, strict=True):
             # Pydantic has not checked the limits of the numbers that were given by name.
             if self.names is not None and not _MIN_NUMBER <= min(numbers) <= max(numbers) <= _MAX_NUMBER:
@@ -178,11 +180,11 @@ class CoalitionScenario(PartyScenario):
                 country = next(
                     label for label, number in named_numbers if not _MIN_NUMBER <= number <= _MAX_NUMBER
                 )
-                raise InputError(f"{name} of {country} must be from 1e-30 to 1e30; use a positive number")
+                raise InputError(f"{name} of {country} must be from 1e-30 to 1e30", "use a positive number")
             if len(numbers) not in (1, n):
                 raise InputError(
-                    f"{name} has {len(numbers)} numbers, but there are {n} countries; "
-                    "give one number for all countries, or one for each"
+                    f"{name} has {len(numbers)} numbers, but there are {n} countries",
+                    "give one number for all countries, or one for each",
                 )
         if self.minimum > n:
             raise InputError(

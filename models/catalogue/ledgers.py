@@ -115,7 +115,7 @@ class LedgersScenario(Scenario):
         """Check the share of liars, and the number of nodes if it is known."""
         if self.liars >= 0.5:
             raise InputError(
-                f"liars={self.liars:g}: no ledger is safe if half of the nodes or more lie; use liars < 0.5"
+                f"liars={self.liars:g}: no ledger is safe if half of the nodes or more lie", "use liars < 0.5"
             )
         size = self.network.size
         if size is not None and not self.network.is_random:
@@ -254,7 +254,7 @@ class Ledgers(AgreementModel[LedgersScenario]):
 
         self._lags = distances(self.network)
         if not np.isfinite(self._lags).all():
-            raise InputError(f"network={scenario.network} is not connected; use a connected network")
+            raise InputError(f"network={scenario.network} is not connected", "use a connected network")
         cut = worst_cut(self.network, scenario.liars_among(n))
         self.traitors: NDArray[np.intp] = np.array(cut.liars, dtype=np.intp)
 

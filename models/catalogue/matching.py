@@ -93,8 +93,9 @@ class MatchingScenario(DealingScenario):
             if unused_columns and lacks_weights:
                 raise InputError(
                     f"network={self.network}: there is no column 'weight' with the values of deals "
-                    f"({unused_columns}); name the column, as in file(path=..., weight=price), or use weight=none if "
-                    "all values are 1"
+                    f"({unused_columns})",
+                    "name the column, as in file(path=..., weight=price), or use weight=none if "
+                    "all values are 1",
                 )
         return self
 

@@ -149,8 +149,8 @@ class Negotiation(DealingModel[NegotiationScenario]):
             first = honest.setdefault(node, tactic)
             if first != tactic and (isinstance(first, Agents) or isinstance(tactic, Agents)):
                 raise InputError(
-                    f"party {self.label(node)} would be {first} in one session and {tactic} in another; give the "
-                    "class as both tactic and rivals, or use roles, or tactics={NAME: CLASS}"
+                    f"party {self.label(node)} would be {first} in one session and {tactic} in another",
+                    "give the class as both tactic and rivals, or use roles, or tactics={NAME: CLASS}",
                 )
 
         self.stage = DealStage(self, honest, "answer_offer")
@@ -210,7 +210,8 @@ class Negotiation(DealingModel[NegotiationScenario]):
         self.scenario.check_outside_moves_allowed()
         if not isinstance(parties, Collection) or any(node not in range(self.network.n) for node in parties):
             raise InputError(
-                f"parties={quote_value(parties)} must list nodes from 0 to {self.network.n - 1}; use a list such as [0]"
+                f"parties={quote_value(parties)} must list nodes from 0 to {self.network.n - 1}",
+                "use a list such as [0]",
             )
 
         self.__dict__["_awaited"] = frozenset(parties)
@@ -233,7 +234,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
         table = self._rounds.waiting
         if table is None or table.open_move is None:
             raise InputError(
-                "the run waits for no move; call wait_for, and move only while it returns a move"
+                "the run waits for no move", "call wait_for, and move only while it returns a move"
             )
         table.supplied = table.checked(act, table.open_move.offer)
         return self._run_until_outside_move()

@@ -132,7 +132,8 @@ class OptimisationScenario(PartyScenario):
         if self.rule.requires() or self.rule.contact is not Contact.ALL:
             raise InputError(
                 f"rule={self.rule} needs random neighbours, random numbers or earlier opinions, which optimisation "
-                f"does not have; use one of {', '.join(self.choices('rule'))}"
+                f"does not have",
+                f"use one of {', '.join(self.choices('rule'))}",
             )
         if self.network.is_random:
             return self

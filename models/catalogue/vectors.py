@@ -70,8 +70,8 @@ class VectorsScenario(AveragingScenario):
             self._set_default("dimensions", column_count)
             if self.dimensions != column_count:
                 raise InputError(
-                    f"dimensions={self.dimensions}, but initial={self.initial} has {column_count} columns; "
-                    "omit dimensions"
+                    f"dimensions={self.dimensions}, but initial={self.initial} has {column_count} columns",
+                    "omit dimensions",
                 )
             self._check_size_limits()
         super()._assign_party_values()

@@ -29,7 +29,7 @@ def distances(network: Network) -> NDArray[np.float64]:
     """
     n = network.n
     if n > MOST:
-        raise InputError(f"network={network.name} has {n} miners; use at most {MOST}")
+        raise InputError(f"network={network.name} has {n} miners", f"use at most {MOST}")
     if is_complete(network):
         return 1 - np.eye(n)
     return _routes(network.indptr.tobytes(), network.indices.tobytes())

@@ -97,8 +97,8 @@ class DealingScenario(PartyScenario):
             network, roles = self._cast()
             if (named := len(self.placement.among(network.node_labels, roles))) < self.traitors:
                 raise InputError(
-                    f"traitors={self.traitors}, but placement={self.placement} has only {named} of the parties; check "
-                    "the names, or use fewer traitors"
+                    f"traitors={self.traitors}, but placement={self.placement} has only {named} of the parties",
+                    "check the names, or use fewer traitors",
                 )
         if self.traitors and self.placement.needs_roles:
             network, roles = self._cast()
@@ -120,7 +120,7 @@ class DealingScenario(PartyScenario):
             part.check_dealing()  # also without traitors
         for own in self.conduct.by_node if isinstance(self.conduct, Several) else [self.conduct]:
             if own and sum(Agents in type(part).__mro__ for part in own.singles) > 1:
-                raise InputError(f"conduct={own} has several classes of agents; join them in one class")
+                raise InputError(f"conduct={own} has several classes of agents", "join them in one class")
         parts = (*honest, *(liars if self.traitors else ()))
         return [part.agent_class for part in parts if Agents in type(part).__mro__]
 

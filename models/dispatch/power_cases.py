@@ -144,15 +144,15 @@ def units(given: Mapping[str, Table], name: str) -> Units:
     """
     for table, width in _TABLES.items():
         if table not in given:
-            raise InputError(f"{name}: the case has no table {table}; add it, or use another case")
+            raise InputError(f"{name}: the case has no table {table}", "add it, or use another case")
         if given[table].shape[1] < (width or _FIRST + 1):
             raise InputError(
-                f"{name}: the table {table} needs at least {width or _FIRST + 1} columns; add the others"
+                f"{name}: the table {table} needs at least {width or _FIRST + 1} columns", "add the others"
             )
     buses, generators, costs = (np.asarray(given[table], dtype=np.float64) for table in _TABLES)
     if len(costs) < len(generators):  # more rows may follow, with the costs of reactive power
         raise InputError(
-            f"{name}: gencost has {len(costs)} rows for {len(generators)} generators; add the others"
+            f"{name}: gencost has {len(costs)} rows for {len(generators)} generators", "add the others"
         )
     buses = buses[buses[:, _KIND] != _ISOLATED]
     is_on = (generators[:, _STATUS] > 0) & np.isin(generators[:, _BUS], buses[:, _NUMBER])
@@ -173,7 +173,7 @@ def _cost(
     """Return a, b and c of a generator, and its curve if the costs are not quadratic."""
     if cost[_MODEL] not in (_PIECEWISE, _POLYNOMIAL):
         raise InputError(
-            f"{where}: gencost has the model {cost[_MODEL]:g}; use 1 (piecewise linear) or 2 (polynomial)"
+            f"{where}: gencost has the model {cost[_MODEL]:g}", "use 1 (piecewise linear) or 2 (polynomial)"
         )
     count, is_piecewise = cost[_COUNT], cost[_MODEL] == _PIECEWISE
     per_term = 2 if is_piecewise else 1  # a point has two numbers
@@ -181,7 +181,7 @@ def _cost(
     numbers = cost[_FIRST : _FIRST + int(count) * per_term] if 0 < count < len(cost) else cost[:0]
     if len(numbers) < count * per_term or len(numbers) < least or not np.isfinite(cost).all():
         raise InputError(
-            f"{where}: gencost names {count:g} coefficients or points, but has others; correct the row"
+            f"{where}: gencost names {count:g} coefficients or points, but has others", "correct the row"
         )
     if is_piecewise:
         return _pieces(where, numbers[::2], numbers[1::2], low, high)
@@ -198,15 +198,15 @@ def _pieces(
 ) -> tuple[tuple[float, float, float], Curve | None]:
     """Return the costs between two limits, given the points of a piecewise linear function."""
     if not (np.diff(powers) > 0).all():
-        raise InputError(f"{where}: the powers of the cost curve must increase; sort its points")
+        raise InputError(f"{where}: the powers of the cost curve must increase", "sort its points")
     slopes = np.diff(costs) / np.diff(powers)
     if not np.isfinite(slopes).all():
-        raise InputError(f"{where}: the costs are too large to calculate with; use smaller numbers")
+        raise InputError(f"{where}: the costs are too large to calculate with", "use smaller numbers")
     rise = np.diff(slopes)
     rounding = _ROUNDING * np.abs(slopes).max()
     if (rise < -rounding).any():
         raise InputError(
-            f"{where}: the marginal costs fall, but costs must be convex; correct the cost curve"
+            f"{where}: the marginal costs fall, but costs must be convex", "correct the cost curve"
         )
     bends = np.flatnonzero((rise > rounding) & (powers[1:-1] > low) & (powers[1:-1] < high)) + 1
     points = np.array([low, *powers[bends], high])

@@ -98,11 +98,11 @@ class Units:
         for unit, row in zip(names or range(len(table)), table, strict=True):
             where = f"{name}: unit {unit!s:.40}"
             if len(row) != 5 or not np.isfinite(row).all():
-                raise InputError(f"{where} is {row}; give five finite numbers: a, b, c, low and high")
+                raise InputError(f"{where} is {row}", "give five finite numbers: a, b, c, low and high")
             curvature, _, _, least, most = row
             if curvature < 0:
                 raise InputError(
-                    f"{where}: a={curvature:g}, but costs (a P^2 + b P + c) must be convex; use a >= 0"
+                    f"{where}: a={curvature:g}, but costs (a P^2 + b P + c) must be convex", "use a >= 0"
                 )
             if least > most:
                 raise InputError(f"{where}: low={least:g} must not exceed high={most:g}")
@@ -115,8 +115,8 @@ class Units:
         least, most = self.low.sum(), self.high.sum()
         if not least - _ROUNDING <= self.demand <= most + _ROUNDING:  # also true for NaN
             raise InputError(
-                f"{self.name}: demand={self.demand:g} MW cannot be met; use {least:g} to {most:g} MW, which these "
-                "units can produce together"
+                f"{self.name}: demand={self.demand:g} MW cannot be met",
+                f"use {least:g} to {most:g} MW, which these units can produce together",
             )
 
     @property

@@ -64,12 +64,13 @@ def check_lie_parameters(single: Conduct) -> None:
     """Raise InputError if a single conduct has parameters that the rounds would ignore."""
     if isinstance(single, Crash) and not list_changed_parameters(single) <= {"at", "stagger"}:
         raise InputError(
-            f"conduct={single}: these servers crash between two rounds, and never restart; use "
-            f"crash(at={single.at:g}), or an outage such as channel=partition(groups=[[0]], at=1, until=5)"
+            f"conduct={single}: these servers crash between two rounds, and never restart",
+            f"use "
+            f"crash(at={single.at:g}), or an outage such as channel=partition(groups=[[0]], at=1, until=5)",
         )
     if isinstance(single, EVIDENCE) and list_changed_parameters(single):
         name = get_public_name(type(single))
-        raise InputError(f"conduct={single}: its parameters apply only to message protocols; use {name}")
+        raise InputError(f"conduct={single}: its parameters apply only to message protocols", f"use {name}")
 
 
 def list_price_changing_conducts(conduct: Conduct) -> list[Conduct]:

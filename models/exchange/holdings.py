@@ -38,33 +38,35 @@ def counted(
         total = float(amounts.sum(axis=0).max())
     if not total < np.inf or (rule.whole and total > 2.0**_COINS):
         raise InputError(
-            f"endowment={endowment}: the total amount {total:g} of a good is too large; use smaller amounts"
+            f"endowment={endowment}: the total amount {total:g} of a good is too large", "use smaller amounts"
         )
     total += n * debt
     if not total < np.inf or (rule.whole and total > 2.0**_COINS):
         raise InputError(
-            f"debt={debt:g}: {n} parties could borrow too much money in total; use a smaller limit"
+            f"debt={debt:g}: {n} parties could borrow too much money in total", "use a smaller limit"
         )
     unit = 1.0 if rule.whole or not total else 2.0 ** (np.frexp(total)[1] - _DIVISIBLE)
     units = np.floor(amounts / unit)
     if rule.whole and not endowment.is_random and (units != amounts).any():
         part = amounts[units != amounts][0]
-        raise InputError(f"endowment={endowment}: {part:g} is not a whole number of coins; use whole numbers")
+        raise InputError(
+            f"endowment={endowment}: {part:g} is not a whole number of coins", "use whole numbers"
+        )
     if debt and amounts.any() and not rule.whole and not units.any():
         raise InputError(
-            f"debt={debt:g} is too large compared with endowment={endowment}; use a smaller limit"
+            f"debt={debt:g} is too large compared with endowment={endowment}", "use a smaller limit"
         )
     if not (units.sum(axis=0) > 0).all():
-        raise InputError(f"endowment={endowment}: the total amount of a good is 0; use an amount > 0")
+        raise InputError(f"endowment={endowment}: the total amount of a good is 0", "use an amount > 0")
     if rule.priced and not units.all():
         node = int(np.argmin(units.all(axis=1)))
         if amounts[node].all():
             raise InputError(
-                f"endowment={endowment}: party {node} has too little of a good compared with the total; give it at "
-                f"least {unit:g}"
+                f"endowment={endowment}: party {node} has too little of a good compared with the total",
+                f"give it at least {unit:g}",
             )
         raise InputError(
-            f"endowment={endowment}: party {node} lacks a good and therefore has no price for it; give each party "
-            "some of each good"
+            f"endowment={endowment}: party {node} lacks a good and therefore has no price for it",
+            "give each party some of each good",
         )
     return units.T.astype(np.int64, order="C"), float(unit)

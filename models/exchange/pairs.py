@@ -34,8 +34,8 @@ class Pairs:
         if not network.degrees.all():
             node = int(np.argmin(network.degrees))
             raise InputError(
-                f"{network.name}: node {network.node_labels[node]} has no neighbour, so it cannot meet anybody; "
-                "remove the node, or use connected='giant' for random networks"
+                f"{network.name}: node {network.node_labels[node]} has no neighbour, so it cannot meet anybody",
+                "remove the node, or use connected='giant' for random networks",
             )
         if not self.all_meet:
             self._speakers = network.rows.astype(np.int64)

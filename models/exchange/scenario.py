@@ -95,7 +95,7 @@ class ExchangeScenario(DealingScenario):
                     changes=[("exchange", "savings"), (name, 0)],
                 )
         if rule.whole and self.debt % 1:
-            raise InputError(f"debt={self.debt}: exchange={rule} moves whole coins; use a whole number")
+            raise InputError(f"debt={self.debt}: exchange={rule} moves whole coins", "use a whole number")
         if rule.whole and self.tax:
             raise InputError(
                 f"tax={self.tax:g}: exchange={rule} moves whole coins, which cannot be distributed equally",

@@ -53,7 +53,8 @@ def _apply_effects(
             continue
         if len(done.coins) > _COINS or len(done.effects) > _EFFECTS:
             raise InputError(
-                f"party {node} reacts to its own messages without end; use a smaller f, so that it waits for others"
+                f"party {node} reacts to its own messages without end",
+                "use a smaller f, so that it waits for others",
             )
         effect, waiting = waiting[0], waiting[1:]
         if isinstance(effect, Flip):

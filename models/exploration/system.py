@@ -569,7 +569,7 @@ class System:
         if number == len(own_states):  # the state is new
             if number > _PARTY_MASK:
                 raise InputError(
-                    f"party {node} has more than {_PARTY_MASK:,} own states; explore a smaller system"
+                    f"party {node} has more than {_PARTY_MASK:,} own states", "explore a smaller system"
                 )
             own_states.append(own)
         return number
@@ -581,7 +581,9 @@ class System:
         """Return the number of a time. A new time gets the next number."""
         if now not in self._times:
             if len(self._times) > _TIME_MASK:
-                raise InputError(f"timers expire at more than {_TIME_MASK:,} times; explore a smaller system")
+                raise InputError(
+                    f"timers expire at more than {_TIME_MASK:,} times", "explore a smaller system"
+                )
             self._times.append(now)
             waiting_timers = 0
             for slot, event in enumerate(self._pending):

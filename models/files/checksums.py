@@ -49,8 +49,8 @@ def require_checksum(path: str, sha256: str | None) -> None:
     """Raise an `InputError` if the user has given a checksum, and the file has another one."""
     if sha256 is not None and not has_checksum(path, sha256):
         raise InputError(
-            f"{path}: the file has changed, or sha256 is not its checksum; restore the file, or omit sha256 "
-            "to use the current content"
+            f"{path}: the file has changed, or sha256 is not its checksum",
+            "restore the file, or omit sha256 to use the current content",
         )
 
 

@@ -25,15 +25,16 @@ def checked_path(path: str, limits: Mapping[str, tuple[int, str]], suffix: str |
     if suffix not in limits:
         raise InputError(
             f"{called}: unknown kind of file {quote_value(file.suffix or '(no suffix)')}; known: "
-            f"{', '.join(sorted(limits))}; convert the file, or correct its suffix"
+            f"{', '.join(sorted(limits))}",
+            "convert the file, or correct its suffix",
         )
     try:
         if file.is_dir():
-            raise InputError(f"{called}: this is a folder; name a file in it")
+            raise InputError(f"{called}: this is a folder", "name a file in it")
         if not file.exists():
-            raise InputError(f"{called}: there is no such file; check the path, or give the absolute path")
+            raise InputError(f"{called}: there is no such file", "check the path, or give the absolute path")
         if not file.is_file():
-            raise InputError(f"{called}: this is not a regular file; copy its content to a regular file")
+            raise InputError(f"{called}: this is not a regular file", "copy its content to a regular file")
         with file.open("rb") as stream:
             size = file.stat().st_size
             if stream.read(2) == _GZIP and size > 4:  # the last four bytes are the size of the content
@@ -41,13 +42,14 @@ def checked_path(path: str, limits: Mapping[str, tuple[int, str]], suffix: str |
                 size = max(size, int.from_bytes(stream.read(4), "little"))
     except OSError as error:
         cause = "its permissions" if isinstance(error, PermissionError) else "the path"
-        raise InputError(f"{called}: cannot be read ({error.strerror}); check {cause}") from None
+        raise InputError(f"{called}: cannot be read ({error.strerror})", f"check {cause}") from None
     if size == 0:
-        raise InputError(f"{path}: the file is empty; choose a file with content")
+        raise InputError(f"{path}: the file is empty", "choose a file with content")
     limit, instead = limits[suffix]
     if size > limit:
         raise InputError(
-            f"{path}: {size:.2g} bytes are more than the {limit:.2g} bytes allowed for this format; use {instead}"
+            f"{path}: {size:.2g} bytes are more than the {limit:.2g} bytes allowed for this format",
+            f"use {instead}",
         )
     remember(path)
     return file

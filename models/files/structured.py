@@ -24,9 +24,9 @@ def toml(file: Path) -> dict[str, Any]:
     except tomllib.TOMLDecodeError as error:
         raise InputError(f"{file}: not valid TOML: {error}") from None
     except ValueError:  # Python reads whole numbers of at most 4300 digits
-        raise InputError(f"{file}: a whole number has too many digits; use a smaller number") from None
+        raise InputError(f"{file}: a whole number has too many digits", "use a smaller number") from None
     except RecursionError:
-        raise InputError(f"{file}: brackets are nested too deeply; use fewer levels of brackets") from None
+        raise InputError(f"{file}: brackets are nested too deeply", "use fewer levels of brackets") from None
 
 
 def _refuse_long_keys(file: Path, content: str) -> None:
@@ -40,7 +40,8 @@ def _refuse_long_keys(file: Path, content: str) -> None:
         if len(dots_after_names) >= _MAX_KEY_PARTS:
             line = content.count("\n", 0, match.start()) + 1
             raise InputError(
-                f"{file}, line {line}: a key has more than {_MAX_KEY_PARTS} parts between dots; use fewer levels"
+                f"{file}, line {line}: a key has more than {_MAX_KEY_PARTS} parts between dots",
+                "use fewer levels",
             )
 
 
@@ -57,14 +58,15 @@ def json_values(file: Path, content: str) -> list[Any]:
             values.append(value)
     except json.JSONDecodeError as error:
         raise InputError(
-            f"{file}, line {error.lineno}: not valid JSON ({error.msg}); correct the text at column {error.colno}"
+            f"{file}, line {error.lineno}: not valid JSON ({error.msg})",
+            f"correct the text at column {error.colno}",
         ) from None
     except InputError as error:  # `_DECODER` has found a repeated key
         raise InputError(f"{file}: {error}") from None
     except ValueError:  # Python reads whole numbers of at most 4300 digits
-        raise InputError(f"{file}: a whole number has too many digits; use a smaller number") from None
+        raise InputError(f"{file}: a whole number has too many digits", "use a smaller number") from None
     except RecursionError:
-        raise InputError(f"{file}: brackets are nested too deeply; use fewer levels of brackets") from None
+        raise InputError(f"{file}: brackets are nested too deeply", "use fewer levels of brackets") from None
     return values
 
 
@@ -72,7 +74,7 @@ def _build_dict_without_repeats(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     by_key = dict(pairs)
     if len(by_key) < len(pairs):
         repeated_key, _ = Counter(key for key, _ in pairs).most_common(1)[0]
-        raise InputError(f"an object has the key {quote_value(repeated_key)} twice; remove one of them")
+        raise InputError(f"an object has the key {quote_value(repeated_key)} twice", "remove one of them")
     return by_key
 
 

@@ -34,7 +34,7 @@ def _check_encoding(name: str | None) -> str | None:
             "a".encode(name)
     except (LookupError, ValueError):
         raise InputError(
-            f"{quote_value(name)} is not an encoding; use a name such as cp1251 or shift_jis"
+            f"{quote_value(name)} is not an encoding", "use a name such as cp1251 or shift_jis"
         ) from None
     return name
 
@@ -120,7 +120,7 @@ def _decode_as_named(file: Path, raw: bytes | bytearray, encoding: str) -> str:
         if "\0" not in decoded:
             return decoded
     raise InputError(
-        f"{file}: not a text in the encoding {encoding}; name another one, or leave out encoding"
+        f"{file}: not a text in the encoding {encoding}", "name another one, or leave out encoding"
     )
 
 
@@ -132,9 +132,9 @@ def _point_at_byte(file: Path, raw: bytes | bytearray) -> NoReturn:
         line = raw.count(b"\n", 0, error.start) + 1
         byte = error.start - raw.rfind(b"\n", 0, error.start)
         raise InputError(
-            f"{file}, line {line}: byte {byte} is not UTF-8 text; {_advise_encoding(file)}"
+            f"{file}, line {line}: byte {byte} is not UTF-8 text", f"{_advise_encoding(file)}"
         ) from None
-    raise InputError(f"{file}: not UTF-8 text; {_advise_encoding(file)}")
+    raise InputError(f"{file}: not UTF-8 text", f"{_advise_encoding(file)}")
 
 
 def _refuse_nul_byte(file: Path, decoded: str) -> None:
@@ -142,8 +142,8 @@ def _refuse_nul_byte(file: Path, decoded: str) -> None:
     if place >= 0:
         line = decoded.count("\n", 0, place) + 1
         raise InputError(
-            f"{file}, line {line}: the line has a NUL byte, an invisible sign that no text contains; delete it, or "
-            "save the file as UTF-8 if it is UTF-16"
+            f"{file}, line {line}: the line has a NUL byte, an invisible sign that no text contains",
+            "delete it, or save the file as UTF-8 if it is UTF-16",
         )
 
 

@@ -37,7 +37,7 @@ def unpack_file(file: Path, most: int) -> bytes | bytearray:
         while chunk := stream.read(2**20):
             content += chunk
             if len(content) > most:
-                raise InputError(f"{file}: the content has more than {most:.2g} bytes; use a part of it")
+                raise InputError(f"{file}: the content has more than {most:.2g} bytes", "use a part of it")
     return content
 
 
@@ -72,7 +72,7 @@ def _open_compressed_file(file: Path) -> Iterator[IO[bytes] | None]:
         raise
     except _DAMAGE_ERRORS as error:
         raise InputError(
-            f"{file}: the compressed content is damaged ({error}); compress the file again"
+            f"{file}: the compressed content is damaged ({error})", "compress the file again"
         ) from None
 
 
@@ -83,6 +83,8 @@ def _open_only_member(file: Path) -> Iterator[IO[bytes]]:
         files = [name for name in archive.namelist() if not name.endswith("/")]
         names = [name for name in files if "__MACOSX/" not in name]  # macOS adds this folder for metadata
         if len(names) != 1:
-            raise InputError(f"{file}: this archive has {len(names)} files; unpack it, and name one of them")
+            raise InputError(
+                f"{file}: this archive has {len(names)} files", "unpack it, and name one of them"
+            )
         with archive.open(names[0]) as stream:
             yield stream

@@ -29,8 +29,9 @@ __all__ = ["ActingSession", "wrong_side"]
 def wrong_side(kind: type) -> InputError:
     """Return the error for a class of buyers that would sell, or one of sellers that would buy."""
     return InputError(
-        f"{kind.__name__} is for one side of the market, but would act on the other; give trader for the buyers and "
-        "sellers for the sellers, use mix_side, or derive the class from accord.agents.Dealer"
+        f"{kind.__name__} is for one side of the market, but would act on the other",
+        "give trader for the buyers and "
+        "sellers for the sellers, use mix_side, or derive the class from accord.agents.Dealer",
     )
 
 
@@ -271,4 +272,6 @@ class _AgentsMind:
 
 def _check_price(kind: type, price: Any) -> None:
     if not (price is None or (isinstance(price, Real) and not isinstance(price, bool) and isfinite(price))):
-        raise InputError(f"{kind.__name__}.name_price returned {quote_value(price)}; return a number or None")
+        raise InputError(
+            f"{kind.__name__}.name_price returned {quote_value(price)}", "return a number or None"
+        )

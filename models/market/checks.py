@@ -62,7 +62,7 @@ def check_schedules(scenario: MarketScenario, schedules: Schedules) -> None:
 def _check_strategies(scenario: MarketScenario) -> None:
     own = scenario.trader.by_node if isinstance(scenario.trader, PerParty) else ()
     if own and (unused := sorted(list_changed_parameters(scenario) & {"sellers", "mix"})):
-        raise InputError(f"trader={scenario.trader} gives all traders their strategies; omit {unused[0]}")
+        raise InputError(f"trader={scenario.trader} gives all traders their strategies", f"omit {unused[0]}")
     if len(scenario.mix.shares) > 1 and not scenario.mix.rest:
         buyers, sellers = scenario.does_mix_apply_to_each_side(scenario.valuation.build_example())
         replaced = {"sellers": sellers, "trader": buyers and (sellers or scenario.sellers is not None)}
@@ -71,8 +71,8 @@ def _check_strategies(scenario: MarketScenario) -> None:
         if idle:
             name = idle[0]
             raise InputError(
-                f"{name}={getattr(scenario, name)} has no effect, because the shares of mix={scenario.mix} sum to 1; "
-                f"omit {name}, lower the shares, or use mix_side={'buyers' if name == 'sellers' else 'sellers'}"
+                f"{name}={getattr(scenario, name)} has no effect, because the shares of mix={scenario.mix} sum to 1",
+                f"omit {name}, lower the shares, or use mix_side={'buyers' if name == 'sellers' else 'sellers'}",
             )
     for strategy, other in zip(scenario.sides, (Seller, Buyer), strict=True):
         kind = getattr(type(strategy), "agent_class", object)
@@ -85,7 +85,8 @@ def _check_strategies(scenario: MarketScenario) -> None:
 def _check_reputation(scenario: MarketScenario) -> None:
     if not isinstance(scenario.reputation, Reputation):
         raise InputError(
-            f"reputation={scenario.reputation} is not a reputation system; derive it from accord.agents.Reputation"
+            f"reputation={scenario.reputation} is not a reputation system",
+            "derive it from accord.agents.Reputation",
         )
     if (
         isinstance(scenario.reputation, Accusers)
@@ -140,12 +141,12 @@ def _check_tick(schedules: Schedules | Spread, tick: float) -> None:
     largest = max(abs(schedules.low), abs(schedules.high))
     if largest / tick > _MOST_TICKS:
         raise InputError(
-            f"tick={tick:g} is too small for exact sums of prices up to {largest:g}; use tick >= "
-            f"{2 * largest / _MOST_TICKS:.1g}"
+            f"tick={tick:g} is too small for exact sums of prices up to {largest:g}",
+            f"use tick >= {2 * largest / _MOST_TICKS:.1g}",
         )
     lowest, highest = permitted(schedules.low, schedules.high, tick)
     if highest - lowest < 1:
         raise InputError(
-            f"tick={tick:g} allows fewer than two prices from {schedules.low:g} to {schedules.high:g}; use tick <= "
-            f"{(schedules.high - schedules.low) / 2:g}"
+            f"tick={tick:g} allows fewer than two prices from {schedules.low:g} to {schedules.high:g}",
+            f"use tick <= {(schedules.high - schedules.low) / 2:g}",
         )

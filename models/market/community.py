@@ -169,7 +169,9 @@ class Community:
         chosen = {node: plan.partners for node, plan in plans.items() if plan.partners is not None}
         if session.public:
             if chosen:
-                raise InputError(f"conduct={self._conduct} chooses partners, which needs a network; give one")
+                raise InputError(
+                    f"conduct={self._conduct} chooses partners, which needs a network", "give one"
+                )
             return
 
         names = self.names

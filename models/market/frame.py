@@ -48,7 +48,7 @@ OFFER_OUTCOMES: dict[str, Column] = {
 def build_offer_columns(session: Session) -> dict[str, NDArray[Any]]:
     """Return the columns of `OFFER_OUTCOMES`, in the order of time."""
     if session.offers is None:
-        raise InputError('this market does not record its offers; create it with record=["offers"]')
+        raise InputError("this market does not record its offers", 'create it with record=["offers"]')
     period, deals, party, listener, _ = np.array(session.offers).reshape(-1, 5).T.astype(np.int64)
     return {
         "period": period,

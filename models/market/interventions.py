@@ -111,19 +111,19 @@ class Interventions:
             named = (("floor", self.floor), ("ceiling", self.ceiling))
             given = " and ".join(f"{name}={price:g}" for name, price in named if price is not None)
             raise InputError(
-                f"with {given}, fewer than two prices from {schedules.low:g} to {schedules.high:g} are permitted; "
-                "raise the ceiling or lower the floor"
+                f"with {given}, fewer than two prices from {schedules.low:g} to {schedules.high:g} are permitted",
+                "raise the ceiling or lower the floor",
             )
 
         if self.reserve is not None and self.prices(schedules.low, schedules.high, tick)[1] > highest:
             raise InputError(
-                f"reserve={self.reserve:g} is above the highest permitted price, so nothing could be sold; use "
-                f"reserve <= {round(highest * tick, digits(tick)):.15g}"
+                f"reserve={self.reserve:g} is above the highest permitted price, so nothing could be sold",
+                f"use reserve <= {round(highest * tick, digits(tick)):.15g}",
             )
 
         if self.tax > schedules.high - schedules.low:
             raise InputError(
-                f"tax={self.tax:g} exceeds the price range; use tax <= {schedules.high - schedules.low:g}"
+                f"tax={self.tax:g} exceeds the price range", f"use tax <= {schedules.high - schedules.low:g}"
             )
         if abs(self.tax / tick - round(self.tax / tick)) > ROUNDING:
             raise InputError(

@@ -245,8 +245,8 @@ class MarketScenario(TradingScenario, ValuationScenario):
             self.conduct.check_trading()
         elif self.traitors and not self.institution.wording:
             raise InputError(
-                f"conduct={self.conduct}: institution={self.institution} has no rules in words for a language model; "
-                "use an institution in which traders name prices, such as call-auction"
+                f"conduct={self.conduct}: institution={self.institution} has no rules in words for a language model",
+                "use an institution in which traders name prices, such as call-auction",
             )
         return self
 

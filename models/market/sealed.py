@@ -40,21 +40,23 @@ def prices_to_sealed_orders(
     orders = {}
     for node, given in prices.items():
         if not (isinstance(node, int | np.integer) and 0 <= node < n):
-            raise InputError(f"{quote_value(node)} is not a trader; use a node from 0 to {n - 1}")
+            raise InputError(f"{quote_value(node)} is not a trader", f"use a node from 0 to {n - 1}")
 
         units = len(session.claims[node])
         try:
             ticks = np.broadcast_to(np.asarray(given, dtype=float), units) / session.tick
         except (TypeError, ValueError):
             raise InputError(
-                f"the trader {node} got the prices {quote_value(given)}; give one number, or a list of {units}"
+                f"the trader {node} got the prices {quote_value(given)}",
+                f"give one number, or a list of {units}",
             ) from None
 
         whole = np.round(ticks) + 0.0  # 0, and not -0
         if ((whole < low) | (whole > high)).any() or (abs(ticks - whole) > ROUNDING).any():
             raise InputError(
-                f"the trader {node} cannot name {quote_value(given)}; use multiples of {session.tick:g} from "
-                f"{amount(low):g} to {amount(high):g}, or None for no order"
+                f"the trader {node} cannot name {quote_value(given)}",
+                f"use multiples of {session.tick:g} from "
+                f"{amount(low):g} to {amount(high):g}, or None for no order",
             )
         orders[int(node)] = whole.tolist()
     return orders

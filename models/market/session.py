@@ -385,7 +385,8 @@ class Session(BackOffice):
         if has_refusals and seller not in self.reach[buyer]:
             raise InputError(
                 f"the institution made a deal between the traders {buyer} and {seller}, who do not deal with each "
-                "other; choose partners from session.reach, or use reputation=none"
+                "other",
+                "choose partners from session.reach, or use reputation=none",
             )
 
         broken = self._find_defaulters(buyer, seller, price) if self.can_fail else ()

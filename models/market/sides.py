@@ -86,7 +86,7 @@ class ValuationScenario(RoleScenario, FittedScenario):
         super()._assign_party_values()
         if self.roles is not None and self.topology is None:
             raise InputError(
-                f"roles={shorten_text(self.roles)} is an attribute of the network's nodes; give a network"
+                f"roles={shorten_text(self.roles)} is an attribute of the network's nodes", "give a network"
             )
         if self._has_no_roles_by_default and (column := self._find_usable_column()) is not None:
             self._check_sides_of_named_traders(column.name)
@@ -98,8 +98,8 @@ class ValuationScenario(RoleScenario, FittedScenario):
             if normalise_role(entry) != side:
                 raise InputError(
                     f"the column {quote_value(column)} makes {name} a {normalise_role(entry)}, but valuation="
-                    f"{self.valuation} makes this trader a {side}; correct one of them, or ignore the column with "
-                    "roles=None"
+                    f"{self.valuation} makes this trader a {side}",
+                    "correct one of them, or ignore the column with roles=None",
                 )
 
     def _read_attributes(self) -> Iterator[tuple[str, str]]:

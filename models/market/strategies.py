@@ -46,7 +46,7 @@ class Mix(Parameters):
     @model_validator(mode="after")
     def _are_shares(self) -> Self:
         if len(self.shares) != len(self.strategies) or len(set(self.strategies)) < len(self.strategies):
-            raise InputError("each strategy needs exactly one share; write {zip: 0.5, truthful: 0.5}")
+            raise InputError("each strategy needs exactly one share", "write {zip: 0.5, truthful: 0.5}")
         if min(self.shares, default=0) < 0 or self.rest < 0:
             raise InputError("use shares of at least 0 whose sum is at most 1", owners=[self])
         return self
@@ -59,7 +59,8 @@ class Mix(Parameters):
             return shares
         if not isinstance(shares, Mapping):
             raise InputError(
-                f"{quote_value(shares)} must name strategies and their shares; write {{zip: 0.5, truthful: 0.5}}"
+                f"{quote_value(shares)} must name strategies and their shares",
+                "write {zip: 0.5, truthful: 0.5}",
             )
         if isinstance(shares.get("shares"), list):
             shares = {traders.choose(name): share for name, share in shares["shares"]}

@@ -107,7 +107,7 @@ class Schedules:
             units = getattr(self, side)
             if not units:
                 raise InputError(
-                    f"{side} is empty, but a market needs a {word}; give the {side} of at least one {word}"
+                    f"{side} is empty, but a market needs a {word}", f"give the {side} of at least one {word}"
                 )
             amounts = np.array([*chain.from_iterable(units)], dtype=np.float64)
             if not (all(units) and ((amounts >= self.low) & (amounts <= self.high)).all()):
@@ -124,18 +124,18 @@ class Schedules:
         labels = self.labels or self._numbered
         if len(labels) != self.n or len(set(labels)) != self.n:
             raise InputError(
-                f"labels has {len(labels)} entries ({len(set(labels))} different) for {self.n} traders; give each "
-                "trader its own label"
+                f"labels has {len(labels)} entries ({len(set(labels))} different) for {self.n} traders",
+                "give each trader its own label",
             )
         object.__setattr__(self, "labels", tuple(labels))
 
     def _sort_signals(self) -> None:
         """Check the signals, and put them in the order that the values will have."""
         if list(map(len, self.signals)) != list(map(len, self.values)):
-            raise InputError("signals and values have different shapes; give one signal for each value")
+            raise InputError("signals and values have different shapes", "give one signal for each value")
         if not all(map(isfinite, chain.from_iterable(self.signals))):
             raise InputError(
-                "signals has an entry that is not a finite number; give one number for each value"
+                "signals has an entry that is not a finite number", "give one number for each value"
             )
         signals = tuple(
             tuple(float(signal) for _, signal in sorted(zip(*buyer, strict=True), reverse=True))
@@ -145,12 +145,12 @@ class Schedules:
 
     def _check(self, who: str, units: tuple[float, ...]) -> None:
         if not units:
-            raise InputError(f"{who} has no units; give it at least one, or omit this trader")
+            raise InputError(f"{who} has no units", "give it at least one, or omit this trader")
         for amount in units:
             if not self.low <= amount <= self.high:  # also true for NaN
                 raise InputError(
-                    f"{who} has a unit at {amount:g}, outside the permitted prices; use numbers from "
-                    f"low={self.low:g} to high={self.high:g}"
+                    f"{who} has a unit at {amount:g}, outside the permitted prices",
+                    f"use numbers from low={self.low:g} to high={self.high:g}",
                 )
 
     @property
@@ -251,22 +251,23 @@ class Schedules:
         every = (self, *shocks.values())
         if any(stage.changes for stage in every):
             raise InputError(
-                "a valuation with shocks cannot be part of another one; put all periods in one list"
+                "a valuation with shocks cannot be part of another one", "put all periods in one list"
             )
         for period, shock in shocks.items():
             if period < 2:
                 raise InputError(
-                    f"a shock in period {period} leaves no period before it; use period 2 or later"
+                    f"a shock in period {period} leaves no period before it", "use period 2 or later"
                 )
             if (shock.buyers, shock.sellers) != (self.buyers, self.sellers):
                 raise InputError(
                     f"the numbers of buyers and sellers are {self.buyers} and {self.sellers} in period 1, but "
-                    f"{shock.buyers} and {shock.sellers} in period {period}; use the same traders in all periods"
+                    f"{shock.buyers} and {shock.sellers} in period {period}",
+                    "use the same traders in all periods",
                 )
             if shock.names and shock.names != self.names:
                 raise InputError(
-                    f"the traders have other labels in period {period} than in period 1; use the same labels in the "
-                    "same order"
+                    f"the traders have other labels in period {period} than in period 1",
+                    "use the same labels in the same order",
                 )
         low, high, later = self.low, self.high, []
         for period, shock in sorted(shocks.items()):
@@ -427,7 +428,7 @@ def alpha(prices: ArrayLike, price: float) -> float:
     """
     if not price > 0:
         raise InputError(
-            f"price={price:g}, but alpha is a percentage of the equilibrium price; use a positive price"
+            f"price={price:g}, but alpha is a percentage of the equilibrium price", "use a positive price"
         )
     paid = np.asarray(prices, dtype=np.float64).ravel()
     return float(alphas(paid, np.array([len(paid)]), np.array([price]))[0])

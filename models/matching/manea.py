@@ -67,7 +67,8 @@ def equilibrium(links: Links, discount: float) -> Values:
     """
     if not 0 < discount < 1:
         raise InputError(
-            f"discount={discount:g}: the equilibrium needs a discount factor between 0 and 1; use 0 < discount < 1"
+            f"discount={discount:g}: the equilibrium needs a discount factor between 0 and 1",
+            "use 0 < discount < 1",
         )
     price = 2 * links.m * (1 - discount) / discount
 
@@ -141,8 +142,8 @@ def limit_shares(links: Links) -> tuple[Fraction, ...]:
     """
     if links.m and links.worths.min() < links.top:
         raise InputError(
-            f"links have values from {links.worths.min():g} to {links.top:g}, but the limit needs equal values; use a "
-            "discount factor below 1, or a network without weights"
+            f"links have values from {links.worths.min():g} to {links.top:g}, but the limit needs equal values",
+            "use a discount factor below 1, or a network without weights",
         )
     shares = [Fraction(0)] * links.n
     left = np.zeros(links.n, dtype=bool)

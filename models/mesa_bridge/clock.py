@@ -54,5 +54,6 @@ def _make_guarded_step(model: mesa.Model, step: Callable[..., None], /, *values:
 def _refuse_own_time(model: mesa.Model) -> NoReturn:
     raise InputError(
         f"{type(model).__name__} changes self.time, but Mesa {mesa.__version__} uses this attribute as the clock of "
-        "its steps; rename yours, for example to self.elapsed"
+        "its steps",
+        "rename yours, for example to self.elapsed",
     )

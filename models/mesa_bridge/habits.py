@@ -160,7 +160,7 @@ class HabitChecks(mesa.Model):
         model_name = type(self).__name__
         reason = f"the parties of {model_name} have no {name} of their own, because the model moves them"
         if self._is_fixed:
-            raise InputError(f"{reason}; call model.step()")
+            raise InputError(f"{reason}", "call model.step()")
         if self._has_engine():
             issue_caution(
                 Caution(

@@ -127,7 +127,7 @@ class MesaBridge(HabitChecks):
 
     def _check_running(self) -> None:
         if not self.running:
-            raise InputError(f"the run ended at step {self.clock} and cannot continue; create a new model")
+            raise InputError(f"the run ended at step {self.clock} and cannot continue", "create a new model")
 
     def run_for(self, duration: float) -> None:
         """Run the model for some time, or until the run is over.
@@ -163,7 +163,8 @@ class MesaBridge(HabitChecks):
             return
         if not float(end_time).is_integer():
             raise InputError(
-                f"this version of Mesa makes only whole steps, and cannot stop at time {end_time}; use a whole number"
+                f"this version of Mesa makes only whole steps, and cannot stop at time {end_time}",
+                "use a whole number",
             )
         while self.running and self.clock < end_time:
             self.step()
@@ -249,7 +250,8 @@ class MesaBridge(HabitChecks):
         party = self._agent_of_node.get(node)
         if party is None:
             raise InputError(
-                f"node={quote_value(node)} has no party; use the id of a node, as in model.agents.get('node')"
+                f"node={quote_value(node)} has no party",
+                "use the id of a node, as in model.agents.get('node')",
             )
         return party
 
@@ -395,7 +397,7 @@ class MesaBridge(HabitChecks):
         if is_own(type(party).step):
             fix += f". For its step, {self._advice_on(type(party), 'step')}"
         if node not in self._agent_of_node:
-            raise InputError(f"{finding}, because {reason}; {fix}")
+            raise InputError(f"{finding}, because {reason}", fix)
         issue_caution(
             Caution(
                 finding,
@@ -420,8 +422,8 @@ class MesaBridge(HabitChecks):
                 ", or let it fail with traitors and conduct" if hasattr(self.scenario, "conduct") else ""
             )
             raise InputError(
-                f"party {agent.label} cannot leave the run, because the parties of {type(self).__name__} are fixed; "
-                f"create a model without it{other_advice}"
+                f"party {agent.label} cannot leave the run, because the parties of {type(self).__name__} are fixed",
+                f"create a model without it{other_advice}",
             )
         super().deregister_agent(agent)
         self._agents_by_node = None

@@ -62,7 +62,8 @@ class RecordedData(mesa.DataCollector):
         frame = DataFrame(self._model.party_columns())
         if frame.empty:
             raise InputError(
-                f"{type(self._model).__name__} records no data of its parties; define party_columns, or assign "
-                "model.datacollector = mesa.DataCollector(agent_reporters=...)"
+                f"{type(self._model).__name__} records no data of its parties",
+                "define party_columns, or assign "
+                "model.datacollector = mesa.DataCollector(agent_reporters=...)",
             )
         return frame.set_index([frame["step"].rename("Step"), (frame["party"] + 1).rename("AgentID")])

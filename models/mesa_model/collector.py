@@ -23,7 +23,7 @@ def name_collector(model: mesa.Model) -> str:
     collectors = {name: value for name, value in vars(model).items() if isinstance(value, mesa.DataCollector)}
     if len({*map(id, collectors.values())}) > 1:  # several attributes may refer to the same collector
         raise InputError(
-            f"{type(model).__name__} has several DataCollectors: {', '.join(collectors)}; assign the one "
-            "that accord reads to self.datacollector"
+            f"{type(model).__name__} has several DataCollectors: {', '.join(collectors)}",
+            "assign the one that accord reads to self.datacollector",
         )
     return next(iter(collectors), _USUAL_NAME)

@@ -36,7 +36,7 @@ def deals(model: mesa.Model) -> pd.DataFrame:
     model = getattr(model, "mesa_model", model)
     if not isinstance(model, mesa.Model) or (isinstance(model, AgreementModel) and RECORD not in vars(model)):
         raise InputError(
-            f"{type(model).__name__} is not a plain Mesa model; read its attribute deals instead"
+            f"{type(model).__name__} is not a plain Mesa model", "read its attribute deals instead"
         )
     return pd.DataFrame(by_column(vars(model).get(RECORD, ()), DEAL_COLUMNS))
 

@@ -49,7 +49,7 @@ def observed(
     """
     if not (isinstance(kind, type) and issubclass(kind, mesa.Model)):
         raise InputError(
-            f"{quote_value(kind)} is not a Mesa model; pass the class of a model, such as MyModel"
+            f"{quote_value(kind)} is not a Mesa model", "pass the class of a model, such as MyModel"
         )
     functions = {f"reporter {name}": report for name, report in reporters.items()}
     if stop is not None:
@@ -57,7 +57,8 @@ def observed(
     for role, function in functions.items():
         if not callable(function):
             raise InputError(
-                f"{role} is {quote_value(function)}; give a function of the model, such as lambda model: ..."
+                f"{role} is {quote_value(function)}",
+                "give a function of the model, such as lambda model: ...",
             )
     if reporters and issubclass(kind, AgreementModel):
         issue_caution(

@@ -29,7 +29,8 @@ def scenario_field(kind: type[mesa.Model], parameter: inspect.Parameter) -> tupl
     name = parameter.name
     if name.startswith("_") or hasattr(Scenario, name):
         raise InputError(
-            f"{kind.__name__}: accord cannot set the parameter {name}, because it uses this name itself; rename it"
+            f"{kind.__name__}: accord cannot set the parameter {name}, because it uses this name itself",
+            "rename it",
         )
     described = re.search(rf"^\s*{name}\b[^:\n]*:\s*(.+)$", inspect.getdoc(kind.__init__) or "", re.MULTILINE)
     meaning = described[1] if described else f"parameter {name} of {kind.__name__}"

@@ -35,7 +35,7 @@ __all__ = [
 def validate_switch(name: str, value: object) -> bool:
     """Return a setting as a bool, or raise InputError if it is not a truth value."""
     if not isinstance(value, (bool, np.bool_, Real)) or value not in (True, False):
-        raise InputError(f"{name}={quote_value(value)} is not a truth value; give True or False")
+        raise InputError(f"{name}={quote_value(value)} is not a truth value", "give True or False")
     return bool(value)
 
 

@@ -48,7 +48,8 @@ class Border(Channel, ABC):
         if self.every is not None and self.every <= self.until - self.at:
             raise InputError(
                 f"every={self.every:g} must be greater than until - at = {self.until - self.at:g}, otherwise the "
-                f"{get_public_name(type(self))} never ends; use a longer period"
+                f"{get_public_name(type(self))} never ends",
+                "use a longer period",
             )
         return self
 

@@ -59,7 +59,8 @@ def check_cost_of_default_f(scenario: MessageScenario, network: Network) -> None
     if affordable:
         raise InputError(
             f"f is not given, and with its default f={default}, runs of protocol={scenario.protocol} among "
-            f"{network.n} parties would pass the limit of {limit}; give f <= {affordable[-1]}"
+            f"{network.n} parties would pass the limit of {limit}",
+            f"give f <= {affordable[-1]}",
         )
 
 

@@ -158,8 +158,8 @@ def check(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) 
     if protocol.problem not in scenario.problems:
         fitting = ", ".join(type(scenario).choices("protocol"))
         raise InputError(
-            f"protocol={protocol}: {_name(scenario)} is not for this model; use one of {fitting}"
-            f"{_refer_to_models_with(_name(scenario))}"
+            f"protocol={protocol}: {_name(scenario)} is not for this model",
+            f"use one of {fitting}{_refer_to_models_with(_name(scenario))}",
         )
 
     parties = scenario.senders(n)
@@ -275,7 +275,7 @@ def _check_agents(scenario: MessageScenario) -> None:
         )
     if scenario.conduct.adaptive and any(isinstance(single, Agents) for single in singles):
         raise InputError(
-            f"conduct={scenario.conduct}: an agent cannot change its class during a run; remove adaptive"
+            f"conduct={scenario.conduct}: an agent cannot change its class during a run", "remove adaptive"
         )
 
 

@@ -61,10 +61,10 @@ def shrink(
     """
     if not isinstance(model, AgreementModel):
         raise InputError(
-            f"{quote_value(model)} is not a model; pass a model that has run, such as result.replay(17)"
+            f"{quote_value(model)} is not a model", "pass a model that has run, such as result.replay(17)"
         )
     if model.running:
-        raise InputError("the run has not ended, so its verdict is not final; call the model's run() first")
+        raise InputError("the run has not ended, so its verdict is not final", "call the model's run() first")
     whole = Schedule.of(model).choices
     assert has_scheduler(model)  # other models have no schedule
     verdict = model.verdict
@@ -72,8 +72,8 @@ def shrink(
         raise UnknownNameError("property", violated, verdict)
     if (violated or next(iter(verdict.violated), None)) not in verdict.violated:
         raise InputError(
-            f"the run does not violate {violated or 'any property'}, so there is nothing to shrink; "
-            "choose a run that does"
+            f"the run does not violate {violated or 'any property'}, so there is nothing to shrink",
+            "choose a run that does",
         )
     run = _Run(model, violated or verdict.violated[0], watch)
     choices = [choice for choice in whole if not _is_own(choice)]
@@ -86,7 +86,8 @@ def shrink(
         raise InputError(
             "the run cannot be repeated from its choices: "
             f"its scheduler ({get_public_name(type(scheduler))}) or another "
-            "custom part breaks the rules for schedules; repeat the run from its seed instead"
+            "custom part breaks the rules for schedules",
+            "repeat the run from its seed instead",
         )
     # Start from all choices, because choices after the violation may replace the omitted ones.
     for party in range(run.parties):

@@ -82,8 +82,8 @@ class Schedule:
         run: object = model
         if not has_scheduler(run):
             raise InputError(
-                f"{get_public_name(type(model))} has no schedule, because no scheduler orders its events; "
-                "use a model such as generals or servers"
+                f"{get_public_name(type(model))} has no schedule, because no scheduler orders its events",
+                "use a model such as generals or servers",
             )
 
         if run.simulation.trace is None:

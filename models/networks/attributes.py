@@ -23,9 +23,9 @@ def entries_of(network: Network, attribute: str) -> tuple[Any, ...]:
         if known:
             raise UnknownNameError(f"node attribute of {network.name}", attribute, known)
         raise InputError(
-            f"{network.name}: the nodes have no attributes, so attribute(name={written(attribute)}) is not possible; "
+            f"{network.name}: the nodes have no attributes, so attribute(name={written(attribute)}) is not possible",
             "give a table with this column as parties=FILE, or a graph whose nodes have this attribute, such as a "
-            "GraphML file"
+            "GraphML file",
         )
     return tuple(known[attribute])
 
@@ -39,7 +39,8 @@ def values(network: Network, attribute: str) -> tuple[Any, ...]:
     if None in found:
         node = network.node_labels[found.index(None)]
         raise InputError(
-            f"{network.name}: node {node} has no value for the attribute {attribute!r:.80}; give every node a value"
+            f"{network.name}: node {node} has no value for the attribute {attribute!r:.80}",
+            "give every node a value",
         )
     return found
 
@@ -57,6 +58,7 @@ def numbers(network: Network, attribute: str) -> NDArray[np.float64]:
             read.append(np.nan)
         if not np.isfinite(read[-1]):
             raise InputError(
-                f"{network.name}: the attribute {attribute!r:.80} of node {node} is {value!r:.40}; use a finite number"
+                f"{network.name}: the attribute {attribute!r:.80} of node {node} is {value!r:.40}",
+                "use a finite number",
             )
     return np.array(read)

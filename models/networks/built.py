@@ -101,7 +101,8 @@ def build(part: Any, rng: np.random.Generator, *, changing: bool = False) -> Any
         if get_public_name(type(part)) == "failing":
             fix += f', with channel="loss(p={part.p})" if the model has a channel; otherwise no link can fail'
         raise InputError(
-            f"network={part}: links with delays and changing links work only in averaging and vectors; use {fix}"
+            f"network={part}: links with delays and changing links work only in averaging and vectors",
+            f"use {fix}",
         )
     return built
 
@@ -181,7 +182,7 @@ def check_enough_honest_parties(traitors: int, network: str, nodes: int, honest:
     With fewer than `honest`, an InputError gives the maximum number of traitors, or asks for a larger network.
     """
     if nodes < 2 <= honest:
-        raise InputError(f"{network} has one node, but agreement needs at least two; use a larger network")
+        raise InputError(f"{network} has one node, but agreement needs at least two", "use a larger network")
     if traitors > nodes - honest:
         needed = "agreement needs two honest parties" if honest == 2 else f"at least {honest} must be honest"
         size = f"{nodes} nodes and {needed}" if honest else f"only {nodes} nodes"

@@ -69,7 +69,7 @@ class ChangingTopology(Topology):
         """
         network = self.of.build(rng)
         if network.changes is not None:
-            raise InputError(f"of={self.of}: its links already change; use a network with constant links")
+            raise InputError(f"of={self.of}: its links already change", "use a network with constant links")
         return replace(network, changes=self, name=str(self))
 
     def checked(self, opinions: ArrayLike | None, nodes: int) -> Values:
@@ -80,8 +80,8 @@ class ChangingTopology(Topology):
             if (values := np.asarray(opinions, dtype=np.float64)).shape == (nodes,):
                 return values
         raise InputError(
-            f"{self} needs one opinion for each of its {nodes} nodes; pass a list of numbers, as in "
-            "advanced(rng, opinions)"
+            f"{self} needs one opinion for each of its {nodes} nodes",
+            "pass a list of numbers, as in advanced(rng, opinions)",
         )
 
     def foresee_links(self, now: Network, whole: Network, low: Values, high: Values) -> Outlook:

@@ -62,7 +62,7 @@ def network(choice: Any, *, rng: "int | np.random.Generator | None" = None, **pa
         generator = np.random.default_rng(rng)
     except (TypeError, ValueError):
         raise InputError(
-            f"rng={rng!r:.80} is not valid; use an integer >= 0, a numpy Generator, or None"
+            f"rng={rng!r:.80} is not valid", "use an integer >= 0, a numpy Generator, or None"
         ) from None
     built: Network = topology.build(generator)
     if built.changes is None:

@@ -60,7 +60,7 @@ def spectral_rate(W: Any) -> float:  # noqa: N803
     W = csr_array(align_columns(W))  # noqa: N806
     n = W.shape[0]
     if abs(W.sum(axis=1) - 1).max() > 1e-9:
-        raise InputError("the rows of a weight matrix must sum to one; divide each row by its sum")
+        raise InputError("the rows of a weight matrix must sum to one", "divide each row by its sum")
     if abs(W - W.T).max() <= 1e-12:
         if n <= _SMALL:
             return float(np.abs(np.linalg.eigvalsh(W.toarray() - 1 / n)).max())

@@ -53,7 +53,7 @@ def read(
             return _read(path, weight, directed, asked or Asked(), encoding, files.digest(file))
     except MemoryError:
         raise InputError(
-            f"{path}: the file is too large for this machine's memory; use a part of it"
+            f"{path}: the file is too large for this machine's memory", "use a part of it"
         ) from None
 
 

@@ -133,6 +133,6 @@ def check_cross_table(frame: "pd.DataFrame") -> None:
     if are_integers and _is_numeric(frame) and rows != columns and not rows.isdisjoint(columns):
         unmatched = ", ".join(sorted(rows ^ columns, key=int))
         raise InputError(
-            f"a matrix needs the same names above and on the left, but these are on one side only: {unmatched:.80}; "
-            "give both axes the same ids, as in frame.reindex(index=ids, columns=ids, fill_value=0)"
+            f"a matrix needs the same names above and on the left, but these are on one side only: {unmatched:.80}",
+            "give both axes the same ids, as in frame.reindex(index=ids, columns=ids, fill_value=0)",
         )

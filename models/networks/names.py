@@ -58,7 +58,7 @@ def places(names: Sequence[str], network: Network, source: str) -> NDArray[np.in
     place = {name: number for number, name in enumerate(names)}
     if len(place) < len(names):
         twice = next(name for name, count in Counter(names).items() if count > 1)
-        raise InputError(f"{source} has the name {quote_value(twice)} twice; give each party one value")
+        raise InputError(f"{source} has the name {quote_value(twice)} twice", "give each party one value")
     return np.array([place[label] for label in network.node_labels], dtype=np.intp)
 
 
@@ -69,7 +69,8 @@ def _require_same(names: Sequence[str], labels: Sequence[str], source: str, netw
         raise InputError(
             f"{source} and network={network.name} have different names "
             f"({_format_names(parties - nodes)} only in {field}, "
-            f"{_format_names(nodes - parties)} only in network); use the same names in both"
+            f"{_format_names(nodes - parties)} only in network)",
+            "use the same names in both",
         )
 
 

@@ -461,7 +461,9 @@ class Network:
         (6, 2)
         """
         if not isinstance(rng, np.random.Generator):  # a seed would give the same changes in every step
-            raise InputError(f"rng={rng!r:.80} is not a numpy Generator; use the attribute rng of your model")
+            raise InputError(
+                f"rng={rng!r:.80} is not a numpy Generator", "use the attribute rng of your model"
+            )
         if self.changes is None:
             return self
         initial = self.initial or self
@@ -527,7 +529,7 @@ class Network:
         The notes of the new network report the change.
         """
         if rule not in ("either", "both"):
-            raise InputError(f"undirected={rule!r:.80} is not a rule; use 'either' or 'both'")
+            raise InputError(f"undirected={rule!r:.80} is not a rule", "use 'either' or 'both'")
         if not self.directed:
             return self
         if self.delays is not None or self.changes is not None:

@@ -94,7 +94,8 @@ def design(network: Network, *, nonnegative: Literal["edges", "all"] | None = No
     if network.n > _MOST_NODES or network.m > _MOST_EDGES:
         raise InputError(
             f"{network.name} has {network.n} nodes and {network.m} edges, but optimal weights are limited to "
-            f"{_MOST_NODES} nodes and {_MOST_EDGES} edges; use metropolis or best-constant"
+            f"{_MOST_NODES} nodes and {_MOST_EDGES} edges",
+            "use metropolis or best-constant",
         )
     if network.m == 0:
         return Design(np.empty(0), 0.0, 0.0)

@@ -116,7 +116,7 @@ def spectrum(network: Any, *, undirected: Undirected = None) -> Spectrum:
     """
     network = without_directions(as_network(network), undirected, "the spectrum of the Laplacian")
     if network.n < 2:
-        raise InputError(f"{network.name}: a network of one node has no lambda_2; use at least two nodes")
+        raise InputError(f"{network.name}: a network of one node has no lambda_2", "use at least two nodes")
     if network.n > DENSE_LIMIT:
         return Spectrum(*extreme_eigenvalues(laplacian(network)))
     eigenvalues = np.linalg.eigvalsh(laplacian(network).toarray())

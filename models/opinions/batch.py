@@ -231,8 +231,8 @@ class Batch:
         node = int(np.argmax(self.opinions.honest[:, column] & ~np.isfinite(opinions)))
         raise InputError(
             f"rule={self._rule}: the rule returned {opinions[node]} for node {node} at step "
-            f"{stretch.first_step + step}, although all opinions were finite; correct the rule, which hears NaN "
-            "from a silent neighbour"
+            f"{stretch.first_step + step}, although all opinions were finite",
+            "correct the rule, which hears NaN from a silent neighbour",
         )
 
     def _update_totals(self, stretch: Stretch, lies: Lies, last_steps: Indices, is_counted: Flags) -> None:

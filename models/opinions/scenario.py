@@ -131,8 +131,8 @@ class AveragingScenario(PartyScenario):
             self.conduct.check(opinions=True)
         if self.rule.coordinates not in self.usable:
             raise InputError(
-                f"rule={self.rule} works only for opinions that are numbers; use one of "
-                f"{', '.join(self.choices('rule'))}"
+                f"rule={self.rule} works only for opinions that are numbers",
+                f"use one of {', '.join(self.choices('rule'))}",
             )
 
         own_matrix = self.weights.given if isinstance(self.weights, Trust) else None
@@ -184,8 +184,8 @@ class AveragingScenario(PartyScenario):
 
         if own_matrix.labels is not None and is_network_random:
             raise InputError(
-                f"weights={own_matrix.name} has names, but the nodes of network={self.network} have none; give the "
-                "matrix without names"
+                f"weights={own_matrix.name} has names, but the nodes of network={self.network} have none",
+                "give the matrix without names",
             )
         if own_matrix.entries.data.min() < 0 and not self.rule.is_linear:
             raise InputError(
@@ -196,8 +196,8 @@ class AveragingScenario(PartyScenario):
             )
         if not self.rule.uses_weights:
             raise InputError(
-                f"rule={self.rule} treats all neighbours alike, so it cannot use the weights of {own_matrix.name}; "
-                "give only the links, as the parameter network, or use another rule, such as linear or w-msr"
+                f"rule={self.rule} treats all neighbours alike, so it cannot use the weights of {own_matrix.name}",
+                "give only the links, as the parameter network, or use another rule, such as linear or w-msr",
             )
 
     def _check_contacts(self, fixed: Network | None) -> None:
@@ -206,7 +206,8 @@ class AveragingScenario(PartyScenario):
         if ignores_link_weights and fixed is not None and fixed.edge_weights is not None:
             raise InputError(
                 f"rule={self.rule} gives all neighbours the same probability, but the links of {fixed.name} have "
-                f"weights; {_WEIGHTS_ADVICE}"
+                f"weights",
+                _WEIGHTS_ADVICE,
             )
 
         if self.rule.has_groups and (fixed is None or fixed.m < fixed.n * (fixed.n - 1) // 2):

@@ -53,7 +53,7 @@ def initialise_agents_and_read_opinions(stage: Stage, opinions: Values) -> Value
         opinions[node] = agent._opinion_of_accord
 
     if not np.isfinite(opinions).all():
-        raise InputError("an agent has set an initial opinion that is not finite; correct its __init__")
+        raise InputError("an agent has set an initial opinion that is not finite", "correct its __init__")
     return opinions
 
 
@@ -197,7 +197,7 @@ class _Engine(Opinions):
             return [*map(float, moved)]
         except (TypeError, ValueError) as error:
             raise InputError(
-                f"an agent has set an opinion that is not a number ({error}); correct its step"
+                f"an agent has set an opinion that is not a number ({error})", "correct its step"
             ) from None
 
     def _fill_states(self, states: Values) -> None:

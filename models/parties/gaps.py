@@ -27,7 +27,8 @@ def _parse_gap_treatment(value: Any) -> Any:
     number = number_in(str(value))
     if number is None:
         raise InputError(
-            f"{quote_value(value)} is not a way to treat missing answers; use drop, mean, median or a number"
+            f"{quote_value(value)} is not a way to treat missing answers",
+            "use drop, mean, median or a number",
         )
     return number
 
@@ -71,7 +72,7 @@ def without_gaps(
         if len(answers) == len(values):
             continue
         if not answers:
-            raise InputError(f"{title}: the column {quote_value(column)} is empty; choose another column")
+            raise InputError(f"{title}: the column {quote_value(column)} is empty", "choose another column")
 
         gap_note = _describe_gaps(labels, values, column, title)
         if missing == "drop":
@@ -93,8 +94,9 @@ def check_answers(labels: Sequence[str], values: Sequence[Any], column: str, tit
     _refuse_ambiguous_commas(answers, column, title)
     if 0 < len(answers) < len(values) and _are_numbers(answers):
         raise InputError(
-            f"{_describe_gaps(labels, values, column, title)}; add the values, leave these parties out with "
-            "parties.missing=drop, or fill the gaps with parties.missing=mean (or median, or a number)"
+            f"{_describe_gaps(labels, values, column, title)}",
+            "add the values, leave these parties out with "
+            "parties.missing=drop, or fill the gaps with parties.missing=mean (or median, or a number)",
         )
 
 
@@ -118,7 +120,7 @@ def _refuse_ambiguous_commas(answers: list[Any], column: str, title: str) -> Non
 def _keep_nodes(network: Network, is_kept: NDArray[np.bool_], attributes: dict[str, Any]) -> Network:
     """Return the network of some nodes. `attributes` has the values of all nodes."""
     if not is_kept.any():
-        raise InputError(f"{network.name}: no party has all answers; use parties.missing=mean")
+        raise InputError(f"{network.name}: no party has all answers", "use parties.missing=mean")
     if is_unlisted(network):  # a large complete network, which stores no links
         labels = tuple(compress(network.node_labels, is_kept))
         attributes = {name: tuple(compress(values, is_kept)) for name, values in attributes.items()}

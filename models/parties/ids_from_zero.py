@@ -73,8 +73,9 @@ def check_meaning_of_numbers(
     other_seats = "at random" if has_random_seats else "in the order in which they are listed"
     raise InputError(
         f"the parties and the nodes of network={topology} are both numbered 0 to {network.n - 1}, but a graph or a "
-        "matrix may only count its nodes; if these numbers are ids, add node_ids=True; if not, add node_ids=False to "
-        f"seat the parties {other_seats}, or use a shuffled network"
+        "matrix may only count its nodes",
+        f"if these numbers are ids, add node_ids=True; if not, add node_ids=False to "
+        f"seat the parties {other_seats}, or use a shuffled network",
     )
 
 

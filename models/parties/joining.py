@@ -193,8 +193,8 @@ class _Match:
                 notes.append(f"{roster.name} is joined to the nodes by the column {quote_value(key)}")
         if key is None:
             raise InputError(
-                f"{roster.name} has no column with the names of the parties; add the column name, or choose a column "
-                "with parties.names=COLUMN"
+                f"{roster.name} has no column with the names of the parties",
+                "add the column name, or choose a column with parties.names=COLUMN",
             )
 
         # Join the rows by their names or ids, if this is possible.
@@ -283,8 +283,8 @@ class WithParties(Topology):
         source = find_innermost_topology(self.of)
         if source.is_random and getattr(source, "connected", "").startswith("giant"):
             raise InputError(
-                f"network={self.of} leaves out other nodes in each run, so they cannot have the rows of a table; use "
-                "connected=redraw or connected=any, or give the network a seed"
+                f"network={self.of} leaves out other nodes in each run, so they cannot have the rows of a table",
+                "use connected=redraw or connected=any, or give the network a seed",
             )
         network = build(self.of, np.random.default_rng(rng), changing=True)
         return Join.of(network, self.table, source, self.read, self.needed)
@@ -306,9 +306,8 @@ def _refuse_errors(roster: Roster, column: str, rows: Sequence[int]) -> None:
     row = next((row for row in rows if is_error(entries[row])), None)
     if row is not None:
         raise InputError(
-            f"{roster.name}: party {row + 1} has {entries[row]} in the column {quote_value(column)}; "
-            "correct the formula, "
-            "or open and save the workbook if it has no saved value"
+            f"{roster.name}: party {row + 1} has {entries[row]} in the column {quote_value(column)}",
+            "correct the formula, or open and save the workbook if it has no saved value",
         )
 
 
@@ -318,16 +317,14 @@ def _read_names(roster: Roster, column: str) -> list[str]:
     _refuse_errors(roster, column, range(roster.n))
     if None in entries:
         raise InputError(
-            f"{roster.name}: party {entries.index(None) + 1} has no name in the column {quote_value(column)}; "
-            "add the name, "
-            "or remove the row"
+            f"{roster.name}: party {entries.index(None) + 1} has no name in the column {quote_value(column)}",
+            "add the name, or remove the row",
         )
     repeated_names = [str(name) for name, times in Counter(entries).items() if times > 1]
     if repeated_names:
         raise InputError(
-            f"{roster.name}: the column {quote_value(column)} has {listed(repeated_names)} more than once; "
-            "give each party one row, "
-            "or choose the column of names with parties.names=COLUMN"
+            f"{roster.name}: the column {quote_value(column)} has {listed(repeated_names)} more than once",
+            "give each party one row, or choose the column of names with parties.names=COLUMN",
         )
     return [str(entry) for entry in entries]
 
@@ -362,7 +359,7 @@ def _match_nodes_and_rows(
     if len(node_counts) < network.n:
         repeated_names = [name for name, times in node_counts.items() if times > 1]
         raise InputError(
-            f"{network.name} has several nodes named {listed(repeated_names)}; give each node its own name"
+            f"{network.name} has several nodes named {listed(repeated_names)}", "give each node its own name"
         )
 
     if not names_without_node:
@@ -378,8 +375,8 @@ def _match_nodes_and_rows(
             "them out"
         )
         raise InputError(
-            f"{network.name} has no node for {listed(names_without_node)} of {roster.name}{spelling_hint}; "
-            f"correct the names, or remove the rows{fix if connected else ''}"
+            f"{network.name} has no node for {listed(names_without_node)} of {roster.name}{spelling_hint}",
+            f"correct the names, or remove the rows{fix if connected else ''}",
         )
 
     note = (
@@ -409,8 +406,8 @@ def _order_rows(network: Network, roster: Roster, names: Sequence[str]) -> list[
     """Return the row of each node, for nodes without names. Rows named by whole numbers are sorted by them."""
     if network.n != roster.n:
         raise InputError(
-            f"{roster.name} has {roster.n} parties, but network={network.name} has {network.n} nodes; use a network "
-            f"with {roster.n} nodes"
+            f"{roster.name} has {roster.n} parties, but network={network.name} has {network.n} nodes",
+            f"use a network with {roster.n} nodes",
         )
     if all(plain_id(name).isdecimal() for name in names):
         return sorted(range(roster.n), key=lambda row: int(plain_id(names[row])))

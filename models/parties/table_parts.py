@@ -113,15 +113,15 @@ def roster_of(given: Any) -> Roster:
         if isinstance(stored, Roster):
             return stored
         raise InputError(
-            f"the table {given:.80} was made in Python, and no open folder of results has a copy; open the folder, or "
-            "pass the data frame itself"
+            f"the table {given:.80} was made in Python, and no open folder of results has a copy",
+            "open the folder, or pass the data frame itself",
         )
     if not hasattr(given, "columns") or not hasattr(given, "index"):  # without importing pandas
         raise InputError(
-            f"{quote_value(given)} is not a table; give the path of a file, or a pandas DataFrame"
+            f"{quote_value(given)} is not a table", "give the path of a file, or a pandas DataFrame"
         )
     if given.empty:
-        raise InputError("the data frame is empty; give it columns and at least one row")
+        raise InputError("the data frame is empty", "give it columns and at least one row")
     roster = Roster.of_table("table", Spreadsheet.of_frame(given))
     # A roster is a network without links, so it is stored among the networks. `find` can then return it by its label.
     remember_network(roster)

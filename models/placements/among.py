@@ -67,8 +67,8 @@ class Among(Placement):
         by_attribute = f"among({self.value}, attribute=NAME)"
         if self._classes is None:
             raise InputError(
-                f"placement={self}: only a Society can place traitors by class; name a node attribute, as in "
-                f"{by_attribute}"
+                f"placement={self}: only a Society can place traitors by class",
+                f"name a node attribute, as in {by_attribute}",
             )
 
         bases = {kind: [base.__name__ for base in kind.__mro__] for kind in dict.fromkeys(self._classes)}
@@ -76,8 +76,8 @@ class Among(Placement):
         if not len(nodes):
             names = ", ".join(kind.__name__ for kind in bases)
             raise InputError(
-                f"placement={self}: no agent has this class; use one of {names}, or name a node attribute, as in "
-                f"{by_attribute}"
+                f"placement={self}: no agent has this class",
+                f"use one of {names}, or name a node attribute, as in {by_attribute}",
             )
         return nodes
 

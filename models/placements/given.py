@@ -62,8 +62,8 @@ class Given(Placement):
         """Return the first nodes of the list."""
         if traitors > len(self.nodes):
             raise InputError(
-                f"traitors={traitors}, but placement {self} has only {len(self.nodes)} nodes; add nodes, or use fewer "
-                "traitors"
+                f"traitors={traitors}, but placement {self} has only {len(self.nodes)} nodes",
+                "add nodes, or use fewer traitors",
             )
         if self._ids is not None:
             return np.array(self._ids[:traitors], dtype=np.intp).reshape(1, traitors)
@@ -73,5 +73,5 @@ class Given(Placement):
         noun = f"node of {network.name}"
         chosen = [find_node(node, ids, noun, among=network.n) for node in self.nodes[:traitors]]
         if len(set(chosen)) < len(chosen):
-            raise InputError(f"placement {self} contains a node twice; give each node once")
+            raise InputError(f"placement {self} contains a node twice", "give each node once")
         return np.array(chosen, dtype=np.intp).reshape(1, traitors)

@@ -31,4 +31,4 @@ class Named(Placement):
 
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Raise InputError, because a network alone has no roles."""
-        raise InputError(f"placement={self} needs a model with deals; use placement=given(nodes=[...])")
+        raise InputError(f"placement={self} needs a model with deals", "use placement=given(nodes=[...])")

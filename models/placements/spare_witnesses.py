@@ -83,8 +83,8 @@ class SpareWitnesses(Placement):
         others = network.n - len(self._witnesses)
         if traitors > others:
             raise InputError(
-                f"traitors={traitors}, but placement={self} leaves only {others} servers; use fewer traitors or "
-                "fewer witnesses"
+                f"traitors={traitors}, but placement={self} leaves only {others} servers",
+                "use fewer traitors or fewer witnesses",
             )
 
         # Repeat the same draw with more nodes, until enough of them are not witnesses.
@@ -109,5 +109,5 @@ class SpareWitnesses(Placement):
         except InputError as error:
             raise InputError(f"{shortage}: {error}") from None
         if nodes.shape[1] < count or count > network.n:
-            raise InputError(f"{shortage}; use fewer traitors")
+            raise InputError(f"{shortage}", "use fewer traitors")
         return nodes

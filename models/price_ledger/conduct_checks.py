@@ -24,16 +24,17 @@ def check_conduct(conduct: Conduct, mechanism: Mechanism, pairs: int) -> None:
             single.check(opinions=True)  # it explains why it cannot quote here
         if not can_server_follow_conduct(type(single)):
             raise InputError(
-                f"conduct={single} does not say which price a server claims; use one of "
-                f"{', '.join(name for name in conducts if can_server_follow_conduct(conducts[name]))}"
+                f"conduct={single} does not say which price a server claims",
+                f"use one of "
+                f"{', '.join(name for name in conducts if can_server_follow_conduct(conducts[name]))}",
             )
         if isinstance(single, Replaying) and pairs == 1:
             fix = "conduct=forging" if isinstance(mechanism, Agents) else "pairs=2 or more"
-            raise InputError(f"conduct=replaying needs the proof of another deal; use {fix}")
+            raise InputError("conduct=replaying needs the proof of another deal", f"use {fix}")
 
     kinds = {type(single) for single in conduct.singles}
     if isinstance(conduct, Joined) and kinds.issuperset(EVIDENCE):
-        raise InputError(f"conduct={conduct}: a traitor cannot forge what it replays; use one of the two")
+        raise InputError(f"conduct={conduct}: a traitor cannot forge what it replays", "use one of the two")
 
 
 def _check_traitor_class(traitors: Agents, conduct: Conduct, mechanism: Mechanism) -> None:
@@ -43,10 +44,11 @@ def _check_traitor_class(traitors: Agents, conduct: Conduct, mechanism: Mechanis
             if not isinstance(mechanism, Agents) or isinstance(conduct, Joined):
                 raise InputError(
                     f"conduct={conduct}: {kind.__name__}.step works only as the whole conduct, among servers "
-                    "of your own class; move its code into quote(self, listener)"
+                    "of your own class",
+                    "move its code into quote(self, listener)",
                 )
         elif not kind.defines("quote"):
             raise InputError(
-                f"conduct={traitors} does not say which price a server claims; give {kind.__name__} a method "
-                "quote(self, listener)"
+                f"conduct={traitors} does not say which price a server claims",
+                f"give {kind.__name__} a method quote(self, listener)",
             )

@@ -157,8 +157,8 @@ class LedgerEngine(LedgerModel):
         """Raise InputError if an agent is told to act outside a round, because it would then act twice."""
         if not self._has_turn:
             raise InputError(
-                f"the agents of {type(self).__name__} act together, once in each round; call model.step(), and step "
-                "only agents of your own"
+                f"the agents of {type(self).__name__} act together, once in each round",
+                "call model.step(), and step only agents of your own",
             )
 
     def get_rounds_in_turn(self) -> Rounds:

@@ -96,5 +96,5 @@ def _convert_quote(quote: Any) -> float | None:
     if quote is None or (isinstance(quote, float) and isnan(quote)):
         return None
     if not is_value(quote):
-        raise InputError(f"quote has returned {quote_value(quote)}; return a number, or None for silence")
+        raise InputError(f"quote has returned {quote_value(quote)}", "return a number, or None for silence")
     return float(quote)

@@ -19,7 +19,7 @@ _STATEMENT = Said(0, "")  # losses do not depend on the content
 def check_channel(channel: Channel, n: int | None) -> None:
     """Raise InputError unless a society of `n` agents can have a channel. With None, its size is not yet known."""
     if any(isinstance(stage, LeaderPartition) for stage in channel.joined):
-        raise InputError(f"channel={channel}: a society has no leader; use partition")
+        raise InputError(f"channel={channel}: a society has no leader", "use partition")
     if n is not None:
         channel.check(n)
 
@@ -38,8 +38,8 @@ class Losses:
             only_loses = isinstance(stage, Loss) or (isinstance(stage, Border) and not stage.holds)
             if not only_loses and stage != PERFECT:
                 raise InputError(
-                    f"channel={channel}: hear answers at once, so it cannot delay or repeat a statement; use only "
-                    "loss, and partitions without holds"
+                    f"channel={channel}: hear answers at once, so it cannot delay or repeat a statement",
+                    "use only loss, and partitions without holds",
                 )
         self._row = Row.of(channel).among(n, n)
         self._luck = luck

@@ -52,7 +52,7 @@ class _ConductAttribute:
 
     def __delete__(self, agent: Any) -> None:
         if STORED_NAME in agent.__dict__:
-            raise InputError("an agent of a Society needs its attribute conduct; to cure it, assign None")
+            raise InputError("an agent of a Society needs its attribute conduct", "to cure it, assign None")
         hidden = _find_hidden_attribute(type(agent))
         if hasattr(hidden, "__delete__"):
             hidden.__delete__(agent)
@@ -93,8 +93,8 @@ def _derive_watched_class(kind: type) -> Any:
     own = getattr_static(kind, "conduct")
     if hasattr(own, "__set__") and not ismemberdescriptor(own):
         raise InputError(
-            f"{kind.__name__}.conduct is a property, so Society cannot tell when the agent becomes a traitor; remove "
-            "it, and assign agent.conduct instead"
+            f"{kind.__name__}.conduct is a property, so Society cannot tell when the agent becomes a traitor",
+            "remove it, and assign agent.conduct instead",
         )
     metaclass = _build_metaclass(type(kind))
     return metaclass(kind.__name__, (kind,), {"__module__": kind.__module__, "conduct": _ATTRIBUTE})

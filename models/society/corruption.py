@@ -132,7 +132,7 @@ def _find_class_part(conduct: Conduct | None) -> Agents | None:
     singles = () if conduct is None else conduct.singles
     parts: list[Any] = [single for single in singles if isinstance(single, Agents)]
     if len(parts) > 1:
-        raise InputError(f"conduct={conduct} has several classes of agents; join them in one class")
+        raise InputError(f"conduct={conduct} has several classes of agents", "join them in one class")
     return parts[0] if parts else None
 
 

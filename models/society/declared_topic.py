@@ -108,7 +108,8 @@ class DeclaredTopic(Topic):
         number = nan if element is None else self._space.encode(element)
         if number is None:
             raise InputError(
-                f"{self._name}={quote_value(element)} cannot be said; use a value of {self._says!r:.200}, or None"
+                f"{self._name}={quote_value(element)} cannot be said",
+                f"use a value of {self._says!r:.200}, or None",
             )
         return number
 

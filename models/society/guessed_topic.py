@@ -58,8 +58,9 @@ class GuessedTopic(Topic):
             if not (is_finite(value) or isinstance(value, _TRUTH_VALUES)):
                 found = f"{name}={quote_value(value)}" if hasattr(agent, name) else f"no {name}"
                 raise InputError(
-                    f"agent {agent.label} has {found}, but hear needs numbers; give each agent one, or declare "
-                    f"says = accord.Says({name}=[...]) with a list of choices or an interval (low, high)"
+                    f"agent {agent.label} has {found}, but hear needs numbers",
+                    f"give each agent one, or declare "
+                    f"says = accord.Says({name}=[...]) with a list of choices or an interval (low, high)",
                 )
 
         self._opening = {agent.node: value for agent, value in zip(agents, values, strict=True)}

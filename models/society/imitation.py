@@ -42,7 +42,8 @@ def imitate_neighbours(
         raise UnknownNameError("rule", rule, _RULES)
     if not (is_finite(strength) and strength >= 0):
         raise InputError(
-            f"strength={quote_value(strength)} must be finite and at least 0; for very strong selection, use rule=best"
+            f"strength={quote_value(strength)} must be finite and at least 0",
+            "for very strong selection, use rule=best",
         )
     if fixed := [name for name in traits if name in _FIXED]:
         raise InputError(f"{fixed[0]} belongs to the node and cannot spread; imitate a trait such as conduct")
@@ -53,7 +54,7 @@ def imitate_neighbours(
             value = getattr(agent, by) if isinstance(by, str) else by(agent)
             if not is_finite(value):
                 raise InputError(
-                    f"agent {agent.label} has the payoff {quote_value(value)}; give finite numbers"
+                    f"agent {agent.label} has the payoff {quote_value(value)}", "give finite numbers"
                 )
             payoffs[agent] = float(value)
         return payoffs[agent]
@@ -89,7 +90,7 @@ def _role_model(
     elif rule == "proportional":
         if min(payoffs) < 0:
             raise InputError(
-                f"rule=proportional cannot weigh the payoff {min(payoffs):g}; add a constant, or use fermi"
+                f"rule=proportional cannot weigh the payoff {min(payoffs):g}", "add a constant, or use fermi"
             )
         weights = payoffs if best > 0 else [1.0] * len(payoffs)
     else:

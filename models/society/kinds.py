@@ -66,7 +66,8 @@ def check_traitor_fits_node(traitor: type, kind: type, all_kinds: Iterable[type]
         if issubclass(traitor, other) and other not in shared:
             raise InputError(
                 f"conduct={traitor.__name__} derives from {other.__name__}, but is placed on a node of "
-                f"{kind.__name__}; derive it only from accord.Traitor, or choose the traitors' nodes with placement"
+                f"{kind.__name__}",
+                "derive it only from accord.Traitor, or choose the traitors' nodes with placement",
             )
 
 

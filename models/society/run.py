@@ -107,14 +107,15 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
             own_field = fields.pop(name, None)
             if own_field is None and not inspect_constructor(kind).is_open:
                 raise InputError(
-                    f"{kind.__name__} does not take {name}; add **settings to its constructor, pass them on to "
-                    "Society, and state your defaults in the signature"
+                    f"{kind.__name__} does not take {name}",
+                    "add **settings to its constructor, pass them on to "
+                    "Society, and state your defaults in the signature",
                 )
 
         for name in fields:
             if hasattr(SocietyScenario, name) or name in cls.outcomes.keys() - MesaModel.outcomes.keys():
                 raise InputError(
-                    f"{kind.__name__}: a society uses the name {name} itself; rename your parameter"
+                    f"{kind.__name__}: a society uses the name {name} itself", "rename your parameter"
                 )
 
         defaults = _read_own_defaults(kind)

@@ -22,14 +22,14 @@ def find_or_create_run(
         return cast(SocietyRun, run)
 
     if "lies_in_talk" in settings:
-        raise InputError("lies_in_talk is not a parameter of Society; set it as an attribute of your class")
+        raise InputError("lies_in_talk is not a parameter of Society", "set it as an attribute of your class")
     for name in settings:
         if name.partition(".")[0] not in (*SETTINGS, SHARE, "channel"):
             raise UnknownNameError("parameter of Society", name, (*SETTINGS, SHARE, "channel"))
 
     scenario = ChannelScenario(**settings)
     if scenario.traitors and scenario.placement.tried > 1:
-        raise InputError(f"placement={scenario.placement} compares whole runs; use it in accord.sweep")
+        raise InputError(f"placement={scenario.placement} compares whole runs", "use it in accord.sweep")
     scenario.log_notes()
     scenario.warn_of_missing_traitors(defaults=_list_default_settings(society_class, settings))
     return SocietyRun(scenario, rng=seed())

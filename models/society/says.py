@@ -145,7 +145,9 @@ def check_conduct_values_fit_says(conduct: Conduct, says: Says) -> None:
         if not isinstance(part, Stubborn) or part.value is None:
             continue
         if all(encode_named(space, part.value) is None for space in says.spaces.values()):
-            raise InputError(f"conduct={part} names nothing that can be said; give a value of {says!r:.200}")
+            raise InputError(
+                f"conduct={part} names nothing that can be said", f"give a value of {says!r:.200}"
+            )
 
 
 def _is_number(value: Any) -> bool:
@@ -156,14 +158,16 @@ def _build_space(name: str, given: Any) -> Interval | Choices:
     start = f"Says: {name}={quote_value(given)}"
     if isinstance(given, tuple):
         if not (len(given) == 2 and all(map(_is_number, given)) and -np.inf < given[0] < given[1] < np.inf):
-            raise InputError(f"{start} is not an interval; give finite (low, high), or a list of choices")
+            raise InputError(f"{start} is not an interval", "give finite (low, high), or a list of choices")
         return Choices(given) if isinstance(given[0], bool) else Interval(*given)
 
     if not (isinstance(given, list | range) and given):
-        raise InputError(f"{start} has no choices; give a list or range of them, or an interval (low, high)")
+        raise InputError(
+            f"{start} has no choices", "give a list or range of them, or an interval (low, high)"
+        )
     if isinstance(given, list):
         if any(choice is None or choice != choice for choice in given):
-            raise InputError(f"{start} has None or NaN, which mean silence; leave them out")
+            raise InputError(f"{start} has None or NaN, which mean silence", "leave them out")
         if len({*map(name_choice, given)}) < len(given):
-            raise InputError(f"{start} repeats a choice; give each one once")
+            raise InputError(f"{start} repeats a choice", "give each one once")
     return Choices(given)

@@ -134,8 +134,8 @@ class SocietyScenario(DealingScenario):
             if before is not after and (type(before) is not type(after) or before != after):
                 fault = "drops" if after is None else "changes"
                 raise InputError(
-                    f"{self._society.__name__} {fault} {name}, so the results would describe other runs; pass it on "
-                    "to Society as it is, and state its default in the signature"
+                    f"{self._society.__name__} {fault} {name}, so the results would describe other runs",
+                    "pass it on to Society as it is, and state its default in the signature",
                 )
 
     def cautions(self) -> list[str]:
@@ -182,7 +182,7 @@ def check_conduct_fits_society(conduct: Conduct, says: Says | None) -> None:
         elif not isinstance(part, Agents | Forging):  # a society also calls `quote`, `step` and `spread`
             part.check_dealing()
     if any(part.schemes or part.needs_briefing for part in conduct.singles):
-        raise InputError(f"conduct={conduct} works only in accord's models; use one such as bluff")
+        raise InputError(f"conduct={conduct} works only in accord's models", "use one such as bluff")
 
 
 def _replace_none(channel: object) -> object:

@@ -99,7 +99,7 @@ class ServerRoom:
 
     def register_agent(self, agent: object) -> NoReturn:
         """Raise InputError, because the agent would vanish after the call."""
-        raise InputError("a server cannot create agents in spread; create them in the society's step")
+        raise InputError("a server cannot create agents in spread", "create them in the society's step")
 
     def party(self, node: int) -> Party:
         """Return the server of a node."""

@@ -283,8 +283,8 @@ class Society(Displayed, SocietyState[_Member]):
         """Remove an observer. Mesa calls this method for ``agent.remove()``."""
         if self._is_agent_on_a_node(agent):
             raise InputError(
-                f"agent {agent.label} cannot be removed, because each node needs an agent; reset its attributes, or "
-                "cut its links with rewire"
+                f"agent {agent.label} cannot be removed, because each node needs an agent",
+                "reset its attributes, or cut its links with rewire",
             )
         super().deregister_agent(agent)
 
@@ -310,7 +310,7 @@ class Society(Displayed, SocietyState[_Member]):
         """
         if count is not None and not (isinstance(count, Integral) and count >= 0):
             raise InputError(
-                f"count={quote_value(count)} is not a number of meetings; give a whole number, or omit it"
+                f"count={quote_value(count)} is not a number of meetings", "give a whole number, or omit it"
             )
 
         # many models spend most of their time in this loop, in which `repeat`, `floor` and a float are fastest
@@ -334,14 +334,16 @@ class Society(Displayed, SocietyState[_Member]):
             If an agent has no node, or if `old` is not a neighbour.
         """
         if not (self._is_agent_on_a_node(agent) and (new is None or self._is_agent_on_a_node(new))):
-            raise InputError("rewire links only agents with a node in this society; take them from model.at")
+            raise InputError(
+                "rewire links only agents with a node in this society", "take them from model.at"
+            )
 
         if old is not None:
             try:
                 agent.neighbours.remove(old)
             except ValueError:
                 raise InputError(
-                    f"old is not a neighbour of agent {agent.label}; give a neighbour, or None"
+                    f"old is not a neighbour of agent {agent.label}", "give a neighbour, or None"
                 ) from None
             old.neighbours.remove(agent)
         if new is not None:
@@ -547,8 +549,8 @@ class Society(Displayed, SocietyState[_Member]):
         names = [traits] if isinstance(traits, str) else [*traits]
         if self._classes and "conduct" in names:
             raise InputError(
-                f"the conduct {self._classes[0].__name__} is a class of agents and cannot spread; let its methods "
-                "read an attribute of your own agents, and imitate that"
+                f"the conduct {self._classes[0].__name__} is a class of agents and cannot spread",
+                "let its methods read an attribute of your own agents, and imitate that",
             )
         learners = self.at if agents is None else agents
         assign = partial(assign_copied_trait, self)

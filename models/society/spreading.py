@@ -199,8 +199,8 @@ def _validate_price_range(prices: Any) -> tuple[float, float]:
     is_pair = isinstance(ends, tuple | list) and len(ends) == 2 and all(map(is_finite, ends))
     if not (is_pair and 0 < float(ends[1]) - float(ends[0]) < inf):
         raise InputError(
-            f"prices={quote_value(prices)} is not a range; "
-            "give a lower and a higher finite number, as in prices=(0, 100)"
+            f"prices={quote_value(prices)} is not a range",
+            "give a lower and a higher finite number, as in prices=(0, 100)",
         )
     return float(ends[0]), float(ends[1])
 
@@ -208,8 +208,8 @@ def _validate_price_range(prices: Any) -> tuple[float, float]:
 def _validate_price_in_range(name: str, price: Any, low: float, high: float) -> float:
     if not (is_finite(price) and low <= price <= high):
         raise InputError(
-            f"{name}={quote_value(price)} is not a number within prices=({low:g}, {high:g}); "
-            "give one, or widen the range"
+            f"{name}={quote_value(price)} is not a number within prices=({low:g}, {high:g})",
+            "give one, or widen the range",
         )
     return float(price) + 0.0  # -0.0 would have another signature than 0.0
 
@@ -218,8 +218,8 @@ def _resolve_spreading_mechanism(choice: Any) -> Mechanism:
     mechanism = mechanisms.choose(choice)
     if not isinstance(mechanism, Mechanism):
         raise InputError(
-            f"mechanism={mechanism} does not work in spread; use one of {', '.join(mechanisms)}, or derive a class "
-            "from accord.Server"
+            f"mechanism={mechanism} does not work in spread",
+            f"use one of {', '.join(mechanisms)}, or derive a class from accord.Server",
         )
     return mechanism
 
@@ -227,23 +227,23 @@ def _resolve_spreading_mechanism(choice: Any) -> Mechanism:
 def _read_witnesses(society: SocietyState, witnesses: Iterable[Member]) -> frozenset[int]:
     if not isinstance(witnesses, Iterable):
         raise InputError(
-            f"witnesses={quote_value(witnesses)} is not a list of agents; give one, such as "
-            "model.random.sample(model.at, 3)"
+            f"witnesses={quote_value(witnesses)} is not a list of agents",
+            "give one, such as model.random.sample(model.at, 3)",
         )
 
     nodes: set[int] = set()
     for witness in witnesses:
         if not society._is_agent_on_a_node(witness):
             raise InputError(
-                f"witnesses: {quote_value(witness)} is not an agent with a node in this society; "
-                "take them from model.at"
+                f"witnesses: {quote_value(witness)} is not an agent with a node in this society",
+                "take them from model.at",
             )
         if witness.node in nodes:
-            raise InputError(f"witnesses contains agent {witness.label} twice; give each once")
+            raise InputError(f"witnesses contains agent {witness.label} twice", "give each once")
         nodes.add(witness.node)
 
     if not nodes:
-        raise InputError("witnesses is empty, so nobody knows the price; give at least one agent")
+        raise InputError("witnesses is empty, so nobody knows the price", "give at least one agent")
     return frozenset(nodes)
 
 
@@ -255,20 +255,21 @@ def _read_observations(
         return {}
     if not isinstance(observations, Mapping):
         raise InputError(
-            f"observations={quote_value(observations)} is not a mapping from witnesses to numbers; "
-            "give one, such as dict(zip(witnesses, values))"
+            f"observations={quote_value(observations)} is not a mapping from witnesses to numbers",
+            "give one, such as dict(zip(witnesses, values))",
         )
 
     by_node = {}
     for agent, value in observations.items():
         if not society._is_agent_on_a_node(agent):
             raise InputError(
-                f"observations: {quote_value(agent)} is not an agent with a node in this society; "
-                "use the witnesses themselves as keys"
+                f"observations: {quote_value(agent)} is not an agent with a node in this society",
+                "use the witnesses themselves as keys",
             )
         if agent.node not in witnesses:
             raise InputError(
-                f"observations: agent {agent.label} is not a witness; add it to witnesses, or remove its observation"
+                f"observations: agent {agent.label} is not a witness",
+                "add it to witnesses, or remove its observation",
             )
         by_node[agent.node] = _validate_price_in_range(f"observations[agent {agent.label}]", value, low, high)
     return by_node
@@ -279,7 +280,8 @@ def _check_commitment(task: Task) -> None:
     if task.observations and task.commitment is not None:
         raise InputError(
             f"observations differ from the price, but the trusted root of mechanism={task.mechanism} commits to one "
-            "value; remove the observations, or use signed-median"
+            "value",
+            "remove the observations, or use signed-median",
         )
 
 
@@ -354,6 +356,6 @@ def _ask_traitor(agents: Sequence[Member], speaker: int, listener: int, price: f
         return None
     if not (isinstance(quote, Real) or is_finite(quote)):
         raise InputError(
-            f"quote has returned {quote_value(quote)} in spread; return a number, or None for silence"
+            f"quote has returned {quote_value(quote)} in spread", "return a number, or None for silence"
         )
     return float(quote)

@@ -52,7 +52,8 @@ class OpaqueTopic(Topic):
 
     def _refuse_lie(self, speaker: Member, truth: Any) -> NoReturn:
         raise InputError(
-            f"agent {speaker.label} has {self._name}={quote_value(truth)}, but hear needs numbers for a lie; declare "
+            f"agent {speaker.label} has {self._name}={quote_value(truth)}, but hear needs numbers for a lie",
+            f"declare "
             f"says = accord.Says({self._name}=[...]) with a list of choices or an interval (low, high), or use a "
-            "Traitor with a method quote(self, listener, about=None)"
+            "Traitor with a method quote(self, listener, about=None)",
         )

@@ -197,7 +197,7 @@ class Spreadsheet:
                 is_file = self.labels is None
                 location = f"{self.file}, line {self.first}" if is_file else self.file
                 raise InputError(
-                    f"{location}: the column {quote_value(name)} occurs twice; remove one of them"
+                    f"{location}: the column {quote_value(name)} occurs twice", "remove one of them"
                 )
             numbered_name = name
             while numbered_name in name_counts:

@@ -81,7 +81,7 @@ def workbook_text(
     size = max(file.stat().st_size, sum(_read_member_sizes(file).values()))
     if size > MOST_BYTES:
         raise InputError(
-            f"{file}: the unpacked workbook has {size:.2g} bytes, and the limit is {MOST_BYTES:.2g}; {_ADVICE}"
+            f"{file}: the unpacked workbook has {size:.2g} bytes, and the limit is {MOST_BYTES:.2g}", _ADVICE
         )
     content = _read_cached_sheet(file.absolute(), sheet, digest(file))
     notes = (*content.notes, *_note_other_sheets(content, prefix))
@@ -93,7 +93,7 @@ def workbook_text(
         )
         raise add_notes_to_error(error, notes)
     if len(content.text) > most:
-        raise InputError(f"{file}: the sheet has more than {most:.2g} characters; use a part of it")
+        raise InputError(f"{file}: the sheet has more than {most:.2g} characters", "use a part of it")
     return content.text, notes, content.empty_columns
 
 
@@ -141,7 +141,7 @@ def _read_cached_sheet(file: Path, sheet: str | None, _checksum: str) -> _SheetC
     answer = _run_reader(file, sheet)
     if "name" not in answer:  # no sheet was found
         if sheet is None:
-            raise InputError(f"{file}: the workbook is empty; choose a file with content")
+            raise InputError(f"{file}: the workbook is empty", "choose a file with content")
         raise InputError(f"{file}: {UnknownNameError('sheet', sheet, answer['names'], most=200)}")
 
     other_names = tuple(name for name in answer["names"] if name != answer["name"])
@@ -186,12 +186,13 @@ def _run_reader(file: Path, sheet: str | None) -> dict[str, Any]:
 
     if "missing" in answer:  # the library is not installed
         raise InputError(
-            f"{file}: workbooks need a further package; install it with: {format_install_command('python-calamine')}"
+            f"{file}: workbooks need a further package",
+            f"install it with: {format_install_command('python-calamine')}",
         )
     if "limit" in answer.get("error", ""):  # newer versions of the library count the cells themselves
-        raise InputError(f"{file}: a sheet has too many cells; delete distant cells, or {_ADVICE}")
+        raise InputError(f"{file}: a sheet has too many cells", f"delete distant cells, or {_ADVICE}")
     if "error" in answer:
-        raise InputError(f"{file}: this workbook cannot be read ({shorten_text(answer['error'])}); {_ADVICE}")
+        raise InputError(f"{file}: this workbook cannot be read ({shorten_text(answer['error'])})", _ADVICE)
     return answer
 
 

@@ -119,7 +119,8 @@ class StoreModel(MessageModel[_Scenario_co]):
         command = setup.work[place][number]
         if command in self.simulation.invoked:
             raise InputError(
-                f"client={client}, number={number}: this command was already sent; choose the value of a later one"
+                f"client={client}, number={number}: this command was already sent",
+                "choose the value of a later one",
             )
 
         command = command._replace(value=value)

@@ -85,7 +85,8 @@ class Operation:
         if self.returned is not None and not self.returned > self.invoked:
             raise InputError(
                 f"returned={self.returned} must be greater than invoked={self.invoked} for the {self.access} of "
-                f"{quote_value(self.key)} by client {self.client}; if times are equal, use event numbers"
+                f"{quote_value(self.key)} by client {self.client}",
+                "if times are equal, use event numbers",
             )
 
     def precedes(self, other: "Operation") -> bool:

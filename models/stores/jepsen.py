@@ -52,8 +52,8 @@ def jepsen_history(operations: "pd.DataFrame") -> str:
     """
     if "run" in operations and operations["run"].nunique() > 1:
         raise InputError(
-            f"operations has the commands of {operations['run'].nunique()} runs, and a history has those of one run; "
-            f"use operations[operations['run'] == {operations['run'].iloc[0]}]"
+            f"operations has the commands of {operations['run'].nunique()} runs, and a history has those of one run",
+            f"use operations[operations['run'] == {operations['run'].iloc[0]}]",
         )
     end = operations[["requested", "answered"]].max().max()
     processes = _Processes(operations["client"].max() + 1)

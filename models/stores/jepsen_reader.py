@@ -47,11 +47,11 @@ def read_history(path: Path | str, *, keyed: bool = False) -> list[Operation]:
     except InputError as error:
         raise InputError(f"{file}: {error}") from None
     except RecursionError:
-        raise InputError(f"{file}: a value is nested too deeply; use fewer levels of brackets") from None
+        raise InputError(f"{file}: a value is nested too deeply", "use fewer levels of brackets") from None
     if not found:
         raise InputError(
-            f"{file}: there is nothing to check, because no operation took effect in the {len(events)} events; record "
-            "the reads and writes of the clients"
+            f"{file}: there is nothing to check, because no operation took effect in the {len(events)} events",
+            "record the reads and writes of the clients",
         )
     times = [event["time"] for event in events if isinstance(event.get("time"), int | float)]
     if "index" not in events[0] and any(later < earlier for earlier, later in pairwise(times)):
@@ -76,8 +76,8 @@ def _events(file: Path, text: str) -> list[Any]:
         raise
     except ValueError as error:
         raise InputError(
-            f"{file} is not a history: {shorten_text(error)}; write a list of events with the keys "
-            f"{', '.join(_NEEDED)} and value, as JSON or as EDN"
+            f"{file} is not a history: {shorten_text(error)}",
+            f"write a list of events with the keys {', '.join(_NEEDED)} and value, as JSON or as EDN",
         ) from None
     return values[0] if len(values) == 1 and isinstance(values[0], list) else values
 
@@ -119,22 +119,25 @@ def operations(events: Sequence[Any], *, keyed: bool = False) -> list[Operation]
         if isinstance(index := event.get("index"), int):
             if index <= last_index:
                 raise InputError(
-                    f"event {number}: index={index} must be greater than {last_index}; sort the events by their index"
+                    f"event {number}: index={index} must be greater than {last_index}",
+                    "sort the events by their index",
                 )
             last_index = index
         if process == _NEMESIS:
             continue
         if event["f"] not in _OPERATIONS:
             raise InputError(
-                f"event {number}: f={quote_value(event['f'])} is unknown; use one of {', '.join(_OPERATIONS)}, or the "
-                f"process {_NEMESIS} for events that are not operations"
+                f"event {number}: f={quote_value(event['f'])} is unknown",
+                f"use one of {', '.join(_OPERATIONS)}, or the "
+                f"process {_NEMESIS} for events that are not operations",
             )
         kind, first = event["type"], open_.pop(process, None)
         if kind == "invoke":
             if first is not None:
                 raise InputError(
                     f"event {number}: process {process} invokes an operation before its last one, event "
-                    f"{first.number}, has completed; add the missing event, with type info if nothing is known"
+                    f"{first.number}, has completed",
+                    "add the missing event, with type info if nothing is known",
                 )
             open_[process] = _step(number, event, keyed)
             continue
@@ -145,7 +148,8 @@ def operations(events: Sequence[Any], *, keyed: bool = False) -> list[Operation]
         if event["f"] != first.f:
             raise InputError(
                 f"event {number}: f={quote_value(event['f'])}, "
-                f"but event {first.number} invoked {quote_value(first.f)}; use the same f"
+                f"but event {first.number} invoked {quote_value(first.f)}",
+                "use the same f",
             )
         if kind != "fail":
             last = _step(number, event, keyed) if kind == "ok" else None
@@ -168,14 +172,14 @@ def _process(number: int, event: Any) -> int | str:
     """Return the process of an event, as a whole number or as a name, and check the keys that all events need."""
     if not isinstance(event, Mapping):
         raise InputError(
-            f"event {number} is not an object; write {{'process': 0, 'type': 'invoke', 'f': 'read'}}"
+            f"event {number} is not an object", "write {'process': 0, 'type': 'invoke', 'f': 'read'}"
         )
     for name in _NEEDED:
         if name not in event:
-            raise InputError(f"event {number}: the key '{name}' is missing; add it")
+            raise InputError(f"event {number}: the key '{name}' is missing", "add it")
     if event["type"] not in _TYPES:
         raise InputError(
-            f"event {number}: type={quote_value(event['type'])} is unknown; use one of {', '.join(_TYPES)}"
+            f"event {number}: type={quote_value(event['type'])} is unknown", f"use one of {', '.join(_TYPES)}"
         )
     process = event["process"]
     if isinstance(process, str) and (name := process.strip().removeprefix(":")):
@@ -183,7 +187,7 @@ def _process(number: int, event: Any) -> int | str:
     if isinstance(process, int | float) and not isinstance(process, bool) and process % 1 == 0:
         return int(process)
     raise InputError(
-        f"event {number}: process={quote_value(process)} is not a client; write its name or its number"
+        f"event {number}: process={quote_value(process)} is not a client", "write its name or its number"
     )
 
 
@@ -213,7 +217,7 @@ def _step(number: int, event: Mapping[str, Any], keyed: bool) -> _Step:
     # a read gets its value when it completes, and all others when they are invoked
     if "value" not in event and (access == Access.READ) == (event["type"] == "ok"):
         raise InputError(
-            f"event {number}: the key 'value' is missing; add it, with null if there is no value"
+            f"event {number}: the key 'value' is missing", "add it, with null if there is no value"
         )
     if keyed:
         key, value = _pair(number, value, "the key and the value")
@@ -232,8 +236,8 @@ def _operation(process: int | str, client: int, first: _Step, last: _Step | None
                 raise InputError(
                     f"event {last.number}: {name}={quote_value(got)}, "
                     f"but event {first.number} has {name}={quote_value(asked)} "
-                    "for the same operation; correct one of them, or use --keyed if each value is a list of a key and "
-                    "a value"
+                    "for the same operation",
+                    "correct one of them, or use --keyed if each value is a list of a key and a value",
                 )
         value = last.value if access is Access.READ else value
     expected: Any = None
@@ -272,5 +276,5 @@ def _hashable(number: int, value: Any) -> Hashable:
     if isinstance(value, Mapping):
         return tuple(sorted(((key, _hashable(number, item)) for key, item in value.items()), key=repr))
     if value != value:  # a read of NaN would never equal a write of NaN
-        raise InputError(f"event {number}: NaN is not a valid value; write null")
+        raise InputError(f"event {number}: NaN is not a valid value", "write null")
     return value  # type: ignore[no-any-return]

@@ -123,13 +123,15 @@ class StoreScenario(MessageScenario):
         if self.clients * self.commands > self.most:
             raise InputError(
                 f"clients={self.clients}, commands={self.commands}: these are {self.clients * self.commands} commands, "
-                f"and a run has at most {self.most}; use commands <= {self.most // self.clients}"
+                f"and a run has at most {self.most}",
+                f"use commands <= {self.most // self.clients}",
             )
 
         if self.liars >= self.clients:
             raise InputError(
                 f"liars={self.liars} must be less than clients={self.clients}, so that at least one client is "
-                f"honest; use liars <= {self.clients - 1}"
+                f"honest",
+                f"use liars <= {self.clients - 1}",
             )
 
         if self.rate is not None and self.pause:
@@ -142,8 +144,8 @@ class StoreScenario(MessageScenario):
 
         if self.liars and self.client_conduct.adaptive:
             raise InputError(
-                f"client_conduct={self.client_conduct}: clients cannot be corrupted during the run; "
-                f"use one of {', '.join(self.choices('client_conduct'))}"
+                f"client_conduct={self.client_conduct}: clients cannot be corrupted during the run",
+                f"use one of {', '.join(self.choices('client_conduct'))}",
             )
 
         self.check_setup()

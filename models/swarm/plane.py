@@ -74,7 +74,8 @@ class Plane:
         if clearance:
             raise InputError(
                 f"clearance={clearance:g}: {robots} robots with this distance do not fit into a square with "
-                f"side={self.side:g}; use a smaller clearance, fewer robots or a larger side"
+                f"side={self.side:g}",
+                "use a smaller clearance, fewer robots or a larger side",
             )
         return positions
 

@@ -55,7 +55,8 @@ class Utility(Parameters, ABC):
         if len(entries) != len(space.issues):
             raise InputError(
                 f"{field} has {len(entries)} entries, but there are {len(space.issues)} issues "
-                f"({', '.join(space.names)}); give one entry for each issue"
+                f"({', '.join(space.names)})",
+                "give one entry for each issue",
             )
         return entries
 
@@ -84,6 +85,6 @@ def levels_worth(worth: tuple[float, ...], axis: int, space: Space) -> NDArray[n
         return worth[0] * (1 - shares) + worth[1] * shares
     ends = ", or two values, for the first and the last level" if issue.is_ordered and levels > 1 else ""
     raise InputError(
-        f"issue {quote_value(issue.name)} has {levels} levels, but the number of values is {len(worth)}; "
-        f"give one value for each level{ends}"
+        f"issue {quote_value(issue.name)} has {levels} levels, but the number of values is {len(worth)}",
+        f"give one value for each level{ends}",
     )

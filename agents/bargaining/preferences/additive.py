@@ -51,8 +51,8 @@ class Additive(Utility):
     def _has_weight(self) -> Self:
         if self.weights and not 0 < sum(self.weights) < np.inf:
             raise InputError(
-                f"weights={list(self.weights)!s:.60} have the sum {sum(self.weights):g}; "
-                "use weights with a positive and finite sum"
+                f"weights={list(self.weights)!s:.60} have the sum {sum(self.weights):g}",
+                "use weights with a positive and finite sum",
             )
         return self
 

@@ -56,8 +56,8 @@ class CobbDouglas(Utility):
                 quantities = quantities.max() - quantities
             if quantities.min() < 0:
                 raise InputError(
-                    f"issue {quote_value(issue.name)}: the value {quantities.min():g} is negative; use quantities "
-                    "of at least 0"
+                    f"issue {quote_value(issue.name)}: the value {quantities.min():g} is negative",
+                    "use quantities of at least 0",
                 )
             utilities = utilities * along(axis, quantities**power, space)
         return utilities

@@ -55,14 +55,15 @@ class Constraints(Utility):
         for number, (value, edges) in enumerate(self.cuboids, 1):
             if len(edges) != len(space.issues):
                 raise InputError(
-                    f"constraint {number} has entries for {len(edges)} issues, but there are {len(space.issues)}; "
-                    "give the first and the last level for each issue, or None"
+                    f"constraint {number} has entries for {len(edges)} issues, but there are {len(space.issues)}",
+                    "give the first and the last level for each issue, or None",
                 )
             for issue, edge, levels in zip(space.issues, edges, space.shape, strict=True):
                 if edge is not None and not edge[0] <= edge[1] < levels:
                     raise InputError(
                         f"constraint {number}, issue {quote_value(issue.name)}: levels {edge[0]} to {edge[1]} must be "
-                        f"ascending numbers from 0 to {levels - 1}; give the first and the last level that satisfy it"
+                        f"ascending numbers from 0 to {levels - 1}",
+                        "give the first and the last level that satisfy it",
                     )
             satisfied = utilities[
                 tuple(slice(None) if edge is None else slice(edge[0], edge[1] + 1) for edge in edges)
@@ -71,6 +72,7 @@ class Constraints(Utility):
             additions += satisfied.size
             if additions > _MOST_ADDITIONS:
                 raise InputError(
-                    f"the {len(self.cuboids):,} constraints apply to too many outcomes; use fewer constraints or levels"
+                    f"the {len(self.cuboids):,} constraints apply to too many outcomes",
+                    "use fewer constraints or levels",
                 )
         return utilities

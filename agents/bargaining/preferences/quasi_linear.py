@@ -75,14 +75,15 @@ class QuasiLinear(Utility):
     def _fits(self) -> Self:
         if self.quantity == self.money:
             raise InputError(
-                f"quantity and money are both the issue {quote_value(self.money)}; name two different issues"
+                f"quantity and money are both the issue {quote_value(self.money)}",
+                "name two different issues",
             )
         if self.needed is not None and self.quantity is None:
             raise InputError(
-                f"needed={self.needed:g} is a number of units; name their issue with quantity=..."
+                f"needed={self.needed:g} is a number of units", "name their issue with quantity=..."
             )
         if self.needed is not None and self.side == "seller":
-            raise InputError(f"needed={self.needed:g} is only for a buyer; remove it, or use side=buyer")
+            raise InputError(f"needed={self.needed:g} is only for a buyer", "remove it, or use side=buyer")
         return self
 
     def over(self, space: Space) -> NDArray[np.float64]:
@@ -95,7 +96,8 @@ class QuasiLinear(Utility):
         if self.values and len(self.values) != len(others):
             raise InputError(
                 f"values has {len(self.values)} entries, but there are {len(others)} issues besides "
-                f"{quote_value(self.money)}; give one entry for each of these issues"
+                f"{quote_value(self.money)}",
+                "give one entry for each of these issues",
             )
         good = np.full((1,) * len(space.issues), self.worth)
         money = along(axis, space.issues[axis].quantities, space)

@@ -36,6 +36,7 @@ class Table(Utility):
         if len(self.utilities) != space.size:
             raise InputError(
                 f"utilities has {len(self.utilities)} entries, but there are {space.size} outcomes "
-                f"({' x '.join(map(str, space.shape))}); give one entry for each outcome"
+                f"({' x '.join(map(str, space.shape))})",
+                "give one entry for each outcome",
             )
         return np.array(self.utilities).reshape(space.shape)

@@ -161,7 +161,7 @@ class Tactic(Parameters, ABC):
 def _no_bid(self: Tactic, view: View) -> int:
     """Raise InputError, because the tactic decides in `respond`."""
     raise InputError(
-        f"the tactic {get_public_name(type(self))} has no bid; call its method respond, or define bid"
+        f"the tactic {get_public_name(type(self))} has no bid", "call its method respond, or define bid"
     )
 
 

@@ -18,7 +18,7 @@ class Attribute(FromAttribute, PerParty, Tactic):
     def value(self, entry: Any) -> Tactic:
         """Return the tactic of a party."""
         if entry is None or str(entry).startswith("attribute"):
-            raise InputError("the entry has no tactic; give each party one, such as time-dependent")
+            raise InputError("the entry has no tactic", "give each party one, such as time-dependent")
         name, bracket, rest = str(entry).partition("(")
         has_texts = name.strip().lower() in ("language-model", "negmas")  # capitals count in their parameters
         tactic: Tactic = tactics.choose(name.lower() + bracket + (rest if has_texts else rest.lower()))
@@ -27,5 +27,5 @@ class Attribute(FromAttribute, PerParty, Tactic):
     def bid(self, view: View) -> int:
         """Raise an InputError, because only the tactics of the single parties can bid."""
         raise InputError(
-            f"tactic={self} needs a network with this attribute; use it in the model Negotiation"
+            f"tactic={self} needs a network with this attribute", "use it in the model Negotiation"
         )

@@ -36,7 +36,7 @@ class LanguageModel(Speaking, Speaker):
     @model_validator(mode="after")
     def _can_be_silent(self) -> Self:
         if not self.talk and self.prompts == "first":
-            raise InputError("talk=false does not work with prompts=first; use prompts=second")
+            raise InputError("talk=false does not work with prompts=first", "use prompts=second")
         return self
 
     @property

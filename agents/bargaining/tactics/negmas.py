@@ -58,11 +58,11 @@ class Negmas(Tactic):
     def _is_valid(self) -> Self:
         if not _NAME.fullmatch(self.agent):
             raise InputError(
-                f"agent={shorten_text(self.agent)} names no class; write MiCRONegotiator, package.module:Class or "
-                "mine.py:Class"
+                f"agent={shorten_text(self.agent)} names no class",
+                "write MiCRONegotiator, package.module:Class or mine.py:Class",
             )
         if "accept" in list_changed_parameters(self):
-            raise InputError("a negotiator of NegMAS decides itself which offers it accepts; omit accept")
+            raise InputError("a negotiator of NegMAS decides itself which offers it accepts", "omit accept")
         self._is_allowed()  # workers need to know it
         return self
 
@@ -78,8 +78,9 @@ class Negmas(Tactic):
         place, _, name = self.agent.rpartition(":")
         if place not in ("", *self.homes) and not self._is_allowed():
             raise InputError(
-                f"{shorten_text(self.agent)} is code that accord has not imported; if you trust it, import it "
-                "yourself, or name it in a factor of the sweep or on the command line"
+                f"{shorten_text(self.agent)} is code that accord has not imported",
+                "if you trust it, import it "
+                "yourself, or name it in a factor of the sweep or on the command line",
             )
         with optional("negmas", "the tactic negmas needs NegMAS", "league"):
             base = resolve_name("negmas.gb:GBNegotiator")
@@ -96,8 +97,8 @@ class Negmas(Tactic):
             return known[name]
         if not fits(kind := OWN.get(self.agent) or GUESTS[self.agent]()):
             raise InputError(
-                f"{self.agent} is not a negotiator for alternating offers in Python; derive it from "
-                "negmas.sao.SAONegotiator"
+                f"{self.agent} is not a negotiator for alternating offers in Python",
+                "derive it from negmas.sao.SAONegotiator",
             )
         return kind
 

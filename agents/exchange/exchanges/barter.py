@@ -73,8 +73,8 @@ class Barter(ExchangeRule):
         if wrong.any():
             spread = f", spread={self.spread:g}" if self.spread else ""
             raise InputError(
-                f"a={given[wrong][0]:g}{spread}: exponents must lie between 0 and 1, so that parties want both goods; "
-                "use a=0.5"
+                f"a={given[wrong][0]:g}{spread}: exponents must lie between 0 and 1, so that parties want both goods",
+                "use a=0.5",
             )
         return self
 
@@ -83,7 +83,8 @@ class Barter(ExchangeRule):
         given = np.array(self.a, dtype=np.float64)
         if given.ndim and len(given) != n:
             raise InputError(
-                f"a has {len(given)} entries for {n} parties; give one number for all parties, or one for each"
+                f"a has {len(given)} entries for {n} parties",
+                "give one number for all parties, or one for each",
             )
         return given + self.spread * rng.uniform(-1, 1, n)
 

@@ -19,12 +19,12 @@ class Attribute(FromAttribute, PerParty, Trader):
     def value(self, entry: Any) -> Trader:
         """Return the strategy of a trader."""
         if entry is None or str(entry).startswith("attribute"):
-            raise InputError("the entry has no strategy; give each trader one, such as zip")
+            raise InputError("the entry has no strategy", "give each trader one, such as zip")
         trader: Trader = traders.choose(str(entry).lower())
         if trader.needs_briefing:
-            raise InputError(f"an attribute cannot name {trader}; use traders={{NAME: '{trader}'}}")
+            raise InputError(f"an attribute cannot name {trader}", f"use traders={{NAME: '{trader}'}}")
         return trader
 
     def mind(self, seats: Seats, rng: np.random.Generator) -> Mind:
         """Raise an InputError, because only the strategies of the single traders can trade."""
-        raise InputError(f"trader={self} needs traders with this attribute; use it in the model Market")
+        raise InputError(f"trader={self} needs traders with this attribute", "use it in the model Market")

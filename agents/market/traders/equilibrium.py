@@ -68,8 +68,8 @@ class Equilibrium(Trader):
         _identify_game(institution, valuation)
         if disturbed not in _COMPANY:
             raise InputError(
-                f"trader=equilibrium knows no equilibrium of a market with the parameter {disturbed}; omit "
-                f"{disturbed}, or choose another trader, such as truthful or shaded"
+                f"trader=equilibrium knows no equilibrium of a market with the parameter {disturbed}",
+                f"omit {disturbed}, or choose another trader, such as truthful or shaded",
             )
 
     def facing(self, institution: object, valuation: object, schedules: object) -> Trader:
@@ -80,7 +80,7 @@ class Equilibrium(Trader):
 
     def mind(self, seats: Seats, rng: np.random.Generator) -> Mind:
         """Raise InputError, because only the result of `facing` can bid."""
-        raise InputError("trader=equilibrium must know its market; use the trader that `facing` returns")
+        raise InputError("trader=equilibrium must know its market", "use the trader that `facing` returns")
 
 
 def _identify_game(institution: object, valuation: object) -> tuple[Format, Beliefs]:

@@ -42,14 +42,15 @@ class LanguageModel(Speaker, Trader):
         """Raise InputError unless the institution states its rules in words."""
         if not getattr(institution, "wording", ""):
             raise InputError(
-                f"trader={self}: institution={institution} has no rules in words for a language model; use an "
-                "institution in which traders name prices, such as call-auction, first-price or posted-prices"
+                f"trader={self}: institution={institution} has no rules in words for a language model",
+                "use an "
+                "institution in which traders name prices, such as call-auction, first-price or posted-prices",
             )
 
     def mind(self, seats: Seats, rng: np.random.Generator) -> Mind:
         """Return a mind that has heard no quote."""
         if seats.briefing is None:
-            raise InputError(f"trader={self} needs the rules of the market; use it in the model Market")
+            raise InputError(f"trader={self} needs the rules of the market", "use it in the model Market")
         return _Listener(self, seats, seats.briefing)
 
 

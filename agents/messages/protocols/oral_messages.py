@@ -114,8 +114,8 @@ class OralMessages(Protocol):
             total += product
             if total > _MOST_MESSAGES:
                 raise InputError(
-                    f"{self}: OM({m}) sends more than {_MOST_MESSAGES} messages among n={seat.n} parties; "
-                    f"use m <= {k - 1}, fewer parties, or signed-messages"
+                    f"{self}: OM({m}) sends more than {_MOST_MESSAGES} messages among n={seat.n} parties",
+                    f"use m <= {k - 1}, fewer parties, or signed-messages",
                 )
         return m
 

@@ -120,7 +120,7 @@ class Ratification(Protocol):
     def check(self, n: int, f: int) -> None:
         """Raise InputError if more votes are needed than there are parties."""
         if self.needed(n, f) > n:
-            raise InputError(f"quorum={self.quorum}: there are only {n} parties; use quorum <= {n}")
+            raise InputError(f"quorum={self.quorum}: there are only {n} parties", f"use quorum <= {n}")
 
     def least(self, f: int) -> int:
         return 3 * f + 1

@@ -75,7 +75,7 @@ class FriedkinJohnsen(Rule):
     @model_validator(mode="after")
     def _only_one(self) -> Self:
         if self.susceptibility is not None and self.stubbornness is not None:
-            raise InputError("stubbornness is one minus the susceptibility; give only one of them")
+            raise InputError("stubbornness is one minus the susceptibility", "give only one of them")
         return self
 
     @property
@@ -88,8 +88,8 @@ class FriedkinJohnsen(Rule):
         for name, values in self.in_order.items():
             if len(values) != n:
                 raise InputError(
-                    f"{name} has {len(values)} values for {n} parties; give one value for each party, or a single "
-                    "value for all"
+                    f"{name} has {len(values)} values for {n} parties",
+                    "give one value for each party, or a single value for all",
                 )
 
     def __call__(

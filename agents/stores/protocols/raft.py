@@ -218,7 +218,8 @@ class Raft(Protocol):
         if self.heartbeat >= self.patience:
             raise InputError(
                 f"heartbeat={self.heartbeat} must be less than patience={self.patience}: otherwise followers start an "
-                "election between two heartbeats; use a smaller heartbeat"
+                "election between two heartbeats",
+                "use a smaller heartbeat",
             )
         return self
 

@@ -73,7 +73,8 @@ class ReadOne(RegisterProtocol):
     def client(self, seat: Seat, servers: int) -> Machine:
         if self.quorum is not None and self.quorum > servers:
             raise InputError(
-                f"quorum={self.quorum}, n={servers}: there are only {servers} servers; use quorum <= {servers}"
+                f"quorum={self.quorum}, n={servers}: there are only {servers} servers",
+                f"use quorum <= {servers}",
             )
         one, all_ = Threshold(servers, 1), Threshold(servers, self.quorum or servers)
         return _Client(seat, one, all_, _ROUND_TRIP, self.repair)

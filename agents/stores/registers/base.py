@@ -126,13 +126,14 @@ class QuorumProtocol(RegisterProtocol, WithNodes):
             name = "quorum" if self.quorums is None else "quorums"
             raise InputError(
                 f"read_quorum={self.read_quorum}, write_quorum={self.write_quorum}: `{name}` is given too, and sets "
-                f"the quorums of reads and writes; leave out {name}"
+                f"the quorums of reads and writes",
+                f"leave out {name}",
             )
         if self.quorums is None:
             return self
         if self.quorum is not None:
             raise InputError(
-                f"quorum={self.quorum}: the list `quorums` is given too; use quorum or quorums, not both"
+                f"quorum={self.quorum}: the list `quorums` is given too", "use quorum or quorums, not both"
             )
         if not self.list_names():  # names are checked when the network is known
             self._listed(1 + max(self.find_ids(self.list_nodes()), default=0))
@@ -168,8 +169,9 @@ class QuorumProtocol(RegisterProtocol, WithNodes):
             if read + write < n + need:
                 raise InputError(
                     f"read_quorum={read}, write_quorum={write}: these quorums of the {n} servers share "
-                    f"{max(0, read + write - n)} servers, and must share at least {need}; use read_quorum + "
-                    f"write_quorum >= {n + need}, with at most n - f = {n - f} servers in each"
+                    f"{max(0, read + write - n)} servers, and must share at least {need}",
+                    f"use read_quorum + "
+                    f"write_quorum >= {n + need}, with at most n - f = {n - f} servers in each",
                 )
 
     def client(self, seat: Seat, servers: int) -> Machine:
@@ -201,7 +203,7 @@ class QuorumProtocol(RegisterProtocol, WithNodes):
         for name in ("read_quorum", "write_quorum"):
             size = getattr(self, name)
             if size is not None and size > n:
-                raise InputError(f"{name}={size}, n={n}: there are only {n} servers; use {name} <= {n}")
+                raise InputError(f"{name}={size}, n={n}: there are only {n} servers", f"use {name} <= {n}")
         read, write = self._sizes(n, f)
         return Threshold(n, read), Threshold(n, write)
 
@@ -227,7 +229,7 @@ class QuorumProtocol(RegisterProtocol, WithNodes):
         if self.quorums is not None:
             return self._listed(n)
         if self.quorum is not None and self.quorum > n:
-            raise InputError(f"quorum={self.quorum}, n={n}: there are only {n} servers; use quorum <= {n}")
+            raise InputError(f"quorum={self.quorum}, n={n}: there are only {n} servers", f"use quorum <= {n}")
         # if n is too small for both safety and liveness, choose liveness: do not wait for servers that may be faulty
         return Threshold(n, self.quorum or max(1, min(self._needed(n, f), n - f)))
 

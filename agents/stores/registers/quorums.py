@@ -65,7 +65,7 @@ class Quorums(ABC):
         tolerate f=0 must share at least 1; use larger quorums, such as any 3 of the 4 parties
         """
         if f < 0:
-            raise InputError(f"f={f}: the number of faulty parties cannot be negative; use f >= 0")
+            raise InputError(f"f={f}: the number of faulty parties cannot be negative", "use f >= 0")
         one, other = self.closest
         shared, need = len(one & other), purpose.shared(f)
         if shared < need:
@@ -82,13 +82,13 @@ class Quorums(ABC):
                 else f"quorum {_as_text(one)} has {shared}"
             )
             raise InputError(
-                f"{pair} of the parties, and {purpose} quorums that tolerate f={f} must share at least {need}; "
-                f"use {enough}"
+                f"{pair} of the parties, and {purpose} quorums that tolerate f={f} must share at least {need}",
+                f"use {enough}",
             )
         if (faulty := self.transversal(f)) is not None:
             raise InputError(
-                f"f={f}: every quorum has one of the parties {_as_text(faulty)}, so no quorum is left if they fail; "
-                f"add quorums without them, or use f <= {len(faulty) - 1}"
+                f"f={f}: every quorum has one of the parties {_as_text(faulty)}, so no quorum is left if they fail",
+                f"add quorums without them, or use f <= {len(faulty) - 1}",
             )
 
 
@@ -116,7 +116,7 @@ class Threshold(Quorums):
         _check_parties(self.n)
         if not 1 <= self.size <= self.n:
             raise InputError(
-                f"size={self.size}, n={self.n}: a quorum has from 1 to n parties; use size=1..{self.n}"
+                f"size={self.size}, n={self.n}: a quorum has from 1 to n parties", f"use size=1..{self.n}"
             )
 
     def within(self, heard: int) -> bool:
@@ -156,17 +156,18 @@ class Listed(Quorums):
         _check_parties(self.n)
         sets = tuple(map(frozenset, self.sets))
         if not sets:
-            raise InputError("sets=[]: there is no quorum; give at least one set of parties")
+            raise InputError("sets=[]: there is no quorum", "give at least one set of parties")
         for place, quorum in enumerate(sets):
             if not quorum:
                 raise InputError(
-                    f"sets[{place}] is empty: a quorum must share a party with every other quorum; list its parties"
+                    f"sets[{place}] is empty: a quorum must share a party with every other quorum",
+                    "list its parties",
                 )
             for party in quorum:
                 if not isinstance(party, int) or not 0 <= party < self.n:
                     raise InputError(
-                        f"sets[{place}] has party {quote_value(party)}, which does not exist; "
-                        f"use parties 0 to {self.n - 1}"
+                        f"sets[{place}] has party {quote_value(party)}, which does not exist",
+                        f"use parties 0 to {self.n - 1}",
                     )
         object.__setattr__(self, "sets", sets)
 
@@ -208,7 +209,7 @@ class Listed(Quorums):
 
 def _check_parties(n: int) -> None:
     if n < 1:
-        raise InputError(f"n={n}: there is no party; use n >= 1")
+        raise InputError(f"n={n}: there is no party", "use n >= 1")
 
 
 def _parties(mask: int) -> Parties:

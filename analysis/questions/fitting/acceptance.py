@@ -56,8 +56,8 @@ def translate_codes(table: Export, column: str | None, accepted: Codes) -> Expor
     """Return the table with 1 for the `accepted` codes in a column, and with 0 for its other codes."""
     if column is None:
         raise InputError(
-            f"{table.file}: accepted={quote_value(accepted)} needs a column accepted; name yours with "
-            "--columns accepted=COLUMN (in Python, columns=[...])"
+            f"{table.file}: accepted={quote_value(accepted)} needs a column accepted",
+            "name yours with --columns accepted=COLUMN (in Python, columns=[...])",
         )
     given = accepted if isinstance(accepted, Iterable) and not isinstance(accepted, str) else [accepted]
     names = [str(code).strip() for code in given]
@@ -65,9 +65,8 @@ def translate_codes(table: Export, column: str | None, accepted: Codes) -> Expor
     entries = table.entries(column)
     if yes.isdisjoint(map(_read_code, entries)):
         raise InputError(
-            f"{table.file}: accepted={quote_value(accepted)} does not occur in the column {column}; "
-            "give one of its codes: "
-            f"{_list_codes(entries)}"
+            f"{table.file}: accepted={quote_value(accepted)} does not occur in the column {column}",
+            f"give one of its codes: {_list_codes(entries)}",
         )
 
     place = table.columns.index(column)

@@ -108,8 +108,9 @@ def ztree_table(file: Path, known: list[str], name: str | None, most: int) -> Ex
         return None
     if name not in tables:
         raise InputError(
-            f"{file.name} is a raw file of z-Tree with the tables {', '.join(dict.fromkeys(tables))}; choose one and "
-            "its columns, as in --sheet subjects --columns price=Price (in Python, sheet= and columns=)"
+            f"{file.name} is a raw file of z-Tree with the tables {', '.join(dict.fromkeys(tables))}",
+            "choose one and "
+            "its columns, as in --sheet subjects --columns price=Price (in Python, sheet= and columns=)",
         )
     header: list[str] = []
     rows: dict[int, dict[str, str]] = {}

@@ -155,7 +155,7 @@ def fit(
         options["accepted"] = accepted
         observed = panel or read_observed(data, model_class, ignore=ignore, own=own, **options)
     if panel and accepted is not None:
-        raise InputError(f"accepted={quote_value(accepted)} has no effect on a panel of opinions; omit it")
+        raise InputError(f"accepted={quote_value(accepted)} has no effect on a panel of opinions", "omit it")
 
     conditions = _group_by_conditions(observed)
     if observed.panel is None:
@@ -225,8 +225,8 @@ def _check_error(error: float | None) -> None:
     is_number = isinstance(error, Real) and not isinstance(error, bool)
     if error is not None and not (is_number and 0 <= error < 1e100):
         raise InputError(
-            f"error={quote_value(error)} must be a number of at least 0; give the standard deviation of the error of "
-            "measurement, such as 0.5, or omit it"
+            f"error={quote_value(error)} must be a number of at least 0",
+            "give the standard deviation of the error of measurement, such as 0.5, or omit it",
         )
 
 
@@ -236,7 +236,8 @@ def _list_built_in_statistics(observed: Observed, own_names: Sequence[str]) -> l
     if own_names and len(built_in) == len(observed.statistics):
         raise InputError(
             "the data have none of the columns that `statistics` computes, "
-            f"such as {quote_value(own_names[0])}; use the same names in both"
+            f"such as {quote_value(own_names[0])}",
+            "use the same names in both",
         )
     return built_in
 

@@ -196,8 +196,8 @@ def read_observed(
         omissions = [note for note in notes if isinstance(note, Caution) and note.subject == "keep"]
         hints = "".join(f"; {omission}" for omission in omissions)
         raise InputError(
-            f"{source} has no observed values; give one row for each group, and columns such as "
-            f"{', '.join(examples)}{hints}"
+            f"{source} has no observed values",
+            f"give one row for each group, and columns such as {', '.join(examples)}{hints}",
         )
     _check_columns_have_values(source, used.measured, sort_keys)
 
@@ -387,7 +387,7 @@ def _are_periods_steps(
 def _parse_quantity(text: str) -> float:
     quantity = number_in("quantity", text)
     if math.isnan(quantity) or quantity < 0:
-        raise InputError(f"quantity is {quote_value(text)}; give the number of units of each deal")
+        raise InputError(f"quantity is {quote_value(text)}", "give the number of units of each deal")
     return quantity
 
 
@@ -502,7 +502,7 @@ def _check_column(
         check_statistic(model, name)
     elif name in step_outcomes:
         raise InputError(
-            f"{name} changes with the steps; name the step, as in {name}@4, or add a column step"
+            f"{name} changes with the steps", f"name the step, as in {name}@4, or add a column step"
         )
     elif not issubclass(model, MesaModel):
         refuse_changes([name], select_possible_changes(model, [name]), "fit")
@@ -558,7 +558,8 @@ def step_in(text: str) -> int:
         if step.is_integer() and step >= 0:
             return int(step)
     raise InputError(
-        f"step is {quote_value(text)}; give a whole number, where 0 is the start, or leave out such rows with --where"
+        f"step is {quote_value(text)}",
+        "give a whole number, where 0 is the start, or leave out such rows with --where",
     )
 
 
@@ -570,7 +571,7 @@ def group_in(cells: dict[str, list[str]], row: int, conditions: dict[str, Any]) 
             return str(row + 1)
         return f"{session} {', '.join(map(str, conditions.values()))}".strip() or "1"
     if not cells["group"][row]:
-        raise InputError("the group has no name; give one in every row")
+        raise InputError("the group has no name", "give one in every row")
     return f"{session} {cells['group'][row]}".strip()
 
 
@@ -581,6 +582,6 @@ def _add_to_group(groups: dict[Any, dict[str, Any]], group: str, values: dict[st
         first_value = group_values.setdefault(name, value)
         if first_value != value:
             raise InputError(
-                f"the group {quote_value(group)} has two values of {name}; "
-                "give each group its own name in the column group"
+                f"the group {quote_value(group)} has two values of {name}",
+                "give each group its own name in the column group",
             )

@@ -40,8 +40,8 @@ class OwnStatistics:
         """
         if not callable(function):
             raise InputError(
-                f"statistics={quote_value(function)} must be a function that returns a DataFrame for a result; "
-                "to choose among the columns of the data, use `columns` or `ignore`"
+                f"statistics={quote_value(function)} must be a function that returns a DataFrame for a result",
+                "to choose among the columns of the data, use `columns` or `ignore`",
             )
 
         # The runs record their steps, their parties, and the further frames that this model has, such as deals.

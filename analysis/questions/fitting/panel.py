@@ -108,13 +108,14 @@ def read_panel(
 def _check_columns(model: type[AgreementModel], columns: list[str]) -> None:
     if not issubclass(model, Averaging):
         raise InputError(
-            f"{get_public_name(model)} does not record one opinion for each party and step; fit a panel with the model "
-            f"averaging, or {how_to_ignore('opinion')}"
+            f"{get_public_name(model)} does not record one opinion for each party and step",
+            f"fit a panel with the model averaging, or {how_to_ignore('opinion')}",
         )
     absent = [name for name in _COLUMNS if name not in columns]
     if absent:
         raise InputError(
-            f"a panel needs the column {absent[0]}; name the column of the persons party, and that of the waves step"
+            f"a panel needs the column {absent[0]}",
+            "name the column of the persons party, and that of the waves step",
         )
     others = [name for name in columns if name not in _COLUMNS]
     if others:
@@ -136,23 +137,22 @@ def _read_answers(
             group = group_in(cells, row, row_levels)
             wave = step_in(cells["step"][row])
             if not party:
-                raise InputError("the party has no name; give one in every row")
+                raise InputError("the party has no name", "give one in every row")
             first_levels = levels.setdefault(group, row_levels)
             if first_levels != row_levels:
                 raise InputError(
-                    f"the group {quote_value(group)} has other parameters in an earlier row; use the same"
+                    f"the group {quote_value(group)} has other parameters in an earlier row", "use the same"
                 )
             if (group, party, wave) in answers:
                 raise InputError(
-                    f"{quote_value(party)} has a second row for step {wave}; "
-                    "keep one, or add a column group if the rows "
-                    "belong to different groups"
+                    f"{quote_value(party)} has a second row for step {wave}",
+                    "keep one, or add a column group if the rows belong to different groups",
                 )
             answers[group, party, wave] = number_in("opinion", cells["opinion"][row])
         except InputError as error:
             raise table.fault(row, str(error)) from None
     if not answers:
-        raise InputError(f"{table.file.name} has no answers; give one row for each person and wave")
+        raise InputError(f"{table.file.name} has no answers", "give one row for each person and wave")
     rows = [(*key, value) for key, value in answers.items()]
     return pd.DataFrame(rows, columns=["group", "party", "wave", "observed"]), levels
 
@@ -180,7 +180,7 @@ def _check_missing_codes(answers: "pd.Series[float]") -> Iterator[str]:
         scale_width = high - low
         distance_from_scale = max(low - codes[0], codes[-1] - high)
         if distance_from_scale > scale_width and scale_width <= _SHORT_SCALE:
-            raise InputError(f"{text}; leave these cells empty")
+            raise InputError(f"{text}", "leave these cells empty")
         yield f"{text}, but it counts as an answer unless you leave these cells empty"
 
 
@@ -221,7 +221,7 @@ def _match_answers_to_parties(
     scenario = _build_scenario(model, parameters, levels)
     if scenario.max_steps is not None and scenario.max_steps < last_step:
         raise InputError(
-            f"max_steps={scenario.max_steps} ends the run before the last wave at step {last_step}; omit it"
+            f"max_steps={scenario.max_steps} ends the run before the last wave at step {last_step}", "omit it"
         )
     nodes = scenario.topology.build(np.random.default_rng(0)).node_labels
     # The panel and the network can spell a number differently, such as "002" and "2".
@@ -246,7 +246,7 @@ def _match_answers_to_parties(
     first_fitted_step = 1 if is_first_wave_initial else 0
     answers = answers[answers["party"].isin(nodes) & (answers["step"] >= first_fitted_step)]
     if answers.empty:
-        raise InputError("no party of the runs has an answer to fit; add the answers of later waves")
+        raise InputError("no party of the runs has an answer to fit", "add the answers of later waves")
     return answers
 
 
@@ -257,12 +257,12 @@ def _find_wave_at_step_0(waves: list[int], notes: list[str], *, is_first_wave_in
     """
     fitted_waves = waves[1:] if is_first_wave_initial else waves
     if not fitted_waves:
-        raise InputError("no answers are left to fit; give a wave after the one with the initial opinions")
+        raise InputError("no answers are left to fit", "give a wave after the one with the initial opinions")
     wave_at_step_0 = waves[0] if is_first_wave_initial else 0
     if waves[-1] - wave_at_step_0 > _MOST_STEPS:
         raise InputError(
-            f"the wave {waves[-1]} would need more than {_MOST_STEPS:,} steps; number the waves by the steps of the "
-            "run, where 0 has the initial opinions"
+            f"the wave {waves[-1]} would need more than {_MOST_STEPS:,} steps",
+            "number the waves by the steps of the run, where 0 has the initial opinions",
         )
 
     beginning = (
@@ -296,7 +296,7 @@ def _check_persons_are_known(
     unknown = [name for name, label in label_of.items() if label not in known_labels]
     if unknown:
         raise InputError(
-            f"the table parties has no row for {listed(unknown)}; correct the names, or add rows"
+            f"the table parties has no row for {listed(unknown)}", "correct the names, or add rows"
         )
 
 
@@ -345,8 +345,9 @@ def _build_initial_opinions(first_opinions: "pd.Series[float]", nodes: Iterable[
     absent = [name for name in nodes if name not in first_opinions]
     if absent:
         raise InputError(
-            f"the first wave has no opinion of {listed(absent)}; add the values, or put the first opinions into the "
-            "table parties, and use initial=attribute(name=COLUMN) with parties.missing=drop or mean"
+            f"the first wave has no opinion of {listed(absent)}",
+            "add the values, or put the first opinions into the "
+            "table parties, and use initial=attribute(name=COLUMN) with parties.missing=drop or mean",
         )
     return GivenOpinions(nodes=tuple(nodes), values=tuple(first_opinions[list(nodes)]))
 

@@ -71,9 +71,9 @@ class PanelWaves(Waves):
         tolerance = 1e-9 * np.abs(values).max(axis=1) + 1e-12
         if (np.ptp(values, axis=1) > tolerance).any():
             raise InputError(
-                f"the runs with {setting.name} differ by chance, so they do not predict the answers of single persons; "
+                f"the runs with {setting.name} differ by chance, so they do not predict the answers of single persons",
                 "use a deterministic rule, network and initial opinions, or fit statistics of whole groups, such as "
-                "disagreement@4"
+                "disagreement@4",
             )
 
         # Shifted runs need fixed initial opinions. These are read from the first trial run of each condition.
@@ -169,7 +169,7 @@ class PanelWaves(Waves):
                 f"runs failed ({waves[0].errors[0]})" if waves[0].errors else "the runs hit the step limit"
             )
             raise InputError(
-                f"no point with {setting.name} has all answers, because {reason}; choose other parameters"
+                f"no point with {setting.name} has all answers, because {reason}", "choose other parameters"
             )
         likelihood = PanelLikelihood(places, values, answers, statistic_numbers, self.error)
         return [likelihood], likelihood.measurement

@@ -158,7 +158,8 @@ def read_export(
     if accepted is not None and "accepted" not in known and answers not in table.tested:
         raise InputError(
             f"accepted={quote_value(accepted)} has no effect, "
-            "because there are no prices or all offers are kept; omit it"
+            "because there are no prices or all offers are kept",
+            "omit it",
         )
     return _arrange_columns(table, chosen, known, ignore)
 
@@ -197,7 +198,7 @@ def _table(data: Any, known: list[str], sheet: str | None, where: str | None) ->
     path, named, condition, encoding = parts_of_table(data)
     for what, given in (("sheet", {sheet, named}), ("condition", {where, condition})):
         if len(given - {None}) > 1:
-            raise InputError(f"the {what} is given twice; give it once")
+            raise InputError(f"the {what} is given twice", "give it once")
     file, sheet = checked_table(path, _MOST_BYTES, "one row for each group"), sheet or named
     refuse_encoding(file, encoding)
     with use_encoding(encoding):
@@ -236,7 +237,7 @@ def _stack_tables(tables: list[Export]) -> Export:
                 if seen.setdefault(session, name) != name:
                     shared = f"{seen[session]} and {name} both have the session {quote_value(session)}"
                     if code:
-                        raise InputError(f"{shared}; give each session once")
+                        raise InputError(f"{shared}", "give each session once")
                     notes.append(f"{shared}, which counts as two sessions")
         entries = []
         for column in map(table.find, columns):  # each file has its own decimal sign
@@ -269,7 +270,8 @@ def _choose_columns(table: Export, items: list[str], known: list[str]) -> Source
         if name in sources and name not in ("group", "session"):
             advice = f", or all rounds with --sheet {found[1]}" if (found := WIDE.fullmatch(column)) else ""
             raise InputError(
-                f"{sources[name][0]} and {column} both have the name {quote_value(name)}; choose one{advice}"
+                f"{sources[name][0]} and {column} both have the name {quote_value(name)}",
+                f"choose one{advice}",
             )
         sources.setdefault(name, []).append(column)
     return sources

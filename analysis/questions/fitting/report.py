@@ -49,7 +49,7 @@ def write_fit(found: Fit) -> tuple[Report, str]:
     """
     folder = found.folder
     if folder is None:
-        raise InputError("this fit has no folder for a report; repeat it with the argument `out`")
+        raise InputError("this fit has no folder for a report", "repeat it with the argument `out`")
     with draft_outputs(folder) as draft:
         report, run = _write_draft(found, folder, draft)
     return report.point_to(folder), run

@@ -110,8 +110,8 @@ def settings_of(
         earlier_settings = [set(description) for description in descriptions[:index]]
         if set(descriptions[index]) in earlier_settings:
             raise InputError(
-                f"the competing setting {quote_value(dict(changes))} equals an earlier setting; change a "
-                "parameter in it, or leave it out"
+                f"the competing setting {quote_value(dict(changes))} equals an earlier setting",
+                "change a parameter in it, or leave it out",
             )
 
     # The name of a setting leaves out what all settings have in common, and the folders of files.
@@ -138,8 +138,8 @@ def _read_ranges(
     if given_twice:
         name = min(given_twice)
         raise InputError(
-            f"{name} is a column of the data, and is also given as a parameter; leave the parameter out, or ignore "
-            "the column"
+            f"{name} is a column of the data, and is also given as a parameter",
+            "leave the parameter out, or ignore the column",
         )
 
     # The condition is needed to read the ranges, because it can set "rule" while a range belongs to "rule.mu".
@@ -150,15 +150,16 @@ def _read_ranges(
     for name, span in free.items():
         if not span.is_numeric:
             raise InputError(
-                f"{name} has several values that are not numbers; give it one value, and let each other value compete "
-                f"against it, such as {format_shell_command('--against', f'{name}={level_to_label(span.values[1])}')}"
+                f"{name} has several values that are not numbers",
+                f"give it one value, and let each other value compete "
+                f"against it, such as {format_shell_command('--against', f'{name}={level_to_label(span.values[1])}')}",
             )
         # The fit approximates the runs by a smooth surface, so neighbouring places must have neighbouring values.
         ranges[name] = replace(span, values=tuple(sorted(span.values)))
     if len(free) > _MOST_PARAMETERS:
         raise InputError(
-            f"{len(free)} parameters have a range, but at most {_MOST_PARAMETERS} can be fitted; find the important "
-            "ones with `accord sensitivity`, and give each other one a single value"
+            f"{len(free)} parameters have a range, but at most {_MOST_PARAMETERS} can be fitted",
+            "find the important ones with `accord sensitivity`, and give each other one a single value",
         )
     return ranges
 

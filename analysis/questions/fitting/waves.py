@@ -239,8 +239,8 @@ class Waves:
                 tally = waves[0].tallies.get(name, Counter())
                 caution = f". {describe_tally(tally)}" if has_gaps(tally) else ""
                 raise InputError(
-                    f"no run with {setting.name} has {name}, because {reason}; choose other parameters, or ignore this "
-                    f"column{caution}"
+                    f"no run with {setting.name} has {name}, because {reason}",
+                    f"choose other parameters, or ignore this column{caution}",
                 )
             is_observed = condition.known
             likelihoods.append(Likelihood(places, values[..., is_observed], condition.groups[:, is_observed]))

@@ -83,11 +83,13 @@ def read_menu(given: Any, scenario: type[Scenario]) -> Menu:
         for choice in choices:
             if choices.count(choice) > 1:
                 raise InputError(
-                    f"the menu has two strategies with the name {choice.text}; remove or rename one"
+                    f"the menu has two strategies with the name {choice.text}", "remove or rename one"
                 )
         menu[str(role)] = choices
     if all(len(choices) < 2 for choices in menu.values()):
-        raise InputError("the menu leaves nothing to choose; give one role at least two different strategies")
+        raise InputError(
+            "the menu leaves nothing to choose", "give one role at least two different strategies"
+        )
     return menu
 
 
@@ -115,7 +117,7 @@ def _read_choice(strategy: Any, scenario: type[Scenario]) -> Choice:
     if len(readings) > 1:
         options = " or ".join(f"{{{name!r}: {quote_value(strategy)}}}" for name in readings)
         raise InputError(
-            f"the strategy {quote_value(strategy)} is both a {' and a '.join(readings)}; write {options}"
+            f"the strategy {quote_value(strategy)} is both a {' and a '.join(readings)}", f"write {options}"
         )
     if readings:
         name, part = readings.popitem()

@@ -59,7 +59,7 @@ def _by_role(players: Players, replicates: int) -> pd.DataFrame:
     affordable = MOST_RUNS // PayoffTable(players, 1).runs(players.menu)
     table = PayoffTable(players, min(replicates, max(affordable, 2)))
     if not table.fits(players.menu):
-        raise InputError("the payoff table is too large; use fewer parties")
+        raise InputError("the payoff table is too large", "use fewer parties")
     rows = pd.DataFrame(shares_of_liars(table.game(players.menu)))
     return rows.assign(role=np.resize([*players.menu], len(rows)))
 

@@ -73,7 +73,8 @@ class PayoffTable:
         if not self.fits(menu):
             raise InputError(
                 f"the game is too large: its payoff table needs {self.describe_size(menu)}, and the limits are "
-                f"{MOST_RUNS:,} and {MOST_PROFILES:,}; use fewer strategies, parties or replicates"
+                f"{MOST_RUNS:,} and {MOST_PROFILES:,}",
+                "use fewer strategies, parties or replicates",
             )
 
     def game(self, menu: Menu) -> Game:
@@ -123,7 +124,8 @@ def check_population(scenario: Scenario, menu: Menu) -> None:
     if covers_all and min(map(len, menu.values())) > 1 and parties >= MOST_PROFILES:
         raise InputError(
             f"the game is too large: {parties:,} parties with a choice have more than the limit of "
-            f"{MOST_PROFILES:,} profiles; use fewer parties"
+            f"{MOST_PROFILES:,} profiles",
+            "use fewer parties",
         )
 
 

@@ -162,7 +162,8 @@ class Players:
             if seat.role_in_model in labels_with_tactics and seat.label not in point["tactics"]:
                 raise InputError(
                     f"{seat.role_in_model} is the name of a party and of a role, so its tactic would also apply to "
-                    f"{seat.label}; rename the party"
+                    f"{seat.label}",
+                    "rename the party",
                 )
 
         # The conduct of a party that is named like a role would also apply to the other parties of this role. They are
@@ -182,8 +183,8 @@ class Players:
             is_first_draw = not self._seats_by_seed  # this draw defines `self.roles`
             if not is_first_draw and self.roles != [seat.role for seat in seats]:
                 raise InputError(
-                    "the number of parties in a role differs between runs; fix the network and the roles, or pool all "
-                    f"parties with menu={{'{PARTY}': [...]}}"
+                    "the number of parties in a role differs between runs",
+                    f"fix the network and the roles, or pool all parties with menu={{'{PARTY}': [...]}}",
                 )
             self._seats_by_seed[seed] = seats
         return self._seats_by_seed[seed]

@@ -51,8 +51,8 @@ class Solving:
         self._spaces = {role: space for role, space in spaces.items() if space}
         if lies and not self._spaces:
             raise InputError(
-                f"{next(iter(lies))} has no effect, because it fits no search for a best reply; remove it, or give a "
-                "budget and a conduct with this parameter"
+                f"{next(iter(lies))} has no effect, because it fits no search for a best reply",
+                "remove it, or give a budget and a conduct with this parameter",
             )
         for caution in dict.fromkeys(
             caution for space in self._spaces.values() for caution in space.cautions

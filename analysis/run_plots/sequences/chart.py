@@ -221,7 +221,7 @@ class SequenceChart(Content):
 
         path = Path(path)
         if path.suffix not in _FORMATS:
-            raise InputError(f"{path}: a chart is written as {', '.join(_FORMATS)}; use {path.stem}.svg")
+            raise InputError(f"{path}: a chart is written as {', '.join(_FORMATS)}", f"use {path.stem}.svg")
         path.parent.mkdir(parents=True, exist_ok=True)
         nameless: dict[str, Any] = {
             ".svg": {"Date": None, "Creator": None},

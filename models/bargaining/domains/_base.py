@@ -120,6 +120,7 @@ def one_each(field: str, value: float | tuple[float, ...], parties: int) -> tupl
         return (value,) * parties
     if len(value) != parties:
         raise InputError(
-            f"{field} has {len(value)} entries for {parties} parties; give one number for all parties, or one for each"
+            f"{field} has {len(value)} entries for {parties} parties",
+            "give one number for all parties, or one for each",
         )
     return value

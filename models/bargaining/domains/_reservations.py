@@ -19,7 +19,7 @@ __all__ = ["OtherReservation", "ReservationOf", "with_reservation"]
 def _without_names(given: Any) -> Any:
     """Return the input. If it names parties, raise an error that says how to do this."""
     if isinstance(given, Mapping) or (isinstance(given, str) and given.startswith("{")):
-        raise InputError("it takes no names of parties; write reservation_of=NAME and reservation=NUMBER")
+        raise InputError("it takes no names of parties", "write reservation_of=NAME and reservation=NUMBER")
     return given
 
 
@@ -58,8 +58,8 @@ def with_reservation(
         return bargain
     if party is not None and isinstance(reservation, tuple):
         raise InputError(
-            f"reservation is a list, but reservation_of={party} names one party; give one number, or omit "
-            "reservation_of"
+            f"reservation is a list, but reservation_of={party} names one party",
+            "give one number, or omit reservation_of",
         )
     values = one_each("reservation", reservation, len(bargain.profiles))
     profiles = [

@@ -60,7 +60,9 @@ class File(Domain):
     @model_validator(mode="after")
     def _can_be_read(self) -> Self:
         if self.profiles and checked_path(self.path).suffix.lower() == ".toml":
-            raise InputError(f"{self.path}: profiles are only for a Genius domain (.xml, .json); remove them")
+            raise InputError(
+                f"{self.path}: profiles are only for a Genius domain (.xml, .json)", "remove them"
+            )
         self.build()
         return self
 

@@ -30,7 +30,8 @@ def _bargain(given: Any) -> Bargain:
         return given
     if isinstance(given, str) and "#" in given:  # a label from the results of a sweep
         raise InputError(
-            f"the bargain {given} was made in Python and cannot be restored from its label; pass the `Bargain` itself"
+            f"the bargain {given} was made in Python and cannot be restored from its label",
+            "pass the `Bargain` itself",
         )
     try:
         table = np.asarray(given, dtype=np.float64)
@@ -38,8 +39,9 @@ def _bargain(given: Any) -> Bargain:
         table = np.empty(0)
     if table.ndim != 2 or not table.size:
         raise InputError(
-            f"{quote_value(given)} is not a bargain; give a name such as 'pie(steps=10)', the path of a file, a "
-            "Bargain, or an array of utilities (outcomes, parties)"
+            f"{quote_value(given)} is not a bargain",
+            "give a name such as 'pie(steps=10)', the path of a file, a "
+            "Bargain, or an array of utilities (outcomes, parties)",
         )
     space = Space([Integer(name=NUMBERED, low=0, high=len(table) - 1)])
     return Bargain(space, [Profile(utilities) for utilities in table.T], "given")

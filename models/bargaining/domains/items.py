@@ -51,8 +51,8 @@ class Items(Domain):
         for field in ("counts", "first", "second"):
             if is_complete() and len(entries := getattr(self, field)) != len(self.goods):
                 raise InputError(
-                    f"{field} has {len(entries)} entries, but goods has {len(self.goods)}; give goods, counts, first "
-                    "and second one entry for each kind"
+                    f"{field} has {len(entries)} entries, but goods has {len(self.goods)}",
+                    "give goods, counts, first and second one entry for each kind",
                 )
         return self
 

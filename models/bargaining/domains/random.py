@@ -76,12 +76,14 @@ class Random(Domain):
         if outcomes * self.parties > 4 * MOST_OUTCOMES:
             raise InputError(
                 f"{outcomes:,} outcomes for {self.parties:,} parties exceed the limit of {4 * MOST_OUTCOMES:,} "
-                "utilities; use fewer issues, levels or parties"
+                "utilities",
+                "use fewer issues, levels or parties",
             )
         most = math.sqrt(self.parties) * (1 - 1 / self.parties)
         if self.opposition is not None and self.opposition > most:
             raise InputError(
-                f"opposition={self.opposition:g} is too great for {self.parties} parties; use at most {most:.4g}"
+                f"opposition={self.opposition:g} is too great for {self.parties} parties",
+                f"use at most {most:.4g}",
             )
         return self
 

@@ -116,7 +116,7 @@ class Trade(GridDomain):
         low, high = self.given_ends
         low, high = _USUAL[0] if low is None else low, _USUAL[1] if high is None else high
         if low >= high:
-            raise InputError(f"low={low:g} must be less than high={high:g}; give both low and high")
+            raise InputError(f"low={low:g} must be less than high={high:g}", "give both low and high")
         return low, high
 
     @property
@@ -217,8 +217,8 @@ class Trade(GridDomain):
         """Return the bargain, in which the buyer is the first party."""
         if self.reads_limits:
             raise InputError(
-                f"domain={self} has a limit for each node, so it needs to know who buys and who sells; use it in the "
-                "model negotiation with roles=attribute(name=COLUMN)"
+                f"domain={self} has a limit for each node, so it needs to know who buys and who sells",
+                "use it in the model negotiation with roles=attribute(name=COLUMN)",
             )
         space = self._space()
         drawn = np.random.default_rng(rng).uniform(*self.ends, 2).tolist() if self.is_random else (0, 0)

@@ -84,7 +84,8 @@ class Continuation:
         if deadline is None and not is_complete(network):
             raise InputError(
                 f"network={network.name}, deadline=None: without a deadline, the equilibrium is known only for "
-                "complete networks; use deadline=..., or a complete network"
+                "complete networks",
+                "use deadline=..., or a complete network",
             )
         self.network, self.quota, self.discount = network, quota, discount
         self.recognition, self.deadline = recognition, deadline

@@ -48,8 +48,8 @@ class PerMember(Parameters):
         if isinstance(choice, list | tuple | range):
             return _InOrder(**{str(node): _number(value) for node, value in enumerate(choice)})
         raise InputError(
-            f"{quote_value(choice)} must have a number for each member; "
-            f"write '[2, 1, 1]' or '{{ann: 2, bob: 1}}', with the quotes in a sweep"
+            f"{quote_value(choice)} must have a number for each member",
+            "write '[2, 1, 1]' or '{ann: 2, bob: 1}', with the quotes in a sweep",
         )
 
     @property
@@ -84,7 +84,7 @@ class PerMember(Parameters):
         for label in labels:
             if label not in self.by_name:
                 raise InputError(
-                    f"{field} has no number for the member {quote_value(label)}; give one for each member"
+                    f"{field} has no number for the member {quote_value(label)}", "give one for each member"
                 )
         return tuple(self.by_name[label] for label in labels)
 
@@ -113,7 +113,7 @@ class _OfAttribute(AttributeNumbers, PerMember):
         return _number(super().value(entry))
 
     def but(self, **changes: Any) -> Any:
-        raise InputError(f"{self} has the numbers of all members; change them in the table")
+        raise InputError(f"{self} has the numbers of all members", "change them in the table")
 
 
 class _InOrder(PerMember):
@@ -130,14 +130,14 @@ class _InOrder(PerMember):
     def of(self, field: str, labels: Sequence[str], otherwise: float | None) -> tuple[float, ...]:
         if self.size != len(labels):
             raise InputError(
-                f"{field} is a list of length {self.size}, but there are {len(labels)} members; give one number for "
-                "each member"
+                f"{field} is a list of length {self.size}, but there are {len(labels)} members",
+                "give one number for each member",
             )
         return tuple(self.by_name.values())
 
     def but(self, **changes: Any) -> Any:
         raise InputError(
-            f"the list {quote_value(str(self))} has no names; write {{NAME: NUMBER, ...}} to vary one member"
+            f"the list {quote_value(str(self))} has no names", "write {NAME: NUMBER, ...} to vary one member"
         )
 
     def canonical(self) -> dict[str, Any]:
@@ -151,7 +151,9 @@ def _number(value: Any) -> float:
     if isinstance(value, str) and value.endswith("%") and (share := number_in(value)) is not None:
         value = share
     if isinstance(value, bool) or not isinstance(value, Real) or not isfinite(value) or value < 0:
-        raise InputError(f"{quote_value(value)} is not valid for a member; use a finite number of at least 0")
+        raise InputError(
+            f"{quote_value(value)} is not valid for a member", "use a finite number of at least 0"
+        )
     return int(float(value)) if float(value).is_integer() else float(value)
 
 

@@ -108,8 +108,8 @@ class LegislatureScenario(PartyScenario):
         n = next(filter(None, sizes), 0)
         if n == 1:
             raise InputError(
-                f"{', '.join(name for name in _PER_MEMBER if name in given)}: a vote needs at least two members; give "
-                "a number for each member, or a network"
+                f"{', '.join(name for name in _PER_MEMBER if name in given)}: a vote needs at least two members",
+                "give a number for each member, or a network",
             )
         return {**given, "network": f"complete(n={n})"} if n else given
 
@@ -160,14 +160,15 @@ class LegislatureScenario(PartyScenario):
         network = self._named(build_undirected_network(self.topology, rng))
         if network.n < 2:
             raise InputError(
-                f"network={network.name} has {network.n} node, but a vote needs at least two members; use n >= 2"
+                f"network={network.name} has {network.n} node, but a vote needs at least two members",
+                "use n >= 2",
             )
         given = self.weights.of("weights", network.node_labels, 1)
         scale = scale_of(given)
         weights = tuple(round(weight * scale) for weight in given)
         total, quota = sum(weights), needed_votes(self.quota, sum(weights), scale)
         if not total:
-            raise InputError("all weights are 0; give a vote to at least one member")
+            raise InputError("all weights are 0", "give a vote to at least one member")
         if quota > total:
             limit = (
                 f"the sum of the weights, {total / scale:.15g}"
@@ -175,7 +176,7 @@ class LegislatureScenario(PartyScenario):
                 else f"the number of members, n={total}"
             )
             counts = f"quota=1..{total // scale}, or " if total > scale else ""
-            raise InputError(f"quota={self.quota} exceeds {limit}; use {counts}a share such as quota=65%")
+            raise InputError(f"quota={self.quota} exceeds {limit}", f"use {counts}a share such as quota=65%")
         if set(weights) != {1} or self.probabilities.by_name or self.discounts.by_name:
             return WeightedContinuation(network, self._game(network, weights, quota))
         recognition: Recognition = "random" if self.recognition == "proportional" else self.recognition
@@ -191,7 +192,8 @@ class LegislatureScenario(PartyScenario):
         names = getattr(self, field).names
         if len(names) != network.n:
             raise InputError(
-                f"{field} names {len(names)} of {network.n} members; name all members in weights, or use node ids"
+                f"{field} names {len(names)} of {network.n} members",
+                "name all members in weights, or use node ids",
             )
         return replace(network, labels=names)
 
@@ -200,13 +202,13 @@ class LegislatureScenario(PartyScenario):
         if self.deadline is not None or self.recognition == "rotating":
             setting = "recognition=rotating" if self.deadline is None else f"deadline={self.deadline}"
             raise InputError(
-                f"{setting}: if members differ, accord solves only games in which all rounds are alike; remove this "
-                "setting, or remove weights, probabilities and discounts"
+                f"{setting}: if members differ, accord solves only games in which all rounds are alike",
+                "remove this setting, or remove weights, probabilities and discounts",
             )
         labels = network.node_labels
         if len(self.discounts.by_name) == network.n and self.discount != 1:
             raise InputError(
-                f"discount={self.discount} has no effect, because discounts has all members; remove it"
+                f"discount={self.discount} has no effect, because discounts has all members", "remove it"
             )
         chances: tuple[float, ...] = weights
         if self.recognition == "fixed":
@@ -216,7 +218,7 @@ class LegislatureScenario(PartyScenario):
                 "probabilities", labels, None if self.probabilities.by_name else 1
             )
         if not (total := fsum(chances)):
-            raise InputError("all probabilities are 0; let at least one member propose")
+            raise InputError("all probabilities are 0", "let at least one member propose")
         discounts = self.discounts.of("discounts", labels, self.discount)
         return Game(
             quota,

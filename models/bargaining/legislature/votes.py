@@ -65,8 +65,8 @@ def scale_of(weights: Sequence[float]) -> int:
         decimals = -int(Decimal(f"{weight:.14g}").normalize().as_tuple().exponent)
         if decimals > _DECIMALS:
             raise InputError(
-                f"the weight {quote_value(weight)} has more than {_DECIMALS} decimals; "
-                "round the weights, or give whole numbers, such as numbers of shares"
+                f"the weight {quote_value(weight)} has more than {_DECIMALS} decimals",
+                "round the weights, or give whole numbers, such as numbers of shares",
             )
         most = max(most, decimals)
     return int(10**most)

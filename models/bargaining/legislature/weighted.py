@@ -31,8 +31,8 @@ class WeightedContinuation:
     def __init__(self, network: Network, game: Game) -> None:
         if not is_complete(network):
             raise InputError(
-                f"network={network.name}: if members differ, the equilibrium is known only for complete networks; "
-                "remove the network, or use a complete one"
+                f"network={network.name}: if members differ, the equilibrium is known only for complete networks",
+                "remove the network, or use a complete one",
             )
         total = sum(game.weights)
         has_many = network.n > MOST_LISTED and total // gcd(*game.weights) > MOST_VOTES
@@ -44,7 +44,8 @@ class WeightedContinuation:
             )
             raise InputError(
                 f"{network.n} members have {total} votes, but the solver handles at most {MOST_MEMBERS} members and "
-                f"{MOST_VOTES} votes, or {MOST_LISTED} members and {_MOST_EXACT:.0e} votes; {fix}"
+                f"{MOST_VOTES} votes, or {MOST_LISTED} members and {_MOST_EXACT:.0e} votes",
+                fix,
             )
         self.network, self.game, self.quota = network, game, game.quota
         self.weights = np.array(game.weights, dtype=np.int64)

@@ -108,8 +108,8 @@ class AlternatingOffers(Stepwise):
         """
         if table.deal is not None:
             raise InputError(
-                f"the session has ended ({table.deal.ending.value}), so no party can move; move only while its deal "
-                "is None"
+                f"the session has ended ({table.deal.ending.value}), so no party can move",
+                "move only while its deal is None",
             )
         state = self.state(table)
         _make_move(table, state, None if act is None else table.checked(act, state.offer))

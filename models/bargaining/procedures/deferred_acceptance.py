@@ -62,14 +62,17 @@ class DeferredAcceptance(Stepwise):
         if not is_sure and (len(seating.meetings[0]) > 2 or not has_two_sides(seating.seats)):
             raise InputError(
                 f"procedure={self} needs two sides, but a party of domain={scenario.domain} can meet both an earlier "
-                "and a later one; remove the links within each side, and list one side first in the domain"
+                "and a later one",
+                "remove the links within each side, and list one side first in the domain",
             )
 
         if not scenario.traitors:
             return
         for lie in scenario.conduct.singles:
             if isinstance(lie, Inventing) or (lie.lies and lie.quotes and type(lie) not in (Silent, Crash)):
-                raise InputError(f"conduct={lie} changes offers, but procedure={self} makes them; use bluff")
+                raise InputError(
+                    f"conduct={lie} changes offers, but procedure={self} makes them", "use bluff"
+                )
 
     def idle_settings(self, scenario: "NegotiationScenario", seating: "Seating") -> list[Caution]:
         """Return a caution for each setting that matters only if parties haggle."""

@@ -82,7 +82,8 @@ def _read_toml(file: Path) -> Units:
     units = given.get("units", {})
     if not isinstance(units, Mapping):
         raise InputError(
-            f"{file}: units={quote_value(units)} is not a table; write [units.name] and the unit's numbers below it"
+            f"{file}: units={quote_value(units)} is not a table",
+            "write [units.name] and the unit's numbers below it",
         )
     rows = [_row(f"{file}: units.{name:.40}", unit) for name, unit in units.items()]
     return Units.of(rows, _number(str(file), given, "demand"), str(file), units)
@@ -90,21 +91,23 @@ def _read_toml(file: Path) -> Units:
 
 def _row(where: str, given: Any) -> tuple[float, ...]:
     if not isinstance(given, Mapping):
-        raise InputError(f"{where}={quote_value(given)} is not a unit; write a table with a, b, low and high")
+        raise InputError(
+            f"{where}={quote_value(given)} is not a unit", "write a table with a, b, low and high"
+        )
     _check_keys(where, given, _KEYS)
     return tuple(_number(where, {"c": 0, **given}, key) for key in _KEYS)
 
 
 def _number(where: str, given: Mapping[str, Any], key: str) -> float:
     if key not in given:
-        raise InputError(f"{where}: {key} is missing; write {key} = ...")
+        raise InputError(f"{where}: {key} is missing", f"write {key} = ...")
     value = given[key]
     if isinstance(value, bool) or not isinstance(value, int | float):
-        raise InputError(f"{where}: {key}={quote_value(value)} is not a number; write it without quotes")
+        raise InputError(f"{where}: {key}={quote_value(value)} is not a number", "write it without quotes")
     try:
         return float(value)
     except OverflowError:
-        raise InputError(f"{where}: {key} is too large; use a smaller number") from None
+        raise InputError(f"{where}: {key} is too large", "use a smaller number") from None
 
 
 def _check_keys(where: str, given: Mapping[str, Any], keys: tuple[str, ...]) -> None:

@@ -22,7 +22,7 @@ def read_ledger_price(agent: Party) -> float:
         return entry
     if entry is not None and not isinstance(entry, Real):
         raise InputError(
-            f"{type(agent).__name__} has the entry {quote_value(entry)}; "
-            "give it a number, or None while it knows no price"
+            f"{type(agent).__name__} has the entry {quote_value(entry)}",
+            "give it a number, or None while it knows no price",
         )
     return nan if entry is None else float(entry)

@@ -26,5 +26,6 @@ class WatchedRoot(tuple[bytes, int]):
         if self._was_read:
             raise InputError(
                 f"observations differ from the price, but {type(server).__name__} uses the trusted root, which "
-                "commits to one value; remove the observations, or use signed-median"
+                "commits to one value",
+                "remove the observations, or use signed-median",
             )

@@ -47,10 +47,11 @@ class Attribute(FromAttribute, Endowment):
             raise InputError(
                 f"{network.name}: the attribute {quote_value(self.attribute[good])} "
                 f"of node {network.node_labels[node]} is "
-                f"{amounts[node, good]:g}; use amounts of at least 0"
+                f"{amounts[node, good]:g}",
+                "use amounts of at least 0",
             )
         return Given(amounts=amounts.tolist())
 
     def build(self, n: int, goods: int, rng: np.random.Generator) -> NDArray[np.float64]:
         """Raise an InputError, because the amounts depend on the network. Use `on` first."""
-        raise InputError(f"endowment={self} needs a network with this attribute; give the network")
+        raise InputError(f"endowment={self} needs a network with this attribute", "give the network")

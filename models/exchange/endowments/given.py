@@ -40,6 +40,7 @@ class Given(Endowment):
             )
         if len(rows) != n:
             raise InputError(
-                f"endowment has {len(rows)} entries, but the network has {n} nodes; give one entry for each node"
+                f"endowment has {len(rows)} entries, but the network has {n} nodes",
+                "give one entry for each node",
             )
         return np.array(rows)

@@ -53,7 +53,8 @@ class AllPay(Auction):
         if low < 0:
             raise InputError(
                 f"valuation={valuation} permits prices from {low:g}, but the bids of an all-pay auction cannot be "
-                "negative; use a valuation whose lowest price is at least 0"
+                "negative",
+                "use a valuation whose lowest price is at least 0",
             )
 
     def award(self, lot: Lot, bids: dict[int, float]) -> tuple[int, float]:

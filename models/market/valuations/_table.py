@@ -91,16 +91,16 @@ class Tabulated(FromTable, Valuation):
         buyers, sellers = ([trader for trader in sides if sides[trader] == side] for side in _SIDES)
         for side, traders in zip(_SIDES, (buyers, sellers), strict=True):
             if not traders:
-                raise InputError(f"{table.file}: there is no {side}; add at least one")
+                raise InputError(f"{table.file}: there is no {side}", "add at least one")
         if 1 not in periods:
-            raise InputError(f"{table.file}: the first period is {min(periods)}; begin with period 1")
+            raise InputError(f"{table.file}: the first period is {min(periods)}", "begin with period 1")
         markets, most = {}, 0.0
         for period, units in sorted(periods.items()):
             absent = [trader for trader in sides if trader not in units]
             if absent:
                 raise InputError(
-                    f"{table.file}: {quote_value(absent[0])} has no unit in period {period}; "
-                    "give each trader at least one line in each period of the table"
+                    f"{table.file}: {quote_value(absent[0])} has no unit in period {period}",
+                    "give each trader at least one line in each period of the table",
                 )
             values, costs = (tuple(tuple(units[trader]) for trader in side) for side in (buyers, sellers))
             most = max(most, *map(max, units.values()))
@@ -120,7 +120,7 @@ def _periods(table: Spreadsheet) -> Iterator[int]:
             else "the data frame has"
         )
         raise InputError(
-            f"{where} {found}; it must name the columns {','.join(_COLUMNS)}; add {','.join(lacking)}"
+            f"{where} {found}; it must name the columns {','.join(_COLUMNS)}", f"add {','.join(lacking)}"
         )
     if "period" not in table.columns:
         yield from (1 for _ in table.entries("trader"))

@@ -61,7 +61,7 @@ class CommonValues(Drawn):
         if self.error > most:
             fault = "be negative" if self.error > self.low else "spread more widely than the values"
             raise InputError(
-                f"error={self.error:g}: signals of one value could {fault}; use error <= {most:g}"
+                f"error={self.error:g}: signals of one value could {fault}", f"use error <= {most:g}"
             )
         return self
 

@@ -27,15 +27,17 @@ def _schedules(given: Any) -> Schedules:
     """Return the given schedules, or raise an error that lists the valid values."""
     if isinstance(given, Schedules):
         if given.redrawn:
-            raise InputError(f"these schedules are drawn again in each period; use valuation={given.name}")
+            raise InputError("these schedules are drawn again in each period", f"use valuation={given.name}")
         return given
     if isinstance(given, str) and "#" in given:  # a label from the results of a sweep
         raise InputError(
-            f"the market {given} was made in Python and cannot be restored from its label; pass the `Schedules` itself"
+            f"the market {given} was made in Python and cannot be restored from its label",
+            "pass the `Schedules` itself",
         )
     raise InputError(
-        f"{quote_value(given)} is not a market; give a name such as 'smith', the path of a file, or "
-        "Schedules(values=..., costs=..., low=..., high=...)"
+        f"{quote_value(given)} is not a market",
+        "give a name such as 'smith', the path of a file, or "
+        "Schedules(values=..., costs=..., low=..., high=...)",
     )
 
 

@@ -66,7 +66,8 @@ class PrivateValues(Drawn):
                 raise InputError(f"{name}={amount:g} must be less than high={self.high:g}")
         if self.units > self.buyers:
             raise InputError(
-                f"units={self.units}, but {self.buyers} buyers want only one unit each; use units <= {self.buyers}"
+                f"units={self.units}, but {self.buyers} buyers want only one unit each",
+                f"use units <= {self.buyers}",
             )
         return self
 

@@ -63,7 +63,7 @@ class Shocks(Valuation):
     @model_validator(mode="after")
     def _fit_together(self) -> Self:
         if not self.valuations:
-            raise InputError("the list of valuations is empty; give at least one")
+            raise InputError("the list of valuations is empty", "give at least one")
         ascends = all(first < second for first, second in pairwise(self.starts))
         if self.starts and not (len(self.starts) == len(self.valuations) and self.starts[0] == 1 and ascends):
             raise InputError(

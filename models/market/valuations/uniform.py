@@ -55,7 +55,8 @@ class Uniform(Drawn):
         units = (self.buyers + self.sellers) * self.units
         if units > _MOST_UNITS:
             raise InputError(
-                f"{units:,} units are too many; use fewer traders or units, at most {_MOST_UNITS:,} units together"
+                f"{units:,} units are too many",
+                f"use fewer traders or units, at most {_MOST_UNITS:,} units together",
             )
         return self
 

@@ -52,8 +52,8 @@ class LinkDelay(Channel):
         for parameter in ("attribute", "column", "weight"):
             if isinstance(given, dict) and parameter in given:
                 raise InputError(
-                    f"link-delay has no parameter {parameter}, because it reads the weights of the network; use "
-                    f"network.weight={given[parameter]}"
+                    f"link-delay has no parameter {parameter}, because it reads the weights of the network",
+                    f"use network.weight={given[parameter]}",
                 )
         return given
 
@@ -76,7 +76,7 @@ class LinkDelay(Channel):
         """Return the delay between two parties, in rounds. Raise InputError if the network does not link them."""
         network, servers = self._network, self._servers
         if network is None:
-            raise InputError(f"channel={self} has no network; call with_network first")
+            raise InputError(f"channel={self} has no network", "call with_network first")
         source, target = sender % servers, recipient % servers
         if source == target:
             return 0.0
@@ -86,7 +86,8 @@ class LinkDelay(Channel):
         if weight is None:
             raise InputError(
                 f"channel={self}: the given network has no link between the nodes {source} and {target}, so their "
-                "delay is unknown; begin with a network that has all links, or use another channel"
+                "delay is unknown",
+                "begin with a network that has all links, or use another channel",
             )
         return weight / self.per_round
 

@@ -62,7 +62,8 @@ class Partition(Border, WithNodes):
     def _parts(self) -> "Partition":
         if not self.groups or not all(self.groups):
             raise InputError(
-                f"groups={_format_groups(self.groups)} separate no parties; name at least one party in each group"
+                f"groups={_format_groups(self.groups)} separate no parties",
+                "name at least one party in each group",
             )
         return self
 

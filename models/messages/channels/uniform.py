@@ -38,7 +38,7 @@ class Uniform(Channel):
     def _ordered(self) -> "Uniform":
         if self.low > self.high:
             raise InputError(
-                f"low={self.low:g} must be at most high={self.high:g}; use a smaller low or a greater high"
+                f"low={self.low:g} must be at most high={self.high:g}", "use a smaller low or a greater high"
             )
         return self
 

@@ -78,7 +78,7 @@ def read_header(file: Path) -> Header:
 def _find_data_heading(file: Path, text: str) -> re.Match[str]:
     heading = re.search(r"\bdata\s*:", text, re.IGNORECASE)
     if heading is None:
-        raise InputError(f"{file}: this DL file has no data; write them below a line DATA:")
+        raise InputError(f"{file}: this DL file has no data", "write them below a line DATA:")
     return heading
 
 
@@ -115,7 +115,8 @@ def _read_matrix(file: Path, header: Header, data: str, weight: str | None, dire
     except ValueError:
         raise InputError(
             f"{file}: by its first lines, this DL file has {header.levels * header.rows} rows with {width} numbers, "
-            "but the data differ; correct one of them"
+            "but the data differ",
+            "correct one of them",
         ) from None
 
     names = _name_matrices(header, header.levels)
@@ -187,8 +188,8 @@ def _read_list(
     names = _name_matrices(header, max(header.levels, last_matrix))
     if len(names) > 1 and not n_separators:
         raise InputError(
-            f"{file}: this list does not separate its {len(names)} relations ({', '.join(names.values()):.500}); "
-            "write a line with ! between them"
+            f"{file}: this list does not separate its {len(names)} relations ({', '.join(names.values()):.500})",
+            "write a line with ! between them",
         )
     chosen = choose_relation(file, names, weight, directed)
     if find_relation(names, weight) is not None:  # the user's name has only chosen the matrix
@@ -258,7 +259,8 @@ def _number_ends(
     invalid = next((index for index, number in enumerate(nodes) if not 0 <= number < size), None)
     if invalid is not None:
         raise InputError(
-            f"{file}, line {lines[invalid]}: {ends[invalid]!r:.80} is not one of the {size} nodes; correct it"
+            f"{file}, line {lines[invalid]}: {ends[invalid]!r:.80} is not one of the {size} nodes",
+            "correct it",
         )
     # Nodes without a label are named by their numbers from 1.
     numbers_as_names = map(str, range(len(labels) + 1, size + 1))

@@ -88,13 +88,13 @@ def parse_header(file: Path, text: str) -> Header:
     data_format = _FORMAT_OF_ABBREVIATION.get(data_format, data_format)
     if data_format not in _FORMATS:
         raise InputError(
-            f"{file}: accord does not read the DL format {data_format:.40}; save the data as a fullmatrix"
+            f"{file}: accord does not read the DL format {data_format:.40}", "save the data as a fullmatrix"
         )
 
     n = settings.get("n", "")
     sizes = [settings.get("nr", n), settings.get("nc", n), settings.get("nm", "1")]
     if not all(size.isdecimal() and int(size) > 0 for size in sizes):
-        raise InputError(f"{file}: this DL file has no number of nodes; write N=5 in the first line")
+        raise InputError(f"{file}: this DL file has no number of nodes", "write N=5 in the first line")
     rows, columns, levels = map(int, sizes)
     require_room(str(file), rows + columns, 0)  # refuses a network with too many nodes
 
@@ -144,7 +144,7 @@ def _split_labels(file: Path, text: str, size: int) -> list[str]:
         if len(labels) == size:
             return labels
     raise InputError(
-        f"{file}: {len(split_entries(text))} labels for {size} rows or columns; write one label for each"
+        f"{file}: {len(split_entries(text))} labels for {size} rows or columns", "write one label for each"
     )
 
 

@@ -108,7 +108,7 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
             key = token
     if opened or key:
         raise InputError(
-            f"{file}: the file ends inside {opened[-1] if opened else key!r:.80}; add the missing bracket"
+            f"{file}: the file ends inside {opened[-1] if opened else key!r:.80}", "add the missing bracket"
         )
 
     records.notes.extend(arrowheads.notes)

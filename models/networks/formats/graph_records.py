@@ -108,7 +108,7 @@ class GraphRecords:
         Raises InputError if there is no node, or an edge has a node that is not in the file.
         """
         if not self._nodes:
-            raise InputError(f"{self.file}: the file has no nodes; add at least one")
+            raise InputError(f"{self.file}: the file has no nodes", "add at least one")
 
         ids, ends = self._list_nodes_and_ends()
         sources, targets = ends

@@ -43,8 +43,8 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     links = _list_objects(graph.get("links", graph.get("edges")))
     if not nodes or links is None:  # the list of links may be empty, but it must exist
         raise InputError(
-            f"{file}: this JSON file has no graph with the lists nodes and links; write it with "
-            "networkx.node_link_data, or in another format such as GraphML"
+            f"{file}: this JSON file has no graph with the lists nodes and links",
+            "write it with networkx.node_link_data, or in another format such as GraphML",
         )
 
     records = GraphRecords(file, unit="link")  # errors name the number of a link instead of a line

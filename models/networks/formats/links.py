@@ -178,8 +178,8 @@ def _require_names(columns: Columns, ends: Sequence[int]) -> None:
                     owners=["given"],
                 )
             raise InputError(
-                f"{columns.file}, {row_label}: {columns.name(end) or 'a node'} is empty; add it, or delete the "
-                f"line{other_advice}"
+                f"{columns.file}, {row_label}: {columns.name(end) or 'a node'} is empty",
+                f"add it, or delete the line{other_advice}",
             )
 
 

@@ -53,8 +53,8 @@ def matrix_in(file: Path) -> Any:
             shape = arrays["shape"] if "shape" in names else ()
     if unpacked_bytes > ARRAY_BYTES:
         raise InputError(
-            f"{file}: the unpacked size of {unpacked_bytes:.2g} bytes exceeds the limit of {ARRAY_BYTES:.2g}; use a "
-            "smaller matrix"
+            f"{file}: the unpacked size of {unpacked_bytes:.2g} bytes exceeds the limit of {ARRAY_BYTES:.2g}",
+            "use a smaller matrix",
         )
     if "format" in names:  # scipy stores the format of a sparse matrix as an array with this name
         require_room(str(file), nodes=max(shape, default=0), edges=0)
@@ -67,7 +67,7 @@ def matrix_in(file: Path) -> Any:
         with _refuse_invalid_content(file), np.load(file, allow_pickle=False) as arrays:
             return arrays[names[0]]
     raise InputError(
-        f"{file}: the file has {len(names)} arrays ({', '.join(names)}); save only the adjacency matrix"
+        f"{file}: the file has {len(names)} arrays ({', '.join(names)})", "save only the adjacency matrix"
     )
 
 
@@ -79,6 +79,6 @@ def _refuse_invalid_content(file: Path) -> Iterator[None]:
     except (OSError, EOFError, KeyError, ValueError, TypeError, zipfile.BadZipFile, zlib.error) as error:
         reason = " ".join(str(error).split())
         raise InputError(
-            f"{file}: not a valid {file.suffix} file of numbers ({reason:.200}); "
-            "write it with numpy.save or scipy.sparse.save_npz"
+            f"{file}: not a valid {file.suffix} file of numbers ({reason:.200})",
+            "write it with numpy.save or scipy.sparse.save_npz",
         ) from None

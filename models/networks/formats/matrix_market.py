@@ -39,18 +39,19 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
         return table.read(file, weight, directed)
     if sizes is None:
         raise InputError(
-            f"{file}: the size of the matrix is missing; write the numbers of rows, columns and entries"
+            f"{file}: the size of the matrix is missing", "write the numbers of rows, columns and entries"
         )
     rows, columns = int(sizes[1]), int(sizes[2])
     require_room(str(file), max(rows, columns), 0)
     expected = int(sizes[3]) if sizes[3] else None
     if expected is not None and expected != entries and body:
         raise InputError(
-            f"{file}: the first line of numbers announces {expected} entries, but the file has {entries}; correct it"
+            f"{file}: the first line of numbers announces {expected} entries, but the file has {entries}",
+            "correct it",
         )
     if expected is None and rows * columns > 2 * len(body) + 2:
         raise InputError(
-            f"{file}: a matrix with {rows} rows and {columns} columns needs more entries; add them"
+            f"{file}: a matrix with {rows} rows and {columns} columns needs more entries", "add them"
         )
     kind = "real" if len(body[:1000].split("\n")[0].split()) > 2 else "pattern"
     first = f"%%MatrixMarket {banner[1] if banner else f'matrix coordinate {kind} general'}\n"
@@ -58,7 +59,8 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
         matrix: Any = mmread(BytesIO(f"{first}{sizes.group().strip()}\n{body}\n".encode()), spmatrix=False)
     except (ValueError, OverflowError, TypeError) as error:
         raise InputError(
-            f"{file}: not a valid matrix ({' '.join(str(error).split()):.200}); write it with scipy.io.mmwrite"
+            f"{file}: not a valid matrix ({' '.join(str(error).split()):.200})",
+            "write it with scipy.io.mmwrite",
         ) from None
     if banner is None and directed is None:  # each edge of an undirected network occurs once
         directed = bool(triu(matrix, 1).nnz and tril(matrix, -1).nnz)

@@ -110,7 +110,7 @@ def _read_networks(file: Path, lines: list[str]) -> tuple[list["_Links"], list[s
             has_links = True
             if in_network and not networks:
                 raise InputError(
-                    f"{file}, line {start + 1}: there are no vertices; write *Vertices 5 before this line"
+                    f"{file}, line {start + 1}: there are no vertices", "write *Vertices 5 before this line"
                 )
             if in_network:
                 networks[-1].add(keyword, arguments, body)
@@ -119,11 +119,12 @@ def _read_networks(file: Path, lines: list[str]) -> tuple[list["_Links"], list[s
             skipped_sections.append(f"*{keyword} {arguments}".strip())
 
     if not networks:
-        raise InputError(f"{file}: this is not a Pajek network, because it has no line *Vertices; add it")
+        raise InputError(f"{file}: this is not a Pajek network, because it has no line *Vertices", "add it")
     if not has_links:
         raise InputError(
-            f"{file}: this Pajek file has no links; use the file with the network, and not one with a partition or a "
-            "vector, or write *Edges after the vertices"
+            f"{file}: this Pajek file has no links",
+            "use the file with the network, and not one with a partition or a "
+            "vector, or write *Edges after the vertices",
         )
     return networks, skipped_sections
 

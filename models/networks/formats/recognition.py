@@ -73,10 +73,10 @@ def suffix_by_content(file: Path) -> str | None:
     """
     if file.suffix.lower() == ".lgl":  # its beginning looks like a comment
         raise InputError(
-            f"{file}: accord does not read LGL files; write the graph with igraph as NCOL or GraphML"
+            f"{file}: accord does not read LGL files", "write the graph with igraph as NCOL or GraphML"
         )
     if file.suffix.lower() == ".tgf":  # its list of nodes looks like a list of edges
-        raise InputError(f"{file}: accord does not read TGF files; open it in yEd and save it as GraphML")
+        raise InputError(f"{file}: accord does not read TGF files", "open it in yEd and save it as GraphML")
     if workbook.is_workbook(file):
         return ".xlsx"
     refuse_other_formats(file)
@@ -88,5 +88,5 @@ def suffix_by_content(file: Path) -> str | None:
     text = read_first_characters(file, _SIZE)
     for pattern, (name, advice) in _OTHERS.items():
         if re.match(pattern, text, re.IGNORECASE):
-            raise InputError(f"{file}: this is {name}, which accord does not read; {advice}")
+            raise InputError(f"{file}: this is {name}, which accord does not read", advice)
     return next((suffix for suffix, start in _READ.items() if re.match(start, text, re.IGNORECASE)), None)

@@ -80,6 +80,6 @@ class Scheme(Parameters, ABC):
             raise InputError(
                 f"{get_public_name(type(self))}: "
                 f"{network.name} has {network.components.max() + 1} components, which cannot "
-                "agree with each other; use its giant component, or weights='metropolis' to let each component "
-                "converge"
+                "agree with each other",
+                "use its giant component, or weights='metropolis' to let each component converge",
             )

@@ -100,7 +100,7 @@ class Trust(Scheme):
     @model_validator(mode="after")
     def _is_there(self) -> Self:
         if self.path is not None and self.values is not None:
-            raise InputError(f"values and path={self.path} both give a trust matrix; use only one of them")
+            raise InputError(f"values and path={self.path} both give a trust matrix", "use only one of them")
         if self.path is None:
             refuse_sheet("trust", self.sheet)
             Asked(where=self.where).refuse("trust", "no table")

@@ -225,7 +225,7 @@ class Topology(Parameters, ABC):
             if self.room is not None:
                 require_room(self, *self.room)
         except OverflowError:
-            raise InputError(f"{self!s:.40}...: the network is too large; use a smaller one") from None
+            raise InputError(f"{self!s:.40}...: the network is too large", "use a smaller one") from None
         return self
 
 

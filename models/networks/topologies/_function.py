@@ -64,8 +64,8 @@ class FromFunction(RandomTopology):
         # settings such as `traitor_share` rely on the size, except in the largest component
         if self.size and network.n != self.size[0] and not self.connected.startswith("giant"):
             raise InputError(
-                f"network={self} usually has {self.size[0]} nodes, but one graph has {network.n}; to allow "
-                "different sizes, set network.connected=giant"
+                f"network={self} usually has {self.size[0]} nodes, but one graph has {network.n}",
+                "to allow different sizes, set network.connected=giant",
             )
         return network
 
@@ -77,10 +77,10 @@ class FromFunction(RandomTopology):
             with GlobalNumbers(seed):  # a function that ignores its seed is then repeatable, too
                 graph = self.function(seed=seed) if has_keyword else self.function(seed)
         except Exception as error:
-            raise InputError(f"network={self} raised {type(error).__name__}: {error}; {advice}") from error
+            raise InputError(f"network={self} raised {type(error).__name__}: {error}", advice) from error
 
         if not hasattr(graph, "adj"):
-            raise InputError(f"network={self} returned {graph!r:.40}, which is no networkx graph; {advice}")
+            raise InputError(f"network={self} returned {graph!r:.40}, which is no networkx graph", advice)
         return Network.from_networkx(graph, name=self._function_name)
 
     @property

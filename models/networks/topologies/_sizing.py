@@ -36,11 +36,11 @@ def with_nodes(topology: Any, nodes: Any) -> Any:
     inner = vars(topology).get("of")  # a topology such as switching(of=ring) has the size of the inner one
     if isinstance(inner, Parameters):
         if "n" in inner.model_fields_set and vars(inner)["n"] != nodes:
-            raise InputError(f"{topology} already states its size; give the size in one place")
+            raise InputError(f"{topology} already states its size", "give the size in one place")
         return topology.but(of=inner.but(n=nodes))
 
     if not topology.size_parameters:
-        raise InputError(f"{topology} has a fixed size; omit n, or use a network such as ring or grid")
+        raise InputError(f"{topology} has a fixed size", "omit n, or use a network such as ring or grid")
     if not isinstance(nodes, Real) or not 2 <= nodes <= MOST_NODES or nodes % 1 != 0:  # type: ignore[operator]
         raise InputError(f"n={quote_value(nodes)} must be an integer from 2 to {MOST_NODES}", owners=[name])
 
@@ -51,7 +51,8 @@ def with_nodes(topology: Any, nodes: Any) -> Any:
 
     if topology.model_fields_set.issuperset(topology.size_parameters):
         raise InputError(
-            f"{topology} already states its size; give either n or {' and '.join(topology.size_parameters)}"
+            f"{topology} already states its size",
+            f"give either n or {' and '.join(topology.size_parameters)}",
         )
 
     # No copy has this size, so suggest the nearest possible size on each side.
@@ -63,7 +64,7 @@ def with_nodes(topology: Any, nodes: Any) -> Any:
         if nearest_size:
             suggestions.append(f"n={nearest_size}")
     fix = " or ".join(suggestions) or "such a size"
-    raise InputError(f"{topology} cannot have {count} nodes, because {topology.possible_sizes}; use {fix}")
+    raise InputError(f"{topology} cannot have {count} nodes, because {topology.possible_sizes}", f"use {fix}")
 
 
 def _find_resized_copy(topology: Any, nodes: int) -> Any:

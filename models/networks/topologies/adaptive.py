@@ -64,7 +64,7 @@ class Adaptive(ChangingTopology):
         """
         network = super().build(rng)
         if network.delays is not None:
-            raise InputError(f"of={self.of}: new ties have no delays; use a network without delays")
+            raise InputError(f"of={self.of}: new ties have no delays", "use a network without delays")
         return network
 
     def foresee_links(self, now: Network, whole: Network, low: Values, high: Values) -> Outlook:

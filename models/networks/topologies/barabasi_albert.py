@@ -53,7 +53,8 @@ class BarabasiAlbert(RandomTopology):
     def _star_fits(self) -> Self:
         if self.m >= self.n:
             raise InputError(
-                f"m={self.m}, n={self.n}: the network starts with m + 1 nodes; use m <= {self.n - 1} or a larger n"
+                f"m={self.m}, n={self.n}: the network starts with m + 1 nodes",
+                f"use m <= {self.n - 1} or a larger n",
             )
         return self
 

@@ -57,22 +57,23 @@ class Circulant(Topology):
     @model_validator(mode="after")
     def _offsets_fit(self) -> Self:
         if len(set(self.offsets)) < len(self.offsets):
-            raise InputError(f"offsets={list(self.offsets)}: an offset is repeated; give each offset once")
+            raise InputError(f"offsets={list(self.offsets)}: an offset is repeated", "give each offset once")
 
         max_offset, bound_text = (self.n - 1, "n-1") if self.directed else (self.n // 2, "n/2")
         invalid_offsets = [offset for offset in self.offsets if not 1 <= offset <= max_offset]
         if invalid_offsets:
             hint = " (larger offsets need a larger n)" if invalid_offsets[0] > 0 else ""
             raise InputError(
-                f"offsets={list(self.offsets)}, n={self.n}: offsets must lie in 1..{bound_text}; "
-                f"use 1 to {max_offset} instead of {invalid_offsets[0]}{hint}"
+                f"offsets={list(self.offsets)}, n={self.n}: offsets must lie in 1..{bound_text}",
+                f"use 1 to {max_offset} instead of {invalid_offsets[0]}{hint}",
             )
 
         divisor = gcd(self.n, *self.offsets)
         if divisor > 1:
             raise InputError(
                 f"offsets={list(self.offsets)}, n={self.n}: the common divisor {divisor} results in {divisor} separate "
-                "parts; add an offset of 1, or use a prime n"
+                "parts",
+                "add an offset of 1, or use a prime n",
             )
         return self
 

@@ -55,7 +55,7 @@ class Delayed(Topology):
     @model_validator(mode="after")
     def _in_order(self) -> Self:
         if self.low > self.high:
-            raise InputError(f"low={self.low} is greater than high={self.high}; exchange them")
+            raise InputError(f"low={self.low} is greater than high={self.high}", "exchange them")
         return self
 
     @property
@@ -79,7 +79,8 @@ class Delayed(Topology):
         network = self.of.build(rng)
         if network.changes is not None:
             raise InputError(
-                f"of={self.of}: its links change; add the delays first, as in failing(of=delayed(of=karate))"
+                f"of={self.of}: its links change",
+                "add the delays first, as in failing(of=delayed(of=karate))",
             )
         source = rng if self.seed is None else np.random.default_rng(self.seed)
         delays = source.integers(self.low, self.high + 1, size=network.m)

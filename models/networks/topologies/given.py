@@ -103,15 +103,17 @@ def _convert_to_network(value: Any, directed: bool | None = None) -> Network:
         if ") (#" in value:  # a checksum follows the labels of different levels that print alike
             raise InputError(
                 "the sweep has graphs that differ only in the attributes of their nodes or in their diagonals, and its "
-                "folder stores only one of them; make one sweep for each graph"
+                "folder stores only one of them",
+                "make one sweep for each graph",
             )
         raise InputError(
-            f"the network {value:.80} was made in Python, and no open folder of results has a copy; open "
-            "the folder, or pass the graph itself"
+            f"the network {value:.80} was made in Python, and no open folder of results has a copy",
+            "open the folder, or pass the graph itself",
         )
     raise InputError(
-        f"{value!r:.60} is not a network; give a name such as 'ring(n=20)', the path of a file, a networkx "
-        "graph, an adjacency matrix or a list of edges (source, target) or (source, target, weight)"
+        f"{value!r:.60} is not a network",
+        "give a name such as 'ring(n=20)', the path of a file, a networkx "
+        "graph, an adjacency matrix or a list of edges (source, target) or (source, target, weight)",
     )
 
 

@@ -58,7 +58,7 @@ class Gnm(RandomTopology):
         most = self._most
         if self.m > most:
             raise InputError(
-                f"m={self.m}, n={self.n}: {self.n} nodes have {most} pairs; use m <= {most} or a larger n"
+                f"m={self.m}, n={self.n}: {self.n} nodes have {most} pairs", f"use m <= {most} or a larger n"
             )
         if self.connected == "redraw" and self.m < self.n - 1:
             raise InputError(

@@ -49,7 +49,9 @@ class Harary(Topology):
     @model_validator(mode="after")
     def _fits(self) -> Self:
         if self.k >= self.n:
-            raise InputError(f"k={self.k}, n={self.n}: connectivity is at most n - 1; use k <= {self.n - 1}")
+            raise InputError(
+                f"k={self.k}, n={self.n}: connectivity is at most n - 1", f"use k <= {self.n - 1}"
+            )
         return self
 
     def build(self, rng: np.random.Generator | None = None) -> Network:

@@ -60,8 +60,8 @@ class RandomRegular(RandomTopology):
     def _exists(self) -> Self:
         if self.d >= self.n:
             raise InputError(
-                f"d={self.d}, n={self.n}: a node has at most n - 1 neighbours; use d <= {self.n - 1} or a "
-                "larger n"
+                f"d={self.d}, n={self.n}: a node has at most n - 1 neighbours",
+                f"use d <= {self.n - 1} or a larger n",
             )
         if self.n * self.d % 2 and not self.directed:
             raise InputError(

@@ -68,13 +68,13 @@ class WattsStrogatz(RandomTopology):
     def _ring_exists(self) -> Self:
         if self.k % 2:
             raise InputError(
-                f"k={self.k}: each node has k/2 neighbours on each side, so k must be even; use {self.k - 1} or "
-                f"{self.k + 1}"
+                f"k={self.k}: each node has k/2 neighbours on each side, so k must be even",
+                f"use {self.k - 1} or {self.k + 1}",
             )
         if self.k >= self.n:
             raise InputError(
-                f"k={self.k}, n={self.n}: a node has at most n - 1 neighbours; use k <= {self.n - 1} or a "
-                "larger n"
+                f"k={self.k}, n={self.n}: a node has at most n - 1 neighbours",
+                f"use k <= {self.n - 1} or a larger n",
             )
         return self
 

@@ -78,7 +78,7 @@ def require_finite(values: Values, place: str) -> None:
     wrong = ~(np.abs(values) <= _LARGEST)
     if wrong.any():
         raise InputError(
-            f"{place} has {values[wrong][0]:g}; use finite numbers from -{_LARGEST:g} to {_LARGEST:g}"
+            f"{place} has {values[wrong][0]:g}", f"use finite numbers from -{_LARGEST:g} to {_LARGEST:g}"
         )
 
 

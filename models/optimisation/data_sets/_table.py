@@ -134,7 +134,7 @@ def _read_content(cache_key: Same) -> _Content:
     if party_column != PARTY:  # only the default column of the parties may be missing
         _require_column(table, party_column, parameter="party")
     if not table.rows:
-        raise InputError(f"{table.file}: the table has no samples; add a line for each sample")
+        raise InputError(f"{table.file}: the table has no samples", "add a line for each sample")
 
     other_columns = [column for column in table.columns if column not in (target_column, party_column)]
     possible_features = [column for column in other_columns if not _only_selects_rows(table, column)]
@@ -163,7 +163,7 @@ def _require_column(table: Spreadsheet, column: str, *, parameter: str) -> None:
     """Raise an InputError if the table lacks the column that a parameter of the data set names."""
     if column not in table.columns:
         unknown = UnknownNameError("column", column, table.columns, most=80)
-        raise InputError(f"{table.file}: {unknown}; choose the column with data.{parameter}=COLUMN")
+        raise InputError(f"{table.file}: {unknown}", f"choose the column with data.{parameter}=COLUMN")
 
 
 def _only_selects_rows(table: Spreadsheet, column: str) -> bool:

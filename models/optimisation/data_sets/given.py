@@ -43,12 +43,12 @@ class Given(DataSet):
     def _fits(self) -> Self:
         if self.features and len(self.features) != len(self.targets):
             raise InputError(
-                f"features has {len(self.features)} rows, but there are {len(self.targets)} targets; give one row of "
-                "features for each target"
+                f"features has {len(self.features)} rows, but there are {len(self.targets)} targets",
+                "give one row of features for each target",
             )
         if len({len(row) for row in self.features}) > 1:
             raise InputError(
-                "the rows of features have different lengths; give each sample the same features"
+                "the rows of features have different lengths", "give each sample the same features"
             )
         require_finite(np.array(self.targets), "targets")
         require_finite(np.array(self.features, dtype=float), "features")

@@ -46,6 +46,6 @@ class File(FromFile, Table):
             table = self.spreadsheet((*NAMES, *filter(None, [self.names])), respell=False)
             if not table.rows:
                 raise InputError(
-                    f"{self.path} has no parties; add one row for each party below the names of the columns"
+                    f"{self.path} has no parties", "add one row for each party below the names of the columns"
                 )
         return Roster.of_table(self.title, table)

@@ -317,7 +317,8 @@ def _registers(history: Iterable[Operation], initial: Hashable, overlapping: boo
         for operation in operations:
             if operation.access is Access.CAS:
                 raise InputError(
-                    f"access=cas: {operation}: this check supports only reads and writes; use `linearizable` instead"
+                    f"access=cas: {operation}: this check supports only reads and writes",
+                    "use `linearizable` instead",
                 )
         yield _Register(operations, initial, overlapping)
 
