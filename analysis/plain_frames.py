@@ -224,7 +224,7 @@ def _read_table(result: Result, table: str) -> pd.DataFrame:
         )
     if "tables" in result.columns and not is_recorded:
         raise InputError(
-            f"{error}", "for a table of the DataCollector, repeat the sweep with record=('tables',)"
+            str(error), "for a table of the DataCollector, repeat the sweep with record=('tables',)"
         )
     raise error
 

@@ -225,7 +225,7 @@ def read_study(path: Path | str) -> Study:
         if "Cannot overwrite a value" not in str(error):
             raise
         raise InputError(
-            f"{error}",
+            str(error),
             'give each key once, and put a name with a dot in quotes, as in "network.connected" = "giant"',
         ) from None
     except FileNotFoundError:

@@ -321,6 +321,6 @@ def _summarise_file_as_network(name: str) -> str:
     try:
         return _summarise_network(name)
     except InputError as error:
-        raise InputError(
-            f"{error}", f"if the file has another content than a network, name its kind, as in domain:{name}"
+        raise error.add_fix(
+            f"if the file has another content than a network, name its kind, as in domain:{name}"
         ) from None

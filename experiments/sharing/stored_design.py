@@ -27,7 +27,7 @@ def restore_plan(folder: Path, manifest: Manifest, layout: Layout, model: object
         plan = Plan.of(model_class, design, layout.replicates, layout.seed, manifest["plan"]["record"])
     except InputError as error:
         if advice := describe_unlisted_code(manifest):
-            raise InputError(f"{error}", advice) from None
+            raise error.add_fix(advice) from None
         raise
     # A stored level omits a typed size that equals the default. Sweeps with a wording were checked when they began.
     if "wording" in manifest:
