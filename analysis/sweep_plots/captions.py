@@ -4,6 +4,7 @@ The cautions and the counts of unusual runs stand in the picture itself, so the 
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from math import inf
 from typing import Any
 
 from ...experiments.result import Result
@@ -93,8 +94,7 @@ def _define_results(picture: Picture) -> Iterator[str]:
     for name in picture.estimates:
         if not explain_changes(result.runs, [name]):
             yield define_in_words(result, name, is_over_time=picture.roles.x == STEP)
-    if picture.baseline:
-        yield f"Each run is compared with the same replicate of the baseline, which has {picture.baseline}."
+    yield picture.comparison
 
 
 def _describe_means(picture: Picture, look: Look) -> Iterator[str]:
@@ -121,9 +121,31 @@ def _describe_means(picture: Picture, look: Look) -> Iterator[str]:
         if picture.padding_note:
             added = "−1 and 1" if picture.baseline else "0 and 1"
             yield f"{picture.padding_note} They are t intervals with the weighted pseudo-observations {added}."
+        if picture.roles.x != STEP:  # a band that narrows to its line needs no words
+            yield _explain_missing_intervals(picture)
     else:
         yield f"Means of {describe_replicates(result)}."
         yield _describe_chosen_intervals(look.seaborn_options.get("errorbar"))
+        if look.shows_intervals and not picture.roles.is_sample:
+            yield _explain_missing_intervals(picture)
+
+
+def _explain_missing_intervals(picture: Picture) -> str:
+    """Return why some means have no interval; empty if all have one, or are lower bounds or infinite."""
+    lacking = [estimates for estimates in picture.estimates.values() if _lacks_intervals(estimates)]
+    if not lacking:
+        return ""
+    marks = "Lines" if picture.roles.x == STEP else "Points"
+    can_lack_values = any(estimates.note for estimates in lacking)
+    other_reason = ", or a value in only one" if can_lack_values else ""
+    return f"{marks} without an interval had the same value in all replicates{other_reason}."
+
+
+def _lacks_intervals(estimates: Estimates) -> bool:
+    numbers = estimates.numbers
+    means = numbers["mean"]
+    has_interval = (numbers["low"] < means) | (numbers["high"] > numbers.get("mean_upper", means))
+    return bool((means.abs().lt(inf) & ~has_interval & ~numbers["is_bound"]).any())
 
 
 def _has_single_runs(result: Result) -> bool:

@@ -26,6 +26,7 @@ from ..statistics.endings import read_outcome
 from ..statistics.misleading_means import describe_composition_effect
 from ..statistics.pairs import Pairs, pair_with_baseline
 from ..statistics.worst_attacks import WorstEnd, find_worst_end
+from ..vocabulary.baselines import find_treated_levels, select_described_runs, write_side_phrase
 from ..vocabulary.setting_sentences import state_settings
 from ..vocabulary.settings import name_setting
 from ..vocabulary.title import Title
@@ -57,6 +58,7 @@ class Picture(NamedTuple):
     estimates: dict[str, Estimates]  # by the name of the result
     worst_ends: dict[str, WorstEnd]  # of the results that show the worst attack
     baseline: str  # the setting to which differences refer; empty if the picture shows means
+    comparison: str  # the sentence that names both sides of the differences; empty for means
     padding_note: str  # empty if no interval is padded
     fixed_settings: str  # sentences on what all runs share; can be empty
     hints: list[str]  # for the user, and not for the readers of the picture
@@ -127,7 +129,9 @@ def plan_picture(
         refer_to_directions(shown, roles, names),
         refer_to_tolerance(shown, roles),
     ]
-    settings = state_settings(shown, shown.runs, list_separated_factors(roles))
+    baselines = [] if pairs is None else [_read_baseline_levels(original, pairs)]
+    described = select_described_runs(result.runs, baselines)
+    settings = state_settings(result, described, list_separated_factors(roles))
     return Picture(
         shown,
         result,
@@ -135,9 +139,23 @@ def plan_picture(
         estimates,
         worst_ends,
         baseline,
+        comparison="" if pairs is None else _state_comparison(original, pairs),
         padding_note=padding.note,
         fixed_settings=settings.write(),
         hints=[*filter(None, hints)],
+    )
+
+
+def _read_baseline_levels(result: Result, pairs: Pairs) -> dict[str, Any]:
+    return {factor: result.runs[factor].iloc[pairs.partners[0]] for factor in pairs.factors}
+
+
+def _state_comparison(result: Result, pairs: Pairs) -> str:
+    baseline = _read_baseline_levels(result, pairs)
+    treated = find_treated_levels(result.runs.iloc[pairs.treated], baseline)
+    subject = f"Each run {write_side_phrase(result, treated)}".strip()
+    return (
+        f"{subject} is compared with its baseline, the same replicate {write_side_phrase(result, baseline)}."
     )
 
 

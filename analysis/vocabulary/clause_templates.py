@@ -2,7 +2,7 @@
 
 A template has the parameters of a part in braces. ``{size:vote}`` adds a noun, as in "2 votes", and ``{at:step}`` adds
 the model's unit of time. ``{rows:a}`` adds an article, and ``{nodes:nodes}`` gives "nodes 0 and 3". ``{name}`` stands
-for the words of the part, and ``{step}`` for the unit of time.
+for the words of the part, and ``{step}`` for the unit of time. ``{cost:own}`` can be an attribute of the party.
 
 A passage in square brackets is left out if one of its parameters is unknown, as it is if a sweep varies it. After
 ``[?``, it also needs a parameter that the user has set. ``[first|second]`` has a second passage for these cases.
@@ -10,7 +10,7 @@ A passage in square brackets is left out if one of its parameters is unknown, as
 parentheses.
 """
 
-__all__ = ["DECISIVE_CLAUSES", "TEMPLATES_OF_PARTS", "TEMPLATES_OF_VALUES"]
+__all__ = ["DECISIVE_CLAUSES", "TEMPLATES_OF_PARAMETERS", "TEMPLATES_OF_PARTS", "TEMPLATES_OF_VALUES"]
 
 _SIZE = "[? of {n:node}]"
 _UNIFORM = "[, uniform between {low} and {high}]"
@@ -84,7 +84,7 @@ TEMPLATES_OF_PARTS = {
         "local": "<are|is> placed at random[, with at most {most} next to any honest node]",
         "random": "<are|is> placed at random",
         "seller": "<are sellers|is a seller>",
-        "spare-witnesses": "<are never witnesses|is never a witness> or the sender",
+        "spare-witnesses": "<are never witnesses|is never a witness>",
         "witnesses": "<take the places of witnesses first|takes the place of a witness>",
         "worst": "<have|has> the worst placement that a search[ with {draws:random draw}] found",
     },
@@ -130,7 +130,10 @@ TEMPLATES_OF_PARTS = {
         "job-points": "negotiations concern a job offer",
         "pie": "a pie[ of size {size}] is divided",
         "random": "preferences[ over {issues:issue}] are random",
-        "trade": "the first party of a session buys one good[ worth {value}] from the second[, whose cost is {cost}]",
+        "trade": (
+            "the first party of a session buys one good[ worth {value:own}] from the second"
+            "[, whose cost is {cost:own}][?, and the discount factor per round is {discount}]"
+        ),
     },
     "valuation": {
         "": "values and costs follow the {name} design",
@@ -183,6 +186,9 @@ TEMPLATES_OF_PARTS = {
     "traders": {"": "<use|uses> the {name} strategy"},
     "buyers": {"": "buyers use the {name} strategy"},
     "other traders": {"": "the other traders use the {name} strategy"},
+    "traders by default": {"": "traders use the {name} strategy by default"},
+    "parties by default": {"": "parties use " + _TACTIC + " by default"},
+    "sparing the sender": {"": "<are|is> never the sender of a broadcast"},
     "all parties": {"": "all parties use " + _TACTIC},
     "other parties": {"": "any other party uses " + _TACTIC},
     "weights": {
@@ -253,6 +259,25 @@ TEMPLATES_OF_VALUES: dict[str, dict[object, str]] = {
     },
 }
 """By title, because other models can give the same name another meaning. The entry "" is for all other numbers."""
+
+TEMPLATES_OF_PARAMETERS: dict[str, dict[object, str]] = {
+    "Deals clear the order book": {
+        True: "deals clear the order book",
+        False: "deals do not clear the order book",
+    },
+    "Data lost in a crash": {
+        "nothing": "no data are lost",
+        "memory": "only persisted data survive",
+        "disk": "all data are lost",
+    },
+    "Groups of the partition": {list: "{value:groups}"},
+    "Blocked direction": {
+        "both": "both directions are blocked",
+        "out": "only messages from the listed nodes are blocked",
+        "in": "only messages to the listed nodes are blocked",
+    },
+}
+"""The same for the parameters that follow a part in parentheses."""
 
 DECISIVE_CLAUSES = {
     "accusers": "a ban needs {q:accusation}",

@@ -5,23 +5,29 @@ Only accord's own titles and parts have wordings that fit a sentence. Any other 
 """
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from numbers import Real
 from string import Formatter
 from typing import Any, NamedTuple
 
 from ...core.parameters import Parameters
 from ..labels import join_names
-from .clause_templates import DECISIVE_CLAUSES, TEMPLATES_OF_PARTS, TEMPLATES_OF_VALUES
+from .clause_templates import (
+    DECISIVE_CLAUSES,
+    TEMPLATES_OF_PARAMETERS,
+    TEMPLATES_OF_PARTS,
+    TEMPLATES_OF_VALUES,
+)
 from .factors import read_parameter_title
 from .levels import name_none
 from .parts import Part, read_parts, read_parts_of_text
-from .plain_values import add_article, write_plain_value
+from .plain_values import add_article, read_attribute_name, write_plain_value
 from .text_forms import name_parameter, write_text_form
 from .title import Title, lower_first_word
 
 __all__ = [
     "Clause",
+    "add_unit",
     "list_placed_parameters",
     "name_part",
     "write_decisive_clause",
@@ -53,6 +59,11 @@ class _Words(NamedTuple):
             return add_article(self.text)
         if form == "nodes":
             return _name_nodes(self.value)
+        if form == "groups":
+            return _name_groups(self.value)
+        if form == "own":
+            attribute = read_attribute_name(self.value)
+            return f"the amount in its attribute “{attribute}”" if attribute else self.text
         noun = self.step if form == "step" else form
         return f"{self.text} {noun}{'' if self.value == 1 else 's'}" if noun else self.text
 
@@ -112,19 +123,19 @@ def write_value_clause(name: str, title: Title | None, value: Any) -> Clause:
     words = write_plain_value(value, name.rpartition(".")[2])
     if title is None:
         return Clause(f"{name_parameter(name).replace('.', ' ')} = {words}", is_equation=True)
-    if template := _find_value_template(title, value):
+    if template := _find_value_template(TEMPLATES_OF_VALUES.get(title.words, {}), value):
         return Clause(template.format(value=_Words(value, words)))
     if value is None:
         return _write_none_clause(title, name_none(name.rpartition(".")[2]))
     if isinstance(value, bool):
-        return Clause(f"the option “{title.words}” is {'on' if value else 'off'}")
+        return Clause(_write_option_clause(title, is_on=value))
     if not isinstance(value, Real):
         return Clause(f"{title.phrase} = {words}", is_equation=True)
 
     counted = title.words.removeprefix("Number of ")
     if counted != title.words and value != 1:
         return Clause(f"there are {words} {counted}")
-    return Clause(f"the {title.phrase} is {_add_unit(value, title.unit)}")
+    return Clause(f"the {title.phrase} is {add_unit(value, title.unit)}")
 
 
 def name_part(name: str) -> str:
@@ -178,18 +189,31 @@ def _write_other_parameters(part: Part, placed: Collection[str]) -> str:
             continue
         value = part.values[parameter]
         title = read_parameter_title(part.kind, parameter)
+        if title and part.is_built_in and (clause := _write_parameter_clause(title, value)):
+            equations.append(clause)
+            continue
         if value is None and part.is_built_in:
             words = name_none(parameter).lower()
         elif title and isinstance(value, Real) and not isinstance(value, bool):
-            words = _add_unit(value, title.unit)
+            words = add_unit(value, title.unit)
         else:
             words = write_plain_value(value, parameter)
         equations.append(f"{title.phrase if title else name_parameter(parameter)} = {words}")
     return f" ({', '.join(equations)})" if equations else ""
 
 
-def _find_value_template(title: Title, value: Any) -> str:
-    templates = TEMPLATES_OF_VALUES.get(title.words, {})
+def _write_parameter_clause(title: Title, value: Any) -> str:
+    """Return the words for a parameter of a built-in part; empty if an equation suits it."""
+    if template := _find_value_template(TEMPLATES_OF_PARAMETERS.get(title.words, {}), value):
+        return template.format(value=_Words(value, write_plain_value(value)))
+    return _write_option_clause(title, is_on=value) if isinstance(value, bool) else ""
+
+
+def _write_option_clause(title: Title, *, is_on: bool) -> str:
+    return f"the option “{title.words}” is {'on' if is_on else 'off'}"
+
+
+def _find_value_template(templates: Mapping[object, str], value: Any) -> str:
     if isinstance(value, list | tuple):
         return templates.get(list, "")
     if not isinstance(value, str | Real | None):
@@ -204,7 +228,7 @@ def _write_none_clause(title: Title, meaning: str) -> Clause:
     return Clause(f"{title.phrase} = {meaning.lower()}", is_equation=True)
 
 
-def _add_unit(value: Real, unit: str) -> str:
+def add_unit(value: Real | float, unit: str) -> str:
     """Return a text such as "1 round", "0.1 of the value" or "0.2 per period"."""
     words = write_plain_value(value)
     if unit.startswith("share of "):
@@ -213,6 +237,12 @@ def _add_unit(value: Real, unit: str) -> str:
         return words
     noun, per, rest = unit.partition(" per ")
     return f"{words} {noun.removesuffix('s') if value == 1 else noun}{per}{rest}"
+
+
+def _name_groups(groups: Any) -> str:
+    """Return words such as "one group has nodes 0 and 1, another has any other nodes"."""
+    first, *others = [*map(_name_nodes, groups), "any other nodes"]
+    return ", ".join([f"one group has {first}", *(f"another has {nodes}" for nodes in others)])
 
 
 def _name_nodes(nodes: Any) -> str:

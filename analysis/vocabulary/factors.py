@@ -14,12 +14,14 @@ from ...models.catalogue import models
 from ...models.society.run import SocietyRun
 from ..labels import heading
 from ..runs.stored_fields import read_field_values
+from .plain_values import read_calls
 from .title import Title, read_title, write_own_name
 
 __all__ = [
     "find_built_in_fields",
     "find_built_in_title",
     "find_declaring_model",
+    "is_parameter_of_own_part",
     "list_catalogue_names",
     "name_factor",
     "read_parameter_title",
@@ -48,7 +50,19 @@ def name_factor(runs: pd.DataFrame, factor: str) -> Title:
         return write_own_name(parameter)
     if parameter and declarations:
         return Title(f"{name_factor(runs, owner).words} parameter {parameter.replace('_', ' ')}")
+    if is_parameter_of_own_part(runs, factor):
+        return Title(f"{heading(owner)} parameter “{parameter.replace('_', ' ')}”")
     return Title(heading(factor)) if find_built_in_fields(runs, factor) else write_own_name(factor)
+
+
+def is_parameter_of_own_part(runs: pd.DataFrame, factor: str) -> bool:
+    """Return whether a factor such as "conduct.cut" belongs to a class of the user that declares no parameters."""
+    owner, _, parameter = factor.partition(".")
+    if not parameter or owner not in runs or _find_declarations(runs, factor):
+        return False
+    built_in = {name for field in find_built_in_fields(runs, owner) for name in list_entry_names(field)}
+    names = {name for cell in runs[owner].unique() for name, _ in read_calls(str(cell))}
+    return bool(built_in) and not names <= built_in
 
 
 def find_built_in_fields(runs: pd.DataFrame, factor: str) -> list[FieldInfo]:

@@ -13,9 +13,12 @@ from ...core.parameters import Parameters
 from ...core.text_form import text_to_value
 from ...experiments.designs.factors import build_part
 from ...experiments.result import Result
+from ...models.bargaining.roles import RoleAttribute
 from ...models.declarations import TRAITOR_COUNTS
 from ...models.records import has_traitors
+from ...models.shares import SHARE
 from ...models.society.run import SocietyRun
+from ..runs.frames import number_groups
 from ..runs.moves import are_all_conducts_changed
 from ..runs.points import Points, rebuild_points
 from ..runs.setting_columns import find_model_class, get_field_name
@@ -29,8 +32,15 @@ __all__ = [
     "read_typed_level",
 ]
 
-_FURTHER_DEFAULTS = ("traitors", "valuation", "initial", "clients", "commands")  # these are no assumptions
+_FURTHER_DEFAULTS = ("traitors", "valuation", "initial", "clients", "commands", "roles")  # no assumptions
 _OF_FIELDS = (AssumptionKind.CHOICE, AssumptionKind.CONDUCT)
+
+
+class Scope(NamedTuple):
+    """The levels of a varied factor at which a setting applies, as the runs have them."""
+
+    factor: str
+    levels: list[Any]
 
 
 class FixedSetting(NamedTuple):
@@ -48,10 +58,14 @@ class FixedSetting(NamedTuple):
     dotted: tuple[str, ...] = ()
     """The parameters of its parts that are fixed factors."""
     assumption: Assumption | None = None
+    scope: Scope | None = None
+    """The levels at which it applies, unless it does so at all."""
 
     @property
     def is_needed(self) -> bool:
         """Whether a caption must state the setting, however long it becomes."""
+        if any(isinstance(value, RoleAttribute) for value in self.values):  # a file can set them unasked
+            return True
         return self.is_typed or (self.assumption is not None and not self.assumption.is_neutral)
 
 
@@ -87,6 +101,7 @@ def read_fixed_settings(
             is_typed=name in map(get_field_name, result.factors),
             dotted=tuple(parameter for parameter in dotted if f"{name}.{parameter}" not in shown),
             assumption=assumed.get(name),
+            scope=_find_scope(runs, points, name),
         )
         setting = _complete_values(runs, setting, is_factor=name in fixed)
         if setting.values and (setting.is_typed or setting.assumption or _is_notable(setting.values)):
@@ -146,6 +161,28 @@ def _read_scenario_values(runs: pd.DataFrame, points: Points | None, field: str)
         return []
     scenarios = points.list_affected_scenarios(model.reported_assumptions, field) or points.scenarios.values()
     return [getattr(scenario, field) for scenario in scenarios]
+
+
+def _find_scope(runs: pd.DataFrame, points: Points | None, field: str) -> Scope | None:
+    """Return the levels of the first factor that leaves a field without effect at its other levels.
+
+    The factors of the traitors do not count, because no reader expects an effect of traitors that do not act.
+    """
+    model = find_model_class(runs)
+    if model is None or points is None or field in TRAITOR_COUNTS or field not in model.Scenario.model_fields:
+        return None
+    affected = [
+        point
+        for point, scenario in points.scenarios.items()
+        if model.reported_assumptions.can_affect_runs(field, scenario, points.unknown[point])
+    ]
+    rebuilt = points.levels.loc[points.levels.index.isin(list(points.scenarios))]
+    for factor in rebuilt.columns:
+        numbers = rebuilt.loc[rebuilt.index.isin(affected), factor].unique()
+        is_of_traitors = get_field_name(factor) in (*TRAITOR_COUNTS, *TRAITOR_COUNTS.values(), SHARE)
+        if 0 < len(numbers) < rebuilt[factor].nunique() and not is_of_traitors:
+            return Scope(factor, runs[factor][number_groups(runs, [factor]).isin(numbers)].unique().tolist())
+    return None
 
 
 def _complete_values(runs: pd.DataFrame, setting: FixedSetting, *, is_factor: bool) -> FixedSetting:

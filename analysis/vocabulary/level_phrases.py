@@ -47,10 +47,15 @@ class _Phrase(NamedTuple):
         return f"{self.preposition} {self.rest}"
 
 
-def write_setting_phrase(result: Result, levels: Mapping[Any, Any]) -> str:
-    """Return the levels of several factors, such as "with 9 traitors and a quorum on the torus"."""
+def write_setting_phrase(result: Result, levels: Mapping[Any, Any], *, has_parameters: bool = False) -> str:
+    """Return the levels of several factors, such as "with 9 traitors and a quorum on the torus".
+
+    Unless it `has_parameters`, a part has them only if another level has the same name.
+    """
     ordered = sorted(levels, key=lambda factor: factor not in ("traitors", SHARE))
-    phrases = [_build_phrase(result, factor, levels[factor]) for factor in ordered]
+    phrases = [
+        _build_phrase(result, factor, levels[factor], has_parameters=has_parameters) for factor in ordered
+    ]
     things = [phrase.rest for phrase in phrases if phrase.preposition == "with"]
     joined = [f"with {join_names(things)}"] if things else []
     absent = [str(phrase) for phrase in phrases if phrase.preposition == "without"]
@@ -69,7 +74,7 @@ def write_level_phrase(result: Result, factor: str, level: object) -> str:
     return str(_build_phrase(result, factor, level))
 
 
-def _build_phrase(result: Result, factor: str, level: object) -> _Phrase:
+def _build_phrase(result: Result, factor: str, level: object, *, has_parameters: bool = False) -> _Phrase:
     title = name_factor(result.runs, factor)
     labels = name_levels_in_words(result, factor)
     words = find_level_label(level, labels)
@@ -81,7 +86,7 @@ def _build_phrase(result: Result, factor: str, level: object) -> _Phrase:
         has_namesake = sum(label.partition(" (")[0] == short for label in labels.values()) > 1
         preposition, rest = template
         rest = rest.format(name=name_part(name), Name=short)
-        return _Phrase(preposition, rest + bracket + parameters if has_namesake else rest)
+        return _Phrase(preposition, rest + bracket + parameters if has_namesake or has_parameters else rest)
     if factor == "network":
         return _Phrase("on", f"the network “{words}”")
     if factor in ("traitors", SHARE):

@@ -13,7 +13,7 @@ from ...core.typed_text import format_as_typed
 from ...experiments.user_code.file_paths import without_folders
 from .text_forms import name_given_object, name_objects, name_parameter
 
-__all__ = ["add_article", "read_calls", "write_plain_value"]
+__all__ = ["add_article", "read_attribute_name", "read_calls", "write_plain_value"]
 
 _MAX_LISTED_ENTRIES = 20
 _BEGINS_WITH_VOWEL = re.compile(r"“?([AEIOaeio]|[Uu]n(?!i)|8|1[18]\b)")
@@ -57,6 +57,19 @@ def read_calls(text: str) -> list[tuple[str, dict[str, Any]]]:
     return [] if has_unnamed_values else [(name, named) for name, _, named in calls]
 
 
+def read_attribute_name(value: Any) -> str:
+    """Return the name of the attribute from which each party takes a value; empty for other values.
+
+    >>> read_attribute_name("attribute(name=limit)"), read_attribute_name(5)
+    ('limit', '')
+    """
+    match read_calls(format_as_typed(value) if isinstance(value, Parameters) else str(value)):
+        case [("attribute", {"name": str(name), **others})] if not others:
+            return escape_control_characters(name)
+        case _:
+            return ""
+
+
 def add_article(words: str) -> str:
     """Return some words with "a" or "an".
 
@@ -86,6 +99,8 @@ def _write_text(text: str) -> str:
     if isinstance(literal, Mapping | list | tuple):
         return _write_collection(literal)
 
+    if attribute := read_attribute_name(text):
+        return f"the attribute “{attribute}”"
     calls = read_calls(text)
     if any(named for _, named in calls):
         return " + ".join(_write_call(name, named) for name, named in calls)

@@ -6,13 +6,19 @@ from typing import Any
 import pandas as pd
 
 from ...core.parameters import Parameters
-from ...models.bargaining.roles import GivenRoles
+from ...models.bargaining.roles import GivenRoles, RoleAttribute
 from ...models.market.strategies import Mix
 from ...models.openings.bits import Bits
 from ..labels import join_names, share
 from ..runs.stored_fields import holds_objects
 from .clauses import Clause, write_part_clause, write_value_clause
-from .factors import find_built_in_fields, find_built_in_title, list_catalogue_names, name_factor
+from .factors import (
+    find_built_in_fields,
+    find_built_in_title,
+    is_parameter_of_own_part,
+    list_catalogue_names,
+    name_factor,
+)
 from .fixed_values import FixedSetting
 from .parts import Part, read_parts, read_parts_of_text
 from .plain_values import read_calls, write_plain_value
@@ -56,6 +62,9 @@ def write_clauses(runs: pd.DataFrame, setting: FixedSetting, users: str = "") ->
         return _write_mix_clauses(runs, [value for value in setting.values if isinstance(value, Mix)])
     if isinstance(first, GivenRoles) and is_constant:
         return [Clause(_write_roles(first))]
+    if isinstance(first, RoleAttribute) and is_constant:
+        attribute = write_plain_value(first.attribute)
+        return [Clause(f"the parties' attribute {attribute} decides who is the first party of a session")]
     if isinstance(first, Bits) and is_constant and first.p in (0, 1):
         return [Clause(f"all initial values are {first.p:.0f}")]
     if parts := find_parts(runs, setting):
@@ -66,6 +75,8 @@ def write_clauses(runs: pd.DataFrame, setting: FixedSetting, users: str = "") ->
     title = find_built_in_title(runs, setting.name)
     if title is None and setting.name == "max_steps":  # every model has it
         title = Title("Step limit")
+    if title is None and is_parameter_of_own_part(runs, setting.name):
+        return [Clause(f"the {name_factor(runs, setting.name).phrase} is {write_plain_value(value)}")]
     return [write_value_clause(setting.name, title, value)]
 
 
@@ -79,7 +90,13 @@ def write_part_clauses(
     for party in dict.fromkeys(part.party for part in parts):
         own = [part for part in parts if part.party == party]
         written = [
-            write_part_clause(key, title, part, step=step, is_singular=is_singular or bool(party))
+            write_part_clause(
+                _choose_templates(runs, key, part),
+                title,
+                part,
+                step=step,
+                is_singular=is_singular or bool(party),
+            )
             for part in own
         ]
         if not party:
@@ -105,6 +122,12 @@ def join_deeds(deeds: Sequence[str]) -> str:
     words = [word for deed in deeds for word in deed.split()]
     is_plain = len(others) == 1 and {"and", "that", "whose"}.isdisjoint(words) and "," not in others[0]
     return join_names(deeds) if is_plain or not others else f"{', '.join(others)}, and {last}"
+
+
+def _choose_templates(runs: pd.DataFrame, key: str, part: Part) -> str:
+    """Return the key of the templates for a part. In a model without witnesses, `spare-witnesses` spares the sender."""
+    spares_witnesses = key == "placement" and part.is_built_in and part.name == "spare-witnesses"
+    return "sparing the sender" if spares_witnesses and not find_built_in_fields(runs, "witnesses") else key
 
 
 def _is_literal(runs: pd.DataFrame, field: str) -> bool:

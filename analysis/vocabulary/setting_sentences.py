@@ -19,6 +19,7 @@ from .compared_parts import list_decisive_conducts, state_decisive_parameter
 from .default_notes import describe_defaults
 from .factors import find_built_in_fields, find_declaring_model, name_factor
 from .fixed_values import FixedSetting, read_fixed_settings
+from .level_phrases import write_level_phrase
 from .named_levels import define_levels
 from .sentences import form_sentences
 from .setting_clauses import find_parts, write_clauses
@@ -28,6 +29,11 @@ from .traitor_sentences import FIELDS_OF_TRAITORS, state_traitors
 __all__ = ["SettingSentences", "state_settings"]
 
 _MECHANISMS = ("institution", "mechanism", "protocol", "rule", "procedure")  # they come first
+_OVERRIDES = {
+    "trader": ("mix", "traders", "sellers"),
+    "tactic": ("tactics",),
+}  # these replace it for some parties
+_MAX_LEVELS_IN_SCOPE = 3
 _IN_SIZE_SENTENCE = ("network", "traitors", SHARE)
 
 
@@ -67,7 +73,7 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
 
     chosen: list[Clause] = []
     defaults: list[Clause] = []
-    for name in sorted(clauses, key=lambda name: name not in _MECHANISMS):
+    for name in _order_settings(clauses):
         group = defaults if name in settings and not settings[name].is_needed else chosen
         group += clauses[name]
     chosen += map(Clause, _list_assumed_clauses(result, runs, assumptions, shown))
@@ -103,7 +109,8 @@ def _write_clauses_by_setting(
     """Return the clauses of the settings, and those on what the runs have worked out for themselves."""
     clauses = {}
     for name, setting in settings.items():
-        clauses[name] = write_clauses(runs, setting, _find_users(name, settings, result.factors))
+        written = write_clauses(runs, setting, _find_users(name, settings, result.factors))
+        clauses[name] = [_add_scope(result, clause, setting) for clause in written]
         if name == "channel" and setting.values[0] != setting.values[-1]:
             parts = find_parts(runs, setting)
             if len(parts) == 1 and not parts[0].values:
@@ -129,14 +136,48 @@ def _write_clauses_by_setting(
     return clauses
 
 
-def _find_users(field: str, settings: Collection[str], factors: Collection[str]) -> str:
+def _order_settings(names: Collection[str]) -> list[str]:
+    """Put the mechanism first, and the strategy of "the other traders" right after those of some traders."""
+    ordered = sorted(names, key=lambda name: name not in _MECHANISMS)
+    for field, overrides in _OVERRIDES.items():
+        stated = [name for name in ordered if name in overrides]
+        if field in ordered and stated:
+            ordered.remove(field)
+            ordered.insert(ordered.index(stated[-1]) + 1, field)
+    return ordered
+
+
+def _add_scope(result: Result, clause: Clause, setting: FixedSetting) -> Clause:
+    """Add the levels at which a setting applies, if there are others."""
+    if setting.scope is None or setting.scope.factor not in result.factors:
+        return clause
+    factor, levels = setting.scope
+    is_for_rest = get_field_name(factor) in _OVERRIDES.get(setting.name, ())
+    if is_for_rest or setting.name == "relay":  # these clauses have their own condition
+        return clause
+    if len(levels) > _MAX_LEVELS_IN_SCOPE:
+        return clause._replace(text=f"{clause.text} (where this applies)")
+    phrases = [write_level_phrase(result, factor, level) for level in levels]
+    return clause._replace(text=f"{clause.text} (only {join_names(phrases, 'or')})")
+
+
+def _find_users(field: str, settings: Mapping[str, FixedSetting], factors: Collection[str]) -> str:
     """Return who uses a strategy or a tactic, if the name of its field would be misleading; otherwise nothing."""
     fields = set(map(get_field_name, factors))
-    if field == "trader" and fields & {"mix", "traders", "sellers"}:
-        return "other traders" if fields & {"mix", "traders"} else "buyers"
+    overrides = fields.intersection(_OVERRIDES.get(field, ()))
+    # "the other traders" needs a clause on the first ones
+    are_stated = all(
+        name in settings and len(set(map(str, settings[name].values))) == 1 for name in overrides
+    )
+    if field == "trader" and overrides:
+        if overrides == {"sellers"}:
+            return "buyers"
+        return "other traders" if are_stated else "traders by default"
     if field != "tactic" or "rivals" in {*settings, *fields}:
         return ""
-    return "other parties" if "tactics" in fields else "all parties"
+    if overrides:
+        return "other parties" if are_stated else "parties by default"
+    return "all parties"
 
 
 def _list_assumed_clauses(

@@ -1,9 +1,11 @@
 """Settings within a sentence, such as "number of traitors = 2; no price ceiling"."""
 
+import re
 from collections.abc import Sequence
 
 from ...experiments.result import Result
 from ..labels import join_names, number
+from .clauses import add_unit
 from .factor_labels import find_level_label
 from .factors import name_factor
 from .levels import name_levels_in_words
@@ -19,7 +21,7 @@ def name_setting(result: Result, factors: Sequence[str], place: int) -> str:
 
     >>> from accord import sweep
     >>> name_setting(sweep("market", {"tax": 1, "ceiling": None, "periods": 1}), ["tax", "ceiling"], 0)
-    'tax per unit (monetary units) = 1; no price ceiling'
+    'tax per unit = 1 monetary unit; no price ceiling'
     """
     clauses = []
     for factor in factors:
@@ -45,4 +47,7 @@ def list_levels(result: Result, factor: str) -> str:
 
 
 def _write_clause(title: Title, level: str) -> str:
-    return f"no {title.phrase}" if level == "None" else f"{title._replace(words=title.phrase)} = {level}"
+    if level == "None":
+        return f"no {title.phrase}"
+    has_unit = bool(title.unit) and re.fullmatch(r"-?\d+(\.\d+)?", level) is not None
+    return f"{title.phrase} = {add_unit(float(level), title.unit) if has_unit else level}"

@@ -89,7 +89,11 @@ QUESTIONS = {
     "negotiation": (
         [
             ("network", "star(n=4)", "4 parties on a star"),
-            ("domain", "trade(cost=20, discount=0.9)", "whose cost is 20 (discount factor per round = 0.9)"),
+            (
+                "domain",
+                "trade(cost=20, discount=0.9)",
+                "cost is 20, and the discount factor per round is 0.9",
+            ),
             (
                 "roles",
                 {0: "seller", "*": "buyer"},
@@ -134,7 +138,7 @@ QUESTIONS = {
             (
                 "protocol",
                 "raft(patience=8, pre_vote=False)",
-                "Raft (timeout = 8 rounds, pre-vote phase = no)",
+                "Raft (timeout = 8 rounds, the option “Pre-vote phase” is off)",
             ),
             ("conduct", "crash(at=1, recover=4)", "crash after 1 round and restart 4 rounds later"),
             ("commands", 2, "each of 2 clients sends 2 commands"),

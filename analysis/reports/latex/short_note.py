@@ -1,6 +1,6 @@
 """Keep the note of a table short. Each sentence has a rank, and those with the last ranks give way first."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from enum import IntEnum
 from itertools import groupby
 
@@ -9,12 +9,12 @@ from ...vocabulary.sentences import form_sentences
 from ...vocabulary.setting_sentences import SettingSentences
 from ...vocabulary.title import lower_first_word
 
-__all__ = ["MAX_WORDS", "Rank", "fit_note", "name_attacks", "rank_settings"]
+__all__ = ["MAX_WORDS", "Rank", "count_and_name", "fit_note", "rank_settings"]
 
 MAX_WORDS = 80
 """The greatest length of a note, without its cautions. Only the sentences that a reader needs can exceed it."""
 
-_MAX_NAMED_ATTACKS = 6
+_MAX_NAMED_LEVELS = 6
 
 
 class Rank(IntEnum):
@@ -26,15 +26,15 @@ class Rank(IntEnum):
     DEFAULT = 3
 
 
-def name_attacks(labels: Sequence[str]) -> str:
-    """Return the number of some attacks, with their names if these are few and short.
+def count_and_name(labels: Sequence[str], factor: str, own_names: Collection[str] = ()) -> str:
+    """Return the number of the attacks or placements that were tried, with their labels if these are few.
 
-    >>> name_attacks(["Silent", "Forging"]), name_attacks(["Silent", "Crash (at = 2)"])
-    ('2 attacks (silent, forging)', '2 attacks')
+    >>> count_and_name(["Silent", "Crash (at = 2)"], "conduct"), count_and_name(["Cut", "Hubs"], "placement", ["Hubs"])
+    ('2 attacks (silent, crash (at = 2))', '2 placements (cut, “Hubs”)')
     """
-    count = plural(len(labels), "attack")
-    are_short = len(labels) <= _MAX_NAMED_ATTACKS and not any(" " in label for label in labels)
-    return f"{count} ({', '.join(map(lower_first_word, labels))})" if are_short else count
+    count = plural(len(labels), "attack" if factor == "conduct" else factor)
+    names = [f"“{label}”" if label in own_names else lower_first_word(label) for label in labels]
+    return f"{count} ({', '.join(names)})" if len(labels) <= _MAX_NAMED_LEVELS else count
 
 
 def rank_settings(settings: SettingSentences) -> list[tuple[Rank, str]]:

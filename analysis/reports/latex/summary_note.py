@@ -5,11 +5,8 @@ from typing import Any
 
 import pandas as pd
 
-from ....core.standard_attacks import SHORTHANDS
 from ....experiments.frames.outcomes import is_cut
 from ....experiments.frames.proven_zeros import mark_proven_zeros
-from ....experiments.result import Result
-from ....models.shares import SHARE
 from ...labels import join_names, plural
 from ...runs.fault_thresholds import write_threshold_note
 from ...runs.frames import number_groups
@@ -25,9 +22,9 @@ from ...statistics.misleading_means import (
 from ...statistics.missing_values import describe_missing_values
 from ...statistics.population_notes import describe_populations
 from ...statistics.worst_attacks import describe_valueless_attacks, find_worst_end
+from ...vocabulary.baselines import find_treated_levels, select_described_runs, write_side_phrase
 from ...vocabulary.default_notes import write_default_note
 from ...vocabulary.definitions import define_in_words, explain_heading
-from ...vocabulary.level_phrases import write_setting_phrase
 from ...vocabulary.results import name_result, name_time
 from ...vocabulary.setting_sentences import state_settings
 from ...vocabulary.title import lower_first_word
@@ -36,7 +33,7 @@ from .content import Table, contain_intervals
 from .entries import lacks_value
 from .notes import PADDING_METHOD, explain_missing_intervals
 from .settings import list_exact_settings
-from .short_note import MAX_WORDS, Rank, fit_note, name_attacks, rank_settings
+from .short_note import MAX_WORDS, Rank, count_and_name, fit_note, rank_settings
 
 __all__ = ["add_note", "can_explain", "rank_sentences"]
 
@@ -79,11 +76,8 @@ def rank_sentences(
     """Return all that the note of a table could say, with the rank of each text. `runs` are those behind its rows."""
     result, names = means.result, arrangement.names
     cells = [cell for column in table.values for cell in column.cells]
-    baseline = means.rows.attrs.get("against", {})
-    # the traitors have sentences of their own
-    only_other = [name for name in baseline if name not in (*means.levels, *SHORTHANDS, "traitors", SHARE)]
-    treated = {factor: runs[factor].iloc[0] for factor in only_other}
-    ranked = [(Rank.NEEDED, _describe_numbers(means, treated, contain_intervals(table.values)))]
+    baselines = _read_baselines(means)
+    ranked = [(Rank.NEEDED, _describe_numbers(means, baselines, runs, contain_intervals(table.values)))]
     ranked += [(Rank.NEEDED, sentence) for sentence in _describe_worst_attacks(means, arrangement)]
     ranked += _explain_intervals(means, names)
     ranked += _explain_marks(means, cells)
@@ -91,7 +85,8 @@ def rank_sentences(
     ranked += [(Rank.NEEDED, sentence) for sentence in table.notes]
     ranked += [(Rank.SETTING, explain_heading(result, name)) for name in names]
     stated = ["max_steps"] if _explains_step_limit(means, cells) else []
-    ranked += rank_settings(state_settings(result, runs, shown=[*means.levels.columns, *stated, *treated]))
+    described = select_described_runs(result.runs, baselines.values())
+    ranked += rank_settings(state_settings(result, described, shown=[*means.levels.columns, *stated]))
     compares_rules = not {"rule", "protocol"}.isdisjoint(means.levels.columns)
     threshold = write_threshold_note(result, result.runs, may_be_absent=compares_rules)
     ranked.append((Rank.NEEDED, threshold))
@@ -99,42 +94,63 @@ def rank_sentences(
     return ranked
 
 
-def _describe_numbers(means: Means, treated: Mapping[str, Any], has_intervals: bool) -> str:
-    """Say whether these are means or differences, and of how many runs. No row shows the levels `treated`."""
+def _read_baselines(means: Means) -> dict[str, dict[str, Any]]:
+    """Return the levels of `against` and `versus`, as the runs have them."""
     result, attrs = means.result, means.rows.attrs
+    return {
+        option: {
+            factor: result.select(**{factor: level}).runs[factor].iloc[0]
+            for factor, level in attrs[option].items()
+        }
+        for option in ("against", "versus")
+        if option in attrs
+    }
+
+
+def _describe_numbers(
+    means: Means, baselines: Mapping[str, Mapping[str, Any]], runs: pd.DataFrame, has_intervals: bool
+) -> str:
+    """Say whether these are means or differences, and of how many runs. Name the sides that no row shows."""
     count = " to ".join(dict.fromkeys(f"{total:,}" for total in (means.totals.min(), means.totals.max())))
     intervals = ", with 95 % confidence intervals in brackets" if has_intervals else ""
-    if "against" not in attrs:
+    if not baselines:
         return "Each setting has one run." if count == "1" else f"Means of {count} runs{intervals}."
 
     subject = "Differences" if count == "1" else f"Means of {count} paired differences"
-    baseline = _name_baseline(result, attrs["against"])
+    treated, baseline = _name_sides(means, runs, baselines["against"])
     if treated:
-        subject += f" of runs {write_setting_phrase(result, treated)}"
-    if "versus" in attrs:
-        baseline += f", minus the same differences in {_name_baseline(result, attrs['versus'])}"
-    single = " Each setting has one run." if count == "1" else ""
-    return f"{subject} from {baseline}{intervals}.{single}"
+        sentences = [f"{subject}{intervals}: {treated} minus {baseline}."]
+    else:
+        sentences = [f"{subject} from {baseline}{intervals}."]
+    if "versus" in baselines:
+        treated, baseline = _name_sides(means, runs, baselines["versus"])
+        where = f" in {treated}" if treated else ""
+        sentences.append(f"Each entry is this difference{where}, minus the same difference in {baseline}.")
+    if count == "1":
+        sentences.append("Each setting has one run.")
+    return " ".join(sentences)
 
 
-def _name_baseline(result: Result, levels: Mapping[str, Any]) -> str:
-    if levels.get("traitors", levels.get(SHARE)) == 0:  # it does not matter what absent traitors do
-        levels = {factor: level for factor, level in levels.items() if factor not in SHORTHANDS}
-    stored = {
-        factor: result.select(**{factor: level}).runs[factor].iloc[0] for factor, level in levels.items()
-    }
-    return f"runs {write_setting_phrase(result, stored)}"
+def _name_sides(means: Means, runs: pd.DataFrame, baseline: Mapping[str, Any]) -> tuple[str, str]:
+    """Return the words for the treated runs and for their baseline. The first are empty if the rows have them."""
+    levels = find_treated_levels(runs, baseline)
+    hidden = {factor: level for factor, level in levels.items() if factor not in means.levels}
+    treated = f"runs {write_side_phrase(means.result, hidden)}" if hidden else ""
+    return treated, f"runs {write_side_phrase(means.result, baseline)}"
 
 
 def _describe_worst_attacks(means: Means, arrangement: Arrangement) -> Iterator[str]:
     if not arrangement.attacks:
         return
-    choices = {factor: plural(means.levels[factor].nunique(), factor) for factor in arrangement.attacks}
-    if "conduct" in choices:
-        choices["conduct"] = name_attacks(means.texts["conduct"].unique().tolist())
+    choices = [
+        count_and_name(
+            means.texts[factor].unique().tolist(), factor, means.result._levels.get_names(factor).values()
+        )
+        for factor in arrangement.attacks
+    ]
     ends = {find_worst_end(means.result.runs, name) for name in arrangement.names}
     extreme = f"the {ends.pop()} mean" if len(ends) == 1 else "the least favourable mean"
-    yield f"Each entry is the worst case: {extreme} over {join_names([*choices.values()])}."
+    yield f"Each entry is the worst case: {extreme} over {join_names(choices)}."
     groups = number_groups(means.levels, means.levels.columns.difference(list(arrangement.attacks)))
     yield describe_valueless_attacks(means.rows, [means.columns[name] for name in arrangement.names], groups)
 

@@ -34,7 +34,7 @@ def towns():
 def test_a_difference_of_differences_has_a_paired_interval(towns, tmp_path, blank_figures, no_suggestions):
     report = towns.report(tmp_path).read_text()
     assert "Does the effect of `traitors` depend on `network`?" in report
-    assert "minus the same differences in runs on the network “ring”" in towns.latex("y", **BASELINES)
+    assert "minus the same difference in runs on the network “ring”" in towns.latex("y", **BASELINES)
 
     stored = pd.read_csv(tmp_path / "tables" / "differences-of-differences.csv")
     for table in (towns.summary("y", **BASELINES), stored):

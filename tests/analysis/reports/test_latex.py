@@ -78,8 +78,8 @@ def test_a_grid_shows_differences(products):
     contrasts = products.latex("product", across="y", against={"y": 500}, versus={"x": 2}, caption="Mine")
     assert read_rows(contrasts) == [["", "100", "700"], ["Difference in product", "$-$400", "200"]]
     assert read_note(contrasts) == (
-        "Differences from runs with y = 500, minus the same differences in runs with x = 2. "
-        "Each setting has one run. The runs use x = 3."
+        "Differences from runs with y = 500. Each entry is this difference in runs with x = 3, "
+        "minus the same difference in runs with x = 2. Each setting has one run."
     )
 
 

@@ -90,6 +90,7 @@ def test_the_standard_attacks_give_the_worst_mean_of_each_result(attacks):
     assert (
         "the least favourable mean over 3 attacks (silent, forging, equivocating) and 4 placements" in latex
     )
+    assert "4 placements (random, cut, around, witnesses)." in latex
     assert count_floats(latex) == 1
 
 
@@ -130,7 +131,8 @@ def test_a_factor_with_one_level_beside_the_baseline_is_part_of_the_first_senten
     note = read_note(
         accord.sweep("market", factors, replicates=2, seed=1).latex("price", against={"escrow": True})
     )
-    assert note.startswith("Means of 2 paired differences of runs without escrow from runs with escrow")
+    assert note.startswith("Means of 2 paired differences")
+    assert ": runs without escrow minus runs with escrow." in note
     assert "no escrow" not in note
 
 

@@ -76,7 +76,9 @@ def test_the_table_in_latex_has_few_columns_and_equal_decimals() -> None:
     assert re.fullmatch(r"Complete \(n = 10\) \d\.\d \[\d\.\d, \d+\.\d\]", " ".join([*complete, interval[1]]))
     assert re.fullmatch(r"Ring \(n = 10\) \$\\geq\$ \d+\.\d unfinished in \d", " ".join([*ring, count[1]]))
     changes = result.latex("steps", against={"network": "complete(n=10)"})
-    assert "Means of 10 paired differences of runs on the ring from runs on the complete network" in changes
+    assert re.search(
+        r"Means of 10 paired differences.*: runs on the ring .*minus runs on the complete network", changes
+    )
     assert "geq" not in changes
 
 

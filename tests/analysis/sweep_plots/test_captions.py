@@ -57,7 +57,8 @@ def test_the_caption_defines_the_result_and_the_method():
     assert grid.caption == (
         "Median latency, by probability that a message is lost. Median latency: median time from a command to its "
         "answer. There are 5 servers on a complete network. The protocol is PBFT, and each of 2 clients sends 2 "
-        "commands. Means with 95 % confidence intervals, from 4 replicates."
+        "commands. Means with 95 % confidence intervals, from 4 replicates. "
+        "Points without an interval had the same value in all replicates."
     )
 
 
@@ -77,7 +78,7 @@ def pond():
 
 def test_a_finished_sweep_is_not_unfinished_without_its_baseline(pond):
     caption = pond.plot("Alice's catch", against={"depth": 0.9}).caption
-    assert "the baseline, which has depth = 0.9." in caption
+    assert "its baseline, the same replicate with a depth of 0.9." in caption
     assert "unfinished" not in caption
 
 

@@ -38,7 +38,11 @@ def state(model, factors):
         ),
         ("market", {"periods": 1, "mix.zip": 0.3}, "share of 30 % "),
         ("market", {"periods": 1, "mix.zip": [0.1, 0.9]}, "There are 22 traders.  trade takes place"),
-        ("market", {"periods": 1, "mix.zip": [0.1, 0.9]}, "the other traders use the zero-intelligence"),
+        (
+            "market",
+            {"periods": 1, "mix.zip": [0.1, 0.9]},
+            "traders use the zero-intelligence strategy by default",
+        ),
         ("market", {"periods": 1, "floor": None}, "there is no price floor"),
         ("market", {"periods": 1, "tax": 0.25}, "the tax per unit is 0.25 monetary units"),
         (
@@ -73,15 +77,54 @@ def state(model, factors):
             {"traitors": 1, "conduct": "hunting", "placement": "last", "commands": 2},
             "The faulty server crashes when it becomes leader.",
         ),
-        ("generals", {"traitors": 1, "conduct": "adaptive", "placement": "spare-witnesses"}, "or the sender"),
+        (
+            "generals",
+            {"traitors": 1, "conduct": "adaptive", "placement": "spare-witnesses"},
+            "is never the sender of a broadcast",
+        ),
         ("generals", {"traitors": 1, "placement": "cut"}, "occupies a smallest cut, if there is one, and"),
-        ("price-ledger", {"traitors": 1, "placement": "spare-witnesses"}, "is never a witness or the sender"),
+        ("price-ledger", {"traitors": 1, "placement": "spare-witnesses"}, "is never a witness and"),
         ("price-ledger", {"traitors": 1, "placement": "witnesses"}, "takes the place of a witness"),
         ("negotiation", {"network": "path(n=3)", "domain": "trade"}, "each link has its own session"),
         (
             "negotiation",
             {"network": "complete(n=4)", "domain": "trade", "roles": [{0: "seller", "*": "buyer"}]},
             "each link between different roles has its own session",
+        ),
+        (
+            "market",
+            {"periods": 1, "trader": "shaded", "mix": {"truthful": 0.5}},
+            "uses the truthful strategy the other traders use the bid shading strategy",
+        ),
+        (
+            "market",
+            {"periods": 1, "institution": ["call-auction", "continuous-double-auction"]},
+            "at most 1100 quotes (only in the continuous double auction)",
+        ),
+        (
+            "averaging",
+            {"max_steps": 1, "network": "star(n=5)", "rule": ["median", "linear"]},
+            "weights (only with the linear rule)",
+        ),
+        (
+            "market",
+            {"periods": 1, "institution": "continuous-double-auction(clear=false)"},
+            "(deals do not clear the order book)",
+        ),
+        (
+            "servers",
+            {"commands": 1, "channel": "partition(groups=[[0, 2], [1]], at=5, until=9)"},
+            "(one group has nodes 0 and 2, another has node 1, another has any other nodes)",
+        ),
+        (
+            "servers",
+            {"commands": 1, "traitors": 1, "conduct": "crash(at=1, recover=2, loses=memory)"},
+            "(only persisted data survive)",
+        ),
+        (
+            "servers",
+            {"commands": 1, "protocol": "raft(pre_vote=true)"},
+            "(the option “Pre-vote phase” is on)",
         ),
         ("servers", {"clients": 3, "commands": 2}, "each of 3 clients sends 2 commands"),
     ],
@@ -90,6 +133,32 @@ def test_a_fixed_setting_has_its_sentence(model, factors, phrase):
     text = state(model, factors)
     assert phrase in text
     assert not re.search(r"\w=|_|[{}]|10 %", text)
+
+
+def test_the_columns_of_a_file_of_parties_are_named_with_their_use(tmp_path):
+    people = tmp_path / "people.csv"
+    people.write_text("name,role,top,low\nAna,seller,1,20\nBo,buyer,90,2\n", encoding="utf-8")
+    domain = "trade(value=attribute(name=top), cost=attribute(name=low))"
+    result = accord.sweep("negotiation", parties=str(people), domain=domain, deadline=3, workers=1)
+    chosen = " ".join(state_settings(result, result.runs).chosen)
+    assert (
+        "worth the amount in its attribute “top” from the second, whose cost is the amount in its attribute “low”"
+        in chosen
+    )
+    assert "attribute “role” decides who is the first party" in chosen
+
+
+def test_a_parameter_of_a_users_class_is_called_a_parameter():
+    class Undercutter(accord.Traitor):
+        def __init__(self, model, cut_size=0.1):
+            super().__init__(model)
+            self.cut_size = cut_size
+
+        def quote(self, listener):
+            return self.opinion * (1 - self.cut_size)
+
+    factors = {"traitors": 1, "pairs": 1, "conduct": Undercutter, "conduct.cut_size": 0.3}
+    assert "the conduct parameter “cut size” is 0.3" in state("price-ledger", factors)
 
 
 @pytest.mark.parametrize(
@@ -117,7 +186,7 @@ def test_the_level_none_is_described_by_its_meaning(model, fixed, factor, level,
         ({"network": ["ring(n=5)", "ring(n=6)"]}, "parties"),
         ({"network": "ring", "network.n": [5, 6]}, "There are"),
         ({"conduct": "extreme"}, "raitor"),
-        ({"rule": ["linear", "median"]}, "rule"),
+        ({"rule": ["linear", "median"]}, "updates follow"),
     ],
 )
 def test_nothing_is_stated_that_a_table_shows_or_that_has_no_effect(factors, word):
