@@ -23,6 +23,7 @@ from ..folders.layout import Growth, Layout
 from ..folders.manifest_keys import Manifest
 from ..folders.sessions import has_same_first_session
 from ..maintenance.growing import keeps_run_numbers
+from ..migration.manifests import migrate_manifest
 from ..storage.manifest import NETWORKS, migrate_and_build_layout, read_manifest_and_layout
 from ..user_code.loading import find_known_model
 
@@ -70,6 +71,7 @@ class OpenFolder:
     def __setstate__(self, state: PickledState) -> None:
         attributes, files = state
         vars(self).update(attributes)
+        migrate_manifest(self.manifest, None)  # `_follow_model` does the rest once the model is loaded
         if not self.is_temporary:
             return
 

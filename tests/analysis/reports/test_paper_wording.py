@@ -1,12 +1,12 @@
 """The notes for papers reuse the words of reports and columns. These tests fail if a rewording breaks a note."""
 
+import pickle
 import re
 
 import accord
 import pytest
 from accord.analysis.reports.latex.settings import list_exact_settings
 from accord.analysis.vocabulary.definitions import _shorten_meaning
-from accord.experiments.migration.manifests import migrate_manifest
 from accord.models.catalogue import models
 
 from ...latex_texts import read_comments, read_note, remove_comments
@@ -75,7 +75,7 @@ def test_a_reader_without_the_class_gets_the_same_assumptions(tmp_path, monkeypa
         monkeypatch.setattr(f"accord.analysis.{module}.find_model_class", lambda _: None)
     if old_choices:
         result.manifest["choices"] = old_choices
-        migrate_manifest(result.manifest, None)
+        result = pickle.loads(pickle.dumps(result))  # like a folder, a pickle is migrated when it is read
     assert list_exact_settings(result)[-1] == line
     note = read_note(result.latex())
     assert "The fault threshold f follows the number of traitors." in note
