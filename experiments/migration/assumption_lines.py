@@ -1,7 +1,7 @@
 """Read the finished line on the conduct and the assumptions, which folders stored up to version 0.14.0.
 
-Summaries show the line as it was stored. Captions need its settings, and a society that has changed its conducts needs
-the sentence on the traitors apart from the rest.
+Captions need its settings, and a society that has changed its conducts needs the sentence on the traitors apart from
+the rest. Summaries show this rest as it was stored.
 """
 
 import re
@@ -12,7 +12,7 @@ from ...core.assumptions import Assumption, AssumptionKind, Explanation
 
 __all__ = ["migrate_choices"]
 
-_CONDUCTS = re.compile(r"Traitors: (?:`[^`]*`|[^`.])*\. ?")
+_CONDUCTS = re.compile(r"^Traitors: (?:`[^`]*`|[^`.])*\. ?")
 _ONE_CONDUCT = re.compile(r"Traitors: `([^`]+)`( \(default\))?\. ?")
 _CHOICES = re.compile(r"Assumptions: ((?:`[^`]*`|[^`.])*)")
 _CHOICE = re.compile(r"`(\w+)=([^`]+)(?<!\.\.\.)`")  # a long value ends with dots
@@ -26,12 +26,12 @@ def migrate_choices(choices: dict[str, list[Any]]) -> dict[str, list[Any]]:
     full = " ".join(map(str, choices.get("full", ())))
     brief = " ".join(map(str, choices.get("brief", ())))
     conducts = _CONDUCTS.match(full)
-    start = conducts[0] if conducts else ""
 
-    assumptions = [_read_conducts(start)] if start else []
+    assumptions = [_read_conducts(conducts[0])] if conducts else []
     assumptions += _read_choices(brief)
     for kind, line in ((AssumptionKind.STORED_FULL, full), (AssumptionKind.STORED_BRIEF, brief)):
-        assumptions.append(Assumption(kind, explanation=Explanation(line.removeprefix(start))))
+        # the brief line can have another sentence on the traitors, with advice on further attacks
+        assumptions.append(Assumption(kind, explanation=Explanation(_CONDUCTS.sub("", line))))
     # in version 0.13.0, the remark on the threshold was part of a longer line
     threshold = _THRESHOLD.findall(str(choices))[:1]
     return {"assumptions": [*map(asdict, assumptions)], "threshold": threshold}

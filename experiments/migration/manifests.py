@@ -18,6 +18,7 @@ from ..folders.manifest_keys import Manifest
 from ..frames.columns import build_factor_column
 from ..stored_code.stored_files import NO_FILES, StoredFiles
 from .assumption_lines import migrate_choices
+from .caution_subjects import migrate_caution_subjects
 from .former_values import FormerValues
 from .network_files import FormerReadings
 from .part_texts import PartTexts
@@ -46,6 +47,7 @@ def migrate_manifest(
             study[kind] = [_RENAMED.get(name, name) for name in study[kind]]
     if "choices" in manifest:
         manifest["choices"] = migrate_choices(manifest["choices"])
+    migrate_caution_subjects(manifest.get("cautions", ()))
     if model is None:
         return
 
