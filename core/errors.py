@@ -115,8 +115,8 @@ class ErrorKind(StrEnum):
 class InputError(ValueError):
     r"""An error in the user's input, with a one-line message that suggests a fix.
 
-    The wording of a message can change between versions, so programs should test the attributes. Most errors have only
-    a `sentence`, which then includes the fix.
+    The wording of a message can change between versions, so programs should test the attributes. If an error has no
+    `fix`, its `sentence` can include the advice.
 
     A notebook shows only the message and your own lines. After ``%xmode Verbose``, it shows all frames.
 

@@ -10,7 +10,8 @@ from ...experiments.result import Result
 from ...experiments.storage.outputs import draft_outputs
 from ..labels import number, plural
 from ..reports.call_settings import describe_call_settings
-from ..reports.circumstances import describe_choices, describe_networks
+from ..reports.choices import describe_choices
+from ..reports.circumstances import describe_networks
 from ..reports.document import Report, write_document
 from ..reports.escaping import format_code
 from ..reports.first_screen import MAX_ROWS, FirstScreen

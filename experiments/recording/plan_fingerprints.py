@@ -1,4 +1,4 @@
-"""The fingerprints of a plan's builders, within the time limit of a run. See `built_parts.py`."""
+"""The fingerprints of a plan's builders, within the time limit of a run. See `user_code/built_parts.py`."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext, suppress

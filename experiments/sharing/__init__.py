@@ -1,1 +1,1 @@
-"""Sharing: archives, run files, replays and comparisons of results."""
+"""Sharing: archives, comparisons, and merging the parts of a sweep."""
