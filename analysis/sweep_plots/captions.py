@@ -24,6 +24,7 @@ from .content import Picture
 from .estimates import STEP, Estimates
 from .look import Look
 from .seaborn_marks import can_draw_rings
+from .worst_attacks import name_attack
 
 __all__ = ["write_caption"]
 
@@ -65,7 +66,7 @@ def _state_subject(picture: Picture) -> str:
     if roles.x == STEP:
         subject += " over time"
     if picture.worst_ends.keys() == picture.estimates.keys():
-        subject += ", under the worst attack"
+        subject += f", under the worst {name_attack(roles.attacks)}"
     factors = _list_shown_factors(picture)
     return f"{subject}, by {_join_factors(picture, factors)}." if factors else f"{subject}."
 

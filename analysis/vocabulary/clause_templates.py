@@ -13,7 +13,6 @@ parentheses.
 __all__ = ["DECISIVE_CLAUSES", "TEMPLATES_OF_PARAMETERS", "TEMPLATES_OF_PARTS", "TEMPLATES_OF_VALUES"]
 
 _SIZE = "[? of {n:node}]"
-_UNIFORM = "[, uniform between {low} and {high}]"
 _TACTIC = "the {name} tactic[ with β = {beta}]"
 
 TEMPLATES_OF_PARTS = {
@@ -72,7 +71,7 @@ TEMPLATES_OF_PARTS = {
     },
     "placement": {
         "": "<are|is> placed by the rule {name}",
-        "among": "<are|is> drawn from [the nodes whose attribute {attribute} is {value}|a group of nodes]",
+        "among": "<are|is> drawn from [the group {value}|a group of nodes][ (by the attribute {attribute})]",
         "around": "<surround|is next to> one victim",
         "attribute": "<are|is> marked by [the node attribute {attribute}|a node attribute]",
         "buyer": "<are buyers|is a buyer>",
