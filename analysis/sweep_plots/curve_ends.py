@@ -35,12 +35,12 @@ def find_curve_ends(
     groups: "pd.Series[int]",
     joined_groups: "pd.Series[int]",
     *,
-    is_magnitude: bool,
+    can_decay: bool,
 ) -> CurveEnds:
     """Return the ends of the curves. `values` has a row for each run, and a column for each step.
 
-    Several `groups` with the same number in `joined_groups` will become one curve, so they get the same end. Only a
-    magnitude, which can have a logarithmic axis, has remainders.
+    Several `groups` with the same number in `joined_groups` will become one curve, so they get the same end. Only
+    values that can decay towards 0, as on a logarithmic axis, have remainders.
     """
     curve_of_group = joined_groups.groupby(groups).first()
     group_limits = last_steps.where(is_stopped(runs)).groupby(groups).max()
@@ -48,7 +48,7 @@ def find_curve_ends(
     # a curve without any values has no last step, but keeps its place in the picture
     longest = last_steps.groupby(joined_groups).max().fillna(np.inf).clip(upper=limits)
     ends = longest
-    if is_magnitude:
+    if can_decay:
         ends = longest.clip(upper=_find_reliable_ends(values, last_steps, groups, curve_of_group))
 
     remarks = []

@@ -268,7 +268,9 @@ def over_time(
     has_sign = pairs is not None or _can_be_negative(runs, name, column, values)
     is_magnitude = not (has_sign or is_share) and case is None
     joined_groups = number_groups(runs, [factor for factor in factors if factor not in attacks])
-    ends = find_curve_ends(runs, values, last_steps, groups, joined_groups, is_magnitude=is_magnitude)
+    # the values decide this, because a user's distance can have a unit that allows a sign
+    can_decay = pairs is None and case is None and not is_share and not (values < 0).any(axis=None)
+    ends = find_curve_ends(runs, values, last_steps, groups, joined_groups, can_decay=can_decay)
     is_before_end = curve_steps <= ends.steps[:, np.newaxis]
     values = values.where(is_before_end[groups.to_numpy()])
     is_shown = is_before_end.ravel()

@@ -147,6 +147,7 @@ STEP_OUTCOMES: dict[str, Column] = {
         "utility that a party asks for minus the utility that it is offered; 0 if the offer is higher; mean over "
         "sessions and parties",
         title="Gap between demanded and offered utility",
+        is_magnitude=True,
     ),
     "open": _declare_sessions("sessions that are still open", title="Number of open sessions"),
 }

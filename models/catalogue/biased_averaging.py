@@ -213,7 +213,7 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
         "final_sd": sd_column("final opinions", worse="higher"),
         "range": Column.of_opinion("range of the final opinions", worse="higher", is_magnitude=True),
         "mean_error": Column.of_opinion(
-            "final mean opinion minus the mean of the initial opinions", worse="neither", is_magnitude=True
+            "final mean opinion minus the mean of the initial opinions", worse="neither"
         ),
         "drift": Column.of_opinion("change of the mean opinion in the last step", worse="neither"),
         "biased_nodes": Column(
@@ -223,7 +223,9 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
         ),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
-        "disagreement": Column.of_opinion("Euclidean norm of the opinions' deviations from their mean"),
+        "disagreement": Column.of_opinion(
+            "Euclidean norm of the opinions' deviations from their mean", is_magnitude=True
+        ),
         "mean": Column.of_opinion("mean opinion"),
         "sd": sd_column("opinions", worse="higher"),
     }

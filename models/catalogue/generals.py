@@ -178,7 +178,7 @@ class Generals(MessageModel[GeneralsScenario]):
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column.of_opinion(
-            "range of the honest decisions so far", title="Range of honest decisions"
+            "range of the honest decisions so far", title="Range of honest decisions", is_magnitude=True
         ),
         "decided": Column.of_parties(
             "honest parties that have decided", title="Number of honest parties that decided"

@@ -190,7 +190,8 @@ class Matching(DealingModel[MatchingScenario]):
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column.of_value(
             "if parties are replaced after a deal, the greatest change of a node's mean gain in the round; otherwise, "
-            "the greatest change of a message about a party's alternatives; missing at step 0"
+            "the greatest change of a message about a party's alternatives; missing at step 0",
+            is_magnitude=True,
         ),
         "deals": Column.of_deals("signed deals that both parties honoured so far"),
     }

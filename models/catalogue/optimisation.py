@@ -283,10 +283,11 @@ class Optimisation(AgreementModel[OptimisationScenario]):
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column.of_opinion(
-            "Euclidean norm of the honest estimates' deviations from their mean"
+            "Euclidean norm of the honest estimates' deviations from their mean", is_magnitude=True
         ),
         "distance": Column.of_opinion(
-            "largest distance of an honest estimate from the optimum, over all coefficients"
+            "largest distance of an honest estimate from the optimum, over all coefficients",
+            is_magnitude=True,
         ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
@@ -295,7 +296,7 @@ class Optimisation(AgreementModel[OptimisationScenario]):
         "role": Column.of_text("negotiator or traitor"),
         "estimate": Column.of_opinion("the party's estimate of the constant term"),
         "distance": Column.of_opinion(
-            "distance of the party's estimate from the optimum, over all coefficients"
+            "distance of the party's estimate from the optimum, over all coefficients", is_magnitude=True
         ),
         "loss": Column.of_number("the party's own loss at its estimate"),
     }

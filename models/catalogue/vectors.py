@@ -155,10 +155,14 @@ class Vectors(AgreementModel[VectorsScenario]):
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
         "disagreement": Column.of_opinion(
-            "root of the summed squared distances of the honest opinions to their mean", worse="higher"
+            "root of the summed squared distances of the honest opinions to their mean",
+            worse="higher",
+            is_magnitude=True,
         ),
         "range": Column.of_opinion(
-            "range of the honest opinions in the coordinate with the largest range", worse="higher"
+            "range of the honest opinions in the coordinate with the largest range",
+            worse="higher",
+            is_magnitude=True,
         ),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {

@@ -179,10 +179,12 @@ STEP_OUTCOMES: dict[str, Column] = {
     "deadweight_loss": Column.of_value(
         "surplus that ceiling, floor, reserve price and tax destroy in theory in the period",
         title="Theoretical deadweight loss per period (monetary units)",
+        is_magnitude=True,
     ),
     "realised_loss": Column.of_value(
         "greatest surplus without interventions minus the period's surplus",
         title="Realised loss of surplus per period (monetary units)",
+        is_magnitude=True,
     ),
 }
 """The columns for the frame `steps`."""

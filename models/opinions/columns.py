@@ -145,9 +145,10 @@ STEP_OUTCOMES: dict[str, Column] = {
         "Euclidean norm of the honest opinions' deviations from their mean",
         title="Disagreement (Euclidean norm)",
         worse="higher",
+        is_magnitude=True,
     ),
     "range": Column.of_opinion(
-        "range of the honest opinions", title="Range of honest opinions", worse="higher"
+        "range of the honest opinions", title="Range of honest opinions", worse="higher", is_magnitude=True
     ),
     "mean": Column.of_opinion("mean of the honest opinions", title="Mean honest opinion"),
     "sd": sd_column("honest opinions", worse="higher"),

@@ -87,6 +87,7 @@ STEP_COLUMNS = {
     "disagreement": Column.of_value(
         "greatest difference between two honest entries for one deal",
         title="Largest gap between honest entries (monetary units)",
+        is_magnitude=True,
     ),
 }
 PARTY_COLUMNS = {

@@ -57,6 +57,7 @@ HOMONYMS = {
     **{f"run_plots/sequences/{name}.py": {"lost"} for name in ("chart", "sheet", "text")},
     "run_plots/sequences/content.py": {"restarts"},
     "run_plots/sequences/lines.py": {"lost", "restarts"},
+    "vocabulary/clauses.py": {"groups"},  # a format in a template
 }
 """The words that mean something else than a result of the runs in a shared file."""
 ORDINARY_WORDS = {
@@ -325,3 +326,10 @@ def test_the_declaration_and_not_the_meaning_ends_an_interval_at_zero():
     runs = pd.DataFrame({"model": get_model_address(CountingLedger), "audits": [0.5, 3], "balance": [0.5, 3]})
     bounds = {name: find_bounds(runs, name, CountingLedger.outcomes[name]) for name in ("audits", "balance")}
     assert bounds == {"audits": (0, None), "balance": (None, None)}
+
+
+@pytest.mark.parametrize("name", list(accord.models.models))
+def test_a_disagreement_has_no_sign(name):
+    """Otherwise, its curve gets no logarithmic axis, and its intervals can reach below 0."""
+    column = accord.models.models[name].step_outcomes["disagreement"]
+    assert column.is_magnitude or column.unit not in ("value", "utility", "opinion")

@@ -9,6 +9,7 @@ from accord.analysis.styles.median_lines import median_lines
 from accord.analysis.styles.style import axes
 from accord.analysis.sweep_plots.curve_ends import find_curve_ends
 from accord.analysis.sweep_plots.estimates import over_time
+from accord.models import Averaging, Column
 
 NETWORKS = ["ring(n=12)", "watts-strogatz(n=12, p=0.3)"]
 
@@ -24,7 +25,7 @@ def find_ends(curves, groups, joined_groups, cut=()):
     last_steps = pd.Series([len(curve) - 1 for curve in curves])
     runs = pd.DataFrame({"termination": ["inconclusive" if run in cut else "held" for run in values.index]})
     ends = find_curve_ends(
-        runs, values, last_steps, pd.Series(groups), pd.Series(joined_groups), is_magnitude=True
+        runs, values, last_steps, pd.Series(groups), pd.Series(joined_groups), can_decay=True
     )
     return ends.steps.tolist()
 
@@ -44,6 +45,25 @@ def test_disagreement_falls_until_its_curve_ends(converged, options):
         assert means[-1] < 1e-4
         assert slopes[-1] < 0.6 * np.median(slopes) < 0
     assert "A curve ends before 10 % of its mean comes from runs that stopped" in grid.caption
+
+
+class Spread(Averaging):
+    """Has the disagreement in a column that does not declare itself a magnitude."""
+
+    step_outcomes = Averaging.step_outcomes | {
+        "spread": Column("float64", "opinion", "range of the opinions")
+    }
+
+    def step_columns(self):
+        columns = super().step_columns()
+        return columns | {"spread": columns["disagreement"]}
+
+
+def test_an_undeclared_distance_ends_like_the_disagreement():
+    result = accord.sweep(Spread, network=NETWORKS, replicates=6, seed=1, workers=1)
+    own, built_in = (over_time(result, name, ["network"]) for name in ("spread", "disagreement"))
+    assert own.levels.equals(built_in.levels)
+    assert any("still falling" in remark for remark in own.remarks)
 
 
 def test_the_shown_means_cover_all_runs(converged):
