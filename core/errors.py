@@ -192,12 +192,20 @@ class InputError(ValueError):
         """Return an error of this class with the attributes of another one. An error of Python has only a sentence."""
         if not isinstance(error, InputError):
             return cls(str(error))
+        return cls._restore(error.args, vars(error))
+
+    @classmethod
+    def _restore(cls, args: tuple[Any, ...], attributes: Mapping[str, Any]) -> Self:
         # The constructors of subclasses have other parameters, and only OSError can allocate its own subclasses.
         built_in: Any = OSError if issubclass(cls, OSError) else ValueError
-        converted: Self = built_in.__new__(cls)
-        vars(converted).update(vars(error))
-        converted.args = error.args
-        return converted
+        restored: Self = built_in.__new__(cls)
+        vars(restored).update(attributes)
+        restored.args = args
+        return restored
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Pickle the class and the attributes, so that a worker process can return the error."""
+        return type(self)._restore, (self.args, vars(self))
 
     def but(self, **attributes: Any) -> Self:
         """Return a copy with some attributes changed, and with the message that follows from them."""
@@ -277,10 +285,6 @@ class MissingPackageError(InputError):
         command = format_install_command(*EXTRAS[extra])
         super().__init__(need, f"install accord's extra `{extra}` with: {command}")
 
-    def __reduce__(self) -> tuple[object, ...]:
-        """Pickle as an `InputError` with the same attributes, so that a worker process can return it."""
-        return (InputError, self.args, vars(self))
-
 
 class UnknownNameError(InputError, KeyError):
     """The user gave a name that does not exist in a catalogue, a study or a scenario.
@@ -332,10 +336,6 @@ class UnknownNameError(InputError, KeyError):
 
     def __str__(self) -> str:  # KeyError would show the message in quotes
         return str(self.args[0])
-
-    def __reduce__(self) -> tuple[object, ...]:
-        """Pickle as an `InputError` with the same attributes, so that a worker process can return it."""
-        return (InputError, self.args, vars(self))
 
 
 def _suggest_names(name: str, known: Sequence[str], meant: Sequence[str]) -> tuple[Sequence[str], str]:
