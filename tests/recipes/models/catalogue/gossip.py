@@ -75,7 +75,7 @@ class Gossip(AgreementModel):
         "clusters": Column("int64", "1", "groups of opinions, separated by gaps greater than the tolerance"),
     }
     step_outcomes: ClassVar[dict[str, Column]] = {
-        "disagreement": Column("float64", "opinion", "range of all opinions"),
+        "disagreement": Column("float64", "opinion", "range of all opinions", is_magnitude=True),
     }
     party_outcomes: ClassVar[dict[str, Column]] = {
         "party": Column("int64", "1", "the party's node"),
