@@ -21,5 +21,6 @@ class CannotContinueError(InputError):
         self, sentence: str, fix: str = "", path: Path | None = None, *, has_other_folder: bool = False
     ) -> None:
         super().__init__(sentence, fix)
+        self.basic_fix = fix  # a sweep completes the fix, and a search around it does so again
         self.path = path
         self.has_other_folder = has_other_folder or fix == ANOTHER_FOLDER

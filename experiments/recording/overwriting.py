@@ -101,8 +101,8 @@ def continue_or_restart_folder(
 def _complete_fix(error: CannotContinueError, obstacle: str, overwrite: bool) -> str:
     """Return what the user can do. Without an obstacle, this includes the option `overwrite`."""
     if not obstacle:
-        return f"{error.fix}, or {_OPTION}"
-    fix = error.fix if error.has_other_folder else f"{error.fix}, or {ANOTHER_FOLDER}"
+        return f"{error.basic_fix}, or {_OPTION}"
+    fix = error.basic_fix if error.has_other_folder else f"{error.basic_fix}, or {ANOTHER_FOLDER}"
     if overwrite:
         return f"accord does not rename the folder, because {obstacle}; {fix}"
     return fix

@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from accord.commands.commas import check_commas
 from accord.core.text_form import text_to_value
+from accord.experiments.designs.own_levels import import_classes_and_rename_levels
 from accord.experiments.user_code import own_parts
 
 FILES = [r"C:\x\mine.py", "d:/x/mine.py", r"..\x\mine.py", "/x/mine.py"]
@@ -27,7 +28,7 @@ FILES = [r"C:\x\mine.py", "d:/x/mine.py", r"..\x\mine.py", "/x/mine.py"]
 def test_a_class_keeps_its_whole_path(monkeypatch, file, level):
     monkeypatch.setattr(own_parts, "is_existing_permitted_file", lambda path: False)
     monkeypatch.setattr(own_parts, "_import", lambda path, name, folder: f"<{name} from {path}>")
-    found = own_parts.import_classes_and_rename_levels(level.replace("@", f"{file}:Liar"))
+    found = import_classes_and_rename_levels(level.replace("@", f"{file}:Liar"))
     assert found == level.replace("@", f"<Liar from {file}>")
 
 

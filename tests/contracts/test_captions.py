@@ -156,7 +156,6 @@ def read_caption(result, **options):
     return str(grid.caption)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("model", QUESTIONS)
 def test_a_caption_and_a_note_state_all_typed_settings_and_assumptions(model):
     typed, assumed = QUESTIONS[model]

@@ -226,7 +226,8 @@ def test_class_without_quote_follows_the_mechanism():
 def test_only_idle_conducts_are_reported(conduct, acts):
     society = build_society("path(n=3)", traitors=1, placement="first", conduct=conduct)
     list_entries(society, "merkle")
-    assert ("did not act" not in society._acts_of_accord.describe_idle(society.at[0].conduct)) == acts
+    caution = society._acts_of_accord.describe_idle(society.at[0].conduct)
+    assert caution is None if acts else "did not act" in caution
 
 
 @pytest.mark.parametrize("present", [None, "misreport"])
