@@ -171,9 +171,10 @@ class Summarised(Displayed):
             The factor on the horizontal axis, or "step" for values over time. For a Mesa model, "time" also works. The
             default is the first factor whose levels are numbers, or else the first one that varies.
         by
-            The factor that colours show. Up to two further factors have panels. The standard attacks and
-            placements get none unless `col` or `row` names them: a point shows the worst of their means, if it is known
-            whether high or low values are bad. Factors without room are averaged, and the caption names them.
+            The factor that colours show. Up to two further factors have panels. If both the standard
+            attacks and the placements vary, they get none unless `col` or `row` names them: a point shows the worst of
+            their means, if it is known whether high or low values are bad. Other factors without room are averaged,
+            and the caption names them.
         against
             The level of a factor, such as ``{"traitors": 0}``. The picture then has the paired differences to this
             level, as in `summary`.

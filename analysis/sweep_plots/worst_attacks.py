@@ -6,7 +6,6 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from ...experiments.frames.outcomes import find_model_of_runs
 from ..runs.frames import number_groups
 from ..statistics.worst_attacks import (
     WorstEnd,
@@ -25,22 +24,13 @@ def prefers_worst_case(
 ) -> bool:
     """Return whether a picture of some results should show the worst attack, even if it has room for each one.
 
-    A sweep of several attacks and placements, or of all standard levels of either, asks what an adversary can do.
-    A few conducts that the user has picked are a comparison instead.
+    A sweep of several attacks and several placements asks what an adversary can do. If only one of the two varies,
+    its few panels are a comparison instead.
     """
     comparison = pd.DataFrame()
     comparison.attrs["against"] = against or {}
     attacks = list_mergeable_attacks(runs, factors, comparison)
-    if not attacks or not all(find_worst_end(runs, name) for name in names):
-        return False
-    return len(attacks) > 1 or _has_all_standard_levels(runs, attacks[0])
-
-
-def _has_all_standard_levels(runs: pd.DataFrame, factor: str) -> bool:
-    model = find_model_of_runs(runs)
-    return model is not None and set(model.Scenario._get_standard_levels(factor)) <= set(
-        runs[factor].unique()
-    )
+    return len(attacks) > 1 and all(find_worst_end(runs, name) for name in names)
 
 
 def keep_worst_means(

@@ -98,10 +98,10 @@ def test_attacks_with_room_stay_apart_if_no_worst_one_is_known(attacked):
     assert plan_picture(result, ["true_share"], Choice(), against, **options).roles.combined == []
 
 
-def test_picked_conducts_are_compared_but_all_standard_ones_are_combined():
+def test_conducts_at_one_placement_are_compared():
     factors = {"traitors": [1, 2], "network": ["ring(n=7)", "complete(n=7)"], "conduct": "byzantine"}
     result = accord.sweep("price-ledger", factors, seed=1, workers=1)
-    assert plan(result, "true_share").roles.attacks == ["conduct"]
+    assert plan(result, "true_share").roles.panels == ["conduct"]
     assert plan(result.select(conduct=["silent", "forging"]), "true_share").roles.combined == []
     assert plan(result.select(network="ring(n=7)"), "true_share").roles.by == "conduct"  # one panel has room
 
