@@ -73,15 +73,18 @@ def list_conducts(runs: pd.DataFrame) -> list[Assumption]:
         occurrences = by_noun[noun]
         first = occurrences[0]
         conducts = tuple(dict.fromkeys(without_folders(traitors.conduct) for traitors in occurrences))
+        full_conduct = resolved.get(first.conduct, "") if len(conducts) == 1 else ""
+        subject = f"faulty {noun}s" if first.implied else f"{noun}s"
+        is_default = bool(first.parameter) and first.parameter not in given_parameters
         assumptions.append(
             Assumption(
                 AssumptionKind.CONDUCT,
                 first.parameter,
                 conducts,
                 _name_traitors(occurrences, scenario_count=len(traitors_by_scenario)),
-                resolved=without_folders(resolved.get(first.conduct, "")) if len(conducts) == 1 else "",
-                subject=f"faulty {noun}s" if first.implied else f"{noun}s",
-                is_default=bool(first.parameter) and first.parameter not in given_parameters,
+                resolved=without_folders(full_conduct),
+                subject=subject,
+                is_default=is_default,
             )
         )
     return assumptions + _list_conduct_notes(model, [*chain.from_iterable(traitors_by_scenario)])

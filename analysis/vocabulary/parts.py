@@ -38,7 +38,8 @@ def read_parts(objects: Sequence[Parameters], typed: str, also: Collection[str])
     """
     if len({tuple(map(type, value.joined)) for value in objects}) > 1:
         return []
-    if assignments := [value.by_name for value in objects if isinstance(value, ByParty)]:
+    assignments = [value.by_name for value in objects if isinstance(value, ByParty)]
+    if assignments:
         return _read_parts_of_parties(assignments, _read_texts_by_party(typed), also)
 
     typed_by_name = dict(read_calls(typed))
@@ -110,4 +111,9 @@ def _read_shared_parameters(parts: Sequence[Parameters]) -> dict[str, Any]:
     first = vars(parts[0])
     distinct = {id(part): part for part in parts}.values()
     names = [name for name in type(parts[0]).model_fields if name in first]
-    return {name: first[name] for name in names if len({str(vars(part)[name]) for part in distinct}) == 1}
+    shared = {}
+    for name in names:
+        texts = {str(vars(part)[name]) for part in distinct}
+        if len(texts) == 1:
+            shared[name] = first[name]
+    return shared

@@ -41,7 +41,8 @@ def find_parts(runs: pd.DataFrame, setting: FixedSetting) -> list[Part]:
     typed = setting.typed if isinstance(setting.typed, str) else ""
     if isinstance(first, Parameters):
         texts = setting.assumption.values if setting.assumption else ()
-        decisive = [parameter for text in texts for _, named in read_calls(text) for parameter in named]
+        calls = [call for text in texts for call in read_calls(text)]
+        decisive = [parameter for _, named in calls for parameter in named]
         parts = read_parts(setting.values, typed, [*setting.dotted, *decisive])
         is_entry = all(part.party or part.name in names or not part.is_built_in for part in parts)
         if parts or not typed:

@@ -12,7 +12,8 @@ __all__ = ["QUANTITIES"]
 
 def _compute_served_share(runs: "DataFrame") -> "Series[float]":
     """Return the share of commands that were answered, or 0 if the run violated a safety property."""
-    safety = [name for name in runs.columns if f"{name}_step" in runs.columns and name != "termination"]
+    properties = [name for name in runs.columns if f"{name}_step" in runs.columns]
+    safety = [name for name in properties if name != "termination"]
     is_unsafe = runs[safety].isin(["violated"]).any(axis=1)
     share = (runs["answered"] / runs["asked"]).where(runs["asked"] > 0, 1.0)
     return share.mask(is_unsafe, 0.0)
