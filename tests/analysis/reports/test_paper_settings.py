@@ -124,5 +124,5 @@ def test_classes_have_their_plain_names():
     result = accord.sweep(Street, shop=[Baker, Grocer], tax=[0, 2], max_steps=1)
     assert "Grocer &" in result.latex("price")
     latex = result.latex("price", across="tax", against={"shop": Baker})
-    assert "of runs with the shop “Grocer” from runs with the shop “Baker”." in read_note(latex)
+    assert "Differences: runs with the shop “Grocer” minus runs with the shop “Baker”." in read_note(latex)
     assert spell_levels(["<class 'old.Shop'>", "<class 'new.Shop'>"], "Shop") == ["old.Shop", "new.Shop"]
