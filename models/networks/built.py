@@ -1,5 +1,6 @@
 """Caches for networks and other parts of a scenario that several runs have in common."""
 
+import pickle
 from functools import lru_cache
 from json import JSONEncoder
 from math import inf
@@ -18,7 +19,6 @@ from .network import Network
 __all__ = [
     "Same",
     "build",
-    "build_or_reuse_network",
     "build_undirected_network",
     "check_enough_honest_parties",
     "count_nodes_and_edges",
@@ -26,11 +26,11 @@ __all__ = [
 
 _random_parts = BoundedCache(capacity=250_000_000)  # the sizes are estimates, and must stay within 300 MB
 _MAX_UTILITIES = 2_500  # of a bargain in the cache
+_MAX_ARCS = 20_000_000  # of a network in the cache
 
 # The estimates include what runs later store with a part, such as sorted utilities and the Pareto frontier.
 _BYTES_PER_PART = 10_000
 _BYTES_PER_UTILITY = 60
-_BYTES_PER_NODE_OR_ARC = 50
 
 _written = JSONEncoder().encode  # `json.dumps` creates an encoder at each call
 
@@ -83,7 +83,8 @@ def build(part: Any, rng: np.random.Generator, *, changing: bool = False) -> Any
 
     A part that is not random is built once. A random part is drawn with `rng`, unless the same part was drawn from the
     same state of a generator before. This occurs in sweeps, because a replicate uses the same random numbers at every
-    point. Only small bargains are cached in this way. A part of the user is built anew in each call.
+    point. Only small bargains and networks with constant links are cached in this way, and each caller gets its own
+    copy of such a network. A part of the user is built anew in each call.
 
     Raises
     ------
@@ -145,35 +146,31 @@ def _build_uncached_part(part: Any, rng: np.random.Generator) -> Any:
 
 def _draw_part(part: Any, rng: np.random.Generator) -> Any:
     """Draw a random part, or return it from the cache. In both cases, the generator has the same state afterwards."""
-    key = "bargain", Same(part), str(rng.bit_generator.state)
+    key = Same(part), str(rng.bit_generator.state)
     known = _random_parts.get(key)
     if known is not None:
-        built, rng.bit_generator.state = known
-        return built
+        kept, rng.bit_generator.state = known
+        return pickle.loads(kept) if isinstance(kept, bytes) else kept
 
     built = _build_uncached_part(part, rng)
     if getattr(built, "entries", inf) <= _MAX_UTILITIES:
         size = _BYTES_PER_PART + _BYTES_PER_UTILITY * built.entries
         _random_parts.add(key, (built, rng.bit_generator.state), size)
+    elif isinstance(built, Network) and not has_own_code(part):
+        pickled = _pickle_network(built)
+        if pickled is not None:
+            _random_parts.add(key, (pickled, rng.bit_generator.state), _BYTES_PER_PART + len(pickled))
     return built
 
 
-def build_or_reuse_network(topology: Any, rng: np.random.Generator) -> Network:
-    """Build a network as `build` does, but draw a random one only once for all runs of a replicate.
-
-    The caller must not use the generator again, because its state depends on whether the network was known.
-    """
-    if not topology.is_random or has_own_code(topology):
-        unshared: Network = build(topology, rng)
-        return unshared
-
-    key = "network", Same(topology), str(rng.bit_generator.state)
-    network: Network | None = _random_parts.get(key)
-    if network is None:
-        network = build(topology, rng)
-        size = _BYTES_PER_PART + _BYTES_PER_NODE_OR_ARC * (network.n + len(network.indices))
-        _random_parts.add(key, network, size)
-    return network
+def _pickle_network(network: Network) -> bytes | None:
+    """Return a network as bytes, from which each run makes its own copy; None if it does not suit the cache."""
+    if network.changes is not None or len(network.indices) > _MAX_ARCS:
+        return None
+    try:
+        return pickle.dumps(network)
+    except Exception:  # attributes can be objects that pickle refuses
+        return None
 
 
 def check_enough_honest_parties(traitors: int, network: str, nodes: int, honest: int = 2) -> None:

@@ -18,6 +18,7 @@ from scipy.sparse.csgraph import breadth_first_order, connected_components
 from ...agents.mechanisms.quorum import Quorum
 from ...agents.mechanisms.signed_median import SignedMedian
 from ...agents.mechanisms.signed_quorum import SignedQuorum
+from ..networks.bounded_cache import BoundedCache
 from ..networks.network import Network
 from ..networks.routes import is_complete
 from ..networks.vertex_cuts import find_cuts_from_node, find_smallest_cuts
@@ -34,6 +35,10 @@ _MAX_TRIED_NODES = 300
 # This allows two traitors among 126 nodes, three among 50, and four among 31.
 _MAX_NODES_TIMES_SETS = 1_000_000
 _MAX_ORIGINS = 12  # a cut that hides half of the witnesses escapes so many random ones once in 4,096 searches
+
+_aimed_nodes = BoundedCache(capacity=16 * 2**20)
+_BYTES_PER_SEARCH = 2_000
+_BYTES_PER_NODE = 64  # an integer and its share of a tuple
 
 
 def _looks_for_stalls(scenario: PriceLedgerScenario, placement: Placement) -> bool:
@@ -63,21 +68,17 @@ def aim_at_stall(
     if not _looks_for_stalls(scenario, placement) or is_complete(network):
         return traitors
 
-    spared = list(witnesses) if placement.spares_sender else []
-    search = _Search(network, witnesses, spared, traitors.tolist(), rng)
-    if isinstance(scenario.mechanism, Quorum):
-        spot = search.find_blocking_nodes(scenario.mechanism.size)
-    elif isinstance(scenario.mechanism, SignedMedian):
-        spot = search.find_hiding_cut(scenario.mechanism.count_needed_votes(len(witnesses)))
-    else:
-        spot = search.find_hiding_cut(len(witnesses) // 2 + 1)
-    if spot is None:
-        return traitors
-
-    others = np.setdiff1d(np.arange(network.n), [*spot.nodes, *spot.victims, *spared])
-    if len(spot.nodes) + len(others) < len(traitors):  # the victim's node is needed for a traitor
-        return traitors
-    return np.concatenate([spot.nodes, rng.permutation(others)])[: len(traitors)].astype(np.intp)
+    spared = tuple(witnesses) if placement.spares_sender else ()
+    drawn = tuple(traitors.tolist())
+    mechanism = scenario.mechanism
+    key = mechanism, network.digest, tuple(witnesses), spared, drawn, str(rng.bit_generator.state)
+    known = _aimed_nodes.get(key)
+    if known is None:  # all conducts of a replicate share the search
+        nodes = _Search(network, witnesses, spared, drawn, rng).choose_nodes(mechanism)
+        known = tuple(nodes), rng.bit_generator.state
+        _aimed_nodes.add(key, known, _BYTES_PER_SEARCH + 2 * _BYTES_PER_NODE * (len(witnesses) + len(drawn)))
+    nodes, rng.bit_generator.state = known
+    return np.array(nodes, dtype=np.intp)
 
 
 @lru_cache(maxsize=8)
@@ -99,6 +100,22 @@ class _Search:
     spared: Sequence[int]
     drawn: Sequence[int]
     rng: np.random.Generator
+
+    def choose_nodes(self, mechanism: object) -> Sequence[int]:
+        """Return the nodes of a stall, filled up with random ones; the drawn nodes if there is no better choice."""
+        if isinstance(mechanism, Quorum):
+            spot = self.find_blocking_nodes(mechanism.size)
+        elif isinstance(mechanism, SignedMedian):
+            spot = self.find_hiding_cut(mechanism.count_needed_votes(len(self.witnesses)))
+        else:
+            spot = self.find_hiding_cut(len(self.witnesses) // 2 + 1)
+        if spot is None:
+            return self.drawn
+
+        others = np.setdiff1d(np.arange(self.network.n), [*spot.nodes, *spot.victims, *self.spared])
+        if len(spot.nodes) + len(others) < len(self.drawn):  # the victim's node is needed for a traitor
+            return self.drawn
+        return [*spot.nodes, *self.rng.permutation(others).tolist()][: len(self.drawn)]
 
     def find_blocking_nodes(self, size: int) -> WeakSpot | None:
         """Return random nodes without whose votes somebody never gets a quorum; None to keep the drawn ones."""

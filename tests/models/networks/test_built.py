@@ -1,68 +1,76 @@
-"""Networks and bargains that several runs have in common are built once."""
+"""The runs of a replicate share one draw of their random network."""
 
-from dataclasses import replace
-
+import networkx as nx
 import numpy as np
 import pytest
-from accord.core.errors import InputError
-from accord.models.bargaining.domains import domains
-from accord.models.networks.built import Same, build, check_enough_honest_parties
-from accord.models.networks.network import Network
+from accord.core.calls import enter_call, identify_call
+from accord.models import Averaging, Generals, Market, Negotiation, PriceLedger
+from accord.models.networks import built
+from accord.models.networks.bounded_cache import BoundedCache
 from accord.models.networks.topologies import topologies
-from accord.models.networks.topologies.given import Given
+from accord.models.networks.topologies.watts_strogatz import WattsStrogatz
 
 
-def test_a_constant_network_is_built_once() -> None:
-    rng = np.random.default_rng(1)
-    one, two = topologies.choose("ring(n=7)"), topologies.choose({"name": "ring", "n": 7})
-    assert build(one, rng) is build(two, rng)
-    assert build(one, rng) is not build(topologies.choose("ring(n=8)"), rng)
+@pytest.fixture(autouse=True)
+def empty_cache(monkeypatch):
+    monkeypatch.setattr(built, "_random_parts", BoundedCache(capacity=10**8))
 
 
-def test_a_random_network_is_drawn_again() -> None:
-    rng = np.random.default_rng(1)
-    topology = topologies.choose("erdos-renyi(n=20, p=0.5)")
-    assert build(topology, rng) != build(topology, rng)
+@pytest.mark.parametrize(
+    "text", ["erdos-renyi(n=12, p=0.3)", "shuffled(of=karate)", "delayed(of=barabasi-albert(n=9, m=2))"]
+)
+def test_a_known_network_and_its_generator_are_the_same_as_after_a_draw(text):
+    topology = topologies.choose(text)
+    for seed in (1, 2, 1):
+        plain_rng, rng = np.random.default_rng(seed), np.random.default_rng(seed)
+        plain = topology.build(plain_rng)
+        network = built.build(topology, rng, changing=True)
+        assert network == plain
+        assert (network.name, network.notes, network.attributes) == (
+            plain.name,
+            plain.notes,
+            plain.attributes,
+        )
+        assert rng.random() == plain_rng.random()
 
 
-def test_a_small_bargain_is_drawn_once_from_each_state_of_a_generator() -> None:
-    domain = domains.choose("random(levels=3)")
-    one, two = np.random.default_rng(1), np.random.default_rng(1)
-    first, second = build(domain, one), build(domain, one)
-    assert build(domain, two) is first
-    assert build(domain, two) is second is not first
-    assert one.random() == two.random(), "the generators are in the same state afterwards"
-    assert build(domains.choose("random(levels=4)"), np.random.default_rng(1)) is not first
-    assert first.digest == domain.build(np.random.default_rng(1)).digest
+@pytest.mark.parametrize("model", [Averaging, Generals, Market, Negotiation, PriceLedger])
+def test_a_replicate_draws_its_network_once(monkeypatch, model):
+    states = []
+    draw = WattsStrogatz.draw
+
+    def record_draw(topology, rng):
+        states.append(str(rng.bit_generator.state))
+        return draw(topology, rng)
+
+    monkeypatch.setattr(WattsStrogatz, "draw", record_draw)
+    for traitors in (0, 1):
+        model(network="watts-strogatz(n=22, k=6, p=0.2)", traitors=traitors, rng=1)
+    assert len(states) == len(set(states)) > 0
 
 
-def test_a_large_bargain_is_not_kept() -> None:
-    domain = domains.choose("random(levels=11)")
-    assert build(domain, np.random.default_rng(1)) is not build(domain, np.random.default_rng(1))
+def test_a_run_cannot_change_the_network_of_another():
+    def draw_ring(seed):
+        graph = nx.cycle_graph(4)
+        nx.set_node_attributes(graph, {node: [] for node in graph}, "diary")
+        return graph
+
+    topology = topologies.choose(draw_ring)
+    with enter_call(identify_call()):
+        for _ in range(3):
+            network = built.build(topology, np.random.default_rng(1))
+            assert (network.indices[0], network.attributes["diary"][0]) == (1, [])
+            network.indices[0] = 2
+            network.attributes["diary"][0].append("changed")
 
 
-def test_same_is_by_all_parameters() -> None:
-    assert Same(topologies.choose("ring(n=7)")) == Same(topologies.choose("ring(n=7)"))
-    assert Same(topologies.choose("ring(n=7)")) != Same(topologies.choose("path(n=7)"))
-    assert Same(topologies.choose("ring(n=7)")) != "ring(n=7)"
+def test_a_network_that_pickle_refuses_is_drawn_again():
+    def draw_ring(seed):
+        graph = nx.cycle_graph(4)
+        graph.nodes[0]["rule"] = lambda: seed
+        return graph
 
-
-def test_two_honest_parties_must_be_left() -> None:
-    check_enough_honest_parties(3, "ring", 5)
-    with pytest.raises(InputError, match=r"traitors=4, but ring has 5 nodes .* use traitors <= 3"):
-        check_enough_honest_parties(4, "ring", 5)
-    with pytest.raises(InputError, match="dot has one node"):
-        check_enough_honest_parties(0, "dot", 1)
-
-
-def test_networks_with_the_same_edges_keep_their_own_names_notes_and_positions() -> None:
-    plain = Network.from_edges(3, [0, 1], [1, 2], name="plain")
-    others = [
-        replace(plain, name="other"),
-        replace(plain, notes=("1 self-loop removed",)),
-        replace(plain, positions=np.arange(6.0).reshape(3, 2)),
-    ]
-    for network in (plain, *others):
-        built = build(Given(network), np.random.default_rng(0))
-        assert (built.name, built.notes) == (network.name, network.notes)
-        assert (built.positions is None) == (network.positions is None)
+    topology = topologies.choose(draw_ring)
+    with enter_call(identify_call()):
+        first, second = (built.build(topology, np.random.default_rng(1)) for _ in range(2))
+    assert first.attributes["rule"][0]() == second.attributes["rule"][0]()

@@ -3,6 +3,8 @@
 import networkx as nx
 import pytest
 from accord.models import PriceLedger
+from accord.models.networks.bounded_cache import BoundedCache
+from accord.models.price_ledger import stalls as searches
 from accord.models.price_ledger.stalls import can_try_all_sets
 
 
@@ -134,3 +136,28 @@ def test_the_aim_at_a_stall_keeps_all_traitors_if_they_fill_every_node_but_the_w
     settings = {"network": "ring(n=8)", "witnesses": 3, "traitors": 5, "placement": "spare-witnesses(of=cut)"}
     model = PriceLedger(mechanism="signed-quorum", rng=0, **settings)
     assert set(model.traitors.tolist()) == set(range(8)) - model.witness_nodes
+
+
+def test_runs_share_a_search_only_if_it_would_find_the_same_nodes(monkeypatch):
+    cases = [
+        {
+            "mechanism": mechanism,
+            "placement": placement,
+            "witnesses": witnesses,
+            "traitors": traitors,
+            "rng": seed,
+        }
+        for mechanism in ("quorum(size=2)", "quorum(size=3)", "signed-quorum")
+        for placement, traitors in (("cut", 2), ("cut", 3), ("spare-witnesses(of=cut)", 2))
+        for witnesses, seed in (([2, 3, 4, 9, 10, 11], 1), ([2, 3, 4, 9, 10, 11], 2), ([2, 3, 4], 1))
+    ]
+
+    def place_all(**settings):
+        return [build_model(network=SITES, **case, **settings).traitors.tolist() for case in cases]
+
+    with monkeypatch.context() as patch:
+        patch.setattr(BoundedCache, "get", lambda cache, key: None)
+        plain = place_all()
+    assert place_all() == plain
+    monkeypatch.delattr(searches, "_Search")
+    assert place_all(conduct="colluding") == plain
