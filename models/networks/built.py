@@ -19,6 +19,7 @@ from .network import Network
 __all__ = [
     "Same",
     "build",
+    "build_or_reuse_network",
     "build_undirected_network",
     "check_enough_honest_parties",
     "count_nodes_and_edges",
@@ -31,6 +32,7 @@ _MAX_ARCS = 20_000_000  # of a network in the cache
 # The estimates include what runs later store with a part, such as sorted utilities and the Pareto frontier.
 _BYTES_PER_PART = 10_000
 _BYTES_PER_UTILITY = 60
+_BYTES_PER_NODE_OR_ARC = 50
 
 _written = JSONEncoder().encode  # `json.dumps` creates an encoder at each call
 
@@ -171,6 +173,24 @@ def _pickle_network(network: Network) -> bytes | None:
         return pickle.dumps(network)
     except Exception:  # attributes can be objects that pickle refuses
         return None
+
+
+def build_or_reuse_network(topology: Any, rng: np.random.Generator) -> Network:
+    """Build a network as `build` does, but return the same object to all runs of a replicate, instead of copies.
+
+    The caller must neither change the network, nor use the generator again, whose state depends on the cache.
+    """
+    if not topology.is_random or has_own_code(topology):
+        unshared: Network = build(topology, rng)
+        return unshared
+
+    key = "network", Same(topology), str(rng.bit_generator.state)
+    network: Network | None = _random_parts.get(key)
+    if network is None:
+        network = build(topology, rng)
+        size = _BYTES_PER_PART + _BYTES_PER_NODE_OR_ARC * (network.n + len(network.indices))
+        _random_parts.add(key, network, size)
+    return network
 
 
 def check_enough_honest_parties(traitors: int, network: str, nodes: int, honest: int = 2) -> None:
