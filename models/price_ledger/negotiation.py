@@ -1,15 +1,19 @@
 """The negotiations of `price-ledger`, which produce the true prices."""
 
-from collections.abc import Iterable, Sequence
-from typing import TypeGuard
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any, NamedTuple, TypeGuard
 
 from ...agents.conducts.bluff import Bluff
 from ...agents.party.base import Party
 from ...agents.party.parts import Agents
 from ...core.cautions import Caution
+from ...core.parameters import has_own_code
 from ..mesa_bridge.versions import remove_agent_id_counter
+from ..mesa_model.call_settings import DEADLINE, ESCROW, STEPS, resolve_default
 from ..mesa_model.calls import Sale
 from ..mesa_model.deal_records import RECORD
+from ..networks.bounded_cache import BoundedCache
+from ..networks.built import Same
 from ..seeds import Purpose
 from .agents import PriceNegotiator, bargain_over_price
 from .base import LedgerModel, NegotiationRoom
@@ -22,6 +26,18 @@ __all__ = [
     "negotiate_without_model_agents",
     "register_own_negotiators",
 ]
+
+_known_results = BoundedCache(capacity=32 * 2**20)
+_BYTES_PER_KEY = 3_000
+_BYTES_PER_DEAL = 400
+
+
+class _Results(NamedTuple):
+    """The sales without their agents, the rows of `accord.deals`, and the model's generator after the negotiations."""
+
+    sales: tuple[Sale | None, ...]
+    deals: tuple[tuple[Any, ...], ...]
+    state_of_rng: Mapping[str, Any]
 
 
 def create_negotiators(model: LedgerModel | NegotiationRoom) -> list[PriceNegotiator]:
@@ -70,15 +86,44 @@ def _are_price_negotiators(buyers: Sequence[Party]) -> TypeGuard[Sequence[PriceN
 
 
 def negotiate_without_model_agents(model: LedgerModel) -> list[Sale | None]:
-    """Return the results of the built-in negotiators, without creating the agents of the model."""
+    """Return the results of the built-in negotiators, without creating the agents of the model.
+
+    The runs of a replicate share these results, unless the user has written the tactic.
+    """
+    negotiate = _negotiate_in_room if has_own_code(model.scenario.tactic) else _negotiate_or_reuse_results
+    results = negotiate(model)
+    vars(model)[RECORD] = list(results.deals)
+    model.rng.bit_generator.state = results.state_of_rng
+    return list(results.sales)
+
+
+def _negotiate_or_reuse_results(model: LedgerModel) -> _Results:
+    scenario = model.scenario
+    settings = Same(scenario.tactic), scenario.pairs, scenario.buyer_bluff, scenario.seller_bluff
+    chance = model.seed.number, model.seed.replicate, str(model.rng.bit_generator.state)
+    defaults = tuple(map(resolve_default, (STEPS, DEADLINE, ESCROW)))
+    key = settings, chance, defaults, model.network.n  # the negotiators' ids follow those of the servers
+
+    results: _Results | None = _known_results.get(key)
+    if results is None:
+        results = _negotiate_in_room(model)
+        _known_results.add(key, results, _BYTES_PER_KEY + _BYTES_PER_DEAL * scenario.pairs)
+    return results
+
+
+def _negotiate_in_room(model: LedgerModel) -> _Results:
     room = NegotiationRoom(model)
     negotiators = create_negotiators(room)
     remove_agent_id_counter(room)
 
     for negotiator in negotiators:
         negotiator.step()
-    vars(model)[RECORD] = [(1, *deal) for _, *deal in vars(room)[RECORD]]  # the deals belong to step 1
-    return [buyer.sale for buyer in negotiators[1::2]]
+    sales = (buyer.sale for buyer in negotiators[1::2])
+    return _Results(
+        sales=tuple(None if sale is None else sale._replace(buyer=None, seller=None) for sale in sales),
+        deals=tuple((1, *deal) for _, *deal in vars(room)[RECORD]),  # the deals belong to step 1
+        state_of_rng=model.rng.bit_generator.state,
+    )
 
 
 def _draw_values_and_costs(model: LedgerModel | NegotiationRoom) -> list[list[float]]:
