@@ -4,10 +4,11 @@ The utilities are sorted only once. Tactics can then find outcomes with a given 
 """
 
 import hashlib
+from bisect import bisect_left, bisect_right
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cached_property, wraps
-from typing import Any, Concatenate, ParamSpec, TypeVar
+from typing import Any, Concatenate, ParamSpec, TypeVar, cast
 from weakref import WeakKeyDictionary
 
 import numpy as np
@@ -154,6 +155,11 @@ class Profile:
         If all outcomes are worth less than the target, the result is the best outcome. Among outcomes with equal
         utilities, the function chooses the first one in `order`. The result has the shape of the targets.
         """
+        if isinstance(targets, float):  # for the single target of a move, NumPy takes five times as long
+            falling = self._falling.data
+            last = max(bisect_right(falling, -float(targets)), 1) - 1
+            return cast("NDArray[np.intp]", self.order[bisect_left(falling, falling[last])])
+
         enough = self._falling.searchsorted(np.negative(targets), side="right")
         worth = self.ranked[np.maximum(enough, 1) - 1]
         nearest: NDArray[np.intp] = self.order[self._falling.searchsorted(-worth, side="left")]
@@ -169,7 +175,7 @@ class Profile:
         start = self._falling.searchsorted(-max(high, nearest), side="left")
         return self.order[start : max(self.count(low), 1)]
 
-    @property
+    @cached_property
     def best(self) -> float:
         """The greatest utility."""
         return float(self.ranked[0])

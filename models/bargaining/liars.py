@@ -10,21 +10,22 @@ conduct that can be silent and leaves without an offer. With `single-text`, only
 and only if the session has no deal.
 """
 
+from collections import defaultdict
 from collections.abc import Collection, Sequence
 from functools import cached_property
 from itertools import chain
+from math import isnan
 
-import numpy as np
 from pydantic import Field
 
 from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.view import Act, Answer, SessionResult, View
 from ...agents.conducts import Conduct
-from ...agents.conducts import View as Quoting
-from ...agents.conducts._crashes import changes_quotes, crashes_after, resolve_crash
+from ...agents.conducts._crashes import changes_quotes, resolve_crash
 from ...core.fields import Proportion
 from .claims import claim_profiles
+from .demands import Demands
 from .domains import Domain
 
 __all__ = ["Lying", "apply_lies"]
@@ -67,12 +68,16 @@ def apply_lies(
     if not conduct.quotes:
         return played, claimed
 
-    for node in sorted(traitors):
-        own_places = [(session, seat) for session, seat in places if seats[session][seat] == node]
+    places_by_node = defaultdict(list)
+    for session, seat in places:
+        places_by_node[seats[session][seat]].append((session, seat))
+
+    overrules_offers = changes_quotes(conduct, 1)  # a later crash overrules none
+    for own_places in places_by_node.values():
         for position, (session, seat) in enumerate(own_places):
             honest = tactics[session][seat]
             turn = position / max(len(own_places) - 1, 1)  # lets a conduct treat its partners differently
-            if changes_quotes(conduct, 1):  # a later crash overrules no offer
+            if overrules_offers:
                 honest = honest.overruled()
             played[session][seat] = Lying(honest=honest, accept=honest.accept, conduct=conduct, turn=turn)
     return played, claimed
@@ -99,6 +104,10 @@ class Lying(Tactic):
         """The offers that the honest tactic would have accepted in this session."""
         return []
 
+    @cached_property
+    def _demands(self) -> Demands:
+        return Demands(self.conduct, self.turn)
+
     @property
     def speaks(self) -> bool:
         """Whether the honest tactic speaks."""
@@ -123,11 +132,11 @@ class Lying(Tactic):
 
     def changed(self, view: View, offer: int | None, act: Act, text: str = "") -> tuple[Act, str]:
         """Return what the conduct makes of an honest move and its text."""
-        if offer is not None and crashes_after(self.conduct, view.round):
+        if offer is not None and self._demands.crashes_before_offer(view):
             act, text = self._copy_before_crash(view).changed(view, offer, act, text)
             return (Answer.LEAVE, "") if _is_counteroffer(view, act) else (act, text)
 
-        if self._is_honest(view) or (offer is None and isinstance(act, Answer)):
+        if self._demands.is_honest(view) or (offer is None and isinstance(act, Answer)):
             return act, text
 
         move = self._overrule_move(view, offer, act, self._infer_bid(view, offer, act))
@@ -151,7 +160,7 @@ class Lying(Tactic):
         """Return the move that follows from the conduct's demand, given the honest move and the honest bid."""
         profile = view.profile
         demand = self._choose_demand(view, bid)
-        if np.isnan(demand):
+        if isnan(demand):
             return Answer.LEAVE
 
         is_accepted = act is Answer.ACCEPT
@@ -178,39 +187,17 @@ class Lying(Tactic):
 
     def _copy_before_crash(self, view: View) -> "Lying":
         """Return this tactic with the conduct of the step in which the party answers."""
-        return self.model_copy(update={"conduct": resolve_crash(self.conduct, view.round)})
-
-    def _is_honest(self, view: View) -> bool:
-        return not changes_quotes(self.conduct, view.round + 1)
+        earlier = self.model_copy(update={"conduct": resolve_crash(self.conduct, view.round)})
+        vars(earlier).pop("_demands", None)  # they belong to the other conduct
+        return earlier
 
     def _choose_demand(self, view: View, bid: int | None = None) -> float:
         """Return the utility that the party asks for instead of its honest bid; NaN if the party is silent."""
-        profile = view.profile
-        honest_bid = self.honest.bid(view) if bid is None else bid
-
-        # A conduct quotes to many listeners at once, so each number becomes an array for a single listener.
-        low = np.array([profile.reservation])
-        high = np.array([profile.best])
-        heard = np.array([profile.utilities[view.heard[-1]]]) if view.heard else low
-        own = np.array([profile.utilities[honest_bid]])
-        quoting = Quoting(
-            step=view.round + 1,
-            own=own,
-            opening=high,
-            listener=heard,
-            low=low,
-            high=high,
-            honest_low=low,
-            honest_high=high,
-            honest_mean=heard,
-            turn=np.array([self.turn]),
-            luck=np.array([view.luck]),
-        )
-        return float(self.conduct.quote(quoting)[0])
+        return self._demands.choose(view, self.honest.bid(view) if bid is None else bid)
 
     def bid(self, view: View) -> int:
         """Return an outcome that is worth at least the reservation value and the utility that the party asks for."""
-        if self._is_honest(view):
+        if self._demands.is_honest(view):
             return self.honest.bid(view)
         return _find_offer_above(view.profile, self._choose_demand(view))
 
@@ -220,19 +207,19 @@ class Lying(Tactic):
 
     def approves(self, view: View, text: int, standing: int) -> bool:
         """Return the vote of the honest tactic; a silent party always votes against the text."""
-        if self._is_honest(view):
+        if self._demands.is_honest(view):
             return self.honest.approves(view, text, standing)
         can_bid = view.profile.acceptable.size and not self.honest.only_responds
         bid = None if can_bid else text
-        return not np.isnan(self._choose_demand(view, bid)) and self.honest.approves(view, text, standing)
+        return not isnan(self._choose_demand(view, bid)) and self.honest.approves(view, text, standing)
 
     def respond(self, view: View, offer: int | None) -> Act:
         """Return the party's response to an offer; a silent party leaves."""
-        if offer is not None and crashes_after(self.conduct, view.round):
+        if offer is not None and self._demands.crashes_before_offer(view):
             act = self._copy_before_crash(view).respond(view, offer)
             return Answer.LEAVE if _is_counteroffer(view, act) else act
 
-        if self._is_honest(view):
+        if self._demands.is_honest(view):
             return self.honest.respond(view, offer)
         if self.speaks or self.honest.only_responds:
             return self.say(view, offer)[0]

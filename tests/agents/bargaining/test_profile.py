@@ -21,7 +21,7 @@ def test_binary_search_answers_what_looking_through_would(utilities: list[int], 
     assert profile.count(target) == len(enough)
     assert sorted(profile.acceptable) == enough
     least = min((utilities[number] for number in enough), default=max(utilities))
-    assert profile.above(target) == utilities.index(least)
+    assert profile.above(target) == profile.above(float(target)) == utilities.index(least)
 
 
 @settings(deadline=None, max_examples=100)

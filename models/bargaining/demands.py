@@ -1,0 +1,83 @@
+"""Demands: the utility that a conduct makes a traitor ask for in each round of a session."""
+
+import numpy as np
+
+from ...agents.bargaining.profile import Profile
+from ...agents.bargaining.view import View
+from ...agents.conducts import Conduct, QuotePattern
+from ...agents.conducts import View as Quoting
+from ...agents.conducts._crashes import changes_quotes, crashes_after
+from ...agents.conducts.crash import Crash
+from ...core.parameters import has_own_code
+
+__all__ = ["Demands"]
+
+
+class Demands:
+    """The conduct of a traitor in one session. It is asked only once for whatever is the same in all rounds.
+
+    Parameters
+    ----------
+    conduct
+        The conduct that changes the bids.
+    turn
+        Position of this session among the traitor's sessions, from 0 (first) to 1 (last).
+    """
+
+    def __init__(self, conduct: Conduct, turn: float) -> None:
+        self._conduct = conduct
+        self._turn = turn
+        self._can_crash = any(isinstance(single, Crash) for single in conduct.singles)
+        self._lies_from_start = changes_quotes(conduct, 1)
+        self._is_fixed = _has_fixed_quotes(conduct)
+
+        self._latest_profile: Profile | None = None
+        self._latest_demand = 0.0
+
+    def is_honest(self, view: View) -> bool:
+        """Return whether the conduct leaves the next offer to the honest tactic."""
+        if self._can_crash:
+            return not changes_quotes(self._conduct, view.round + 1)
+        return not self._lies_from_start
+
+    def crashes_before_offer(self, view: View) -> bool:
+        """Return whether the traitor crashes between its answer and its counteroffer."""
+        return self._can_crash and crashes_after(self._conduct, view.round)
+
+    def choose(self, view: View, honest_bid: int) -> float:
+        """Return the utility that the traitor asks for instead of its honest bid; NaN if it is silent."""
+        if not self._is_fixed or view.profile is not self._latest_profile:
+            self._latest_demand = self._ask_conduct(view, honest_bid)
+            self._latest_profile = view.profile
+        return self._latest_demand
+
+    def _ask_conduct(self, view: View, honest_bid: int) -> float:
+        profile = view.profile
+
+        # A conduct quotes to many listeners at once, so each number becomes an array for a single listener.
+        low = np.array([profile.reservation])
+        high = np.array([profile.best])
+        heard = np.array([profile.utilities[view.heard[-1]]]) if view.heard else low
+        own = np.array([profile.utilities[honest_bid]])
+        quoting = Quoting(
+            step=view.round + 1,
+            own=own,
+            opening=high,
+            listener=heard,
+            low=low,
+            high=high,
+            honest_low=low,
+            honest_high=high,
+            honest_mean=heard,
+            turn=np.array([self._turn]),
+            luck=np.array([view.luck]),
+        )
+        return float(self._conduct.quote(quoting)[0])
+
+
+def _has_fixed_quotes(conduct: Conduct) -> bool:
+    """Return whether a conduct demands the same in all rounds, as long as the traitor's profile stays the same."""
+    if has_own_code(conduct):  # only models of opinions rely on the promises of a user's conduct
+        return False
+    quoting = (single for single in conduct.singles if single.quotes)
+    return all(single._find_quote_pattern() is QuotePattern.FIXED for single in quoting)
