@@ -6,8 +6,9 @@ which offer to make, and the acceptance condition decides which offer to accept.
 """
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from enum import Enum
+from functools import cached_property
 from typing import NamedTuple
 
 import numpy as np
@@ -33,10 +34,11 @@ Act = int | Answer
 class Offered(list[int]):
     """The outcome numbers of offers in order of time. New offers are appended, and earlier ones never change."""
 
-    def __init__(self, outcomes: Iterable[int] = ()) -> None:
-        super().__init__(outcomes)
-        self._counts: dict[int, int] = {}
-        self._counted = 0
+    _counted = 0
+
+    @cached_property
+    def _counts(self) -> dict[int, int]:
+        return {}
 
     def counts(self) -> Mapping[int, int]:
         """Return how often each outcome was offered. A call reads only the offers since the last call."""

@@ -5,9 +5,12 @@ false value or cost instead, which shifts all utilities. The two kinds of claim 
 under discounting, so `bluff` and `shill` then claim a false value or cost, too.
 """
 
+from collections.abc import Callable
 from dataclasses import replace
+from functools import cache
 
 import numpy as np
+from numpy.typing import NDArray
 
 from ...agents.bargaining.profile import Profile
 from ...agents.conducts import Claims, Conduct
@@ -60,8 +63,11 @@ def _claim_reservations(conduct: Conduct, true: list[Profile], profiles: list[Pr
         low=np.minimum(least_utilities, reservations),
         high=np.maximum(greatest_utilities, reservations),
     )
-    claimed = zip(profiles, conduct.claim(claims).tolist(), strict=True)
-    return [replace(profile, reservation=reservation) for profile, reservation in claimed]
+    return _apply_claims(_replace_reservation, profiles, conduct.claim(claims))
+
+
+def _replace_reservation(profile: Profile, reservation: float) -> Profile:
+    return replace(profile, reservation=reservation)
 
 
 def _claim_limits(conduct: Conduct, trade: Trade, profiles: list[Profile]) -> list[Profile]:
@@ -73,5 +79,12 @@ def _claim_limits(conduct: Conduct, trade: Trade, profiles: list[Profile]) -> li
         low=np.minimum(limits, trade.ends[0]),
         high=np.maximum(limits, trade.ends[1]),
     )
-    claimed = zip(profiles, conduct.claim(claims).tolist(), strict=True)
-    return [trade.with_limit(profile, limit) for profile, limit in claimed]
+    return _apply_claims(trade.with_limit, profiles, conduct.claim(claims))
+
+
+def _apply_claims(
+    change: Callable[[Profile, float], Profile], profiles: list[Profile], claims: NDArray[np.float64]
+) -> list[Profile]:
+    """Return each profile changed by its claim. Equal claims share a profile, and thus a plan."""
+    change_once = cache(change)
+    return [change_once(profile, claim) for profile, claim in zip(profiles, claims.tolist(), strict=True)]

@@ -16,7 +16,8 @@ from ..deals.deal import Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
 from ..records import Column, Duration, Endings
 from .deal_quality import GAINED, measure_session, solve_bargain
-from .history import HISTORY
+from .equal_sessions import identify_offers, measure_each_session
+from .history import HISTORY, RecordedSession
 from .offers import OFFERS, describe_outcome
 from .session import Table
 from .stability import PARTY_RANGE, REALISED, STABILITY, find_stable_range, realised_efficiency, stability
@@ -186,8 +187,8 @@ def run_columns(
     standings = [solve_bargain(table.bargain) for table in counted]
     endings = {"open" if table.deal is None else table.deal.ending.value for table in tables}
     agreed = [deal.round for deal in model.deals if deal.ending is Ending.AGREED]
-    qualities = [measure_session(table) for table in counted]
-    splits = [table.gains().tolist() for table in counted]
+    qualities = measure_each_session(measure_session, counted)
+    splits = measure_each_session(lambda table: table.gains().tolist(), counted)
     names = qualities[0] if qualities else measure_session(tables[0])  # capacities of 0 can end all sessions
     stable = stability(model)
 
@@ -215,7 +216,8 @@ def run_columns(
 
 def step_columns(tables: Sequence[Table], steps: int) -> dict[str, NDArray[Any]]:
     """Return `step` and the values of `STEP_OUTCOMES` for a number of steps, which includes step 0."""
-    apart = np.array([_extend_values(table.apart(), steps) for table in tables])  # (sessions, steps)
+    gaps = measure_each_session(partial(_measure_gaps, steps=steps), tables, identify_offers)
+    apart = np.array(gaps)  # (sessions, steps)
     closed = [table.deal.round + 1 if table.deal else steps for table in tables]
     is_open = np.arange(steps) < np.array(closed)[:, None]
     is_counted = is_open | np.array([[table.ending is not Ending.OUTBID] for table in tables])
@@ -279,7 +281,9 @@ def _build_issue_columns(
     tables: Sequence[Table], closed: Sequence[tuple[Table, int | None]]
 ) -> dict[str, NDArray[Any]]:
     """Return a column for each issue of any session, with its values in the `closed` sessions and their outcomes."""
-    agreed = [{} if outcome is None else table.space.outcome(outcome) for table, outcome in closed]
+    keys = [(id(table.space), outcome) for table, outcome in closed]
+    terms = {key: _decode_outcome(*deal) for key, deal in dict(zip(keys, closed, strict=True)).items()}
+    agreed = [terms[key] for key in keys]
     spaces = {id(table.space): table.space for table in tables}
     issues = [issue for space in spaces.values() for issue in space.issues]
     worded = {issue.name for issue in issues if not has_numbers(issue)}
@@ -293,6 +297,11 @@ def _build_issue_columns(
         else:
             found[f"issue_{name}"] = np.array(values, dtype=np.float64)
     return found
+
+
+def _decode_outcome(table: Table, outcome: int | None) -> dict[str, Any]:
+    """Return the value of each issue in an outcome; empty without an outcome."""
+    return {} if outcome is None else table.space.outcome(outcome)
 
 
 def has_numbers(issue: Issue) -> bool:
@@ -311,9 +320,10 @@ def demands(tables: Sequence[Table], n: int, *, after_failure: bool) -> NDArray[
     return np.array([np.mean(utilities) if utilities else nan for utilities in asked])
 
 
-def _extend_values(values: NDArray[np.float64], length: int) -> NDArray[np.float64]:
-    """Extend a session's values to the end of the run by repeating the last one."""
-    return np.concatenate((values, np.full(length - len(values), values[-1])))
+def _measure_gaps(table: RecordedSession, steps: int) -> NDArray[np.float64]:
+    """Return `apart` of a session, extended to the end of the run by repeating the last value, (steps,)."""
+    gaps = table.apart()
+    return np.concatenate((gaps, np.full(steps - len(gaps), gaps[-1])))
 
 
 def _average_known(values: Sequence[float]) -> float:

@@ -12,7 +12,7 @@ from ..records import Column
 from .bargain import Bargain
 from .history import RecordedSession
 
-__all__ = ["GAINED", "POINTS", "Standing", "measure_session", "solve_bargain"]
+__all__ = ["GAINED", "POINTS", "Standing", "compute_nash_gains", "measure_session", "solve_bargain"]
 
 POINTS = ("nash", "kalai_smorodinsky", "egalitarian", "utilitarian")
 _SOLUTION_NAMES = ("Nash", "Kalai-Smorodinsky", "egalitarian", "utilitarian")
@@ -138,6 +138,12 @@ def _compute_solutions(bargain: Bargain) -> Standing:
 
 
 _KNOWN: WeakKeyDictionary[Bargain, Standing] = WeakKeyDictionary()
+
+
+def compute_nash_gains(table: RecordedSession) -> NDArray[np.float64]:
+    """Return each party's gain in the Nash solution of a session, (parties,); zeros if there is no solution."""
+    point = solve_bargain(table.bargain).points[0]
+    return np.zeros(len(table.nodes)) if point is None else point - table.bargain.disagreement
 
 
 def measure_session(table: RecordedSession) -> dict[str, float]:

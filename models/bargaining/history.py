@@ -186,7 +186,8 @@ class RecordedSession:
     def payoffs(self) -> NDArray[np.float64]:
         """Return each party's true discounted utility of the deal, or else that of no deal, (parties,).
 
-        All utilities and gains in the results come from this method. A new cost therefore belongs here.
+        All utilities and gains in the results come from this method. A new cost therefore belongs here. If it depends
+        on more than the bargain, the deal and its round, `identify_result` must tell such sessions apart.
         """
         if self.agreed is None:
             return self.no_deal()

@@ -12,8 +12,9 @@ depend on each other if a party can sign only some of its deals, and `Alternativ
 4. If a party has now used up its capacity, its other sessions close as outbid.
 
 There are three exceptions. Deferred acceptance closes all sessions together. `settle_sessions` skips the rounds if the
-procedure can compute their result. Finally, a session raises `Waiting` if a move must come from outside, and the next
-call of `play_round` continues with this session.
+procedure can compute their result; otherwise, the sessions that have a plan follow it (`plans.py`), and only the others
+play. Finally, a session raises `Waiting` if a move must come from outside, and the next call of `play_round` continues
+with this session.
 
 **Invariants.** Between steps, `model.deals` has exactly one result for each closed session. Round k is played in step
 k + 1. The parties learn a result only once, when it is final. Skipped or interrupted rounds change no result.
@@ -35,11 +36,13 @@ from ...core.errors import InputError
 from ..deals.deal import UNANSWERED, Catch, Deal, Ending
 from ..seeds import GlobalNumbers, Purpose
 from .alternatives import Alternatives
+from .plans import PlannedSessions, follow_plan, plan_sessions
 from .procedures import Procedure, Stepwise
 from .procedures.alternating_offers import AlternatingOffers
 from .procedures.deferred_acceptance import DeferredAcceptance
 from .procedures.single_text import SingleText
 from .session import Table
+from .setup import Luck
 
 if TYPE_CHECKING:
     from ..catalogue.negotiation import Negotiation
@@ -65,6 +68,8 @@ class Rounds:
         The outside options; None if the sessions do not depend on each other.
     order
         The random numbers for the order of the sessions, if a capacity binds. Otherwise, the order is fixed.
+    luck
+        The random numbers that the sessions share.
 
     Attributes
     ----------
@@ -72,18 +77,23 @@ class Rounds:
         The nodes whose moves come from outside now.
     """
 
+    _luck: Luck | None = None  # older pickles have none
+    _planned: PlannedSessions | None = None
+
     def __init__(
         self,
         model: "Negotiation",
         tables: Sequence[Table],
         alternatives: Alternatives | None,
         order: np.random.Generator | None,
+        luck: Luck,
     ) -> None:
         self._model = model
         self._procedure: Procedure = model.scenario.procedure
         self._tables = tables
         self._alternatives = alternatives
         self._order_rng = order
+        self._luck = luck
 
         self._generators: dict[int, Iterator[None]] = {}  # of the sessions that have begun
         self._pending: list[int] | None = None  # a stack of the sessions yet to play; None between rounds
@@ -127,6 +137,8 @@ class Rounds:
 
         if self._order_rng is not None:  # a fixed order would give scarce places to the first sessions
             self._order_rng.shuffle(indices)
+        if self._planned is not None:
+            indices = self._planned.begin_round(indices)
         return indices[::-1]
 
     def complete_round(self) -> bool:
@@ -153,6 +165,9 @@ class Rounds:
 
     def _play_session(self, index: int) -> None:
         """Play one round of an open session. The caller records the result with `_conclude_session`."""
+        if self._planned is not None and self._planned.take_turn(index):
+            return
+
         procedure, table = self._procedure, self._tables[index]
         if type(procedure).rounds is Stepwise.rounds:
             procedure.play(table)  # type: ignore[attr-defined]  # of `Stepwise`
@@ -184,11 +199,32 @@ class Rounds:
             self._conclude_session(outbid)
 
     def settle_sessions(self) -> bool:
-        """Close all sessions without playing each round, if this is possible. Return whether it was."""
+        """Close all sessions without playing each round, if this is possible. Return whether it was.
+
+        If it was not, the sessions that have a plan follow it during the rounds.
+        """
         if self._needs_every_round():
             return False
 
-        tables, settle = self._tables, self._procedure.settle
+        tables = self._tables
+        plans = plan_sessions(tables) if type(self._procedure) is AlternatingOffers else {}
+        unplanned = [table for index, table in enumerate(tables) if index not in plans]
+        can_break_off = any(tables[index].break_off for index in plans)
+        if can_break_off or not self._settle_all_or_none(unplanned):
+            if plans and self._luck is not None:
+                self._planned = PlannedSessions(tables, plans, self._luck)
+            return False
+
+        for index, plan in plans.items():
+            follow_plan(tables[index], plan)
+        for table in sorted(tables, key=lambda table: table.latest):  # as the rounds would have closed them
+            if table.deal is not None:
+                self._conclude_session(table)
+        return True
+
+    def _settle_all_or_none(self, tables: Sequence[Table]) -> bool:
+        """Let the procedure close some sessions at once. Return whether it has closed all of them."""
+        settle = self._procedure.settle
         if self._model.has_own_code:
             # If a user's tactic draws global random numbers, the shortcut changes the order of the draws.
             with GlobalNumbers(0) as numbers:
@@ -199,12 +235,7 @@ class Rounds:
         if not is_settled:
             for table in tables:  # the settled ones play too, because all take random numbers from one stream
                 table.reopen()
-            return False
-
-        for table in sorted(tables, key=lambda table: table.latest):  # as the rounds would have closed them
-            if table.deal is not None:
-                self._conclude_session(table)
-        return True
+        return is_settled
 
     def _needs_every_round(self) -> bool:
         """Return whether the sessions depend on each other, or a party would notice an attempt to skip rounds.
@@ -213,14 +244,13 @@ class Rounds:
         """
         if self._model.stage or self._alternatives is not None:
             return True
-        if any(any(table.speaks) for table in self._tables):
-            return True
-        return any(tactic.follows_session for table in self._tables for tactic in table.tactics)
+        tactics = {id(tactic): tactic for table in self._tables for tactic in table.tactics}
+        return any(tactic.speaks or tactic.follows_session for tactic in tactics.values())
 
     def _conclude_session(self, table: Table) -> None:
         """Let the traitors of a closed session break its deal, and then record and report the result."""
         assert table.deal is not None
-        traitors = sorted(set(self._model.liars.tolist()).intersection(table.nodes))
+        traitors = sorted(self._model.conducts.keys() & table.nodes)
         broken_by: list[int] = []
         if traitors and table.ending is Ending.AGREED:
             broken_by = self._catch_deal_breakers(table, traitors)

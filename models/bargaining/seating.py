@@ -164,6 +164,8 @@ class Seating:
     def bargains(self) -> list[Bargain]:
         """The bargain of each session. With roles, a node has the same profile in all its sessions."""
         domain, whole, roles = self._domain, self.whole, self.roles
+        if roles is None and not domain.is_random:
+            return [whole] * len(self.seats)
         if roles is None:
             return [whole, *(build(domain, self._domain_rng) for _ in self.seats[1:])]
 

@@ -93,3 +93,12 @@ class Luck:
         if not self._unused:
             self._unused = self._rng.random(50)[::-1].tolist()
         return self._unused.pop()
+
+    def skip(self, count: int) -> None:
+        """Use up the same numbers as `count` calls of `draw`."""
+        left = len(self._unused) - count
+        if left >= 0:
+            del self._unused[left:]
+        else:
+            self._unused = []
+            self._rng.random(-left)

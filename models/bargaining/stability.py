@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Sequence
 from math import inf, nan
+from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -12,6 +13,7 @@ from ...core.cautions import Caution
 from ..records import Column
 from .alternatives import has_binding_capacity
 from .deal_quality import solve_bargain
+from .equal_sessions import measure_each_session
 from .history import RecordedSession
 from .session import Table
 from .stable_deals import draw_lots, find_efficient_outcomes, find_stable_deals, has_two_sides
@@ -154,23 +156,32 @@ def _can_measure_stability(model: "Negotiation") -> bool:
 
 def realised_efficiency(tables: Sequence[RecordedSession], possible: float | None = None) -> float:
     """Return the gains of all sessions as a share of the `possible` gains; by default, the greatest of all sessions."""
+    if any(table.deal is None for table in tables):
+        return nan
+
     realised = 0.0
-    for table in tables:
-        if table.deal is None:
-            return nan
-        if table.agreed is not None:
-            realised += float((table.agreed_utilities() - table.bargain.disagreement).sum())
+    for gain in measure_each_session(_compute_realised_gain, tables):
+        realised += gain  # `sum` rounds differently since Python 3.12
     possible = sum(_compute_best_gains(tables).tolist()) if possible is None else possible
     return realised / possible if possible > 0 else nan
 
 
+def _compute_realised_gain(table: RecordedSession) -> float:
+    """Return the sum of the parties' undiscounted gains from a session."""
+    if table.agreed is None:
+        return 0.0
+    return float((table.agreed_utilities() - table.bargain.disagreement).sum())
+
+
 def _compute_best_gains(tables: Sequence[RecordedSession]) -> NDArray[np.float64]:
     """Return the greatest sum of gains that all parties of a session would accept, (sessions,)."""
+    return np.array(measure_each_session(_compute_best_gain, tables, attrgetter("bargain")))
+
+
+def _compute_best_gain(table: RecordedSession) -> float:
     # NumPy reduces a few long rows much faster than many short ones
-    gains = (
-        (solve_bargain(table.bargain).frontier - table.bargain.disagreement).T.copy() for table in tables
-    )
-    return np.array([gain.sum(axis=0).max(initial=0.0, where=gain.min(axis=0) >= 0) for gain in gains])
+    gains = (solve_bargain(table.bargain).frontier - table.bargain.disagreement).T.copy()
+    return float(gains.sum(axis=0).max(initial=0.0, where=gains.min(axis=0) >= 0))
 
 
 def _maximise_total_gain(

@@ -20,9 +20,10 @@ the preferences of the others.
 **Names.** Bargaining, haggling.
 """
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Sequence
 from itertools import chain
 from math import inf, nan
+from operator import attrgetter
 from typing import Any, Self
 
 import numpy as np
@@ -42,8 +43,10 @@ from ..bargaining.asking import let_agent_play_seat
 from ..bargaining.assumptions import NegotiationAssumptions, describe_earlier_node
 from ..bargaining.claim_cautions import generate_claim_cautions
 from ..bargaining.deadlock_cautions import list_deadlock_cautions
-from ..bargaining.deal_quality import solve_bargain
+from ..bargaining.deal_quality import compute_nash_gains
+from ..bargaining.equal_sessions import measure_each_session
 from ..bargaining.headlines import choose_headlines, choose_lead
+from ..bargaining.history import RecordedSession
 from ..bargaining.judge import PROPERTIES, Account, judge
 from ..bargaining.offers import build_offer_columns, describe_outcome
 from ..bargaining.result_rules import RESULT_RULES
@@ -129,8 +132,10 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
         self._tactics = seating.tactics(seats)
         liars = self.conducts = map_nodes_to_conducts(self.conduct, self.liars)
-        luck = Luck(self.seed).draw
-        self.tables = open_sessions(scenario, seats, self.bargains, self._tactics, liars, luck, self.seed)
+        luck = Luck(self.seed)
+        self.tables = open_sessions(
+            scenario, seats, self.bargains, self._tactics, liars, luck.draw, self.seed
+        )
         if scenario.agent_classes:
             self._create_acting_agents()
 
@@ -138,7 +143,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
         if is_binding or scenario.inventions:
             lies = {node: conduct.singles for node, conduct in liars.items()}
             alternatives = Alternatives(self.tables, capacities, scenario.rival_offers, lies)
-        self._rounds = Rounds(self, self.tables, alternatives, order)
+        self._rounds = Rounds(self, self.tables, alternatives, order, luck)
         self._awaited: Collection[int] = ()
 
     def _create_acting_agents(self) -> None:
@@ -175,8 +180,8 @@ class Negotiation(DealingModel[NegotiationScenario]):
     def run(self) -> Self:
         """Run the model to its end and return it.
 
-        If the procedure can settle all sessions without playing each round, the result is computed directly. Otherwise,
-        all sessions are played.
+        The result is that of single steps. But a session whose offers depend only on time is computed directly, so that
+        only the other sessions play each round.
         """
         deadline = self.scenario.deadline or inf
         with self._numbers:
@@ -266,7 +271,7 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     def gains(self) -> NDArray[np.float64]:
         """Return the gain of each party, (n,): its discounted utility minus that of no deal at that time."""
-        return self._sum_by_party(table.gains() for table in self.tables)
+        return self._sum_by_party(measure_each_session(RecordedSession.gains, self.tables))
 
     def _describe_parties(self) -> Parties:
         groups = () if self.seating.roles is None else self.node_roles
@@ -280,17 +285,15 @@ class Negotiation(DealingModel[NegotiationScenario]):
         if self._binding_capacities:
             return np.full(self.network.n, nan)
 
-        nash_points = [solve_bargain(table.bargain).points[0] for table in self.tables]
         return self._sum_by_party(
-            np.zeros(len(table.nodes)) if point is None else point - table.bargain.disagreement
-            for table, point in zip(self.tables, nash_points, strict=True)
+            measure_each_session(compute_nash_gains, self.tables, attrgetter("bargain"))
         )
 
-    def _sum_by_party(self, by_table: Iterable[NDArray[np.float64]]) -> NDArray[np.float64]:
+    def _sum_by_party(self, by_table: Sequence[NDArray[np.float64]]) -> NDArray[np.float64]:
         """Return the sum of each party's values over all its sessions, (n,)."""
         sums = np.zeros(self.network.n)
-        for table, values in zip(self.tables, by_table, strict=True):
-            sums[list(table.nodes)] += values
+        nodes = [node for table in self.tables for node in table.nodes]
+        np.add.at(sums, nodes, np.concatenate(by_table))
         return sums
 
     @property

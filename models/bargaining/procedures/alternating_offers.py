@@ -19,12 +19,10 @@ References
 
 from dataclasses import dataclass
 
-import numpy as np
-from numpy.typing import NDArray
-
 from ....agents.bargaining.view import Act, Answer
 from ....core.errors import InputError
 from ...deals.deal import Ending
+from ..plans import follow_plan, plan_session
 from ..session import Table
 from . import Stepwise
 
@@ -122,61 +120,12 @@ class AlternatingOffers(Stepwise):
             _make_move(table, state, None)
 
     def settle(self, table: Table) -> bool:
-        """Compute the result directly.
-
-        This is possible if there are two parties, their bids depend only on time, and the negotiation has a deadline
-        and no random break-off. Reservation values must apply to all rounds, so no deal must be discounted, too.
-        """
-        deadline = table.deadline
-        if len(table.seats) != 2 or deadline is None or table.break_off or table.discounting != "all":
-            return False
-
-        # The bid at the deadline is never made, but the last offer is compared with it.
-        times = np.arange(deadline + 1) / deadline
-        bids = _plan_bids(table, times)
-        if bids is None:
-            return False
-
-        is_accepted = _plan_answers(table, times, bids)
-        last_round = int(is_accepted.argmax()) if is_accepted.any() else deadline - 1
-        last_offer = int(bids[last_round])
-        responder = 1 - last_round % 2
-
-        table.offered_in_turn(bids[: last_round + 1].tolist())
-        if is_accepted[last_round]:
-            table.answered(responder, "accept", last_offer)
-            table.closed(Ending.AGREED, last_round, last_offer)
-        else:
-            table.answered(responder, "reject", last_offer)
-            table.closed(Ending.DEADLINE, last_round)
-        return True
-
-
-def _plan_bids(table: Table, times: NDArray[np.float64]) -> NDArray[np.intp] | None:
-    """Return the alternating bids of two parties, (deadline + 1,); None if they depend on more than the time."""
-    bids = np.empty(len(times), dtype=np.intp)
-    for seat, tactic, profile in zip(table.seats, table.tactics, table.profiles, strict=True):
-        if not (tactic.keeps_to_plan and profile.acceptable.size):
-            return None
-
-        plan = tactic.plan(profile, times[seat::2])
+        """Compute the result directly. This is possible if the session has a plan, and no random break-off."""
+        plan = None if table.break_off else plan_session(table)
         if plan is None:
-            return None
-        bids[seat::2] = plan
-    return bids
-
-
-def _plan_answers(table: Table, times: NDArray[np.float64], bids: NDArray[np.intp]) -> NDArray[np.bool_]:
-    """Return whether the offer of each round would be accepted, (deadline,)."""
-    deadline = len(times) - 1
-    is_accepted = np.empty(deadline, dtype=np.bool_)
-    for seat, tactic, profile in zip(table.seats, table.tactics, table.profiles, strict=True):
-        # A party compares the offer of round k with its own offer of round k + 1.
-        heard = slice(1 - seat, deadline, 2)
-        own = slice(2 - seat, None, 2)
-        utilities = profile.utilities[bids]
-        is_accepted[heard] = tactic.accept.takes(profile, times[own], utilities[heard], utilities[own])
-    return is_accepted
+            return False
+        follow_plan(table, plan)
+        return True
 
 
 def _make_move(table: Table, state: State, act: Act | None) -> None:

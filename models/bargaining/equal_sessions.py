@@ -1,0 +1,39 @@
+"""Equal sessions: most sessions of a large network have the same bargain and the same result, and are measured once."""
+
+from collections.abc import Callable, Hashable, Sequence
+from typing import TypeVar
+
+from .history import RecordedSession
+
+__all__ = ["identify_offers", "identify_result", "measure_each_session"]
+
+T = TypeVar("T")
+
+
+def identify_result(table: RecordedSession) -> Hashable:
+    """Return a key that is equal for those sessions of a run whose parties have the same true payoffs."""
+    return table.bargain, table.agreed, table.latest
+
+
+def identify_offers(table: RecordedSession) -> Hashable:
+    """Return a key that is equal for those sessions of a run that have the same claims, offers and deal."""
+    return table.profiles, table.agreed, *map(tuple, table.transcript.offers)
+
+
+def measure_each_session(
+    measure: Callable[[RecordedSession], T],
+    tables: Sequence[RecordedSession],
+    identify: Callable[[RecordedSession], Hashable] = identify_result,
+) -> list[T]:
+    """Return a measure of each session. Sessions with equal keys get the same object, which nobody may change."""
+    if len(tables) == 1:
+        return [measure(tables[0])]
+
+    known: dict[Hashable, T] = {}
+    values = []
+    for table in tables:
+        key = identify(table)
+        if key not in known:
+            known[key] = measure(table)
+        values.append(known[key])
+    return values
