@@ -83,13 +83,13 @@ class _Forging(Puppet):
         """Replace an honest message: each half is told its own extreme value."""
         effects: list[Effect] = []
         for value, camp in self.camps.items():
-            receivers = tuple(node for node in effect.to if node in camp)
+            receivers = tuple([node for node in effect.to if node in camp])
             if receivers:
                 effects.append(Send(receivers, effect.message.saying(value)))
 
         # Fellow traitors always get the honest message. With `beside`, all of its receivers get it.
         hearers_of_truth: Sequence[int] = effect.to if self.beside else self.role.coalition
-        receivers = tuple(node for node in effect.to if node in hearers_of_truth)
+        receivers = tuple([node for node in effect.to if node in hearers_of_truth])
         if receivers:
             effects.append(Send(receivers, effect.message))
         return memory, tuple(effects)

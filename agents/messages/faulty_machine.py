@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, ClassVar, NamedTuple
 
+from ...core.named_tuples import new_tuple
 from .machine import Accuse, Decide, Effect, Machine, Message, Seat, Send, State, Step, Timer, Value
 from .queueing_server import QueueingState
 from .relay import RelayState, is_in_transit, open_packet
@@ -208,17 +209,19 @@ class Puppet(Machine):
         By default, `speak` replaces the messages to others, and all other effects stay unchanged. The honest effects
         include accusations, which are removed afterwards. Decisions are also removed, unless the machine is truthful.
         """
+        node = self.seat.node
         rewritten: list[Effect] = []
         for effect in effects:
-            if isinstance(effect, Send):
-                to = tuple(node for node in effect.to if node != self.seat.node)
-                if len(to) < len(effect.to):
-                    rewritten.append(Send((self.seat.node,), effect.message))
-                if to:
-                    memory, spoken = self.speak(memory, Send(to, effect.message))
-                    rewritten += spoken
-            else:
+            if not isinstance(effect, Send):
                 rewritten.append(effect)
+                continue
+
+            if node in effect.to:
+                rewritten.append(Send((node,), effect.message))
+                effect = Send(tuple([to for to in effect.to if to != node]), effect.message)
+            if effect.to:
+                memory, spoken = self.speak(memory, effect)
+                rewritten += spoken
         return memory, rewritten
 
     def heard(self, memory: Any, sender: int, message: Message) -> Step:
@@ -319,20 +322,21 @@ class Puppet(Machine):
         memory, rewritten = self.rewrite(memory, honest_effects)
 
         effects: Sequence[Effect] = (*before, *rewritten)
-        if not self.role.within:  # an outer conduct must still see decisions and accusations
+        if effects and not self.role.within:  # an outer conduct must still see decisions and accusations
             effects = self._mute_effects(effects)
-        return FaultyState(inner, memory), effects
+        return new_tuple(FaultyState, (inner, memory)), effects
 
     @property
     def is_truthful(self) -> bool:
         """Whether this machine and all faulty machines inside it are truthful."""
-        return self.truthful and (not isinstance(self.honest, Puppet) or self.honest.is_truthful)
+        return self.truthful and (self._depth == 0 or self.honest.is_truthful)
 
     def _mute_effects(self, effects: Sequence[Effect]) -> Sequence[Effect]:
         """Return the effects without those that only honest parties, or only truthful ones, can have."""
-        muted = _OF_HONEST if self.is_truthful else _OF_TRUTHFUL
-        if any(type(effect) in muted for effect in effects):
-            return tuple(effect for effect in effects if type(effect) not in muted)
+        for effect in effects:
+            if type(effect) in _OF_TRUTHFUL:  # few steps have such an effect
+                muted = _OF_HONEST if self.is_truthful else _OF_TRUTHFUL
+                return tuple([effect for effect in effects if type(effect) not in muted])
         return effects
 
 

@@ -98,14 +98,14 @@ class Message:
         return carried.about if isinstance(carried, Message) else None
 
     def saying(self, value: Value) -> Self:
-        """Return a copy of the message with another value.
+        """Return a copy of the message with another value, or the message itself if it has no value.
 
         A message inside it is changed in the same way.
         """
         carried = getattr(self, "message", None)
         changes: dict[str, Any] = {"value": value} if hasattr(self, "value") else {}
-        if isinstance(carried, Message):
-            changes["message"] = carried.saying(value)
+        if isinstance(carried, Message) and (lie := carried.saying(value)) is not carried:
+            changes["message"] = lie
         return replace(self, **changes) if changes else self  # type: ignore[type-var]
 
     def sign_again(self, keys: Keys) -> Self:
@@ -138,7 +138,7 @@ class Message:
         object take 1 byte.
         """
         kind: Any = type(self)
-        parts = _build_field_reader(kind)(self)
+        parts = [*_build_field_reader(kind)(self)]
 
         total = 1
         for part in parts:  # the list grows while nested parts are unpacked
@@ -181,13 +181,12 @@ def _format_part(part: Any) -> str:
 
 
 @cache
-def _build_field_reader(kind: Any) -> Callable[[Any], list[Any]]:
+def _build_field_reader(kind: Any) -> Callable[[Any], Sequence[Any]]:
     """Return the function that lists the contents of a kind of message."""
     names = [member.name for member in fields(kind)]
     if len(names) < 2:
         return lambda message: [getattr(message, name) for name in names]
-    contents = attrgetter(*names)
-    return lambda message: list(contents(message))
+    return attrgetter(*names)
 
 
 # Effects ------------------------------------------------------------------------------------------------

@@ -36,14 +36,34 @@ from functools import cached_property
 from typing import Any, NamedTuple, Self
 from zlib import crc32
 
+from ...core.named_tuples import new_tuple
 from .machine import Effect, Machine, Message, Persist, Seat, Send, State, Step, Timer, Value
 from .routes import Route, Routes
 
 __all__ = ["Relay", "RelayState", "Route", "Routes", "is_in_transit", "open_packet"]
 
 
+class _MeasuredOnce(Message):
+    """A message that keeps its size, because it crosses several links. The size is no field, so copies measure anew."""
+
+    __slots__ = ("_size",)
+    _size: int
+
+    @property
+    def size(self) -> int:
+        size: int | None = getattr(self, "_size", None)
+        if size is None:
+            size = super().size
+            self.keep_size(size)
+        return size
+
+    def keep_size(self, size: int) -> None:
+        """Store the size, although the message is frozen."""
+        object.__setattr__(self, "_size", size)
+
+
 @dataclass(frozen=True, slots=True)
-class _Packet(Message):
+class _Packet(_MeasuredOnce):
     """A message on a route. Its number distinguishes equal messages between the same two parties."""
 
     origin: int
@@ -67,6 +87,8 @@ class _Authenticated(_Packet):
 
     def saying(self, value: Value) -> Self:
         message = self.message.saying(value)
+        if message is self.message:
+            return self
         return replace(self, message=message, intact=self.intact and message == self.message)
 
     def __str__(self) -> str:
@@ -193,20 +215,27 @@ class Relay(Machine):
         """
         if to in self._near or isinstance(message, _Packet):
             return (Send((to,), message),)
-        return self._send_packets(to, -1 - crc32(repr(message).encode()), message)
+        return self._send_packets([(to, -1 - crc32(repr(message).encode()))], message)
 
     def pack_message(self, effect: Send, sent: list[int]) -> list[Send]:
         """Replace a message to distant parties by packets, and increase their counters in `sent`."""
-        if isinstance(effect.message, _Packet):  # the party only forwards it
+        recipients, message, neighbours = effect.to, effect.message, self._near
+        if isinstance(message, _Packet):  # the party only forwards it
             return [effect]
+        if neighbours.issuperset(recipients):
+            return [effect] if recipients else []
 
-        near = tuple(to for to in effect.to if to in self._near)
-        packed = [Send(near, effect.message)] if near else []
-        for to in effect.to:
-            if to not in self._near:
-                packed += self._send_packets(to, sent[to], effect.message)
+        near: list[int] = []
+        numbers: list[tuple[int, int]] = []
+        for to in recipients:
+            if to in neighbours:
+                near.append(to)
+            else:
+                numbers.append((to, sent[to]))
                 sent[to] += 1
-        return packed
+
+        packets = self._send_packets(numbers, message)
+        return [Send(tuple(near), message), *packets] if near else packets
 
     def unpack_messages(self, effects: Sequence[Effect], sent: list[int]) -> list[Effect]:
         """Undo `pack_message` for the effects of one step. The recipients of a message are then in ascending order."""
@@ -230,14 +259,17 @@ class Relay(Machine):
 
         Return None if the route does not lead from the sender to this party.
         """
-        if not _is_well_formed(packet):
+        origin, target, path = packet.origin, packet.target, packet.path
+        if not (isinstance(origin, int) and isinstance(target, int)):
             return None
-        routes = self.routes.between.get((packet.origin, packet.target), ())
-        if not 0 <= packet.path < len(routes):
+        if not (isinstance(path, int) and isinstance(packet.number, int)):
+            return None
+        routes = self.routes.between.get((origin, target), ())
+        if not 0 <= path < len(routes):
             return None
 
-        route, node = routes[packet.path], self.seat.node
-        if node == packet.origin or node not in route:
+        route, node = routes[path], self.machine.seat.node
+        if node == origin or node not in route:
             return None
         place = route.index(node)
         return route[place + 1 : place + 2] if route[place - 1] == sender else None
@@ -249,34 +281,38 @@ class Relay(Machine):
     def _route_effects(self, state: RelayState, step: Step) -> Step:
         """Replace messages to distant parties by packets, and convert timers into rounds of the network."""
         inner, effects = step
+        _, sent, inboxes, kept = state
         if not effects:
-            return state._replace(inner=inner), ()
+            return new_tuple(RelayState, (inner, sent, inboxes, kept)), ()
 
-        sent = list(state.sent)
+        counters = list(sent)
         carried: list[Effect] = []
+        persists = False
         for effect in effects:
-            if isinstance(effect, Send):
-                # a deferred message counts too, so that the state equals that of an honest party
-                packed = self.pack_message(effect, sent)
-                carried += [effect] if self.defers else packed
-            elif isinstance(effect, Timer):
+            if isinstance(effect, Timer):
                 carried.append(Timer(effect.name, effect.after * self.routes.longest))
-            else:
+            elif not isinstance(effect, Send):
                 carried.append(effect)
-        return self._persist_counters(state._replace(inner=inner), tuple(sent), carried)
+                persists = persists or isinstance(effect, Persist)
+            elif self.defers:
+                self._count_deferred_message(effect, counters)
+                carried.append(effect)
+            else:
+                carried += self.pack_message(effect, counters)
 
-    def _persist_counters(self, state: RelayState, sent: tuple[int, ...], effects: list[Effect]) -> Step:
-        """Return state and effects that persist the counters together with the data of the wrapped machine."""
-        kept = state.kept
-        written: list[Effect] = []
+        sent = tuple(counters)
+        if persists:
+            kept = _add_counters_to_data(carried, sent)
         if sent != state.sent:  # persisted before anything is sent
-            written.append(Persist(_Kept(kept, sent)))
-        for effect in effects:
-            if isinstance(effect, Persist):
-                kept = effect.kept
-                effect = Persist(_Kept(kept, sent))
-            written.append(effect)
-        return state._replace(sent=sent, kept=kept), tuple(written)
+            carried.insert(0, Persist(new_tuple(_Kept, (state.kept, sent))))
+        return new_tuple(RelayState, (inner, sent, inboxes, kept)), tuple(carried)
+
+    def _count_deferred_message(self, effect: Send, sent: list[int]) -> None:
+        """Increase the counters as `pack_message` does, so that the state equals that of an honest party."""
+        if not isinstance(effect.message, _Packet):
+            for to in effect.to:
+                if to not in self._near:
+                    sent[to] += 1
 
     def _count_packet(self, state: RelayState, packet: _Packet) -> Step:
         """Count a packet at the end of its route.
@@ -288,33 +324,42 @@ class Relay(Machine):
             return self._route_effects(state, self.machine.receive(state.inner, origin, message))
 
         inbox = state.inboxes[origin]
-        if 0 <= number < inbox.believed or number in inbox.ahead:
+        believed, ahead, waiting = inbox
+        if 0 <= number < believed or number in ahead:
             return state, ()
 
         # bit k says that route k has brought this message
         brought = 1 << packet.path
         others = []
-        for entry in inbox.open:
+        for entry in waiting:
             open_number, open_message, paths = entry
-            if open_number == number and open_message == message:
+            if open_number == number and (open_message is message or open_message == message):
                 brought |= paths
             else:
                 others.append(entry)
 
-        routes = len(self.routes.between[origin, packet.target])
-        if self.liars and 2 * brought.bit_count() <= routes:
-            inbox = inbox._replace(open=(*others, (number, message, brought)))
+        if self.liars and 2 * brought.bit_count() <= len(self.routes.between[origin, packet.target]):
+            inbox = new_tuple(_Inbox, (believed, ahead, (*others, (number, message, brought))))
             return _replace_inbox(state, origin, inbox), ()
         state = _replace_inbox(state, origin, _accept_message(inbox, number, others))
         return self._route_effects(state, self.machine.receive(state.inner, origin, message))
 
-    def _send_packets(self, to: int, number: int, message: Message) -> list[Send]:
-        node = self.seat.node
+    def _send_packets(self, numbers: Sequence[tuple[int, int]], message: Message) -> list[Send]:
+        """Return one packet for each route. `numbers` has each target, and the message's number for this target."""
+        node, between = self.machine.seat.node, self.routes.between
         kind = _Authenticated if self.authenticated else _Packet
-        return [
-            Send((route[1],), kind(node, to, path, number, message))
-            for path, route in enumerate(self.routes.between.get((node, to), ()))
-        ]
+
+        size = None  # equal for all packets of a message
+        sends = []
+        for target, number in numbers:
+            for path, route in enumerate(between.get((node, target), ())):
+                packet = kind(node, target, path, number, message)
+                if size is None:
+                    size = packet.size
+                else:
+                    packet.keep_size(size)
+                sends.append(Send((route[1],), packet))
+        return sends
 
 
 def is_in_transit(node: int, message: Message) -> bool:
@@ -329,19 +374,32 @@ def open_packet(node: int, sender: int, message: Message) -> tuple[int, Message]
     return sender, message
 
 
-def _is_well_formed(packet: _Packet) -> bool:
-    has_ends = isinstance(packet.origin, int) and isinstance(packet.target, int)
-    return has_ends and isinstance(packet.path, int) and isinstance(packet.number, int)
+def _add_counters_to_data(effects: list[Effect], sent: tuple[int, ...]) -> Any:
+    """Add the counters of messages to each `Persist` in a list. Return the data of the last one, without them."""
+    kept = None
+    for place, effect in enumerate(effects):
+        if isinstance(effect, Persist):
+            kept = effect.kept
+            effects[place] = Persist(_Kept(kept, sent))
+    return kept
 
 
 def _replace_inbox(state: RelayState, origin: int, inbox: _Inbox) -> RelayState:
-    return state._replace(inboxes=(*state.inboxes[:origin], inbox, *state.inboxes[origin + 1 :]))
+    inner, sent, old_inboxes, kept = state
+    inboxes = list(old_inboxes)
+    inboxes[origin] = inbox
+    return new_tuple(RelayState, (inner, sent, tuple(inboxes), kept))
 
 
 def _accept_message(inbox: _Inbox, number: int, others: Sequence[tuple[int, Message, int]]) -> _Inbox:
     """Return the inbox after a message was accepted. Other messages with the same number are then ignored."""
-    ahead, believed = inbox.ahead | {number}, inbox.believed
+    believed, ahead, _ = inbox
+    if number == believed:
+        believed += 1
+    else:
+        ahead |= {number}
     while believed in ahead:
         ahead -= {believed}
         believed += 1
-    return _Inbox(believed, ahead, tuple(entry for entry in others if entry[0] != number))
+    waiting = tuple([entry for entry in others if entry[0] != number]) if others else ()
+    return new_tuple(_Inbox, (believed, ahead, waiting))

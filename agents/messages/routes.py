@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import permutations
+from typing import Any
 
 __all__ = ["Route", "RouteTable", "Routes"]
 
@@ -80,6 +81,10 @@ class RouteTable(Mapping[tuple[int, int], tuple[Route, ...]]):
                 raise KeyError(pair)
             routes = self.found[pair] = self.find_routes(int(origin), int(target))
         return routes
+
+    def get(self, pair: tuple[int, int], default: Any = None, /) -> Any:
+        """Return the routes of a pair, or the default. A relay asks for each packet, so known routes come first."""
+        return self.found.get(pair) or super().get(pair, default)
 
     def __iter__(self) -> Iterator[tuple[int, int]]:
         return (pair for pair in permutations(self._parties, 2) if pair in self)

@@ -46,7 +46,7 @@ class Routing(Puppet):
             if isinstance(effect, Send):
                 routed += self._relay.pack_message(effect, sent)
                 continue
-            if effect == Stop("disk"):  # every relay keeps its counters on the disk
+            if isinstance(effect, Stop) and effect.loses == "disk":  # a relay has its counters on the disk
                 sent = [0] * self.seat.n
             routed.append(effect)
         return tuple(sent), routed

@@ -171,10 +171,13 @@ class Twins(Puppet):
         return sides, message
 
     def _merge_steps(self, steps: Sequence[Step]) -> Step:
-        effects = [
-            effect for side, (_, some) in enumerate(steps) for effect in self._restrict_effects(side, some)
-        ]
-        return tuple(state for state, _ in steps), tuple(effects)
+        states = []
+        effects: list[Effect] = []
+        for side, (state, effects_of_copy) in enumerate(steps):
+            states.append(state)
+            if effects_of_copy:
+                effects += self._restrict_effects(side, effects_of_copy)
+        return tuple(states), tuple(effects)
 
     def _update_copy(self, state: tuple[State, ...], side: int, step: Step) -> Step:
         after, effects = step
@@ -182,13 +185,12 @@ class Twins(Puppet):
 
     def _restrict_effects(self, side: int, effects: Sequence[Effect]) -> Sequence[Effect]:
         """Return the effects of a copy, restricted to its audience."""
+        allies, listeners = self.allies, self.audiences[side]
         rewritten: list[Effect] = []
         for effect in effects:
             if isinstance(effect, Send):
-                inner = tuple(node for node in effect.to if node in self.allies)
-                audience = tuple(
-                    node for node in effect.to if node in self.audiences[side] and node not in self.allies
-                )
+                inner = tuple([node for node in effect.to if node in allies])
+                audience = tuple([node for node in effect.to if node in listeners and node not in allies])
                 if audience:
                     rewritten.append(Send(audience, effect.message))
                 if inner:

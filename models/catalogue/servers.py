@@ -120,6 +120,8 @@ class Servers(StoreModel[ServersScenario]):
         },
     }
 
+    _progress: tuple[int, int] | None = None  # the numbers of results and of traitors at the last count
+
     # `advance` is inherited. `stores/base.py` describes a step, and where a new rule belongs.
 
     def setup(self) -> None:
@@ -131,6 +133,18 @@ class Servers(StoreModel[ServersScenario]):
 
     def noted(self) -> None:
         """Count the entries that servers have made since the last step."""
+        simulation = self.simulation
+        progress = simulation.done, len(self._traitors)
+        if progress == self._progress and not self.has_own_code:  # no ledger or answer has changed
+            gap, answers, _ = self._steps[-1]
+            self._steps.append((gap, answers, sum(simulation.sent)))
+            return
+
+        self._progress = progress
+        self._count_new_entries()
+        super().noted()
+
+    def _count_new_entries(self) -> None:
         for node, read in enumerate(self._commits_read):
             commits = self.simulation.ledgers[node]
             if len(commits) == read:
@@ -140,8 +154,6 @@ class Servers(StoreModel[ServersScenario]):
                 if place == self._ledger_lengths[node]:
                     self._ledger_lengths[node] += 1
             self._commits_read[node] = len(commits)
-
-        super().noted()
 
     def ledger(self, node: int) -> list[Command | None]:
         """Return the ledger of a server. Repeated commits of an entry and commits after a missing entry are ignored."""
@@ -174,7 +186,7 @@ class Servers(StoreModel[ServersScenario]):
     def disagreement(self) -> float:
         """Return the length of the longest minus the length of the shortest ledger of the honest servers."""
         lengths = [self._ledger_lengths[node] for node in self.honest_servers]
-        return max(lengths, default=0) - min(lengths, default=0)
+        return max(lengths) - min(lengths)
 
     def faulty_writes(self) -> list[Command]:
         """Return the writes that faulty clients may have made, including all writes of these clients in ledgers."""

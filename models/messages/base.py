@@ -22,7 +22,7 @@ from collections.abc import Collection, Hashable, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
 from math import ceil, inf
-from typing import Any, ClassVar
+from typing import Any, ClassVar, Self
 
 import numpy as np
 from numpy.typing import NDArray
@@ -35,6 +35,7 @@ from ...agents.traitor import Traitor
 from ...core.cautions import Caution
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
+from ..mesa_bridge.versions import set_steps_begun
 from ..networks.network import Network
 from ..networks.routes import connectivity, is_complete
 from ..placements._search import find_worst_placement
@@ -273,6 +274,18 @@ class MessageModel(AgreementModel[_Scenario_co]):
         self._traitors = tuple(sorted((*self._traitors, node)))
         self.forget_parties()
         return self.party_setup.puppet(node, self._traitors)
+
+    def run(self) -> Self:
+        """Make steps until the run is over, and return the model."""
+        is_watched = self.has_own_code or self._usage or self._default_grid is not None
+        if self.running and not is_watched and self.can_skip_steps:
+            make_step = type(self).step  # without Mesa's scheduling, which takes longer than a quiet round
+            try:
+                while self.running:
+                    make_step(self)
+            finally:  # the user can interrupt the run, and then read or continue it
+                set_steps_begun(self, self.clock)
+        return super().run()
 
     def advance(self) -> None:
         """Handle all events that are due in the next round of the network."""

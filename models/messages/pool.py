@@ -30,7 +30,7 @@ import numpy as np
 from ...agents.messages.faulty_machine import begins_fault
 from .channels import Row
 from .schedulers import Event
-from .simulation import DIGITS, START, TIMER
+from .simulation import START, TIMER, round_time
 
 if TYPE_CHECKING:
     from .simulation import Simulation
@@ -99,9 +99,7 @@ class Pool(ABC):
             self._own.append(event)
         else:
             if self._has_bound:
-                self._promised[serial] = round(
-                    max(self.simulation.now, self._stable_from) + self._bound, DIGITS
-                )
+                self._promised[serial] = round_time(max(self.simulation.now, self._stable_from) + self._bound)
             if self._has_bound and self._timers and due > self.simulation.now:
                 heappush(self._early, event)
             else:

@@ -63,6 +63,7 @@ __all__ = [
     "Luck",
     "Response",
     "Simulation",
+    "round_time",
 ]
 
 START, TIMER = -1, -2
@@ -73,6 +74,12 @@ DIGITS = 9
 
 _MIN_MESSAGES_FOR_ARRAY = 5  # for fewer messages, single random numbers are faster than an array
 _AFTER_MESSAGES = 1 << 62  # added to the serial numbers of timers, so that simultaneous messages come first
+_NUMBERS = (int, float)  # Python would build `int | float` at each use
+
+
+def round_time(time: float) -> float:
+    """Return a time with `DIGITS` decimals. `round` is slow, and most times are whole."""
+    return time if time % 1.0 == 0.0 else round(time, DIGITS)
 
 
 class Choice(NamedTuple):
@@ -376,13 +383,14 @@ class Simulation:
 
         # The effects of a coin flip come before the remaining effects, and can include further flips. A stack allows
         # longer chains of flips than recursion would.
-        stack = [iter(effects)]
-        while stack:
-            for effect in stack[-1]:
+        remaining = iter(effects)
+        interrupted: list[Iterator[Effect]] = []
+        while True:
+            for effect in remaining:
                 if isinstance(effect, Send):
                     self._send_message(node, effect.to, effect.message)
                 elif isinstance(effect, Timer):
-                    expiry = round(self.now + effect.after * self.pace, DIGITS)
+                    expiry = round_time(self.now + effect.after * self.pace)
                     self.queue.push((expiry, self._next_serial + _AFTER_MESSAGES, node, TIMER, effect.name))
                     self._next_serial += 1
                 elif isinstance(effect, Persist):
@@ -392,55 +400,68 @@ class Simulation:
                     self.done += 1
                 elif isinstance(effect, Flip):
                     if consequences := self._flip_coin(node, effect):
-                        stack.append(iter(consequences))
+                        interrupted.append(remaining)
+                        remaining = iter(consequences)
                         break
                 else:
                     self._record_result(node, effect)
             else:  # no flip interrupted these effects
-                del stack[-1]
+                if not interrupted:
+                    return
+                remaining = interrupted.pop()
 
     def _send_message(self, sender: int, recipients: tuple[int, ...], message: Message) -> None:
         """Add the arrivals of a message to the queue, and count it. It also counts if the channel loses it."""
-        if not self.machines[sender].is_truthful and isinstance(value := message.about, int | float):
+        if not self.machines[sender].is_truthful and isinstance(value := message.about, _NUMBERS):
             self.claims.add(value)
 
-        if self._links is not None:
+        if self._links is not None and not self._links[sender].issuperset(recipients):
             neighbours = self._links[sender]
             recipients = tuple([node for node in recipients if node in neighbours or node == sender])
 
-        now, push, uniform, rng = self.now, self.queue.push, self._uniform, self._luck.channel
+        if self._constant_delay is None:
+            self._push_drawn_arrivals(sender, recipients, message)
+        else:
+            now, push, serial = self.now, self.queue.push, self._next_serial
+            arrival = round_time(now + self._constant_delay)
+            for recipient in recipients:
+                push((now if recipient == sender else arrival, serial, recipient, sender, message))
+                serial += 1
+            self._next_serial = serial
+
         to_others = len(recipients)
-        common_arrival = drawn_arrivals = None
-        if self._constant_delay is not None:
-            common_arrival = round(now + self._constant_delay, DIGITS)
-        elif uniform is not None and to_others >= _MIN_MESSAGES_FOR_ARRAY:
-            draws = rng.random(to_others - recipients.count(sender))
+        if sender in recipients:
+            to_itself = recipients.count(sender)
+            self.own += to_itself
+            to_others -= to_itself
+        if to_others:
+            self.sent[sender] += to_others
+            self.bytes += to_others * message.size
+
+    def _push_drawn_arrivals(self, sender: int, recipients: tuple[int, ...], message: Message) -> None:
+        """Add the arrivals of a message to the queue, if the channel decides for each recipient."""
+        now, push, uniform, rng = self.now, self.queue.push, self._uniform, self._luck.channel
+        drawn_arrivals = None
+        if uniform is not None and len(recipients) >= _MIN_MESSAGES_FOR_ARRAY:
+            draws = rng.random(len(recipients) - recipients.count(sender))
             drawn_arrivals = iter(uniform.delayed(now, draws).tolist())
 
         serial = self._next_serial
         for recipient in recipients:
             if recipient == sender:
                 arrival = now
-                to_others -= 1
-                self.own += 1
-            elif common_arrival is not None:
-                arrival = common_arrival
             elif drawn_arrivals is not None:
                 arrival = round(next(drawn_arrivals), DIGITS)
             elif uniform is not None:
                 arrival = round(uniform.delayed(now, rng.random()), DIGITS)
             else:  # the general case: a lost message has no arrival, and a duplicated one has several
                 for arrival in self._route(rng, now, sender, recipient, message, (now,)):
-                    push((round(arrival, DIGITS), serial, recipient, sender, message))
+                    push((round_time(arrival), serial, recipient, sender, message))
                     serial += 1
                 continue
             push((arrival, serial, recipient, sender, message))
             serial += 1
         self._next_serial = serial
-
-        if to_others:
-            self.sent[sender] += to_others
-            self.bytes += to_others * message.size
 
     def _flip_coin(self, node: int, flip: Flip) -> Sequence[Effect]:
         """Give a party the result of its coin flip, and return the effects with which it reacts."""

@@ -10,17 +10,20 @@ References
        doi:10.4064/fm-10-1-96-115.
 """
 
-from functools import lru_cache
 from itertools import combinations, permutations
 
-import numpy as np
-
 from ...agents.messages.routes import Route, Routes, RouteTable
+from .bounded_cache import BoundedCache
 from .network import Network
 from .route_search import RouteSearch
 from .vertex_cuts import find_smallest_cuts
 
 __all__ = ["connectivity", "disjoint_routes", "is_complete"]
+
+_BYTES_PER_NODE = 1_000
+_BYTES_PER_ROUTE = 100
+_MAX_BYTES_PER_NETWORK = 4_000_000  # most runs on larger networks use only a few of their pairs
+_CACHE = BoundedCache(capacity=64 * _MAX_BYTES_PER_NETWORK)
 
 
 def is_complete(network: Network) -> bool:
@@ -61,14 +64,19 @@ def disjoint_routes(network: Network, most: int) -> Routes:
     >>> routes.between[0, 2], routes.longest
     (((0, 1, 2), (0, 4, 3, 2)), 3)
     """
-    return _disjoint_routes(network.indptr.tobytes(), network.indices.tobytes(), network.directed, most)
+    key = network.indptr.tobytes(), network.indices.tobytes(), network.directed, most
+    routes: Routes | None = _CACHE.get(key)
+    if routes is None:
+        neighbours = tuple(frozenset(network.out_neighbours(node).tolist()) for node in range(network.n))
+        routes = Routes(neighbours, _DisjointTable(neighbours, network.directed, most))
+        _CACHE.add(key, routes, _estimate_bytes(network.n, most))
+    return routes
 
 
-@lru_cache(maxsize=64)
-def _disjoint_routes(indptr: bytes, indices: bytes, directed: bool, most: int) -> Routes:
-    network = Network(np.frombuffer(indptr, np.int32), np.frombuffer(indices, np.int32), directed=directed)
-    neighbours = tuple(frozenset(network.out_neighbours(node).tolist()) for node in range(network.n))
-    return Routes(neighbours, _DisjointTable(neighbours, directed, most))
+def _estimate_bytes(nodes: int, most: int) -> int:
+    """Return the memory that the routes of a network take once the runs have asked for them."""
+    of_all_pairs = _BYTES_PER_NODE * nodes + _BYTES_PER_ROUTE * nodes**2 * (most + 1)
+    return min(of_all_pairs, _MAX_BYTES_PER_NETWORK)
 
 
 class _DisjointTable(RouteTable):

@@ -171,8 +171,8 @@ class StoreModel(MessageModel[_Scenario_co]):
     @property
     def honest_servers(self) -> list[int]:
         """The honest servers, or all servers if every server fails at some time."""
-        servers = [node for node in self.honest if node < self.network.n]
-        return servers or list(range(self.network.n))
+        servers, traitors = range(self.network.n), self._traitors
+        return [node for node in servers if node not in traitors] or list(servers)
 
     @property
     def truthful_servers(self) -> Sequence[int]:

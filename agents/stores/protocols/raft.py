@@ -57,6 +57,7 @@ from pydantic import Field, model_validator
 
 from ....core.errors import InputError
 from ....core.fields import declare_optional_count
+from ....core.named_tuples import new_tuple
 from ...messages.base import Faults, Problem, Protocol, Timing, at_least
 from ...messages.machine import (
     Commit,
@@ -343,7 +344,7 @@ class _Server(Machine):
     def timeout(self, state: _State, name: str) -> Step:
         kept, role, leader, quiet, patience, committed, store, votes, sent, match = state
         quiet += 1
-        state = _State(kept, role, leader, quiet, patience, committed, store, votes, sent, match)
+        state = new_tuple(_State, (kept, role, leader, quiet, patience, committed, store, votes, sent, match))
 
         effects: Sequence[Effect]
         if role is _Role.LEADER:

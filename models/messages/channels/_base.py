@@ -115,7 +115,7 @@ class Row(Channel):
     ) -> Arrivals:
         """Apply the channels from left to right."""
         if self.needs_pace:
-            arrivals = tuple(arrival + 1.0 for arrival in arrivals)
+            arrivals = tuple([arrival + 1.0 for arrival in arrivals])
         for stage in self.stages:
             arrivals = stage.route(rng, now, sender, recipient, message, arrivals)
         return arrivals
