@@ -5,9 +5,10 @@ two heaps. The quotes of traders that have already traded are removed when they 
 shout in each round, in a new random order. In both programs, the values of the units are the same, a trader stops after
 its deal, and a deal leaves the other quotes valid. The times leave out the creation of the models.
 
-A second comparison shows what traitors cost. It times sweeps of the default market with ZIP traders, with two traitors
-and without any. Both record their deals, so that neither simulates its runs in a batch. The traitors of `bluff` and
-`breach` stay in the compiled loop, and those of `equivocating` leave it.
+A second comparison shows what traitors and networks cost. It times sweeps of the default market with ZIP traders, with
+two traitors or on a network, against the same market without either. All sweeps record their deals, so that none
+simulates its runs in a batch. The traitors of `bluff` and `breach` stay in the compiled loop of a public market.
+Networks and false quotes need the loop for local quotes, which pauses whenever a liar speaks or a deal is made.
 """
 
 from collections.abc import Iterator
@@ -23,6 +24,7 @@ from ._turns import Work, compare_times
 
 TRADERS, HIGH, SHOUTS = 1000, 200, 100_000
 REPLICATES = 10
+NETWORK = "watts-strogatz(n=22, k=6, p=0.2)"
 LIMITS = [(37 * number) % (HIGH + 1) for number in range(TRADERS)]
 
 
@@ -37,9 +39,12 @@ def measure() -> Iterator[str]:
     yield compare_times("a shout", ours, theirs)
 
     honest = Work(partial(_sweep_zip_traders, traitors=0), units=REPLICATES)
-    for conduct in ("bluff", "breach", "equivocating"):
+    for conduct in ("bluff", "breach", "equivocating", "random"):
         disturbed = Work(partial(_sweep_zip_traders, traitors=2, conduct=conduct), units=REPLICATES)
         yield compare_times(f"a run of ZIP traders with {conduct}", disturbed, honest)
+
+    linked = Work(partial(_sweep_zip_traders, network=NETWORK), units=REPLICATES)
+    yield compare_times("a run of ZIP traders on a network", linked, honest)
 
 
 def _sweep_zip_traders(**factors: int | str) -> None:

@@ -21,6 +21,7 @@ class Loops(Enum):
     CHAINS = "models/chains/mining.py", 3
     LEDGER_OPINIONS = "models/dissemination/arrays/opinions.py", 5
     LEDGER_RECORDS = "models/dissemination/arrays/tallies.py", 3
+    LOCAL_MARKETS = "models/market/local_loop.py", 9
     MARKETS = "models/market/loops.py", 9
     MATCHINGS = "models/matching/cardinality.py", 3
     OPINIONS = "models/opinions/loops.py", 3

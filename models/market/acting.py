@@ -168,7 +168,7 @@ class ActingSession(Session):
         if self.public:
             self._prices._amounts.append(self.deals[-1].outcome)
             return
-        for node in self.heard.keys() & {*self._hearers[buyer], *self._hearers[seller]}:
+        for node in self.heard.keys() & {*self.hearers[buyer], *self.hearers[seller]}:
             self.heard[node]._amounts.append(self.deals[-1].outcome)
 
     def _settle_safe_deals(self, matches: Iterable[Match]) -> None:

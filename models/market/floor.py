@@ -2,13 +2,16 @@
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from math import isnan
+from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct, View
 from ...agents.conducts._crashes import changes_quotes
+from ...agents.conducts._repeated_quotes import has_fixed_quotes, ignores_own_quote
 from ...agents.conducts._several import map_nodes_to_conducts
+from ...core.lazy_attribute import LazyAttribute
 from ..deals.deal import Catch, Deal
 from ..networks.network import Network
 from .interventions import Interventions
@@ -34,6 +37,14 @@ class _PublicQuote(Mapping[int, float]):
 
     def __len__(self) -> int:
         return self._n
+
+
+class _Lie(NamedTuple):
+    """The prices that a liar quotes by listener, whether listeners can find out that they differ, and the occasion."""
+
+    quotes: dict[int, float]
+    can_be_exposed: bool
+    occasion: tuple[object, ...]
 
 
 class Floor:
@@ -130,7 +141,7 @@ class Floor:
             self._cached_hearers = []
 
     @property
-    def _hearers(self) -> list[list[int]]:
+    def hearers(self) -> list[list[int]]:
         """For each trader, who sees its quotes. Sealed orders need no such lists, so they are made on demand."""
         if not self._cached_hearers:
             for audience, opposite, reach in zip(self._audiences, self.opposite, self.reach, strict=True):
@@ -182,21 +193,50 @@ class Floor:
             return _PublicQuote(len(self.buys), price)
 
         if not self.lies(node):
-            quotes: Mapping[int, float] = dict.fromkeys(self._hearers[node], price)
+            quotes: Mapping[int, float] = dict.fromkeys(self.hearers[node], price)
         else:
-            listeners = self.reach[node]
-            prices = self._falsify_quote(node, price, listeners)
-            quotes = {
-                listener: lie for listener, lie in zip(listeners, prices, strict=True) if not isnan(lie)
-            }
+            lie = self._compose_lie(node, price)
+            quotes = dict(lie.quotes)
             if self.offers is not None:
                 for listener in quotes:
                     self.note([node], [quotes[listener]], listener)
-            if aloud and self._can_expose_lie(quotes):
+            if aloud and lie.can_be_exposed:
                 self._catch(node, Catch.COMPARISON)
 
         self._latest_quotes[node] = quotes
         return quotes
+
+    def _compose_lie(self, node: int, price: float) -> _Lie:
+        """Return what a liar tells its partners. Most conducts need not be asked again until the market changes."""
+        occasion = self._describe_occasion(node)
+        latest = self._latest_lies.get(node)
+        if latest is not None and latest.occasion == occasion:
+            return latest
+
+        listeners = self.reach[node]
+        prices = self._falsify_quote(node, price, listeners)
+        quotes = {listener: lie for listener, lie in zip(listeners, prices, strict=True) if not isnan(lie)}
+        lie = _Lie(quotes, self._can_expose_lie(quotes), occasion)
+        if ignores_own_quote(self.conducts[node]):
+            self._latest_lies[node] = lie
+        return lie
+
+    def _describe_occasion(self, node: int) -> tuple[object, ...]:
+        """Return all that decides the quotes of a liar whose conduct has no chance, and ignores the honest price."""
+        listeners_and_range = self.reach[node], self._valuation_range
+        if node in self._steady_liars:
+            return listeners_and_range
+        return *listeners_and_range, self.period, len(self.deals)  # only a deal changes the limit prices
+
+    @LazyAttribute
+    def _latest_lies(self) -> dict[int, _Lie]:
+        """Return the latest lie of each traitor that repeats it on the same occasion."""
+        return {}
+
+    @LazyAttribute
+    def _steady_liars(self) -> set[int]:
+        """Return the traitors whose lies depend neither on the period nor on the limit prices."""
+        return {node for node, conduct in self.conducts.items() if has_fixed_quotes(conduct)}
 
     def keep_opening_prices(self, nodes: NDArray[np.intp], prices: NDArray[np.float64]) -> None:
         """Store the first price of each lying trader as its initial opinion, unless it already has one."""
@@ -251,8 +291,9 @@ class Floor:
 
     def _can_expose_lie(self, quotes: Mapping[int, float]) -> bool:
         """Return whether two listeners who can talk to each other received different prices."""
-        if self.public:
-            return len(set(quotes.values())) > 1
+        differ = len(set(quotes.values())) > 1
+        if self.public or not differ:
+            return differ
         return any(
             other in quotes and quotes[other] != price
             for listener, price in quotes.items()

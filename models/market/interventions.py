@@ -19,17 +19,28 @@ References
 """
 
 from dataclasses import dataclass
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 
 from ...agents.market.traders import ROUNDING
 from ...core.array_types import Values
+from ...core.compiled import choose
 from ...core.errors import InputError
 from .supply_demand import Equilibrium, Schedules, crossings, dues, equilibrium
 from .ticks import digits, padded, permitted
 
-__all__ = ["Interventions", "Regulated"]
+__all__ = ["Interventions", "Regulated", "control_price"]
+
+
+def control_price(price: Any, buys: Any, low: float, high: float) -> Any:
+    """Return bids or asks under a floor and a ceiling, in ticks: arrays, or single numbers in compiled loops.
+
+    A bid above the ceiling becomes a bid at the ceiling. An ask above the ceiling is withdrawn, because a lower ask
+    could cause a loss. The floor works the other way round.
+    """
+    moved = choose(buys, np.minimum(price, high), choose(price <= low, low, price))
+    return choose((moved >= low) & (moved <= high), moved, np.nan)
 
 
 class Regulated(NamedTuple):

@@ -1,7 +1,7 @@
 """Compiled loops for the continuous double auction. A period equals `ContinuousDoubleAuction.trade`.
 
-All traders must quote the prices of their strategies, and see all quotes. Import this module only if
-`accord.core.compiled.is_fast` returns true.
+All traders must quote the prices of their strategies, and see all quotes; `local_loop.py` is for other markets. Import
+this module only if `accord.core.compiled.is_fast` returns true.
 
 The *maker* of a deal owns the standing quote, and the *taker* accepts it. The loop draws its random numbers in the same
 order as the institution: first the traders of a block of shouts, and then one number for each of their prices.
@@ -11,9 +11,10 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from ...agents.market.stream import enable, following, integer
+from ...agents.market.stream import enable
 from ...core.compiled import callable_in_loops, compiled
 from .order_book import Standing, find_best, find_match, take_best
+from .turns import draw_block, list_active_traders, reassign_turns
 
 __all__ = ["DEAL_FIELDS", "Rules", "markets", "period"]
 
@@ -23,7 +24,7 @@ _TAKER, _MAKER, _PRICE, _SHOUT, _TAKER_UNIT, _MAKER_UNIT = range(DEAL_FIELDS)
 _PRICES_AT_A_TIME = 8
 
 enable()
-callable_in_loops(find_best, find_match, take_best)
+callable_in_loops(find_best, find_match, take_best, draw_block, list_active_traders, reassign_turns)
 
 
 class Rules(NamedTuple):
@@ -103,15 +104,13 @@ def period(
     order = np.empty(block, np.intp)
     prices = np.empty(block)
     luck = np.empty(block)
+    everybody, heard = np.arange(n), np.empty(n)
 
     shouts = deal_count = 0
     is_open = True
     while shouts < most and is_open:
         size = 1 if learns else min(block, most - shouts)
-        for at in range(size):
-            order[at] = active[integer(turns, active_count)]
-        for at in range(size):
-            luck[at] = following(coins)
+        draw_block(order, luck, size, active, active_count, turns, coins)
 
         at = 0
         maker = -1  # no deal so far
@@ -141,34 +140,28 @@ def period(
                 traded[trader] += 1
                 limits[trader] = claims[trader, traded[trader]]
 
-            # numpy's functions would take as long as all other parts of this loop together
-            active_count = buyers = 0
-            for trader in range(n):
-                if not np.isnan(limits[trader]):
-                    active[active_count] = trader
-                    active_count += 1
-                    buyers += buys[trader]
-            is_open = 0 < buyers < active_count
+            active_count, is_open = list_active_traders(active, limits, buys)
             if not is_open:
                 size = at + 1  # the rest of the block is never shouted
                 break
 
             at += 1
-            for trader in (taker, maker):  # other parties get the turns of a party without units
+            for trader in (taker, maker):
                 if np.isnan(limits[trader]):
-                    for later in range(at, size):
-                        if order[later] == trader:
-                            order[later] = active[integer(turns, active_count)]
+                    reassign_turns(order, at, size, trader, active, active_count, turns)
         shouts += size
 
         # traders who learn hear each shout, because their blocks have only one
         if learns and not np.isnan(prices[0]):
-            speaker, heard, taken = (order[0], prices[0], False) if maker < 0 else (maker, price, True)
-            memory_bid = hear_bid(memory_bid, coins, speaker, buys[speaker], heard, taken, limits)
+            speaker, price, taken = (order[0], prices[0], False) if maker < 0 else (maker, price, True)
+            heard.fill(price)
+            memory_bid = hear_bid(memory_bid, coins, speaker, buys[speaker], heard, taken, everybody, limits)
             if is_shared:
                 memory_ask = memory_bid
             else:
-                memory_ask = hear_ask(memory_ask, coins, speaker, buys[speaker], heard, taken, limits)
+                memory_ask = hear_ask(
+                    memory_ask, coins, speaker, buys[speaker], heard, taken, everybody, limits
+                )
     return shouts, deal_count, memory_bid, memory_ask
 
 

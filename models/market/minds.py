@@ -16,12 +16,13 @@ from ...agents.market.traders.truthful import Truthful
 from ...core.loop_cache import Loops
 from ...core.parameters import is_of_accord
 
-__all__ = ["TraderPopulation", "follows_periods", "list_needed_loops"]
+__all__ = ["TraderPopulation", "follows_periods", "list_local_loops", "list_needed_loops"]
 
 Values = NDArray[np.float64]
 
 _MAX_STORED_LENGTH = 8  # traders in a request whose split is stored
 _MAX_STORED_SPLITS = 1_000
+_MAX_LOCAL_TRADERS = 5_000  # the local loop reserves a number for each pair of traders, 200 MB in all
 
 Share = tuple[Mind, NDArray[np.intp], NDArray[np.bool_]]
 """A mind, the positions of its traders in a request, and whether these traders buy."""
@@ -37,6 +38,16 @@ def list_needed_loops(strategies: Sequence[Trader]) -> list[Loops]:
     if any(isinstance(strategy, GjerstadDickhaut) for strategy in strategies):
         return [Loops.MARKETS, Loops.BELIEFS]
     return [Loops.MARKETS]
+
+
+def list_local_loops(
+    public_loops: list[Loops], traders: float, *, is_whispered: bool, learns: bool
+) -> list[Loops]:
+    """Return the loops for a market that does not fit its `public_loops`; none if the local loop does not help."""
+    if Loops.BELIEFS in public_loops or traders > _MAX_LOCAL_TRADERS:
+        return []
+    # a public order book is fast enough for whole blocks of shouts
+    return [Loops.LOCAL_MARKETS] if is_whispered or learns else []
 
 
 class TraderPopulation:
@@ -101,6 +112,11 @@ class TraderPopulation:
             if hasattr(mind, "period_ends")
         ]
         self.take_reports = bool(self._end_hooks)
+
+    @property
+    def is_built_in(self) -> bool:
+        """Whether no mind has code of the user."""
+        return all(is_of_accord(type(mind)) for mind in self.all)
 
     def widen_range(self, low: float, high: float) -> None:
         """Tell the minds that more prices are permitted from now on. The prices are in ticks."""

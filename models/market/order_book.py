@@ -13,6 +13,8 @@ from collections.abc import Callable, Mapping, Sequence
 from math import inf, nan
 from typing import Any, NamedTuple
 
+from .local_quotes import NOBODY, LocalQuotes, find_maker, post_quote, take_quote
+
 __all__ = ["LocalBook", "Match", "OrderBook", "Standing", "find_best", "find_match", "take_best"]
 
 ASK, BID = 0, 1
@@ -183,12 +185,12 @@ class OrderBook:
 class LocalBook:
     """The order book of a market in which only some traders see a quote.
 
-    An order can be matched with a quote only if each of the two owners sees the other's price.
-
     Parameters
     ----------
     buys
         True for each trader that buys, False for each that sells.
+    partners
+        For each trader, the traders of the other side with whom it can deal. This relation must be mutual.
     tell
         A function that takes the owner and the price of a quote. It returns a mapping from each trader who sees the
         quote to the price that this trader sees.
@@ -198,79 +200,59 @@ class LocalBook:
 
     Examples
     --------
-    >>> book = LocalBook([True, True, False], lambda owner, price: {2: price} if owner < 2 else {0: 70.0, 1: 40.0})
+    >>> def tell(owner, price):
+    ...     return {2: price} if owner < 2 else {0: 70.0, 1: 40.0}
+    >>> book = LocalBook([True, True, False], [[2], [2], [0, 1]], tell)
     >>> book.put([2, 0, 1], [50.0, 60.0, 60.0])
     Match(at=2, maker=2, price=40.0)
     """
 
     def __init__(
-        self, buys: Sequence[bool], tell: Callable[[int, float], Mapping[int, float]], *, clear: bool = False
+        self,
+        buys: Sequence[bool],
+        partners: Sequence[Sequence[int]],
+        tell: Callable[[int, float], Mapping[int, float]],
+        *,
+        clear: bool = False,
     ) -> None:
-        self._buys = list(buys)
+        n = len(buys)
+        shown: list[dict[int, float]] = [{} for _ in range(n)]
+        self._quotes = LocalQuotes(
+            list(buys), shown, since=[0] * n, best=[nan] * n, best_since=[0] * n, cleared=[0]
+        )
+        self._partners = partners
         self._tell = tell
         self._clear = clear
-        self._standing: dict[int, Mapping[int, float]] = {}  # by owner, in order of arrival
-        self._best: dict[int, float] = {}  # the best price of the other side that each trader has seen
+        self._order_count = 0
 
     def put(self, owners: Sequence[int], prices: Sequence[float], start: int = 0) -> Match | None:
         """Process orders in sequence, from index `start`, until one is matched; return the match, or None.
 
         The book ignores orders whose price is NaN.
         """
+        quotes, clear = self._quotes, self._clear
         for at in range(start, len(owners)):
             if prices[at] != prices[at]:  # NaN
                 continue
 
             owner = owners[at]
-            quotes = self._tell(owner, prices[at])
-            before = self._standing.pop(owner, {})
-            match = self._match_order(at, owner, quotes)
-            if match is None:
-                self._standing[owner] = (
-                    {**before, **self._record_improvements(owner, quotes)} if self._clear else quotes
-                )
-                continue
+            partners = self._partners[owner]
+            told = self._tell(owner, prices[at])
+            if not all(map(told.__contains__, partners)):
+                told = {partner: told.get(partner, nan) for partner in partners}
+            self._order_count += 1
 
-            if self._clear:
-                self._standing.clear()
-                self._best.clear()
-            else:
-                del self._standing[match.maker]
-            return match
+            maker = find_maker(quotes, owner, partners, told)
+            if maker != NOBODY:
+                return Match(at, maker, take_quote(quotes, clear, owner, maker, self._order_count))
+            post_quote(quotes, clear, owner, partners, told, self._order_count)
         return None
 
     def seen_by(self, party: int) -> dict[str, float]:
         """Return the best quote that a party can meet, by its name in words. It is not finite if there is none."""
-        buys = self._buys[party]
-        prices = [
-            quote[party]
-            for maker, quote in self._standing.items()
-            if self._buys[maker] != buys and party in quote
-        ]
-        if buys:
+        buys, shown, since, _, _, cleared = self._quotes
+        quoted = (shown[maker][party] for maker in self._partners[party] if since[maker] > cleared[0])
+        prices = [price for price in quoted if price == price]  # not NaN
+        if buys[party]:
             return {"Lowest standing ask that you can meet": min(prices, default=nan)}
         return {"Highest standing bid that you can meet": max(prices, default=nan)}
-
-    def _match_order(self, at: int, owner: int, quotes: Mapping[int, float]) -> Match | None:
-        """Return the match of an order with the best standing quote, or None if no quote matches."""
-        sign = 1 if self._buys[owner] else -1
-        best = None
-        for maker, quote in self._standing.items():
-            if self._buys[maker] == self._buys[owner] or maker not in quotes or owner not in quote:
-                continue
-            price = quote[owner]
-            if sign * price <= sign * quotes[maker] and (best is None or sign * price < sign * best.price):
-                best = Match(at, maker, price)
-        return best
-
-    def _record_improvements(self, owner: int, quotes: Mapping[int, float]) -> Mapping[int, float]:
-        """Record and return the prices of a quote for traders who have not yet seen an equally good or better one."""
-        sign = 1 if self._buys[owner] else -1
-        better = {
-            hearer: price
-            for hearer, price in quotes.items()
-            if self._buys[hearer] != self._buys[owner]
-            and (hearer not in self._best or sign * price > sign * self._best[hearer])
-        }
-        self._best.update(better)
-        return better

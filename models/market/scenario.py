@@ -21,7 +21,7 @@ from ...core.cautions import Caution, Hindrance
 from ...core.errors import InputError
 from ...core.fields import Proportion
 from ...core.loop_cache import Loops
-from ...core.parameters import is_of_accord
+from ...core.parameters import has_own_code, is_of_accord
 from ..deals.trading import TradingScenario
 from ..limits import MARKET_LINKS, PARTIES, UNITS, Sizes
 from ..networks.built import build, build_undirected_network
@@ -40,10 +40,10 @@ from .institutions import Institution, institutions
 from .institutions.call_auction import CallAuction
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
 from .interventions import Interventions
-from .minds import list_needed_loops
+from .minds import list_local_loops, list_needed_loops
 from .network_cautions import network_cautions
 from .price_range import price_ranges, range_cautions
-from .session import does_conduct_fit_loops
+from .session import does_conduct_fit_public_loop
 from .setup import everybody, seat_traders_and_name_nodes
 from .sides import SideAttribute, ValuationScenario, declare_roles_field
 from .strategies import BY_NAME, BY_SHARE, Mix, OwnStrategies
@@ -217,16 +217,30 @@ class MarketScenario(TradingScenario, ValuationScenario):
         return self.shouts
 
     def estimate_loop_savings(self) -> dict[Loops, float]:
-        if type(self.institution) is not ContinuousDoubleAuction or self.disturbed:
-            return {}
-        if self.traitors and self.conduct.lies and not does_conduct_fit_loops(self.conduct):
+        has_more_strategies = self.mix.shares or self.traders.by_name or isinstance(self.trader, PerParty)
+        if type(self.institution) is not ContinuousDoubleAuction or has_more_strategies:
             return {}
 
         traders, _ = self.valuation.traders_and_units
         learns = any(strategy.learns for strategy in self.sides)
-        per_period = self.institution.estimate_period_microseconds(self.shout_limit, traders, learns=learns)
-        per_run = self._placements * self.held_periods * per_period
-        return dict.fromkeys(list_needed_loops(self.sides), per_run)
+        needed_loops = self._choose_loops(traders, learns=learns)
+        per_period = self.institution.estimate_period_microseconds(
+            self.shout_limit, traders, learns=learns, is_local=Loops.LOCAL_MARKETS in needed_loops
+        )
+        return dict.fromkeys(needed_loops, self._placements * self.held_periods * per_period)
+
+    def _choose_loops(self, traders: float, *, learns: bool) -> list[Loops]:
+        """Predict the answer of `Session.choose_loops`. A wrong answer costs time, but changes no result."""
+        public_loops = list_needed_loops(self.sides)
+        has_liars = bool(self.traitors) and self.conduct.lies
+        is_whispered = self.network is not None or (has_liars and self.conduct.quotes)
+        needs_single_shouts = has_liars and not does_conduct_fit_public_loop(self.conduct)
+        if not (is_whispered or needs_single_shouts or self.interventions.controls_prices):
+            return public_loops
+
+        if any(map(has_own_code, self.sides)):
+            return []
+        return list_local_loops(public_loops, traders, is_whispered=is_whispered, learns=learns)
 
     def limited_sizes(self) -> Sizes:
         traders, units = self.valuation.traders_and_units

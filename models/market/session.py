@@ -26,7 +26,7 @@ order of traders, the strategies, the conduct and the accidents have separate st
 **New rules.** A rule for matching or pricing is a file in `institutions/`, and a bidding strategy is a file in
 `agents/market/traders/`. An intervention must work in every institution, so the session applies it: the tax in `endow`
 and `Accounts.settle`, and the ceiling, the floor and the reserve price in `prices` and `price`. Compiled loops skip
-these methods, so `compile_strategies` and `batch.can_run_together` must exclude markets with a new intervention.
+these methods, so `choose_loops` and `batch.can_run_together` must exclude markets with a new intervention.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -41,20 +41,22 @@ from ...agents.conducts import Claims, Conduct
 from ...agents.conducts._several import Several, claims_of
 from ...agents.market.stream import read, write
 from ...agents.market.traders import Form, Seats, Shout, Trader
+from ...core.compiled import choose
 from ...core.errors import InputError
-from ...core.parameters import has_own_code, is_of_accord
+from ...core.loop_cache import Loops
+from ...core.parameters import has_own_code
 from ..deals.deal import Catch, new_tuple
 from ..networks.network import Network
 from ..seeds import Purpose, Seed
 from .back_office import BackOffice, Match
 from .briefing import MarketBriefing
-from .interventions import Interventions
+from .interventions import Interventions, control_price
 from .inventory import Amounts
-from .minds import TraderPopulation
+from .minds import TraderPopulation, list_local_loops
 from .order_book import LocalBook, OrderBook
 from .ticks import limits
 
-__all__ = ["BLOCK", "Session", "does_conduct_fit_loops"]
+__all__ = ["BLOCK", "Session", "choose_lure", "does_conduct_fit_public_loop"]
 
 Values = NDArray[np.float64]
 
@@ -62,13 +64,18 @@ BLOCK = 1024
 """Number of shouts that are drawn together in a continuous double auction if no trader learns from them."""
 
 
-def does_conduct_fit_loops(conduct: Conduct) -> bool:
-    """Return whether compiled loops can trade for traitors with a conduct, such as `bluff` or `breach`.
+def does_conduct_fit_public_loop(conduct: Conduct) -> bool:
+    """Return whether the loop of a public market can trade for traitors with a conduct, such as `bluff` or `breach`.
 
     Such traitors may lie about their units before a period, and break their deals. A broken deal uses up the same
     units as an honoured one, so it can be found after the loop.
     """
     return not (conduct.quotes or conduct.schemes or conduct.needs_briefing or has_own_code(conduct))
+
+
+def choose_lure(buys: Any, low: float, high: float) -> Any:
+    """Return the best price for the other side: for an array of traders, or for one trader in compiled loops."""
+    return choose(buys, high, low + 0.0)  # 0, and not -0
 
 
 class Endowment(NamedTuple):
@@ -212,6 +219,11 @@ class Session(BackOffice):
 
     # Periods ------------------------------------------------------------------------------------
 
+    @property
+    def luring(self) -> Sequence[int]:
+        """The traitors that name the best price for the other side in this period."""
+        return self._luring
+
     def lure(self, traitors: Sequence[int]) -> None:
         """Let these traitors, and no others, name the price that is best for the other side."""
         self._luring = traitors
@@ -282,6 +294,11 @@ class Session(BackOffice):
 
     # Quotes -------------------------------------------------------------------------------------
 
+    @property
+    def strategy_rng(self) -> np.random.Generator:
+        """The random numbers of the strategies."""
+        return self._strategy_rng
+
     def luck(self, number: int) -> Values:
         """Return uniform random numbers, one for each request for a price."""
         return self._strategy_rng.random(number)
@@ -303,11 +320,7 @@ class Session(BackOffice):
             prices = np.where(self.buys[parties], prices, np.maximum(prices, self.reserve))
         if not (self._has_price_controls or self._submitted):
             return prices
-
-        # A bid above the ceiling becomes a bid at the ceiling. An ask above the ceiling is withdrawn, because a lower
-        # ask could cause a loss. The floor works the other way round.
-        prices = np.where(self.buys[parties], np.minimum(prices, self.high), np.maximum(prices, self.low))
-        return np.where((prices >= self.low) & (prices <= self.high), prices, np.nan)
+        return control_price(prices, self.buys[parties], self.low, self.high)
 
     def _merge_submitted_prices(self, parties: NDArray[np.intp], limits: Values, luck: Values) -> Values:
         """Return the prices that were submitted from outside, and ask the strategies for the others."""
@@ -324,7 +337,7 @@ class Session(BackOffice):
         """Return the prices, with the best price for the other side wherever a luring traitor has a unit left."""
         is_luring = np.zeros(len(self.buys), dtype=bool)
         is_luring[self._luring] = True
-        best = np.where(self.buys[parties], self.high, self.low + 0.0)  # 0, and not -0
+        best = choose_lure(self.buys[parties], self.low, self.high)
         return np.where(is_luring[parties] & ~np.isnan(limits), best, prices)
 
     def price(self, node: int) -> float:
@@ -380,6 +393,17 @@ class Session(BackOffice):
         at
             Number of the shout that led to the deal; None means the latest shout.
         """
+        is_broken = self.complete_deal(one, other, price, at=self.shouted if at is None else at)
+        if self.population.listen:
+            hearers: Any = self._everybody
+            if self.is_whispered:
+                hearers = np.unique(self.hearers[one] + self.hearers[other])
+            for maker in makers:
+                shout = Shout(maker, self._buys[maker], price, True, hearers, self.limits, is_broken)
+                self.population.hear(shout)
+
+    def complete_deal(self, one: int, other: int, price: float, *, at: int) -> bool:
+        """Make a `deal` without telling the strategies, and return whether it was broken."""
         buyer, seller = self._put_buyer_first(one, other)
         has_refusals = self.reach is not self.opposite
         if has_refusals and seller not in self.reach[buyer]:
@@ -390,21 +414,14 @@ class Session(BackOffice):
             )
 
         broken = self._find_defaulters(buyer, seller, price) if self.can_fail else ()
-        self._settle_deal(buyer, seller, price, self.shouted if at is None else at, broken)
+        self._settle_deal(buyer, seller, price, at, broken)
 
         for node in (buyer, seller):
             units = self.claims[node]
             traded = self._units_traded[node]
             self.limits[node] = units[traded] if traded < len(units) else nan
         self._active = None
-
-        if self.population.listen:
-            hearers: Any = self._everybody
-            if self.is_whispered:
-                hearers = np.unique(self._hearers[buyer] + self._hearers[seller])
-            for maker in makers:
-                shout = Shout(maker, self._buys[maker], price, True, hearers, self.limits, bool(broken))
-                self.population.hear(shout)
+        return bool(broken)
 
     def deal_all(self, matches: Iterable[Match]) -> None:
         """Make a `deal` for each buyer, seller and price in ticks. Both traders have quoted the price."""
@@ -421,25 +438,35 @@ class Session(BackOffice):
 
     # Compiled loops -----------------------------------------------------------------------------
 
-    def compile_strategies(self) -> tuple[Form, Form] | None:
-        """Return the compiled forms of the buyers' and of the sellers' minds.
+    def choose_loops(self) -> list[Loops]:
+        """Return the compiled loops that a period of the continuous double auction needs; none if no loop fits."""
+        if self._fits_public_loop():
+            return self.population.needed_loops
 
-        The result is None if the population has none, or with accidents, private quotes, price controls, recorded
-        offers, or traitors that need the single shouts.
-        """
-        if self.accidents or self.is_whispered or self._has_price_controls or self.offers is not None:
-            return None
-        if self._traitors and not self._can_find_breaches_later():
-            return None
-        return self.population.compile_strategies()
+        is_briefed = self._briefing is not None  # a language model reads the order book
+        if is_briefed or self.reserve > self.low or not self.population.is_built_in:
+            return []
+        return list_local_loops(
+            self.population.needed_loops, len(self.buys), is_whispered=self.is_whispered, learns=self.learns
+        )
+
+    def _fits_public_loop(self) -> bool:
+        """Return whether all traders quote the prices of their strategies to all, and nobody needs single shouts."""
+        if self.is_whispered or self._has_price_controls or self.offers is not None:
+            return False
+        return not self.can_fail or self._can_find_breaches_later()
 
     def _can_find_breaches_later(self) -> bool:
         """Return whether nobody would react to a broken deal in its period. A user's mind may read `Shout.broken`."""
-        are_minds_built_in = all(is_of_accord(type(mind)) for mind in self.population.all)
-        return are_minds_built_in and self.keeps is None and does_conduct_fit_loops(self._conduct)
+        does_conduct_fit = not self._traitors or does_conduct_fit_public_loop(self._conduct)
+        return self.population.is_built_in and self.keeps is None and does_conduct_fit
+
+    def compile_strategies(self) -> tuple[Form, Form] | None:
+        """Return the compiled forms of the buyers' and of the sellers' minds; None if no loop can use them."""
+        return self.population.compile_strategies() if self.choose_loops() else None
 
     def run_compiled_period(self, forms: tuple[Form, Form], *, clear: bool) -> None:
-        """Run a period of the continuous double auction in a compiled loop. See `loops.period`."""
+        """Run a period of the continuous double auction in the loop of a public market. See `loops.period`."""
         from . import loops
 
         buying, selling = forms

@@ -203,7 +203,7 @@ class Mind(Protocol):
 
 
 class Form(NamedTuple):
-    """The compiled form of a `Mind`, for public markets.
+    """The compiled form of a `Mind`.
 
     A mind can have the method `form`, which returns its compiled form or None, and the method `remember`, which
     replaces its memory. Minds without these methods work as well, but are slower.
@@ -215,9 +215,9 @@ class Form(NamedTuple):
         fields `buys`, `limits`, `low`, `high` and `luck` of `Asked`. It returns the price.
     hear
         A function that learns from a quote, compiled by `compiled_hear`. Its parameters are the memory, a stream of
-        random numbers (see `accord.agents.market.stream`), and the fields `party`, `bid`, `price`, `taken` and `limits`
-        of `Shout`. The stream has two numbers for each party. The function returns the memory, which can be a new
-        array.
+        random numbers (see `accord.agents.market.stream`), and the fields `party`, `bid`, `price`, `taken`, `hearers`
+        and `limits` of `Shout`. There is one price for each hearer. The stream has two numbers for each party. The
+        function returns the memory, which can be a new array only if the mind needs a public market.
     memory
         What the parties know, as a matrix.
     """
@@ -239,7 +239,8 @@ def compiled_hear(function: Callable[..., Values]) -> Any:
     """Compile the function `hear` of a `Form`."""
     enable()
     return compiled_argument(
-        "float64[:, ::1](float64[:, ::1], uint64[:, ::1], intp, boolean, float64, boolean, float64[::1])",
+        "float64[:, ::1]"
+        "(float64[:, ::1], uint64[:, ::1], intp, boolean, float64[::1], boolean, intp[::1], float64[::1])",
         function,
     )
 
@@ -333,7 +334,7 @@ class Formula(Unlearning):
 
 
 def _learned_nothing(
-    memory: Any, stream: Any, party: int, bid: bool, price: float, taken: bool, limits: Any
+    memory: Any, stream: Any, party: int, bid: bool, prices: Any, taken: bool, hearers: Any, limits: Any
 ) -> Any:
     return memory
 
@@ -350,7 +351,7 @@ def whole(prices: Values, asked: Asked) -> Values:
 def in_ticks(price: Any, buys: Any, limit: Any, low: float, high: float) -> Any:
     """Return the same as `whole`, for arrays, or for single numbers in compiled loops."""
     rounded = choose(buys, np.floor(price + ROUNDING), np.ceil(price - ROUNDING))
-    # faster than `np.clip` for a single price
-    rounded = np.minimum(np.maximum(rounded, low), high)
+    # `np.clip` is slow for a single price, and numba's `maximum` chooses between 0 and -0 differently from numpy's
+    rounded = np.minimum(choose(rounded <= low, low, rounded), high)
     beyond = choose(buys, rounded > limit, rounded < limit)
     return choose(beyond, np.nan, rounded)

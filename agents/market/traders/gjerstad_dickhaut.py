@@ -314,7 +314,7 @@ def _quote_price(
 
 
 def _hear_quote(
-    memory: Any, stream: Any, party: int, bid: bool, price: float, taken: bool, limits: Any
+    memory: Any, stream: Any, party: int, bid: bool, prices: Any, taken: bool, hearers: Any, limits: Any
 ) -> Any:
-    """Remember a quote."""
-    return _remember_quote(memory, party, bid, price, taken)
+    """Remember a quote that all parties heard at the same price."""
+    return _remember_quote(memory, party, bid, prices[0], taken)

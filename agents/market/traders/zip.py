@@ -144,8 +144,8 @@ class _Margins:
     def form(self) -> Form:
         """Return the compiled form."""
         self._memory[_TICKS] = _round_own_price(self._memory)
-        callable_in_loops(_round_own_price, _choose_direction, _adjust_margin)
-        return Form(compiled_quote(_quote_price), compiled_hear(_hear_quote), self._memory)
+        callable_in_loops(_quote_price, _round_own_price, _choose_direction, _adjust_margin, _note_limit)
+        return Form(compiled_quote(_answer_request), compiled_hear(_hear_quote), self._memory)
 
     def remember(self, memory: Values) -> None:
         """Continue with the memory that a compiled loop returns."""
@@ -197,22 +197,38 @@ def _adjust_margin(known: Any, price: Any, up: Any, factor: Any, term: Any) -> A
     return choose(sign > 0, np.maximum(margin, 0.0), np.minimum(np.maximum(margin, -1.0), 0.0)), step
 
 
-def _hear_quote(
-    memory: Any, stream: Any, party: int, bid: bool, price: float, taken: bool, limits: Any
-) -> Any:
-    """Let all parties learn from a quote. Only parties that move their price need random numbers."""
-    n = len(limits)
-    for hearer in range(n):
-        has_units = not np.isnan(limits[hearer])
-        if has_units and limits[hearer] != memory[_LIMIT, hearer]:
-            memory[_LIMIT, hearer] = limits[hearer]
-            memory[_TICKS, hearer] = _round_own_price(memory[:, hearer])
+# Only compiled loops call the following functions.
 
-        up = _choose_direction(memory[:, hearer], has_units, bid, price, taken)
+
+def _note_limit(memory: Any, party: int, limit: float) -> None:
+    """Store the value or cost of a party's next unit. A party without units keeps that of its last one."""
+    if not np.isnan(limit) and limit != memory[_LIMIT, party]:
+        memory[_LIMIT, party] = limit
+        memory[_TICKS, party] = _round_own_price(memory[:, party])
+
+
+def _answer_request(
+    memory: Any, party: int, buys: bool, limit: float, low: float, high: float, luck: float
+) -> Any:
+    """Return the price that a party quotes. A liar does not hear its own quote, so its limit is stored here."""
+    _note_limit(memory, party, limit)
+    return _quote_price(memory, party, buys, limit, low, high, luck)
+
+
+def _hear_quote(
+    memory: Any, stream: Any, party: int, bid: bool, prices: Any, taken: bool, hearers: Any, limits: Any
+) -> Any:
+    """Let the hearers learn from a quote. Only those that move their price need random numbers."""
+    count = len(hearers)
+    for at in range(count):
+        hearer, price = hearers[at], prices[at]
+        _note_limit(memory, hearer, limits[hearer])
+
+        up = _choose_direction(memory[:, hearer], not np.isnan(limits[hearer]), bid, price, taken)
         if up != 0:
-            factor, term = uniform(stream, 1 + hearer), uniform(stream, 1 + n + hearer)
+            factor, term = uniform(stream, 1 + at), uniform(stream, 1 + count + at)
             margin, step = _adjust_margin(memory[:, hearer], price, up, factor, term)
             memory[_MARGIN, hearer], memory[_MOVING, hearer] = margin, step
             memory[_TICKS, hearer] = _round_own_price(memory[:, hearer])
-    skip(stream, 2 * n)
+    skip(stream, 2 * count)
     return memory

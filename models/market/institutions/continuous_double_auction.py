@@ -33,6 +33,7 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from ....core.compiled import is_worthwhile
+from ....core.loop_cache import Loops
 from ..order_book import LocalBook, OrderBook
 from ..session import BLOCK, Session
 from . import Institution
@@ -40,7 +41,7 @@ from . import Institution
 __all__ = ["ContinuousDoubleAuction"]
 
 # microseconds without compiled loops: for a shout, and for the deals of each trader
-_LEARNING, _OTHERS, _TRADER = 100, 0.5, 45
+_LEARNING, _LOCAL, _OTHERS, _TRADER = 100, 4, 0.5, 45
 
 
 class ContinuousDoubleAuction(Institution):
@@ -77,29 +78,40 @@ class ContinuousDoubleAuction(Institution):
         )
 
     @staticmethod
-    def estimate_period_microseconds(shouts: int, traders: float, *, learns: bool) -> float:
-        """Return the time that compiled loops save in one period."""
-        return shouts * (_LEARNING if learns else _OTHERS) + traders * _TRADER
+    def estimate_period_microseconds(shouts: int, traders: float, *, learns: bool, is_local: bool) -> float:
+        """Return the time that compiled loops save in one period. `is_local` is true for the local loop."""
+        for_others = _LOCAL if is_local else _OTHERS
+        return shouts * (_LEARNING if learns else for_others) + traders * _TRADER
 
     def trade(self, session: Session) -> None:
         """Process one shout after another."""
-        spent = self.estimate_period_microseconds(session.shouts, len(session.buys), learns=session.learns)
+        needed_loops = session.choose_loops()
+        is_local = Loops.LOCAL_MARKETS in needed_loops
+        spent = self.estimate_period_microseconds(
+            session.shouts, len(session.buys), learns=session.learns, is_local=is_local
+        )
         # each group of loops counts the time of this period, so all must be asked
-        are_worthwhile = [is_worthwhile(spent, loops) for loops in session.population.needed_loops]
-        if all(are_worthwhile) and (forms := session.compile_strategies()):
-            session.run_compiled_period(forms, clear=self.clear)
-        else:
+        are_worthwhile = [is_worthwhile(spent, loops) for loops in needed_loops]
+        forms = session.compile_strategies() if needed_loops and all(are_worthwhile) else None
+
+        if forms is None:
             _process_shouts(session, self._create_book(session))
+        elif is_local:
+            from .. import local_loop
+
+            local_loop.run_period(session, forms, clear=self.clear)
+        else:
+            session.run_compiled_period(forms, clear=self.clear)
 
     def _create_book(self, session: Session) -> LocalBook | OrderBook:
         buys = session.buys.tolist()
         if session.is_whispered:
-            return LocalBook(buys, session.tell, clear=self.clear)
+            return LocalBook(buys, session.reach, session.tell, clear=self.clear)
         return OrderBook(buys, clear=self.clear)
 
 
 def _process_shouts(session: Session, book: LocalBook | OrderBook) -> None:
-    """Put shouts into the book and make their deals until the period ends. `loops.period` must do the same."""
+    """Put shouts into the book and make their deals until the period ends. Compiled loops must do the same."""
     session.book = book
     session.last_shout = end = session.shouted + session.shouts
     notes_offers = session.offers is not None and not session.is_whispered  # a local book does this itself
@@ -140,6 +152,8 @@ class _Turns:
 
     def _draw_traders(self, number: int) -> NDArray[np.intp]:
         able = self._session.able
+        if number == 1:  # numpy draws the same number faster without `size`
+            return np.array([able[self._session.turns.integers(len(able))]])
         return able[self._session.turns.integers(len(able), size=number)]
 
     def renew_shouts(self, party: int, start: int) -> None:

@@ -50,7 +50,11 @@ def test_the_first_run_knows_the_whole_plan(monkeypatch, model, asker, runs, is_
     ("settings", "runs", "compiles"),
     [
         ({"trader": "zip", "conduct": "breach"}, 150, True),
-        ({"trader": "zip", "conduct": "equivocating"}, 150, False),
+        ({"trader": "zip", "conduct": "equivocating"}, 150, True),
+        ({"trader": "zip", "conduct": "breach", "network": "ring(n=22)"}, 150, True),
+        ({"trader": "zip", "conduct": "breach", "network": "ring(n=22)"}, 50, False),
+        ({"trader": "zero-intelligence", "conduct": "equivocating"}, 150, False),
+        ({"trader": "gjerstad-dickhaut", "conduct": "equivocating"}, 300, False),
         ({"trader": "gjerstad-dickhaut", "conduct": "bluff"}, 150, False),
         ({"trader": "gjerstad-dickhaut", "conduct": "bluff"}, 300, True),
     ],

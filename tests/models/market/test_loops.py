@@ -110,6 +110,15 @@ def test_traitors_who_bluff_or_break_deals_use_the_loop(
     assert plain.recorded() == fast.recorded()
 
 
+@pytest.mark.parametrize("trader", ["zero-intelligence", "zip"])
+def test_accidents_use_the_loop(monkeypatch, trader):
+    plain, fast = (played(monkeypatch, fast=is_on, trader=trader, accidents=0.3) for is_on in (False, True))
+
+    assert fast.session.book is None
+    assert 0 < len(plain.session.broken_by) < len(plain.deals)
+    assert plain.recorded() == fast.recorded()
+
+
 class OwnBreach(Breach):
     """It could look at the market before it breaks a deal."""
 
@@ -129,8 +138,9 @@ class Generous(Truthful):
     "parameters",
     [
         {"trader": Generous()},
-        {"network": "ring(n=11)"},
-        {"traitors": 2, "conduct": "equivocating"},
+        {"network": "ring(n=11)", "trader": OwnTruthful()},
+        {"network": "ring(n=11)", "trader": "gjerstad-dickhaut"},
+        {"accidents": 0.3, "trader": OwnTruthful()},
         {"traitors": 2, "conduct": "breach(lure=true)"},
         {"traitors": 2, "conduct": OwnBreach()},
         {"traitors": 2, "conduct": "breach", "trader": OwnTruthful()},

@@ -10,6 +10,7 @@ from hypothesis import strategies as st
 
 NAN = float("nan")
 BUYS = [True, True, True, False, False, False]
+PARTNERS = [[3, 4, 5]] * 3 + [[0, 1, 2]] * 3
 
 orders = st.lists(st.tuples(st.integers(0, 5), st.integers(1, 8).map(float) | st.just(NAN)), max_size=60)
 
@@ -55,7 +56,7 @@ def test_price_time_priority(shouts: list[tuple[int, float]], clear: bool) -> No
     expected = sorted_anew(shouts, clear=clear)
     assert met(OrderBook(BUYS, clear=clear), shouts) == expected
     # where everybody is told everything, a local book is a public one
-    assert met(LocalBook(BUYS, everybody, clear=clear), shouts) == expected
+    assert met(LocalBook(BUYS, PARTNERS, everybody, clear=clear), shouts) == expected
 
 
 @settings(deadline=None, max_examples=50)
@@ -67,12 +68,12 @@ def test_only_traders_that_see_a_quote_can_accept_it(
         told = {other: price for pair in links if owner in pair for other in pair if other != owner}
         return dict(sorted(told.items()))
 
-    for at, maker, _ in met(LocalBook(BUYS, tell, clear=clear), shouts):
+    for at, maker, _ in met(LocalBook(BUYS, PARTNERS, tell, clear=clear), shouts):
         taker = shouts[at][0]
         assert (min(maker, taker), max(maker, taker)) in links
 
 
-@pytest.mark.parametrize("kind", [OrderBook, lambda buys: LocalBook(buys, everybody)])
+@pytest.mark.parametrize("kind", [OrderBook, lambda buys: LocalBook(buys, PARTNERS, everybody)])
 def test_the_earlier_of_equal_quotes_comes_first(kind: Any) -> None:
     book = kind(BUYS)
     assert book.put([4, 3, 5], [5.0, 5.0, 4.0]) is None
@@ -82,7 +83,7 @@ def test_the_earlier_of_equal_quotes_comes_first(kind: Any) -> None:
     assert book.put([0], [9.0]) is None
 
 
-@pytest.mark.parametrize("kind", [OrderBook, lambda buys: LocalBook(buys, everybody)])
+@pytest.mark.parametrize("kind", [OrderBook, lambda buys: LocalBook(buys, PARTNERS, everybody)])
 def test_a_new_quote_takes_the_place_of_the_old_one(kind: Any) -> None:
     book = kind(BUYS)
     assert book.put([3, 3], [2.0, 7.0]) is None
@@ -92,7 +93,7 @@ def test_a_new_quote_takes_the_place_of_the_old_one(kind: Any) -> None:
 
 def test_different_prices_for_different_listeners() -> None:
     told = {3: {0: 2.0, 1: 8.0}, 0: {3: 1.0}, 1: {3: 5.0}, 2: {4: 9.0}}
-    book = LocalBook(BUYS, lambda owner, price: told[owner])
+    book = LocalBook(BUYS, PARTNERS, lambda owner, price: told[owner])
     # 2 was not told of it, 0 and 1 offer too little
     assert book.put([3, 0, 1, 2], [5.0, 5.0, 5.0, 9.0]) is None
     told[2] = {4: 9.0, 3: 9.0}
@@ -104,7 +105,7 @@ def test_different_prices_for_different_listeners() -> None:
 
 
 def test_a_deal_may_clear_the_book() -> None:
-    for book in (OrderBook(BUYS, clear=True), LocalBook(BUYS, everybody, clear=True)):
+    for book in (OrderBook(BUYS, clear=True), LocalBook(BUYS, PARTNERS, everybody, clear=True)):
         assert book.put([3, 4, 3], [5.0, 6.0, 7.0]) is None  # only the first improves on what stands
         assert book.put([0], [9.0]) == Match(0, 3, 5.0)
         assert book.put([0], [9.0]) is None
@@ -114,7 +115,7 @@ def test_a_deal_may_clear_the_book() -> None:
     ("clear", "own"), [(False, [3, 2, NAN, 7, 6, NAN]), (True, [3, NAN, NAN, NAN, 6, NAN])]
 )
 def test_a_trader_sees_the_best_quotes_and_its_own(clear: bool, own: list[float]) -> None:
-    public, local = OrderBook(BUYS, clear=clear), LocalBook(BUYS, everybody, clear=clear)
+    public, local = OrderBook(BUYS, clear=clear), LocalBook(BUYS, PARTNERS, everybody, clear=clear)
     for book in (public, local):
         book.put([0, 1, 3, 4], [3.0, 2.0, 7.0, 6.0])
     for party in range(6):
@@ -128,7 +129,7 @@ def test_long_sequences_with_many_ties_in_blocks_of_any_size(clear: bool) -> Non
     owners = rng.integers(6, size=1500).tolist()
     shouts = [(owner, float(rng.integers(3) + 2 * (owner > 2))) for owner in owners]
     for size in (1, 7, 1500):
-        for book in (OrderBook(BUYS, clear=clear), LocalBook(BUYS, everybody, clear=clear)):
+        for book in (OrderBook(BUYS, clear=clear), LocalBook(BUYS, PARTNERS, everybody, clear=clear)):
             blocks = [(start, met(book, shouts[start : start + size])) for start in range(0, 1500, size)]
             found = [(start + at, *deal) for start, meetings in blocks for at, *deal in meetings]
             assert found == sorted_anew(shouts, clear=clear)

@@ -150,9 +150,9 @@ def test_bounds_are_given_the_lesser_first() -> None:
 
 
 @compiled
-def learned(hear, memory, luck, party, bid, price, taken, limits):  # type: ignore[no-untyped-def]
+def learned(hear, memory, luck, party, bid, prices, taken, hearers, limits):  # type: ignore[no-untyped-def]
     """Call a compiled function, because Python would call the original function."""
-    return hear(memory, luck, party, bid, price, taken, limits)
+    return hear(memory, luck, party, bid, prices, taken, hearers, limits)
 
 
 @pytest.mark.skipif(not is_fast(), reason="numba is not installed")
@@ -168,8 +168,9 @@ def test_compiled_code_learns_the_same(seed: int) -> None:
     luck = stream.read(numbers, 2 * n)
     for party, price in rng.integers(n, size=(30, 2)).tolist():
         limits[party] = rng.choice([np.nan, limits[party], 50.0])
-        quote = party, bool(buys[party]), 8.0 * price, bool(rng.random() < 0.3)
-        plain.hear(Shout(*quote, EVERYBODY, limits))
+        prices = 8.0 * price + rng.integers(2, size=n)
+        quote = party, bool(buys[party]), prices, bool(rng.random() < 0.3), rng.permutation(n)
+        plain.hear(Shout(*quote, limits))
         memory = learned(hear, memory, luck, *quote, limits)
     assert memory[:8].tolist() == plain._memory[:8].tolist()
 

@@ -1,0 +1,268 @@
+"""The compiled loop for a continuous double auction on a network, or with traitors who need the single shouts.
+
+A period equals `ContinuousDoubleAuction.trade` with a `LocalBook`. The loop names prices, matches them and lets traders
+learn. It is a generator, which pauses whenever a liar speaks or a deal is made. The session then handles this event in
+Python, at the same moment as without the loop. Conducts, accidents and reputation systems therefore need no compiled
+form. Import this module only if `accord.core.compiled.is_fast` returns true.
+"""
+
+from collections.abc import Iterator, Sequence
+from itertools import accumulate, chain
+from math import nan
+from typing import Any, NamedTuple
+
+import numpy as np
+
+from ...agents.market.stream import enable, read, write
+from ...agents.market.traders import Form
+from ...core.compiled import callable_in_loops, compiled
+from .interventions import control_price
+from .local_quotes import NOBODY, LocalQuotes, find_maker, post_quote, take_quote
+from .session import BLOCK, Session, choose_lure
+from .turns import draw_block, list_active_traders, reassign_turns
+
+__all__ = ["run_period"]
+
+
+class _Lists(NamedTuple):
+    """A list of traders for each of n traders. That of trader i is ``members[starts[i] : ends[i]]``."""
+
+    starts: Any
+    ends: Any
+    members: Any
+
+
+class _Floor(NamedTuple):
+    """Who hears whom, and how traders name their prices in this period. Each flag has the shape (n,).
+
+    Parameters
+    ----------
+    partners, hearers
+        `Floor.reach` and `Floor.hearers`.
+    lies, lures, is_excluded
+        The flags of `Floor.lies`, `Session.luring` and `Floor.excluded`.
+    notes_offers
+        Whether the run records all quotes.
+    low, high
+        The lowest and the highest permitted price, in ticks.
+    has_price_controls
+        Whether there is a ceiling or a floor.
+    """
+
+    partners: _Lists
+    hearers: _Lists
+    lies: Any
+    lures: Any
+    is_excluded: Any
+    notes_offers: bool
+    low: float
+    high: float
+    has_price_controls: bool
+
+
+def run_period(session: Session, forms: tuple[Form, Form], *, clear: bool) -> None:
+    """Run a period in the compiled loop. `forms` are those of the buyers' and of the sellers' mind."""
+    n = len(session.buys)
+    quotes = LocalQuotes(
+        session.buys,
+        shown=np.empty((n, n)),
+        since=np.zeros(n, np.intp),
+        best=np.empty(n),
+        best_since=np.zeros(n, np.intp),
+        cleared=np.zeros(1, np.intp),
+    )
+    told = np.empty(n)
+    shouts = np.zeros(1, np.intp)
+
+    # The loop draws from copies of the generators, which must then continue where it has stopped.
+    turns = read(session.turns, 1)
+    coins = read(session.strategy_rng, 2 * n)  # see `Form.hear`
+    events = _process_shouts(
+        _describe_floor(session),
+        *forms[0],
+        *forms[1],
+        len(session.population.all) == 1,
+        session.learns,
+        clear,
+        session.shouts,
+        quotes,
+        session.limits,
+        told,
+        shouts,
+        turns,
+        coins,
+    )
+    for party, maker, price, number in events:
+        if maker != NOBODY:
+            session.complete_deal(party, maker, price, at=session.shouted + number)
+            continue
+
+        lies = session.tell(party, price)
+        if session.lies(party):
+            for partner in session.reach[party]:
+                told[partner] = lies.get(partner, nan)
+
+    write(turns, session.turns)
+    write(coins, session.strategy_rng)
+    session.shouted += shouts.item()
+
+
+def _describe_floor(session: Session) -> _Floor:
+    n = len(session.buys)
+    lies, lures, is_excluded = np.zeros((3, n), np.bool_)
+    lies[[node for node in session.conducts if session.lies(node)]] = True
+    lures[[*session.luring]] = True
+    is_excluded[[*session.excluded]] = True
+    return _Floor(
+        partners=_pack_lists(session.reach),
+        hearers=_pack_lists(session.hearers),
+        lies=lies,
+        lures=lures,
+        is_excluded=is_excluded,
+        notes_offers=session.offers is not None,
+        low=session.low,
+        high=session.high,
+        has_price_controls=session.interventions.controls_prices,
+    )
+
+
+def _pack_lists(lists: Sequence[list[int]]) -> _Lists:
+    """Join lists in one array. The traders of a public market share their lists, which are then stored once."""
+    distinct = {id(members): members for members in lists}
+    start_by_id = dict(zip(distinct, accumulate(map(len, distinct.values()), initial=0), strict=False))
+    starts = np.array([start_by_id[id(members)] for members in lists], np.intp)
+    ends = starts + np.fromiter(map(len, lists), np.intp)
+    return _Lists(starts, ends, np.fromiter(chain(*distinct.values()), np.intp))
+
+
+def _get_list(lists: _Lists, trader: int) -> Any:
+    return lists.members[lists.starts[trader] : lists.ends[trader]]
+
+
+def _list_hearers_of_quote(
+    floor: _Floor, speaker: int, price: float, told: Any, hearers: Any, heard: Any
+) -> int:
+    """Store who learns from a standing quote, and the price that each hears. Return their number."""
+    if floor.is_excluded[speaker]:
+        return 0
+
+    lies = floor.lies[speaker]
+    count = 0
+    for hearer in _get_list(floor.partners if lies else floor.hearers, speaker):
+        hearers[count] = hearer
+        heard[count] = told[hearer] if lies else price
+        if not np.isnan(heard[count]):
+            count += 1
+    return count
+
+
+def _list_hearers_of_deal(
+    floor: _Floor, taker: int, maker: int, price: float, hearers: Any, heard: Any
+) -> int:
+    """Store who learns from a deal, in ascending order, and the price that each hears. Return their number."""
+    hears = np.zeros(len(hearers), np.bool_)
+    for party in (taker, maker):
+        for hearer in _get_list(floor.hearers, party):
+            hears[hearer] = True
+
+    count = 0
+    for trader in range(len(hears)):
+        if hears[trader]:
+            hearers[count], heard[count] = trader, price
+            count += 1
+    return count
+
+
+enable()
+callable_in_loops(find_maker, post_quote, take_quote, draw_block, list_active_traders, reassign_turns)
+callable_in_loops(choose_lure, control_price, _get_list, _list_hearers_of_quote, _list_hearers_of_deal)
+
+
+@compiled
+def _process_shouts(
+    floor: _Floor,
+    quote_bid: Any,
+    hear_bid: Any,
+    memory_bid: Any,
+    quote_ask: Any,
+    hear_ask: Any,
+    memory_ask: Any,
+    is_shared: bool,
+    learns: bool,
+    clear: bool,
+    most: int,
+    quotes: LocalQuotes,
+    limits: Any,
+    told: Any,
+    shouts: Any,
+    turns: Any,
+    coins: Any,
+) -> Iterator[tuple[int, int, float, int]]:
+    """Let traders shout until the period ends. Yield the trader, the maker, the price and the number of some shouts.
+
+    After a deal, the caller must update `limits`. If the maker is `NOBODY`, the shout comes from a liar or must be
+    recorded. The caller must then put the liar's price for each of its partners into `told`. The one entry of `shouts`
+    counts the shouts. `loops.Rules` and `loops.period` describe the other parameters.
+    """
+    buys, low, high = quotes.buys, floor.low, floor.high
+    n = len(buys)
+    active = np.empty(n, np.intp)
+    active_count, is_open = list_active_traders(active, limits, buys)
+    order, luck = np.empty(BLOCK, np.intp), np.empty(BLOCK)
+    hearers, heard = np.empty(n, np.intp), np.empty(n)
+
+    at = size = number = 0
+    while number < most and is_open:
+        if at == size:
+            at = 0
+            size = 1 if learns else min(BLOCK, most - number)
+            draw_block(order, luck, size, active, active_count, turns, coins)
+        party = order[at]
+        if buys[party]:
+            price = quote_bid(memory_bid, party, True, limits[party], low, high, luck[at])
+        else:
+            price = quote_ask(memory_ask, party, False, limits[party], low, high, luck[at])
+        at += 1
+        number += 1
+
+        if floor.lures[party]:
+            price = choose_lure(buys[party], low, high)
+        if floor.has_price_controls:
+            price = control_price(price, buys[party], low, high)
+        if np.isnan(price):
+            continue
+
+        if floor.lies[party] or floor.notes_offers:
+            yield party, NOBODY, price, number
+        partners = _get_list(floor.partners, party)
+        if not floor.lies[party]:
+            for partner in partners:
+                told[partner] = price
+
+        maker = find_maker(quotes, party, partners, told)
+        is_taken = maker != NOBODY
+        if is_taken:
+            price = take_quote(quotes, clear, party, maker, number)
+            yield party, maker, price, number
+            active_count, is_open = list_active_traders(active, limits, buys)
+            for trader in (party, maker):
+                if is_open and np.isnan(limits[trader]):
+                    reassign_turns(order, at, size, trader, active, active_count, turns)
+        else:
+            post_quote(quotes, clear, party, partners, told, number)
+
+        if not learns:
+            continue
+        if is_taken:
+            speaker, count = maker, _list_hearers_of_deal(floor, party, maker, price, hearers, heard)
+        else:
+            speaker, count = party, _list_hearers_of_quote(floor, party, price, told, hearers, heard)
+        if count:
+            hear_bid(
+                memory_bid, coins, speaker, buys[speaker], heard[:count], is_taken, hearers[:count], limits
+            )
+        if count and not is_shared:
+            hear_ask(
+                memory_ask, coins, speaker, buys[speaker], heard[:count], is_taken, hearers[:count], limits
+            )
+    shouts[0] = number
