@@ -5,7 +5,7 @@ The utilities are sorted only once. Tactics can then find outcomes with a given 
 
 import hashlib
 from bisect import bisect_left, bisect_right
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import cached_property, wraps
 from typing import Any, Concatenate, ParamSpec, TypeVar, cast
@@ -145,6 +145,10 @@ class Profile:
     def _falling(self) -> NDArray[np.float64]:
         return _make_read_only(-self.ranked)  # the negated utilities ascend, as binary search requires
 
+    @cached_property
+    def _falling_floats(self) -> Sequence[float]:
+        return self._falling.data
+
     def count(self, target: float) -> int:
         """Return the number of outcomes that are worth at least the target. `order` begins with these outcomes."""
         return int(self._falling.searchsorted(-target, side="right"))
@@ -156,7 +160,7 @@ class Profile:
         utilities, the function chooses the first one in `order`. The result has the shape of the targets.
         """
         if isinstance(targets, float):  # for the single target of a move, NumPy takes five times as long
-            falling = self._falling.data
+            falling = self._falling_floats
             last = max(bisect_right(falling, -float(targets)), 1) - 1
             return cast("NDArray[np.intp]", self.order[bisect_left(falling, falling[last])])
 

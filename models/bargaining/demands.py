@@ -22,6 +22,11 @@ class Demands:
         The conduct that changes the bids.
     turn
         Position of this session among the traitor's sessions, from 0 (first) to 1 (last).
+
+    Attributes
+    ----------
+    is_fixed : bool
+        Whether the demand stays the same as long as the traitor's profile does.
     """
 
     def __init__(self, conduct: Conduct, turn: float) -> None:
@@ -29,7 +34,7 @@ class Demands:
         self._turn = turn
         self._can_crash = any(isinstance(single, Crash) for single in conduct.singles)
         self._lies_from_start = changes_quotes(conduct, 1)
-        self._is_fixed = _has_fixed_quotes(conduct)
+        self.is_fixed = _has_fixed_quotes(conduct)
 
         self._latest_profile: Profile | None = None
         self._latest_demand = 0.0
@@ -46,7 +51,7 @@ class Demands:
 
     def choose(self, view: View, honest_bid: int) -> float:
         """Return the utility that the traitor asks for instead of its honest bid; NaN if it is silent."""
-        if not self._is_fixed or view.profile is not self._latest_profile:
+        if not self.is_fixed or view.profile is not self._latest_profile:
             self._latest_demand = self._ask_conduct(view, honest_bid)
             self._latest_profile = view.profile
         return self._latest_demand

@@ -185,6 +185,20 @@ class Lying(Tactic):
                 return bool(self._choose_demand(view, int(other)) == utilities[other])
         return True
 
+    def find_fixed_bid(self, view: View) -> int | None:
+        """Return the outcome that the party offers in every round, given its first view; None if there is none.
+
+        The party then accepts exactly the offers that are as good as this outcome, whatever its honest tactic does.
+        """
+        profile = view.profile
+        is_indifferent = profile.best == profile.ranked[-1]  # the demand then overrules no answer
+        demands = Demands(self.conduct, self.turn)  # the session would copy `_demands` with its profile
+        if is_indifferent or not (demands.is_fixed and self.honest.keeps_to_plan):
+            return None
+
+        demand = demands.choose(view, int(profile.order[0]))
+        return None if isnan(demand) else _find_offer_above(profile, demand)
+
     def _copy_before_crash(self, view: View) -> "Lying":
         """Return this tactic with the conduct of the step in which the party answers."""
         earlier = self.model_copy(update={"conduct": resolve_crash(self.conduct, view.round)})

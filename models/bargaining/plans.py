@@ -1,25 +1,34 @@
 """Plans: sessions of alternating offers whose moves are known in advance, because they depend only on time.
 
+A party has a plan if its tactic has one, or if it is a traitor whose conduct demands the same in every round.
+
 A planned session asks no tactic for a move, and records all its offers when it closes. If other sessions of the run
 must play, it still uses up the random numbers that its moves would draw, because all sessions share one stream. Each
 move draws one number, so round 0 draws two: for the opening offer and for its answer. Each later round draws one. The
 chance of a break-off takes a further number in `Table.goes_on`.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
 
+from ...agents.bargaining.acceptances import Acceptance
+from ...agents.bargaining.acceptances.next import Next
+from ...agents.bargaining.profile import Profile
+from ...agents.bargaining.tactics import Tactic
+from ...agents.bargaining.view import View
 from ...core.parameters import has_own_code
 from ..deals.deal import Ending
+from .liars import Lying
 from .session import Table
 from .setup import Luck
 
 __all__ = ["Plan", "PlannedSessions", "follow_plan", "plan_session", "plan_sessions"]
 
-_MAX_DEADLINE_PER_EXPECTED_ROUND = 100  # with a later deadline, it is faster to play until the break-off
+_MAX_DEADLINE_PER_EXPECTED_ROUND = 20  # with a later deadline, it is faster to play until the break-off
+_AS_GOOD_AS_OWN_BID = Next()
 
 
 class Plan(NamedTuple):
@@ -34,8 +43,44 @@ class Plan(NamedTuple):
         return len(self.offers) - 1
 
 
+class _Script(NamedTuple):
+    """The moves of one party: a function like `Tactic.plan` for its bids, and the condition for its answers."""
+
+    plan: Callable[[Profile, NDArray[np.float64]], NDArray[np.intp] | None]
+    accept: Acceptance
+
+
 def plan_session(table: Table) -> Plan | None:
-    """Return the plan of a new session of alternating offers; None if it has none.
+    """Return the plan of a new session of alternating offers between two tactics with plans; None for any other."""
+    return _combine_scripts(table, _read_tactic)
+
+
+def _read_tactic(table: Table, seat: int) -> _Script | None:
+    """Return the script of a party's tactic; None if the tactic does not keep to a plan."""
+    tactic = table.tactics[seat]
+    has_plan = type(tactic).plan is not Tactic.plan and tactic.keeps_to_plan
+    return _Script(tactic.plan, tactic.accept) if has_plan else None
+
+
+def _read_party(table: Table, seat: int) -> _Script | None:
+    """Return the script of an honest party, or of a traitor with a fixed demand; None for any other party.
+
+    Code of the user gets no script, because it can have a state or draw global random numbers.
+    """
+    tactic = table.tactics[seat]
+    if has_own_code(tactic):
+        return None
+    if not isinstance(tactic, Lying):
+        return _read_tactic(table, seat)
+
+    bid = tactic.find_fixed_bid(View(table.space, table.profiles[seat], 0, table.deadline))
+    if bid is None:
+        return None
+    return _Script(lambda _, times: np.full(len(times), bid), _AS_GOOD_AS_OWN_BID)
+
+
+def _combine_scripts(table: Table, read: Callable[[Table, int], _Script | None]) -> Plan | None:
+    """Return the plan that follows from the scripts of the parties; None if there is none.
 
     A plan needs two parties whose bids depend only on time, and a deadline. Reservation values must apply to all
     rounds, so no deal must be discounted, too.
@@ -45,58 +90,60 @@ def plan_session(table: Table) -> Plan | None:
         return None
     if table.break_off * deadline > _MAX_DEADLINE_PER_EXPECTED_ROUND:
         return None
-    if not all(tactic.keeps_to_plan for tactic in table.tactics):
+    first, second = read(table, 0), read(table, 1)
+    if first is None or second is None:
         return None
 
     # The bid at the deadline is never made, but the last offer is compared with it.
     times = np.arange(deadline + 1) / deadline
-    bids = _plan_bids(table, times)
+    bids = _plan_bids(table, (first, second), times)
     if bids is None:
         return None
 
-    is_accepted = _plan_answers(table, times, bids)
+    is_accepted = _plan_answers(table, (first, second), times, bids)
     last_round = int(is_accepted.argmax()) if is_accepted.any() else deadline - 1
     return Plan(bids[: last_round + 1].tolist(), bool(is_accepted[last_round]))
 
 
-def _plan_bids(table: Table, times: NDArray[np.float64]) -> NDArray[np.intp] | None:
+def _plan_bids(
+    table: Table, scripts: Sequence[_Script], times: NDArray[np.float64]
+) -> NDArray[np.intp] | None:
     """Return the alternating bids of two parties, (deadline + 1,); None if they depend on more than the time."""
     bids = np.empty(len(times), dtype=np.intp)
-    for seat, tactic, profile in zip(table.seats, table.tactics, table.profiles, strict=True):
+    for seat, script, profile in zip(table.seats, scripts, table.profiles, strict=True):
         if not profile.acceptable.size:
             return None
 
-        plan = tactic.plan(profile, times[seat::2])
+        plan = script.plan(profile, times[seat::2])
         if plan is None:
             return None
         bids[seat::2] = plan
     return bids
 
 
-def _plan_answers(table: Table, times: NDArray[np.float64], bids: NDArray[np.intp]) -> NDArray[np.bool_]:
+def _plan_answers(
+    table: Table, scripts: Sequence[_Script], times: NDArray[np.float64], bids: NDArray[np.intp]
+) -> NDArray[np.bool_]:
     """Return whether the offer of each round would be accepted, (deadline,)."""
     deadline = len(times) - 1
     is_accepted = np.empty(deadline, dtype=np.bool_)
-    for seat, tactic, profile in zip(table.seats, table.tactics, table.profiles, strict=True):
+    for seat, script, profile in zip(table.seats, scripts, table.profiles, strict=True):
         # A party compares the offer of round k with its own offer of round k + 1.
         heard = slice(1 - seat, deadline, 2)
         own = slice(2 - seat, None, 2)
         utilities = profile.utilities[bids]
-        is_accepted[heard] = tactic.accept.takes(profile, times[own], utilities[heard], utilities[own])
+        is_accepted[heard] = script.accept.takes(profile, times[own], utilities[heard], utilities[own])
     return is_accepted
 
 
 def plan_sessions(tables: Sequence[Table]) -> dict[int, Plan]:
-    """Return the plans of a run's sessions, by index. Sessions with the same tactics and profiles share one plan.
-
-    Sessions with code of the user get no plan here, because this code can have a state or draw global random numbers.
-    """
+    """Return the plans of a run's sessions, by index. Sessions with the same tactics and profiles share one plan."""
     known: dict[tuple[object, ...], Plan | None] = {}
     plans = {}
     for index, table in enumerate(tables):
         key = (*map(id, table.tactics), *table.profiles)
         if key not in known:
-            known[key] = None if any(map(has_own_code, table.tactics)) else plan_session(table)
+            known[key] = _combine_scripts(table, _read_party)
         if (plan := known[key]) is not None:
             plans[index] = plan
     return plans

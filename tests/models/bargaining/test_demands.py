@@ -11,6 +11,7 @@ STAR = {
     "deadline": 12,
     "traitors": 1,
     "placement": "given(nodes=[0])",
+    "rivals": "tit-for-tat",  # it has no plan, so the sessions play
     "rng": 1,
 }
 
@@ -19,7 +20,7 @@ STAR = {
     "settings",
     [
         {"conduct": "equivocating"},
-        {"conduct": "equivocating", "capacity": 2, "domain": "pie(steps=20)"},
+        {"conduct": "equivocating", "capacity": 2, "tactic": "tit-for-tat", "domain": "pie(steps=20)"},
         {
             "conduct": "equivocating",
             "discounting": "deals",
@@ -47,4 +48,6 @@ def test_a_fixed_demand_is_quoted_once_in_each_session(monkeypatch):
     model = Negotiation(**STAR, conduct="equivocating")
     calls, quote = [], Equivocating.quote
     monkeypatch.setattr(Equivocating, "quote", lambda *arguments: calls.append(1) or quote(*arguments))
-    assert len(model.run().tables) == len(calls) == 4
+    for _ in range(3):
+        model.step()
+    assert len(model.tables) == len(calls) == 4

@@ -2,14 +2,23 @@
 
 import pickle
 
+import hypothesis
 import numpy as np
 import pytest
 from accord.agents.bargaining.acceptances.next import Next
+from accord.agents.bargaining.outcomes import Integer, Space
+from accord.agents.bargaining.profile import Profile
+from accord.agents.bargaining.tactics import tactics
 from accord.agents.bargaining.tactics.time_dependent import TimeDependent
 from accord.agents.conducts import Conduct
-from accord.models import Negotiation, Seed
+from accord.agents.conducts.stubborn import Stubborn
+from accord.models import Bargain, Negotiation, Seed
+from accord.models.bargaining.liars import Lying
+from accord.models.bargaining.plans import follow_plan, plan_sessions
+from accord.models.bargaining.procedures.alternating_offers import AlternatingOffers
 from accord.models.bargaining.session import Table
 from accord.models.bargaining.setup import Luck
+from hypothesis import strategies as st
 
 # the planned sessions close in different rounds, and lie before, between and after those of node 3
 RING = {
@@ -60,6 +69,7 @@ def asked(monkeypatch):
         {"traitors": 3, "conduct": "random + breach(p=0.4)"},
         {"conduct": "{3: random, 5: breach(p=0.4), 7: bluff}", "domain": "trade"},
         LIAR | {"conduct": "silent"},
+        {"conduct": "{3: random, 1: equivocating, 6: extreme + breach(p=0.4)}"},
         {"tactics": "{3: random}"},
         {"tactics": "{3: micro}"},
         {},
@@ -74,8 +84,53 @@ def test_plans_change_no_result(settings, break_off):
 
 @pytest.mark.parametrize("break_off", [0, 0.07])
 def test_only_the_sessions_of_a_liar_play(asked, break_off):
-    Negotiation(**RING, **LIAR, conduct="equivocating", break_off=break_off, rng=1).run()
+    Negotiation(**RING, **LIAR, conduct="drift", break_off=break_off, rng=1).run()
     assert asked == {(2, 3), (3, 4)}
+
+
+@pytest.mark.parametrize("conduct", ["equivocating", "extreme", "stubborn", "bluff + equivocating"])
+def test_a_fixed_demand_needs_no_rounds(asked, conduct):
+    Negotiation(**RING, **LIAR, conduct=conduct, rng=1).run()
+    assert not asked
+
+
+UTILITIES = st.lists(st.integers(-1, 3), min_size=4, max_size=4)
+TACTICS = st.sampled_from(
+    ["time-dependent(beta=2)", "time-dependent(accept=time)", "time-dependent(k=1)", "stubborn", "random"]
+)
+
+
+@pytest.mark.heavy
+@hypothesis.settings(deadline=None, max_examples=400)
+@hypothesis.given(
+    utilities=st.tuples(UTILITIES, UTILITIES),
+    reservations=st.tuples(st.integers(-2, 3), st.integers(-2, 3)),
+    names=st.tuples(TACTICS, TACTICS),
+    demand=st.sampled_from([-3, -1, 0, 0.5, 1, 2, 3, 4]),
+    seat=st.integers(0, 1),
+    deadline=st.integers(1, 6),
+)
+@hypothesis.example(  # the traitor is indifferent, so its honest tactic answers
+    utilities=([1] * 4, [0, 1, 2, 3]),
+    reservations=(0, 0),
+    names=("stubborn(accept=next(plus=-1))", "stubborn"),
+    demand=1,
+    seat=0,
+    deadline=4,
+)
+def test_a_fixed_demand_is_planned_as_it_is_played(utilities, reservations, names, demand, seat, deadline):
+    bargain = Bargain(Space([Integer("number", 0, 3)]), list(map(Profile, utilities, reservations)))
+    using = [tactics.choose(name) for name in names]
+    honest = using[seat]
+    using[seat] = Lying(honest=honest, accept=honest.accept, conduct=Stubborn(value=demand))
+    planned, played = (
+        Table((0, 1), bargain, using, deadline=deadline, informed=False, luck=lambda: 0.3) for _ in range(2)
+    )
+
+    list(AlternatingOffers().rounds(played))
+    for plan in plan_sessions([planned]).values():
+        follow_plan(planned, plan)
+        assert (planned.deal, list(planned.transcript)) == (played.deal, list(played.transcript))
 
 
 def test_equal_sessions_share_their_plan(monkeypatch):
@@ -96,7 +151,7 @@ def test_the_users_code_plays_each_round_if_other_sessions_do(asked):
             return bool(offered >= planned)  # fails for arrays
 
     own = {"5": TimeDependent(accept=OneByOne())}
-    Negotiation(**RING, **LIAR, conduct="equivocating", tactics=own, rng=1).run()
+    Negotiation(**RING, **LIAR, conduct="drift", tactics=own, rng=1).run()
     assert asked == {(2, 3), (3, 4), (4, 5), (5, 6)}
 
 
