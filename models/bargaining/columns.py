@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from functools import partial
+from itertools import chain
 from math import isnan, nan
 from statistics import fmean
 from typing import TYPE_CHECKING, Any
@@ -16,7 +17,7 @@ from ..deals.deal import Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
 from ..records import Column, Duration, Endings
 from .deal_quality import GAINED, measure_session, solve_bargain
-from .equal_sessions import identify_offers, measure_each_session
+from .equal_sessions import identify_history, identify_offers, measure_each_session
 from .history import HISTORY, RecordedSession
 from .offers import OFFERS, describe_outcome
 from .session import Table
@@ -235,28 +236,42 @@ def party_columns(
     steps: NDArray[np.intp],
 ) -> dict[str, NDArray[Any]]:
     """Return `step` and the values of `PARTY_OUTCOMES` at some steps. `tactics` has the honest tactic of each seat."""
-    rows = []
-    for number, table in enumerate(tables):
-        for seat, node in enumerate(table.nodes):
-            same = {
-                "party": node,
-                "label": str(model.network.node_labels[node]),
-                "traitor": node in model.traitors,
-                "caught": str(model.caught.get(node, "")),
-                "table": number,
-                "side": table.bargain.profiles[seat].name,
-                "tactic": str(tactics[number][seat]),
-            }
-            constant = {
-                name: np.full(len(steps), value, dtype=object if isinstance(value, str) else None)
-                for name, value in same.items()
-            }
-            rows.append({"step": steps, **constant, **table.history(seat, steps)})
+    constants = _build_seat_columns(model, tables, tactics)
+    by_session = measure_each_session(partial(_trace_seats, steps=steps), tables, identify_history)
+    histories = list(chain(*by_session))
 
-    columns = {name: np.concatenate([row[name] for row in rows]) for name in rows[0]}
+    columns: dict[str, NDArray[Any]] = {"step": np.tile(steps, len(histories))}
+    columns |= {name: values.repeat(len(steps)) for name, values in constants.items()}
+    columns |= {name: np.concatenate([history[name] for history in histories]) for name in histories[0]}
     columns |= {name: ends[columns["party"]] for name, ends in find_stable_range(model).items()}
     order = np.argsort(columns["step"], kind="stable")
     return {name: values[order] for name, values in columns.items()}
+
+
+def _build_seat_columns(
+    model: "Negotiation", tables: Sequence[Table], tactics: Sequence[Sequence[Tactic]]
+) -> dict[str, NDArray[Any]]:
+    """Return the columns that are the same in all steps, with a row for each seat of each session."""
+    nodes = [node for table in tables for node in table.nodes]
+    labels = model.network.node_labels
+    distinct_tactics = {id(tactic): tactic for tactic in chain(*tactics)}
+    texts = {key: str(tactic) for key, tactic in distinct_tactics.items()}
+    return {
+        "party": np.array(nodes),
+        "label": np.array([str(labels[node]) for node in nodes], dtype=object),
+        "traitor": np.isin(nodes, model.traitors),
+        "caught": np.array([str(model.caught.get(node, "")) for node in nodes], dtype=object),
+        "table": np.array([number for number, table in enumerate(tables) for _ in table.nodes]),
+        "side": np.array(
+            [profile.name for table in tables for profile in table.bargain.profiles], dtype=object
+        ),
+        "tactic": np.array([texts[id(tactic)] for tactic in chain(*tactics)], dtype=object),
+    }
+
+
+def _trace_seats(table: RecordedSession, steps: NDArray[np.intp]) -> list[dict[str, NDArray[Any]]]:
+    """Return the `history` of each party of a session."""
+    return [table.history(seat, steps) for seat in table.seats]
 
 
 def build_negotiated_deal_columns(model: DealingModel, tables: Sequence[Table]) -> dict[str, NDArray[Any]]:

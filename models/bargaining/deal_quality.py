@@ -150,7 +150,8 @@ def measure_session(table: RecordedSession) -> dict[str, float]:
     """Return the utilities reached in a session, and the distances of its deal from the theoretical solutions.
 
     Utilities are discounted for each round before the end. Without a deal, they are the utilities of no deal.
-    Efficiency and distances are computed from undiscounted utilities, and are NaN without a deal.
+    Efficiency and distances are computed from undiscounted utilities, and are NaN without a deal. Sessions with equal
+    keys in `identify_result` share these values.
     """
     measures = _measure_payoffs(table) | dict.fromkeys(("efficiency", "frontier_distance", *_DISTANCES), nan)
     if table.agreed is None:

@@ -5,19 +5,28 @@ from typing import TypeVar
 
 from .history import RecordedSession
 
-__all__ = ["identify_offers", "identify_result", "measure_each_session"]
+__all__ = ["identify_history", "identify_offers", "identify_result", "measure_each_session"]
 
 T = TypeVar("T")
 
 
 def identify_result(table: RecordedSession) -> Hashable:
-    """Return a key that is equal for those sessions of a run whose parties have the same true payoffs."""
-    return table.bargain, table.agreed, table.latest
+    """Return a key that is equal for those sessions of a run with the same bargain, result and number of offers."""
+    if table.deal is None:
+        return table.bargain, len(table), table.latest
+    return table.bargain, len(table), table.deal.outcome, table.deal.round, table.deal.ending
 
 
 def identify_offers(table: RecordedSession) -> Hashable:
     """Return a key that is equal for those sessions of a run that have the same claims, offers and deal."""
     return table.profiles, table.agreed, *map(tuple, table.transcript.offers)
+
+
+def identify_history(table: RecordedSession) -> Hashable:
+    """Return a key that is equal for those sessions of a run whose parties have the same `history`."""
+    if table.has_outside_options:
+        return id(table)
+    return identify_result(table), identify_offers(table)
 
 
 def measure_each_session(

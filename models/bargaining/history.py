@@ -152,6 +152,11 @@ class RecordedSession:
         """The outcome of the deal; None if there is no deal or a party broke the deal."""
         return self.deal.outcome if self.deal is not None and self.deal.ending is Ending.AGREED else None
 
+    @property
+    def has_outside_options(self) -> bool:
+        """Whether the session has recorded the outside options of its parties, even if they had none."""
+        return bool(self._outside_by_round)
+
     def agreed_utilities(self) -> NDArray[np.float64]:
         """Return each party's true undiscounted utility of the deal, (parties,). There must be a deal."""
         utilities: NDArray[np.float64] = self.bargain.utilities[self.agreed]
@@ -187,7 +192,7 @@ class RecordedSession:
         """Return each party's true discounted utility of the deal, or else that of no deal, (parties,).
 
         All utilities and gains in the results come from this method. A new cost therefore belongs here. If it depends
-        on more than the bargain, the deal and its round, `identify_result` must tell such sessions apart.
+        on the nodes or on single offers, `identify_result` must tell such sessions apart.
         """
         if self.agreed is None:
             return self.no_deal()

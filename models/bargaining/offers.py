@@ -36,13 +36,17 @@ OFFERS = {
 def build_offer_columns(tables: Sequence[Table], labels: Sequence[str]) -> dict[str, NDArray[Any]]:
     """Return the columns in `OFFERS` for all moves so far, by session and then in order of time."""
     rows = []
+    texts: dict[tuple[int, int | None], str] = {}  # by the id of the space, and the outcome
     for session, table in enumerate(tables):
         for number, seat, kind, outcome, text in table.transcript:
             node, label = (
                 (-1, "mediator") if seat < 0 else (table.nodes[seat], str(labels[table.nodes[seat]]))
             )
             utility = nan if seat < 0 or outcome is None else table.bargain.profiles[seat].utilities[outcome]
-            rows.append((session, number, node, label, kind, describe_outcome(table, outcome), utility, text))
+            key = id(table.space), outcome
+            if key not in texts:
+                texts[key] = describe_outcome(table, outcome)
+            rows.append((session, number, node, label, kind, texts[key], utility, text))
     return by_column(rows, OFFERS)
 
 

@@ -23,7 +23,7 @@ from accord.models.catalogue import negotiation
 def test_each_session_could_be_measured_by_itself(settings, monkeypatch):
     domain = "pie(steps=10, reservation=[0.1, 0.2], discount=0.9)"
     usual = {"network": "ring(n=12)", "domain": domain, "deadline": 9, "traitors": 4, "rng": 2}
-    model = Negotiation(**usual | settings, record=["steps"]).run()
+    model = Negotiation(**usual | settings, record=["steps", "trajectories"]).run()
     shared = model.recorded()
 
     for module in (columns, stability, negotiation):
