@@ -17,19 +17,21 @@ References
        NeurIPS 2019, arXiv:1902.06156.
 """
 
-from typing import Literal
+from typing import ClassVar, Literal
 
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from . import Conduct, View
+from . import Conduct, QuotePattern, View
 
 __all__ = ["Plausible"]
 
 
 class Plausible(Conduct):
     """Quote the end of the range of honest opinions."""
+
+    quote_pattern: ClassVar[QuotePattern] = QuotePattern.MEMORYLESS
 
     side: Literal["high", "low"] = Field(
         "high",

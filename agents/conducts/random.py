@@ -30,7 +30,7 @@ from pydantic import Field, NonNegativeFloat
 
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.machine import Effect, Flip, Message, Send, Step
-from . import Conduct, View
+from . import Conduct, QuotePattern, View
 
 __all__ = ["Random"]
 
@@ -41,6 +41,7 @@ class Random(Conduct):
     """Quote uniform random values."""
 
     needs_luck: ClassVar[bool] = True
+    quote_pattern: ClassVar[QuotePattern] = QuotePattern.MEMORYLESS
 
     reach: NonNegativeFloat = Field(
         0.0,

@@ -45,7 +45,7 @@ from ..opinions.judge import PROPERTIES, judge
 from ..opinions.result_rules import OpinionRules
 from ..opinions.robustness import ALTERNATIVES
 from ..opinions.scenario import SETTLES_ADVICE, AveragingScenario
-from ..opinions.setup import Setting, draw_initial_settings
+from ..opinions.setup import Setting, draw_initial_settings, generate_settings_for_batch
 from ..opinions.stepped import SteppedRun, initialise_agents_and_read_opinions
 from ..placements._search import find_worst_placement
 from ..records import Detail, Record
@@ -324,8 +324,7 @@ class Averaging(AgreementModel[AveragingScenario]):
         waiting: dict[int, list[tuple[int, list[Setting]]]] = {}
         counts: dict[int, int] = {}  # the number of their settings
 
-        for place, seed in enumerate(seeds):
-            candidates = draw_initial_settings(scenario, seed)
+        for place, candidates in enumerate(generate_settings_for_batch(scenario, seeds)):
             n = candidates[0].network.n
             waiting.setdefault(n, []).append((place, candidates))
             counts[n] = counts.get(n, 0) + len(candidates)

@@ -1,6 +1,6 @@
 """All neighbours: how opinions change if each party hears all its neighbours, and the rule is not linear."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property, partial
 
 import numpy as np
@@ -83,7 +83,7 @@ class AllNeighbours:
         if is_compiled and self.has_loop:
             states = np.empty((2, *before.shape))
             states[0] = before
-            self.fill(states, said)
+            self.bind_loop()(said, states)
             after: Values = states[1]
         else:
             after = self._apply_rule_to_listeners(before, said, extras)
@@ -121,13 +121,13 @@ class AllNeighbours:
         degrees = np.diff(self._neighbourhoods.indptr).astype(np.float64)
         return bool(degrees @ degrees <= _MAX_DEGREE_IN_LOOP * degrees.sum())
 
-    def fill(self, states: Values, said: Values) -> None:
-        """Compute all states after the first one with a compiled loop."""
+    def bind_loop(self) -> Callable[[Values, Values], None]:
+        """Return a compiled loop that takes `said` and some states, and computes all states after the first one."""
         from .loops import form, updates
 
         links = self._neighbourhoods
         assert isinstance(links, Neighbourhoods)
-        updates(*form(self._rule), self._layout.n, *links.short, links.weights, links.said_at, said, states)
+        return partial(updates, *form(self._rule), self._layout.n, *links.short, links.weights, links.said_at)
 
     def _apply_rule_to_listeners(self, before: Values, said: Values, extras: Mapping[str, Values]) -> Values:
         """Return the state in which all parties with neighbours have applied the rule."""

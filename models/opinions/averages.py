@@ -1,7 +1,7 @@
 """Averages: how opinions change under a linear rule, as products of a sparse matrix and the state."""
 
-from collections.abc import Sequence
-from functools import cache
+from collections.abc import Callable, Sequence
+from functools import cache, partial
 
 import numpy as np
 from scipy.sparse import csr_array
@@ -43,15 +43,15 @@ class Averages:
         """Whether a compiled loop computes the same numbers."""
         return not isinstance(self._matrix, EqualWeights) and not _is_fused()
 
-    def fill(self, states: Values, said: Values) -> None:
-        """Compute all states after the first one with a compiled loop."""
+    def bind_loop(self) -> Callable[[Values, Values], None]:
+        """Return a compiled loop that takes `said` and some states, and computes all states after the first one."""
         from .loops import averages
 
         assert not isinstance(self._matrix, EqualWeights)
         indptr = self._matrix.indptr.astype(np.intp)
         indices = self._matrix.indices.astype(np.intp)
-        replaced = self._said_by, self._said_to, self._weights, said
-        averages(indptr, indices, self._matrix.data, *replaced, states)
+        replaced = self._said_by, self._said_to, self._weights
+        return partial(averages, indptr, indices, self._matrix.data, *replaced)
 
 
 @cache

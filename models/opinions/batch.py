@@ -52,6 +52,7 @@ _UNREACHABLE = 10_000_000  # number of steps that no run can make
 # The engine can make several steps at once. Their number grows with the steps so far, because a run can end before the
 # last of them. These steps have at most this number of opinions, and of quotes.
 _PAST_STEPS_PER_LEAP_STEP = 4
+_CHEAP_STEPS_PER_PAST_STEP = 3  # further steps, if they cost less than another leap
 _MAX_OPINIONS_PER_LEAP = 500_000
 _HUGE_OPINION = 1e100  # a rule that received only smaller opinions must return finite ones
 _LONG_RUN_STEPS = 500  # number of steps after which finished runs are removed at once
@@ -154,6 +155,7 @@ class Batch:
     def choose_stride(self, most: float = inf) -> int:
         """Return how many steps to make at once, but at most `most`. The results do not depend on this number."""
         limit_by_age = 1 + self.clock // _PAST_STEPS_PER_LEAP_STEP
+        limit_by_age += min(self.opinions.count_cheap_steps(), _CHEAP_STEPS_PER_PAST_STEP * self.clock)
         limit_by_size = _MAX_OPINIONS_PER_LEAP // self.opinions.step_size
         most = int(min(limit_by_age, limit_by_size, most))
         if most < 2 or not self.opinions.can_leap:

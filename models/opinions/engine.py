@@ -15,7 +15,7 @@ is its true opinion. Its lies are kept apart as quotes, with one quote for each 
 
 If the next opinions depend only on the current ones, `leap` makes several steps at once, and computes the statistics of
 all of them together. Long runs of few parties are then much faster. With numba, compiled loops make these steps.
-If the traitors' quotes can change, a leap makes its steps one by one, but `Batch` still saves time by judging them
+If the traitors' quotes can change, a leap makes its steps one by one, but still saves time by noting and judging them
 together.
 
 **Invariants.** The results of a run are the same to the last bit, whichever other runs are in the array. To ensure
@@ -26,7 +26,8 @@ A new rule is one file in `agents/opinions/rules`, and needs no change here. A n
 In the shapes of arrays, n counts the nodes of a run, R the runs, and s the steps of the latest `step` or `leap`.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import partial
 
 import numpy as np
 from numpy.typing import NDArray
@@ -54,6 +55,9 @@ __all__ = ["Lies", "Opinions", "Setting"]
 
 
 _STEP_OVERHEAD = 300  # microseconds for numpy's calls in a step, in addition to about one for each party
+# Numbers of links that a compiled loop handles in the time of the other work in a leap, and of one call of a conduct
+_LINKS_PER_LEAP = 100_000
+_LINKS_PER_ASKING = 5_000
 
 
 class Opinions:
@@ -283,6 +287,15 @@ class Opinions:
             return self._state.size
         return max(self._state.size, len(self.quotes))
 
+    def count_cheap_steps(self) -> int:
+        """Return how many steps of a leap take about as long as its start and its judgement."""
+        updates = self._averages or self._neighbours
+        if not (self._is_compiled and updates is not None and updates.has_loop):
+            return 0
+        links = self._layout.count_links_of_all_runs()
+        calls = 0 if self.has_fixed_quotes else _LINKS_PER_ASKING
+        return _LINKS_PER_LEAP // (self._state.size + links + calls)
+
     def leap(self, clock: int, steps: int) -> None:
         """Make several steps, with the same results as `step`. `clock` is the number of the first one."""
         with np.errstate(over="ignore", invalid="ignore"):  # some runs diverge before the last step
@@ -314,42 +327,44 @@ class Opinions:
         self._update_statistics()
 
     def _leap_with_changing_quotes(self, clock: int, steps: int) -> None:
-        """Make the steps one by one, so that the traitors can react to each, and then join their records."""
-        states = [self._state]
+        """Make the steps one by one, so that the traitors can react to each, and then note all their lies together."""
+        states = np.empty((steps + 1, *self._state.shape))
+        states[0] = self._state
         measures = np.empty((len(self.measures), steps, self._layout.runs))
-        restless = np.empty((steps, self._layout.runs), dtype=np.bool_)
-        silent = np.empty((steps, self._layout.runs), dtype=np.int64)
-        quotes = np.empty((steps, len(self.runs)))
-        honest_quotes = np.empty_like(quotes)
-        for step in range(steps):
-            self.step(clock + step)
-            states.append(self._state)
-            measures[:, step] = self.measures[:, 0]
-            restless[step] = self.restless[0]
-            silent[step] = self._silent
-            quotes[step] = self.quotes
-            honest_quotes[step] = self.honest_quotes
+        quotes = np.empty((steps + 1, len(self.runs)))  # beginning with those of the step before the leap
+        quotes[0] = self.quotes
 
-        self._states = np.stack(states)
+        self._is_compiled = is_worthwhile(steps * (self._state.size + _STEP_OVERHEAD), Loops.OPINIONS)
+        fill = self._choose_way_to_fill_states()
+        for step in range(steps):
+            quotes[step + 1], _ = self._ask_for_quotes(self._build_view(clock + step))
+            fill(quotes[step + 1], states[step : step + 2])
+            self._state = states[step + 1]
+            self._states = states[step : step + 2]
+            self._update_statistics()
+            measures[:, step] = self.measures[:, 0]
+
+        self._states = states
+        self._before = states[-2]
         self.measures = measures
-        self.restless = restless
-        lied, sizes = self._statistics.lies(quotes, honest_quotes, self.runs)
-        self._changing_lies = Lies(lied, sizes, silent)
+        own = states[:-1].reshape(steps, -1)[:, self._replaced.said_by]
+        self.quotes, self.honest_quotes = quotes[-1], own[-1]
+        self._note_changed_quotes(clock, quotes[:-1], quotes[1:])
+        lied, sizes = self._statistics.lies(quotes[1:], own, self.runs)
+        self._changing_lies = Lies(lied, sizes, self._replaced.count_by_run(np.isnan(quotes[1:])))
 
     def _fill_states(self, states: Values) -> None:
-        """Compute the states after the first one. Runs often end in a cycle of one or two states."""
-        updates, said = self._averages or self._neighbours, self.quotes
+        """Compute the states after the first one, with the present quotes."""
+        fill = self._choose_way_to_fill_states()
+        fill(self.quotes, states)
+
+    def _choose_way_to_fill_states(self) -> Callable[[Values, Values], None]:
+        """Return a function that takes the quotes and some states, and computes the states after the first one."""
+        updates = self._averages or self._neighbours
         assert updates is not None
         if self._is_compiled and updates.has_loop:
-            updates.fill(states, said)
-            return
-
-        for step in range(1, len(states)):
-            if step > 2 and np.array_equal(states[step - 1], states[step - 3]):
-                cycle = states[step - 2 : step]
-                states[step:] = cycle[np.arange(len(states) - step) % 2]
-                break
-            states[step] = updates.step(states[step - 1], said)
+            return updates.bind_loop()
+        return partial(_fill_states_with_numpy, updates)
 
     def _update_quotes(self, clock: int) -> None:
         """Let the traitors quote opinions, and note the runs in which a quote has changed."""
@@ -363,13 +378,22 @@ class Opinions:
         self.quotes, is_passed_on = self._ask_for_quotes(view)
         if not self.has_fixed_quotes:
             self.faults.note_quotes(self._replaced, self.quotes, is_passed_on, self._state, self._openings)
+        self._note_changed_quotes(clock, previous[None], self.quotes)
 
-        stays_silent = np.isnan(previous) & np.isnan(self.quotes)  # NaN differs from itself
-        has_changed = (self.quotes != previous) & ~stays_silent
-        self.restless[0] = np.bincount(self.runs, weights=has_changed, minlength=self._layout.runs) > 0
-        if self.last_steps_with_new_lie is not None:
+    def _note_changed_quotes(self, clock: int, previous: Values, quotes: Values) -> None:
+        """Note the runs in which a quote has changed. `previous` has a row for each step from `clock` on."""
+        stays_silent = np.isnan(previous) & np.isnan(quotes)  # NaN differs from itself
+        has_changed = (quotes != previous) & ~stays_silent
+        self.restless = self._replaced.count_by_run(has_changed) > 0
+        if self.last_steps_with_new_lie is None:
+            return
+
+        has_new_lie = self.restless
+        if self.faults.is_any_pending:
             is_new_lie = has_changed & ~self.faults.mark_true_quotes(self._replaced)
-            self.last_steps_with_new_lie[self.runs[is_new_lie]] = clock
+            has_new_lie = self._replaced.count_by_run(is_new_lie) > 0
+        steps, runs = has_new_lie.nonzero()
+        np.maximum.at(self.last_steps_with_new_lie, runs, clock + steps)
 
     def _ask_for_quotes(self, view: View) -> tuple[Values, Flags]:
         return ask_for_quotes(self._conduct, self.speakers, view)
@@ -449,6 +473,7 @@ class Opinions:
             from .loops import greatest_changes
 
             found = np.empty(len(steps))
+            steps = np.ascontiguousarray(steps)  # numba would compile the loop again for an array with gaps
             greatest_changes(self._states, self.honest, self._layout.n, steps, runs, found)
             return found
         else:
@@ -508,8 +533,8 @@ class Opinions:
     @property
     def _silent(self) -> NDArray[np.int64]:
         """Number of listeners in each run to which a traitor said nothing in the last step, (R,)."""
-        silent = np.bincount(self.runs, weights=np.isnan(self.quotes), minlength=self._layout.runs)
-        return silent.astype(np.int64)
+        silent: NDArray[np.int64] = self._replaced.count_by_run(np.isnan(self.quotes)[None])[0]
+        return silent
 
     @property
     def sent(self) -> NDArray[np.int64]:
@@ -569,3 +594,13 @@ class Opinions:
         self._before = self._layout.state(before)
         self._states = None
         self._update_statistics()
+
+
+def _fill_states_with_numpy(updates: Averages | AllNeighbours, said: Values, states: Values) -> None:
+    """Compute the states after the first one. Runs often end in a cycle of one or two states."""
+    for step in range(1, len(states)):
+        if step > 2 and np.array_equal(states[step - 1], states[step - 3]):
+            cycle = states[step - 2 : step]
+            states[step:] = cycle[np.arange(len(states) - step) % 2]
+            break
+        states[step] = updates.step(states[step - 1], said)

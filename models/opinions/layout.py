@@ -90,6 +90,11 @@ class Layout:
 
     # Links ----------------------------------------------------------------------------------------
 
+    def count_links_of_all_runs(self) -> int:
+        """Return the number of links in all runs together. Each direction counts separately."""
+        links = sum(int(network.indptr[-1]) for network in self.networks)
+        return links * self.runs if self.is_shared else links
+
     @cached_property
     def heard(self) -> tuple[Indices, Indices]:
         """The rows that each row hears, ascending, as the arrays `indptr` and `indices` of a sparse matrix."""

@@ -9,12 +9,13 @@ from typing import Any
 import numpy as np
 
 from ...agents.opinions.rules import Rule
-from ...core.compiled import compiled, compiled_argument
+from ...core.compiled import callable_in_loops, compiled, compiled_argument
 from .reductions import LANES
 
 __all__ = ["averages", "form", "greatest_changes", "meetings", "statistics", "updates"]
 
 _DRAWN = 512  # number of meetings that are drawn at a time
+_ONE = np.uintp(1)  # the sum of a signed and an unsigned integer would be a float
 
 _SIGNATURE = "float64(float64, CPointer(float64), CPointer(float64), intp, intp, CPointer(float64))"
 
@@ -64,14 +65,17 @@ def updates(
     opinions, shares, parameters = heard.ctypes, heard_weights.ctypes, numbers.ctypes
 
     for run in range(rows // n * columns):
-        first, column = run // columns * n, run % columns
+        # unsigned indices save a quarter of the time, because numba need not check whether they are negative
+        first, column = np.uintp(run // columns * n), np.uintp(run % columns)
+        own_rows = range(first, first + np.uintp(n))
         for step in range(1, steps):
             before, after = states[step - 1], states[step]
             repeats = step > 1
-            for row in range(first, first + n):
-                count = silent = 0
-                for link in range(indptr[row], indptr[row + 1]):
-                    opinion, weight = before[indices[link], column], weights[link]
+            for row in own_rows:
+                start, end = np.uintp(indptr[row]), np.uintp(indptr[row + _ONE])
+                count, silent = np.uintp(0), 0
+                for link in range(start, end):
+                    opinion, weight = before[np.uintp(indices[link]), column], weights[link]
                     if len(said_at) and said_at[link, column] >= 0:
                         opinion = said[said_at[link, column]]
                     if np.isnan(opinion):
@@ -80,21 +84,21 @@ def updates(
 
                     place = count
                     # insertion sort, in which equal opinions keep their order
-                    while is_ranked and place > 0 and heard[place - 1] > opinion:
-                        heard[place], heard_weights[place] = heard[place - 1], heard_weights[place - 1]
-                        place -= 1
+                    while is_ranked and place > 0 and heard[place - _ONE] > opinion:
+                        heard[place], heard_weights[place] = heard[place - _ONE], heard_weights[place - _ONE]
+                        place -= _ONE
                     heard[place], heard_weights[place] = opinion, weight
-                    count += 1
+                    count += _ONE
 
                 own = before[row, column]
-                if indptr[row + 1] > indptr[row]:
-                    own = rule(own, opinions, shares, count, silent, parameters)
+                if end > start:
+                    own = rule(own, opinions, shares, np.intp(count), silent, parameters)
                 after[row, column] = own
                 repeats = repeats and own == states[step - 2, row, column]
 
             if repeats:  # all later states are known
                 for later in range(step + 1, steps):
-                    for row in range(first, first + n):
+                    for row in own_rows:
                         states[later, row, column] = states[later - 2, row, column]
                 break
 
@@ -215,39 +219,47 @@ def statistics(states: Any, honest: Any, n: int, found: Any) -> None:
         The loop stores the results here.
     """
     steps, _, columns = states.shape
-    lanes = LANES if n >= 2 * LANES else n  # `over_nodes` first adds every LANES-th entry of long columns
-    whole = n - n % lanes
-    sums = np.empty(lanes + n - whole)
-
+    terms = np.empty(n)
     for step in range(steps):
         for run in range(honest.shape[1]):
-            first, column = run // columns * n, run % columns
-            low, high, mean, count, is_known = np.inf, -np.inf, 0.0, 0, True
-            for power in (1, 2):  # first sum the opinions, and then their squared deviations
-                for start in range(0, n, lanes):
-                    lane = 0 if start < whole else lanes
-                    for i in range(start, min(start + lanes, n)):
-                        value = 0.0
-                        if honest[i, run]:
-                            value = states[step, first + i, column]
-                            if power == 1:
-                                count += 1
-                                is_known = is_known and value == value
-                                low, high = min(low, value), max(high, value)
-                            else:
-                                value = (value - mean) * (value - mean)
-                        sums[lane] = value if start == 0 or start == whole else sums[lane] + value
-                        lane += 1
+            first = run // columns * n
+            opinions, is_honest = states[step, first : first + n, run % columns], honest[:, run]
+            low, high, count, is_known = np.inf, -np.inf, 0, True
+            for i in range(n):
+                terms[i] = 0.0
+                if is_honest[i]:
+                    terms[i] = opinion = opinions[i]
+                    count += 1
+                    is_known = is_known and opinion == opinion
+                    low, high = min(low, opinion), max(high, opinion)
+            mean = _add_terms(terms) / count
 
-                total = sums[0]
-                for place in range(1, len(sums)):
-                    total += sums[place]
-                if power == 1:
-                    mean = total / count
-
+            for i in range(n):
+                deviation = opinions[i] - mean if is_honest[i] else 0.0
+                terms[i] = deviation * deviation
             found[0, step, run] = low if is_known else np.nan
             found[1, step, run] = high if is_known else np.nan
-            found[2, step, run], found[3, step, run] = mean, np.sqrt(total)
+            found[2, step, run], found[3, step, run] = mean, np.sqrt(_add_terms(terms))
+
+
+def _add_terms(terms: Any) -> Any:
+    """Return the sum in the order of `over_nodes`, which first adds every LANES-th entry. This overwrites terms."""
+    lanes = whole = len(terms)
+    if len(terms) >= 2 * LANES:
+        lanes, whole = LANES, len(terms) - len(terms) % LANES
+        for start in range(LANES, whole, LANES):
+            for lane in range(LANES):
+                terms[lane] += terms[start + lane]
+
+    total = terms[0]
+    for lane in range(1, lanes):
+        total += terms[lane]
+    for i in range(whole, len(terms)):
+        total += terms[i]
+    return total
+
+
+callable_in_loops(_add_terms)
 
 
 @compiled

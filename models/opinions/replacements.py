@@ -4,9 +4,11 @@ Honest neighbours of a traitor hear its quotes. On links with a delay, parties h
 """
 
 from collections.abc import Sequence
+from functools import cached_property
 from typing import NamedTuple
 
 import numpy as np
+from numpy.typing import NDArray
 
 from ...core.array_types import Flags, Indices, Values
 from .layout import Layout
@@ -70,6 +72,19 @@ class Replacements:
         """Return a number for each quote, which depends only on its run, its speaker and its listener."""
         n = self._layout.n
         return (self.runs * n + self.speakers) * n + self.listeners
+
+    def count_by_run(self, is_marked: Flags) -> NDArray[np.int64]:
+        """Return the number of marked quotes in each step and run, (s, R), given the marks in each step, (s, q)."""
+        counts = np.zeros((len(is_marked), self._layout.runs), dtype=np.int64)
+        runs, first_quotes = self._runs_with_quotes
+        counts[:, runs] = np.add.reduceat(is_marked, first_quotes, axis=1, dtype=np.int64)
+        return counts
+
+    @cached_property
+    def _runs_with_quotes(self) -> tuple[Indices, Indices]:
+        """The runs that have any quote, and the index of the first one in each."""
+        runs = np.flatnonzero(np.bincount(self.runs))
+        return runs, self.runs.searchsorted(runs)
 
     def __len__(self) -> int:
         return len(self.said_to)

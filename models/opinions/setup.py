@@ -1,6 +1,6 @@
 """Setup: the network, the weights, the traitors and the initial opinions of a run."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import TYPE_CHECKING
@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from ...core.array_types import Indices, Values
+from ...core.parameters import has_own_code
+from ..networks.bounded_cache import BoundedCache
 from ..networks.built import Same, build, check_enough_honest_parties
 from ..networks.network import Network
 from ..networks.routes import is_complete
@@ -21,7 +23,18 @@ from .equal_weights import Weights, weights_of
 if TYPE_CHECKING:
     from .scenario import AveragingScenario
 
-__all__ = ["Setting", "build_fixed_network_and_weights", "change_links", "draw_initial_settings"]
+__all__ = [
+    "Setting",
+    "build_fixed_network_and_weights",
+    "change_links",
+    "draw_initial_settings",
+    "generate_settings_for_batch",
+]
+
+_MAX_CACHED_BYTES = 100_000_000
+_BYTES_PER_NETWORK = 5_000
+_BYTES_PER_NODE_OR_ARC = 50
+_random_networks_and_weights = BoundedCache(_MAX_CACHED_BYTES)
 
 
 @dataclass(frozen=True, eq=False)
@@ -70,20 +83,20 @@ class Setting:
         return int(np.count_nonzero(~(is_traitor[network.rows] & is_traitor[network.indices])))
 
 
-def draw_initial_settings(scenario: "AveragingScenario", seed: Seed) -> list[Setting]:
-    """Return the initial state of a run, once for each candidate placement of the traitors."""
+def draw_initial_settings(
+    scenario: "AveragingScenario", seed: Seed, weighted: tuple[Network, Weights] | None = None
+) -> list[Setting]:
+    """Return the initial state of a run, once for each candidate placement of the traitors.
+
+    `weighted` has the network of the run and its weight matrix, if these are already known.
+    """
 
     def open_stream(purpose: Purpose, is_used: object) -> np.random.Generator:
         return seed.stream(purpose) if is_used else UNUSED
 
-    matrix: Weights
+    network, matrix = weighted or _draw_network_and_weights(scenario, seed)
     if scenario.network.is_random:
-        network = build(scenario.topology, seed.stream(Purpose.NETWORK), changing=True)
-        network = scenario.weights.suited(network)
         check_enough_honest_parties(scenario.traitors, network.name, network.n)
-        matrix = scenario.weights.matrix(network)
-    else:
-        network, matrix = build_fixed_network_and_weights(scenario.topology, scenario.weights)
     scenario.rule.check(network.n)
 
     opinions = scenario.initial.opinions(network, seed.stream(Purpose.INITIAL))
@@ -107,6 +120,47 @@ def draw_initial_settings(scenario: "AveragingScenario", seed: Seed) -> list[Set
         )
         for traitors in candidates
     ]
+
+
+def _draw_network_and_weights(scenario: "AveragingScenario", seed: Seed) -> tuple[Network, Weights]:
+    if not scenario.network.is_random:
+        return build_fixed_network_and_weights(scenario.topology, scenario.weights)
+    network = build(scenario.topology, seed.stream(Purpose.NETWORK), changing=True)
+    network = scenario.weights.suited(network)
+    return network, scenario.weights.matrix(network)
+
+
+def generate_settings_for_batch(
+    scenario: "AveragingScenario", seeds: Iterable[Seed]
+) -> Iterator[list[Setting]]:
+    """Yield the result of `draw_initial_settings` for each seed, but share the network and the weights of a replicate.
+
+    Only a batch may get these settings, because a model shows its network and its matrix to the user.
+    """
+    if has_own_code(scenario):  # it could change a network
+        return (draw_initial_settings(scenario, seed) for seed in seeds)
+
+    parts = Same(scenario.topology), Same(scenario.weights)
+    return (
+        draw_initial_settings(scenario, seed, _draw_or_reuse_weights(scenario, parts, seed)) for seed in seeds
+    )
+
+
+def _draw_or_reuse_weights(
+    scenario: "AveragingScenario", parts: tuple[Same, Same], seed: Seed
+) -> tuple[Network, Weights]:
+    if not scenario.network.is_random:
+        return _build_weighted_network(*parts)
+
+    key = parts, seed.number, seed.replicate
+    weighted: tuple[Network, Weights] | None = _random_networks_and_weights.get(key)
+    if weighted is None:
+        weighted = _draw_network_and_weights(scenario, seed)
+        network = weighted[0]
+        size = _BYTES_PER_NETWORK + _BYTES_PER_NODE_OR_ARC * (network.n + len(network.indices))
+        if size <= _MAX_CACHED_BYTES:
+            _random_networks_and_weights.add(key, weighted, size)
+    return weighted
 
 
 def change_links(settings: Sequence[Setting], opinions: Values, *, joined: bool) -> list[Setting]:

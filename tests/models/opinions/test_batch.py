@@ -274,6 +274,9 @@ def test_silence_between_traitors_is_no_message() -> None:
         {"rule": "w-msr", "traitors": 2, "conduct": "equivocating(reach=0.3)", "max_steps": 150},
         {"rule": "median", "traitors": 3, "conduct": "colluding", "max_steps": 150},
         {"rule": "hegselmann-krause", "traitors": 2, "conduct": "drift", "max_steps": 150},
+        {"rule": "w-msr", "traitors": 2, "conduct": "random(reach=0.3)", "max_steps": 150},
+        {"rule": "linear", "traitors": 2, "conduct": "plausible", "max_steps": 150},
+        {"rule": "linear", "traitors": 2, "conduct": "crash(at=9)", "max_steps": 150},
         {"rule": "linear", "weights": "constant(alpha=0.12, allow_unstable=True)"},  # diverges
         {"rule": "trimmed-mean(f=1)", "network": "watts-strogatz(n=20, k=6, p=0.3)", "max_steps": None},
     ],

@@ -221,6 +221,7 @@ def test_several_steps_at_once_are_the_same_to_the_last_bit(
     assert np.array_equal(np.array(found, dtype=float), expected)
     assert np.array_equal(slow.now, fast.now)
     assert np.array_equal(slow.honest_quotes, fast.honest_quotes)
+    assert np.array_equal(slow.last_steps_with_new_lie, fast.last_steps_with_new_lie)
 
 
 @pytest.mark.parametrize("name", ["equivocating", *(name for name in conducts if conducts[name].is_constant)])
