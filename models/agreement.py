@@ -8,7 +8,7 @@ and `outcome`.
 
 import sys
 from abc import abstractmethod
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
 from functools import wraps
@@ -368,6 +368,14 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
     @classmethod
     def _check_before_sweep(cls, scenario: Any) -> None:
         """Raise InputError for a mistake that the scenario cannot find without the model."""
+
+    def _locate_traitors(self, placement: Any) -> Hashable:
+        """Return all that this run would take from a placement that tries one set of nodes; usually these nodes.
+
+        A sweep computes two runs once if only their placements differ, and these values are equal. By default, no two
+        values are equal.
+        """
+        return object()
 
     @classmethod
     def note_on(cls, record: Collection[str]) -> str:

@@ -11,6 +11,7 @@ from ...core.calls import identify_call
 from ...core.errors import InputError
 from ...core.pickling import Pickler
 from ...models.seeds import Seed
+from .family import Family
 
 if TYPE_CHECKING:  # a Dask worker also uses this module, and starts faster without all models
     from ...models.records import Record
@@ -32,12 +33,12 @@ class Parcel:
     """What is known of a run whose process dies."""
     call_id: str = field(default_factory=identify_call)
     """The call to which the runs belong. The process of a Dask worker can serve several calls."""
+    family: Family | None = None
 
     def split(self) -> list["Parcel"]:
         """Return one parcel for each run."""
-        return [
-            replace(self, runs=(run,), seeds=(seed,)) for run, seed in zip(self.runs, self.seeds, strict=True)
-        ]
+        pairs = zip(self.runs, self.seeds, strict=True)
+        return [replace(self, runs=(run,), seeds=(seed,), family=None) for run, seed in pairs]
 
 
 def parcels(blocks: "Iterable[Block]", named: Collection[int] = ()) -> Iterator[Parcel]:
@@ -55,4 +56,4 @@ def parcels(blocks: "Iterable[Block]", named: Collection[int] = ()) -> Iterator[
                 raise InputError(
                     f"a level cannot be sent to worker processes ({error})", LEVEL_ADVICE
                 ) from error
-        yield Parcel(values, block.runs, block.seeds, block.record_count())
+        yield Parcel(values, block.runs, block.seeds, block.record_count(), family=block.family)

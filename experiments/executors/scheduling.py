@@ -9,9 +9,12 @@ from numpy.typing import NDArray
 
 from ...core.loop_cache import Loops
 from ...models.scenario import Scenario
+from ...models.seeds import Seed
 from ..plans.plan import Plan
 from ..plans.workload import Workload
 from .block import Block
+from .family import Family
+from .family_search import group_points_into_families, has_traitors
 
 __all__ = ["compute_threaded_run_mask", "estimate_workload", "split_into_blocks"]
 
@@ -21,7 +24,7 @@ _MAX_BRIEF_BATCH_SIZE = 256
 
 
 def split_into_blocks(plan: Plan, done: NDArray[np.bool_], workers: int) -> Iterator[Block]:
-    """Yield blocks with the missing runs, in the order of the run numbers.
+    """Yield blocks with the missing runs, in the order of the run numbers, but those of a family one after the other.
 
     Parameters
     ----------
@@ -30,40 +33,90 @@ def split_into_blocks(plan: Plan, done: NDArray[np.bool_], workers: int) -> Iter
     workers
         Number of processes that share the blocks. With more workers, the blocks can be smaller.
     """
+    is_missing = ~done.reshape(-1, plan.replicates)
+    families = group_points_into_families(plan)
     max_size = _MAX_BRIEF_BATCH_SIZE
     if workers > 1:  # each worker should get about four blocks
-        max_size = ceil(int((~done).sum()) / (4 * workers))
-    usual_size, brief_size = (
-        (_MAX_BATCH_SIZE, _MAX_BRIEF_BATCH_SIZE) if plan.job.side_by_side else (1, _MAX_BATCH_SIZE)
-    )
+        new_runs = int(_count_new_runs(plan, is_missing, families).sum())
+        max_size = max(ceil(new_runs / (4 * workers)), 1)
 
-    by_point = done.reshape(-1, plan.replicates)
-    points = np.flatnonzero(~by_point.all(axis=1))
+    # A family has the place of its first point even if this is finished, so that a resumed sweep keeps its order.
+    members_by_first = {members[0]: members for members in families}
+    is_due = is_missing.any(axis=1)
+    for members in families:
+        is_due[members[0]] = is_due[members].any()
+        is_due[members[1:]] = False
+
+    is_side_by_side = plan.job.side_by_side
+    points = np.flatnonzero(is_due)
     seeds = plan.design.derive_point_seeds(points, plan.seed)
     for point, seed in zip(map(int, points), map(int, seeds), strict=True):
-        scenario = plan.points.scenarios.get(point)
-        if point in plan.points.speakers:
-            size = 1
-        elif plan.replicates > usual_size and scenario is not None and scenario.is_brief:
-            size = min(max_size, brief_size)
+        size = min(max_size, _limit_block_size(plan, point, is_side_by_side=is_side_by_side))
+        if point in members_by_first:
+            yield from _split_family(plan, members_by_first[point], seed, is_missing, size)
         else:
-            size = min(max_size, usual_size)
+            yield from _split_point(plan, point, seed, is_missing, size)
 
-        first = point * plan.replicates
-        values = _get_scenario_or_parameters(plan, point)
-        (missing,) = (~by_point[point]).nonzero()
-        for start in range(0, len(missing), size):
-            chosen = missing[start : start + size].tolist()
-            yield Block(
-                values,
-                tuple([first + replicate for replicate in chosen]),
-                tuple([plan.build_seed(seed, replicate) for replicate in chosen]),
-            )
+
+def _limit_block_size(plan: Plan, point: int, *, is_side_by_side: bool) -> int:
+    """Return the greatest number of a point's runs that should share a block."""
+    if point in plan.points.speakers:
+        return 1
+    usual_size, brief_size = (
+        (_MAX_BATCH_SIZE, _MAX_BRIEF_BATCH_SIZE) if is_side_by_side else (1, _MAX_BATCH_SIZE)
+    )
+    scenario = plan.points.scenarios.get(point)
+    if plan.replicates > usual_size and scenario is not None and scenario.is_brief:
+        return brief_size
+    return usual_size
+
+
+def _split_point(
+    plan: Plan, point: int, seed: int, is_missing: NDArray[np.bool_], size: int
+) -> Iterator[Block]:
+    values = _get_scenario_or_parameters(plan, point)
+    missing = np.flatnonzero(is_missing[point])
+    for start in range(0, len(missing), size):
+        yield Block(values, *_list_runs_and_seeds(plan, point, seed, missing[start : start + size]))
+
+
+def _split_family(
+    plan: Plan, members: list[int], seed: int, is_missing: NDArray[np.bool_], size: int
+) -> Iterator[Block]:
+    """Yield the blocks of all points for the first replicates, then those for the next replicates, and so on."""
+    scenarios = plan.points.scenarios
+    missing = np.flatnonzero(is_missing[members].any(axis=0))
+    for start in range(0, len(missing), size):
+        replicates = missing[start : start + size]
+        family = Family(has_traitors(scenarios[members[0]]))
+        for point in members:
+            chosen = replicates[is_missing[point, replicates]]
+            if len(chosen):
+                yield Block(scenarios[point], *_list_runs_and_seeds(plan, point, seed, chosen), family)
+
+
+def _list_runs_and_seeds(
+    plan: Plan, point: int, seed: int, replicates: NDArray[np.intp]
+) -> tuple[tuple[int, ...], tuple[Seed, ...]]:
+    runs = point * plan.replicates + replicates
+    seeds = [plan.build_seed(seed, replicate) for replicate in replicates.tolist()]
+    return tuple(runs.tolist()), tuple(seeds)
+
+
+def _count_new_runs(plan: Plan, is_missing: NDArray[np.bool_], families: list[list[int]]) -> NDArray[np.intp]:
+    """Return the number of missing runs at each point. A family without traitors has them all at its first point."""
+    counts: NDArray[np.intp] = is_missing.sum(axis=1)
+    for members in families:
+        if not has_traitors(plan.points.scenarios[members[0]]):
+            counts[members] = 0
+            counts[members[0]] = is_missing[members].any(axis=0).sum()
+    return counts
 
 
 def estimate_workload(plan: Plan, is_missing: NDArray[np.bool_], workers: int) -> Workload:
     """Return each worker's share of the missing runs. It must repay the compilation, because each worker compiles."""
-    runs_by_point = is_missing.reshape(-1, plan.replicates).sum(axis=1) / workers
+    families = group_points_into_families(plan)
+    runs_by_point = _count_new_runs(plan, is_missing.reshape(-1, plan.replicates), families) / workers
     savings: dict[Loops, float] = {}
     for point, scenario in plan.points.scenarios.items():
         if runs := float(runs_by_point[point]):

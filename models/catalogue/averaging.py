@@ -13,7 +13,7 @@ shows that.
 **Sensing.** A party hears the opinions that its neighbours quote. It does not know which neighbours are traitors.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Hashable, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
 from math import inf
@@ -47,7 +47,8 @@ from ..opinions.robustness import ALTERNATIVES
 from ..opinions.scenario import SETTLES_ADVICE, AveragingScenario
 from ..opinions.setup import Setting, draw_initial_settings, generate_settings_for_batch
 from ..opinions.stepped import SteppedRun, initialise_agents_and_read_opinions
-from ..placements._search import find_worst_placement
+from ..placements import Placement
+from ..placements._search import draw_candidates, find_worst_placement
 from ..records import Detail, Record
 from ..seeds import Seed
 from ..verdict import Judgement, Status, Verdict
@@ -115,6 +116,10 @@ class Averaging(AgreementModel[AveragingScenario]):
             opinions = initialise_agents_and_read_opinions(self.stage, setting.opinions)
             setting = replace(setting, opinions=opinions)
         self._setting = setting
+
+    def _locate_traitors(self, placement: Placement) -> Hashable:
+        [nodes] = draw_candidates(self, self.network, placement, self.scenario.traitors)
+        return tuple(nodes.tolist())  # the traitors draw their random numbers in this order
 
     def _choose_setting(self, *, has_acting_agents: bool) -> Setting:
         """Return the initial state of the run, with the most harmful candidate placement of the traitors."""

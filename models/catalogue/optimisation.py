@@ -11,7 +11,7 @@ central optimum, which minimises the mean loss of all honest parties.
 neighbours are traitors.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Hashable
 from typing import Annotated, Any, ClassVar
 
 import numpy as np
@@ -40,7 +40,7 @@ from ..optimisation.private_losses import Optimum, PrivateLosses
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
 from ..placements import Placement, placements
-from ..placements._search import choose_traitor_nodes
+from ..placements._search import choose_traitor_nodes, draw_candidates
 from ..records import PARTY_POSITION, TRAITOR_NODES, Column, rows_to_step_columns
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
@@ -331,6 +331,10 @@ class Optimisation(AgreementModel[OptimisationScenario]):
         self._still = 0  # number of the last steps in which the estimates did not change
         self._end = "running"
         self._steps = [self._distances()]
+
+    def _locate_traitors(self, placement: Placement) -> Hashable:
+        [nodes] = draw_candidates(self, self.network, placement, self.scenario.traitors)
+        return frozenset(nodes.tolist())
 
     def _measure_harm(self) -> tuple[float]:
         """Return the final distance from the optimum, which is infinite after an overflow."""

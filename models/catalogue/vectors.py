@@ -9,7 +9,7 @@ when all coordinates of the honest opinions have settled, when one of them has d
 **Sensing.** A party hears the opinions that its neighbours quote. It does not know which neighbours are traitors.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Hashable
 from dataclasses import replace
 from typing import Annotated, Any, ClassVar
 
@@ -36,7 +36,8 @@ from ..opinions.result_rules import OpinionRules
 from ..opinions.scenario import AveragingScenario
 from ..opinions.setup import Setting, draw_initial_settings
 from ..opinions.sizes import estimate_run_sizes
-from ..placements._search import find_worst_placement
+from ..placements import Placement
+from ..placements._search import draw_candidates, find_worst_placement
 from ..records import PARTY_POSITION, TRAITOR_NODES, Column
 from ..seeds import Purpose
 from ..verdict import Judgement, Property, Status
@@ -203,6 +204,10 @@ class Vectors(AgreementModel[VectorsScenario]):
             joined=True,
             may_be_disturbed=has_own_steps(type(self)),
         )
+
+    def _locate_traitors(self, placement: Placement) -> Hashable:
+        [nodes] = draw_candidates(self, self.network, placement, self.scenario.traitors)
+        return tuple(nodes.tolist())  # the traitors draw their random numbers in this order
 
     def _predict_conservation_of_mean(self) -> bool | None:
         """Return whether the updates conserve the mean without delays; None if the weight matrix decides."""

@@ -7,7 +7,7 @@ reports how traitors were caught.
 """
 
 from abc import abstractmethod
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import inf
 from typing import Annotated, Any, ClassVar, Self
@@ -348,7 +348,12 @@ class DealingModel(AgreementModel[_Scenario_co]):
 
     def _placed(self) -> NDArray[np.intp]:
         """Return the traitors' nodes."""
-        placement = self.scenario.seats()["placement"]
+        return self._choose_nodes(self.scenario.seats()["placement"])
+
+    def _locate_traitors(self, placement: Placement) -> Hashable:
+        return tuple(self._choose_nodes(placement).tolist())
+
+    def _choose_nodes(self, placement: Placement) -> NDArray[np.intp]:
         if isinstance(placement, NamedPlacement):
             return placement.among(self.network.node_labels, self.node_roles)[: self.scenario.traitors]
         if isinstance(placement, RolePlacement):

@@ -38,6 +38,7 @@ from ..declarations import Feature, Theory
 from ..mesa_bridge.versions import set_steps_begun
 from ..networks.network import Network
 from ..networks.routes import connectivity, is_complete
+from ..placements import Placement
 from ..placements._search import find_worst_placement
 from ..records import Column, Endings
 from ..seeds import UNUSED, Purpose
@@ -189,6 +190,12 @@ class MessageModel(AgreementModel[_Scenario_co]):
         self._account: Account | None = None  # of a finished run
         # `noted` adds a row after each step: disagreement, number of decisions or answers, and number of messages
         self._steps: list[tuple[float, int, int]] = [(0.0, 0, 0)]
+
+    def _locate_traitors(self, placement: Placement) -> Hashable:
+        [nodes] = self.party_setup.draw_candidates(self.scenario, self.network, self.seed, placement)
+        if self.scenario.conduct.adaptive:  # it chooses its nodes during the run
+            return placement.spares_sender
+        return frozenset(nodes.tolist())
 
     @cached_property
     def script(self) -> Script | None:

@@ -66,11 +66,7 @@ class MessageSetup:
         inputs = cls.draw_inputs(scenario, network, seed)
         check(scenario, network, inputs)
 
-        def draw_nodes(placement: Placement) -> Indices:
-            rng = seed.stream(Purpose.PLACEMENT) if scenario.traitors else UNUSED
-            informed = placement.with_sender(0) if scenario.has_sender else placement
-            return informed.candidates(network, scenario.traitors, rng)
-
+        draw_nodes = partial(cls.draw_candidates, scenario, network, seed)
         candidates = draw_with_weak_spots(scenario, scenario.placement, draw_nodes)
         placements = tuple([tuple(sorted(nodes.tolist())) for nodes in candidates])
         return cls(scenario, seed, network, inputs, placements)
@@ -81,6 +77,15 @@ class MessageSetup:
         rng = seed.stream(Purpose.NETWORK) if scenario.network.is_random else UNUSED
         network: Network = build(scenario.topology, rng)
         return network
+
+    @staticmethod
+    def draw_candidates(
+        scenario: MessageScenario, network: Network, seed: Seed, placement: Placement
+    ) -> Indices:
+        """Return the sets of nodes that a placement draws for the traitors, one in each row."""
+        rng = seed.stream(Purpose.PLACEMENT) if scenario.traitors else UNUSED
+        informed = placement.with_sender(0) if scenario.has_sender else placement
+        return informed.candidates(network, scenario.traitors, rng)
 
     @staticmethod
     def draw_inputs(scenario: MessageScenario, network: Network, seed: Seed) -> tuple[Value, ...]:

@@ -17,7 +17,7 @@ from ..seeds import Purpose
 from .base import LedgerModel
 from .stalls import aim_at_stall
 
-__all__ = ["assign_conducts", "build_dissemination_task", "place_traitors"]
+__all__ = ["assign_conducts", "build_dissemination_task", "draw_ledger_candidates", "place_traitors"]
 
 
 def place_traitors(model: LedgerModel) -> NDArray[np.intp]:
@@ -26,11 +26,12 @@ def place_traitors(model: LedgerModel) -> NDArray[np.intp]:
     if not scenario.traitors:
         return np.empty(0, dtype=np.intp)
 
-    candidates = draw_with_weak_spots(scenario, scenario.placement, partial(_draw_candidates, model))
+    candidates = draw_with_weak_spots(scenario, scenario.placement, partial(draw_ledger_candidates, model))
     return np.sort(candidates[find_worst_placement(model, model.network, candidates, _measure_harm)])
 
 
-def _draw_candidates(model: LedgerModel, placement: Placement) -> list[NDArray[np.intp]]:
+def draw_ledger_candidates(model: LedgerModel, placement: Placement) -> list[NDArray[np.intp]]:
+    """Return the sets of nodes that a placement draws, given the model's witnesses and its mechanism."""
     scenario = model.scenario
     network = model.network
     rng = model.seed.stream(Purpose.PLACEMENT)
