@@ -19,7 +19,11 @@ pytestmark = pytest.mark.filterwarnings("ignore::accord.SettingWarning")
 PLACED_MODELS = sorted(
     name for name in models if {"traitors", "placement"} <= models[name].Scenario.model_fields.keys()
 )
-ATTACKS = {"traitors": [0, 1], "conduct": ["silent", "colluding"], "placement": ["first", "given([0])", "last"]}
+ATTACKS = {
+    "traitors": [0, 1],
+    "conduct": ["silent", "colluding"],
+    "placement": ["first", "given([0])", "last"],
+}
 
 
 class Mute(Silent):
