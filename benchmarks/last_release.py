@@ -10,12 +10,11 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 from statistics import median
-from tempfile import TemporaryDirectory
 
+from ._releases import check_out_both_versions
 from ._turns import TURNS
 
 RELEASE, COMMIT = "0.13.0", "ef78739a"
-ROOT = Path(__file__).parents[1]
 SWEEP = "sweep price-ledger traitors=0,3,6,9 mechanism=averaging,quorum,merkle --replicates 10 --seed 1 --out ledgers"
 PLOTTING = """
 import accord
@@ -44,11 +43,7 @@ def _time_python(folder: Path, arguments: list[str]) -> float:
 
 
 def measure() -> Iterator[str]:
-    with TemporaryDirectory() as present_name, TemporaryDirectory() as earlier_name:
-        present, earlier = Path(present_name), Path(earlier_name)
-        (present / "accord").symlink_to(ROOT)
-        archive = subprocess.check_output(["git", "archive", "--prefix=accord/", COMMIT], cwd=ROOT)
-        subprocess.run(["tar", "-x"], input=archive, cwd=earlier, check=True)
+    with check_out_both_versions(COMMIT) as (present, earlier):
         for folder in (present, earlier):
             _time_python(folder, ["-m", "accord", *SWEEP.split()])
 
