@@ -2,8 +2,8 @@
 
 Each model has a baseline with one traitor. One setting changes at a time: each entry of each catalogue with its default
 parameters, the other kinds of network, each switch, and each detail that can be recorded. A setting that the model
-refuses is left out, and so are language models, persons and NegMAS. Each call has new seeds, so that it cannot gain from
-the networks of an earlier one. The steps and messages of the runs show how much of the time is further work.
+refuses is left out, and so are language models, persons and NegMAS. Each call has new seeds, so that it cannot gain
+from the networks of an earlier one. The steps and messages of the runs show how much of the time is further work.
 """
 
 import logging

@@ -1,7 +1,8 @@
 """Eight sweeps of traitors by topology, compared with version 0.14.0. This needs Git, and Linux or macOS.
 
 For each job in `_sweep_jobs.py`, each version has a process of its own, and the two take turns. The first turn imports
-and compiles, and is not measured. Each turn has a new seed, so that no version gains from the networks of an earlier one.
+and compiles, and is not measured. Each turn has a new seed, so that no version gains from the networks of an
+earlier one.
 """
 
 import os
