@@ -51,15 +51,15 @@ class QueueingServer(Machine):
         """Put a message into the queue. Handle a message of the party to itself at once."""
         if sender == self.seat.node:
             return _wrap_inner_step(state, self.machine.receive(state.inner, sender, message))
-        waiting = state._replace(queue=(*state.queue, (sender, message)))
+        waiting = QueueingState(state.inner, (*state.queue, (sender, message)), state.handled)
         return waiting, () if state.queue else (self._end(state),)
 
     def timeout(self, state: QueueingState, name: Any) -> Step:
         """Pass a message whose service ends to the wrapped machine, or pass an expired timer to it."""
         if not isinstance(name, _Handled):
             return _wrap_inner_step(state, self.machine.timeout(state.inner, name))
-        (sender, message), *queue = state.queue
-        state = state._replace(queue=tuple(queue), handled=state.handled + 1)
+        (sender, message), queue = state.queue[0], state.queue[1:]
+        state = QueueingState(state.inner, queue, state.handled + 1)
         step = self.machine.receive(state.inner, sender, message)
         return _wrap_inner_step(state, step, *([self._end(state)] if queue else []))
 
@@ -82,4 +82,4 @@ class QueueingServer(Machine):
 
 def _wrap_inner_step(state: QueueingState, step: Step, *more: Effect) -> Step:
     inner, effects = step
-    return state._replace(inner=inner), (*effects, *more)
+    return QueueingState(inner, state.queue, state.handled), (*effects, *more)

@@ -32,13 +32,14 @@ References
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, reduce
 from typing import Any, NamedTuple, Self
 from zlib import crc32
 
 from ...core.named_tuples import new_tuple
 from .machine import Effect, Machine, Message, Persist, Seat, Send, State, Step, Timer, Value
 from .routes import Route, Routes
+from .spans import Spans, add_to_spans, is_in_spans, remove_span
 
 __all__ = ["Relay", "RelayState", "Route", "Routes", "is_in_transit", "open_packet"]
 
@@ -96,13 +97,23 @@ class _Authenticated(_Packet):
         return str(packet) if self.intact else f"{packet} (changed)"
 
 
-class _Inbox(NamedTuple):
+class _InboxFields(NamedTuple):
+    believed: int  # all messages with lower numbers were accepted
+    ahead: Spans  # numbers of all other accepted messages, which are all later ones once a message is lost
+    # for each message not yet accepted: number, message, and the routes that delivered it (bit k is route k)
+    open: tuple[tuple[int, Message, int], ...]
+
+
+class _Inbox(_InboxFields):
     """The messages from one party without a direct link."""
 
-    believed: int = 0  # all messages with lower numbers were accepted
-    ahead: frozenset[int] = frozenset()  # numbers of all other accepted messages
-    # for each message not yet accepted: number, message, and the routes that delivered it (bit k is route k)
-    open: tuple[tuple[int, Message, int], ...] = ()
+    __slots__ = ()
+
+    def __new__(cls, believed: int = 0, ahead: Spans | frozenset[int] = (), waiting: Any = ()) -> Self:
+        if isinstance(ahead, frozenset):  # from a pickle of a version up to 0.14.0
+            no_spans: Spans = ()
+            ahead = reduce(add_to_spans, sorted(ahead), no_spans)
+        return super().__new__(cls, believed, ahead, waiting)
 
 
 class RelayState(NamedTuple):
@@ -325,7 +336,7 @@ class Relay(Machine):
 
         inbox = state.inboxes[origin]
         believed, ahead, waiting = inbox
-        if 0 <= number < believed or number in ahead:
+        if 0 <= number < believed or (ahead and is_in_spans(ahead, number)):
             return state, ()
 
         # bit k says that route k has brought this message
@@ -397,9 +408,9 @@ def _accept_message(inbox: _Inbox, number: int, others: Sequence[tuple[int, Mess
     if number == believed:
         believed += 1
     else:
-        ahead |= {number}
-    while believed in ahead:
-        ahead -= {believed}
-        believed += 1
+        ahead = add_to_spans(ahead, number)
+    if ahead and is_in_spans(ahead, believed):  # the message has filled the first gap
+        ahead, believed = remove_span(ahead, believed)
+
     waiting = tuple([entry for entry in others if entry[0] != number]) if others else ()
     return new_tuple(_Inbox, (believed, ahead, waiting))

@@ -23,6 +23,7 @@ __all__ = ["connectivity", "disjoint_routes", "is_complete"]
 _BYTES_PER_NODE = 1_000
 _BYTES_PER_ROUTE = 100
 _MAX_BYTES_PER_NETWORK = 4_000_000  # most runs on larger networks use only a few of their pairs
+_MAX_NODES_TO_KEEP_ALL_ROUTES = 100  # the search for the longest route finds them all
 _CACHE = BoundedCache(capacity=64 * _MAX_BYTES_PER_NETWORK)
 
 
@@ -101,10 +102,12 @@ class _DisjointTable(RouteTable):
             return max(1, *map(self._measure_reach, self._parties))
 
         longest = 1
+        keeps_routes = len(self._parties) <= _MAX_NODES_TO_KEEP_ALL_ROUTES
         pairs = permutations(self._parties, 2) if self._directed else combinations(self._parties, 2)
         for origin, target in pairs:
             if target not in self._neighbours[origin]:
-                for route in self.find_routes(origin, target):
+                routes = self[origin, target] if keeps_routes else self.find_routes(origin, target)
+                for route in routes:
                     longest = max(longest, len(route) - 1)
         return longest
 

@@ -1,5 +1,6 @@
 """Relays: what is sent arrives once, and nothing else is believed, whatever the traitors among the relays do."""
 
+import pickle
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import combinations, pairwise, product
@@ -20,7 +21,7 @@ from accord.agents.messages.machine import (
     Step,
     Timer,
 )
-from accord.agents.messages.relay import Relay, Routes, _Kept, _Packet
+from accord.agents.messages.relay import Relay, Routes, _Inbox, _Kept, _Packet
 from accord.models.messages.channels.constant import Constant
 from accord.models.messages.channels.uniform import Uniform
 from accord.models.messages.schedulers.earliest import Earliest
@@ -138,6 +139,27 @@ def test_a_packet_is_passed_on_if_it_came_the_right_way(
     assert machine.receive(state, sender, packet(path)) == (state, told)
 
 
+def test_all_packets_of_a_message_are_measured_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    measured = []
+    measure = vars(Message)["size"].fget
+    monkeypatch.setattr(
+        Message, "size", property(lambda message: measured.append(message) or measure(message))
+    )
+
+    _, effects = crier(0, Send((4,), Word("attack"))).start()
+    packets = [effect.message for effect in effects if isinstance(effect, Send)]
+    assert [sent.size for sent in packets * 2] == [1 + 4 * 8 + 1 + len("attack")] * 6
+    assert len(measured) == 1
+
+
+def test_a_changed_or_stored_packet_has_its_own_size() -> None:
+    original = packet(0)
+    assert original.size == 40
+    assert original.saying(1).size == 42
+    assert replace(original, number=None).size == 33  # type: ignore[arg-type]
+    assert pickle.loads(pickle.dumps(original)).size == 40
+
+
 # Believing --------------------------------------------------------------------------------------
 
 
@@ -189,7 +211,23 @@ def test_the_past_takes_no_room() -> None:
         for path, value in enumerate(["lie", "attack", "attack"]):
             state, _ = machine.receive(state, path + 1, packet(path, value, number=number))
     assert len(state.inner) == 100
-    assert state.inboxes[0] == (100, frozenset(), ())
+    assert state.inboxes[0] == (100, (), ())
+
+
+def test_a_lost_message_leaves_one_gap_until_it_arrives() -> None:
+    machine = crier(4, liars=False)
+    state, _ = machine.start()
+    for number in [0, -1, *range(2, 100), 50, -1]:
+        state, _ = machine.receive(state, 1, packet(0, number=number))
+    assert (len(state.inner), state.inboxes[0]) == (100, (1, (-1, 0, 2, 100), ()))
+
+    state, _ = machine.receive(state, 1, packet(0, number=1))
+    assert (len(state.inner), state.inboxes[0]) == (101, (100, (-1, 0), ()))
+
+
+def test_the_inbox_of_an_old_pickle_keeps_its_accepted_numbers() -> None:
+    stored = tuple.__new__(_Inbox, (1, frozenset({-7, 2, 3, 9}), ()))
+    assert pickle.loads(pickle.dumps(stored)) == (1, (-7, -6, 2, 4, 9, 10), ())
 
 
 @pytest.mark.parametrize("junk", [None, 1.0, "x", (), -1, 10**30])

@@ -39,6 +39,49 @@ def test_a_step_is_a_round_of_the_network(make: Any) -> None:
         assert all(event[0] > step for event in model.simulation.pending())
 
 
+@pytest.mark.parametrize("conduct", ["forging", "adaptive", "crash(at=3, recover=4)"])
+@pytest.mark.parametrize("first_steps", [0, 2])
+def test_a_whole_run_equals_its_single_steps(make: Any, conduct: str, first_steps: int) -> None:
+    settings = {"network": "wheel(n=5)", "traitors": 1, "conduct": conduct, "channel": "uniform"}
+    stepped, whole = make(**settings), make(**settings)
+    while stepped.running:
+        stepped.step()
+    for _ in range(first_steps):
+        whole.step()
+
+    assert whole.run().recorded() == stepped.recorded()
+    assert (whole.steps, getattr(whole, "time", None)) == (stepped.steps, getattr(stepped, "time", None))
+
+
+def test_an_interrupted_run_can_continue(make: Any, monkeypatch: pytest.MonkeyPatch) -> None:
+    model = make(network="ring(n=5)")
+    is_done = type(model).is_done
+
+    def interrupt_second_step(running: MessageModel) -> bool:
+        if running.clock == 2:
+            raise KeyboardInterrupt
+        return is_done(running)
+
+    monkeypatch.setattr(type(model), "is_done", interrupt_second_step)
+    with pytest.raises(KeyboardInterrupt):
+        model.run()
+    monkeypatch.undo()
+
+    model.step()
+    assert model.steps == model.clock == 3
+    assert model.run().recorded() == make(network="ring(n=5)").run().recorded()
+
+
+@pytest.mark.parametrize("conduct", ["silent", "adaptive", "hunting"])
+def test_quiet_rounds_of_servers_record_the_present_state(conduct: str) -> None:
+    model = Servers(network="ring(n=5)", traitors=2, conduct=conduct, commands=3, max_steps=80, rng=1)
+    while model.running:
+        model.step()
+        lengths = [len(model.ledger(node)) for node in model.honest_servers]
+        present = max(lengths) - min(lengths), len(model.returned), sum(model.simulation.sent)
+        assert model._steps[-1] == present
+
+
 def test_traitors_sit_among_the_nodes_of_the_network(make: Any) -> None:
     model = make(traitors=1, placement="last", conduct="silent")
     assert model.traitors.tolist() == [3]

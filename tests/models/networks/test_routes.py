@@ -115,6 +115,20 @@ def test_routes_are_found_when_they_are_needed() -> None:
     assert list(routes.between.found) == [(4, 7)]
 
 
+def test_a_sweep_of_many_networks_finds_the_routes_of_each_once() -> None:
+    networks = [Network.from_networkx(nx.gnp_random_graph(9, 0.4, seed=seed)) for seed in range(100)]
+    first = [disjoint_routes(network, 3) for network in networks]
+    assert all(disjoint_routes(network, 3) is routes for network, routes in zip(networks, first, strict=True))
+    assert disjoint_routes(networks[0], 2) is not first[0]
+
+
+@pytest.mark.parametrize(("nodes", "kept"), [(11, 45), (101, 0)])
+def test_the_search_for_the_longest_route_keeps_the_routes_of_small_networks(nodes: int, kept: int) -> None:
+    routes = disjoint_routes(built(f"star(n={nodes})"), most=7)
+    assert routes.longest == 2
+    assert len(routes.between.found) == kept
+
+
 @pytest.mark.parametrize("pair", [(2, 2), (-1, 2), (2, 8), (6, 7), (6, 0), (1, 6)])
 def test_clients_neighbours_and_unknown_parties_have_no_routes(pair: tuple[int, int]) -> None:
     assert pair not in disjoint_routes(built("ring(n=6)"), most=2).with_clients([0, 3]).between
