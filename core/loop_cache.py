@@ -19,6 +19,7 @@ class Loops(Enum):
     BELIEFS = "agents/market/traders/gjerstad_dickhaut.py", 25  # including `MARKETS`, which call them
     BOUNDED_CONFIDENCE = "agents/opinions/rules/hegselmann_krause.py", 1
     CHAINS = "models/chains/mining.py", 3
+    LEDGER_FORECASTS = "models/dissemination/arrays/forecasts.py", 3
     LEDGER_OPINIONS = "models/dissemination/arrays/opinions.py", 5
     LEDGER_RECORDS = "models/dissemination/arrays/tallies.py", 3
     LOCAL_MARKETS = "models/market/local_loop.py", 9

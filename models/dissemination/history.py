@@ -76,12 +76,12 @@ class History:
         """The latest round in which a learner recorded or revised a price before the final wait; 0 if there is none."""
         return self.find_last_round(lambda tally: tally.movement > 0, until=self.waits_since)
 
-    def add_round(self, task: Task, ledgers: NDArray[np.float64]) -> None:
-        """Store and audit the ledgers at the end of a round."""
+    def add_round(self, task: Task, ledgers: NDArray[np.float64], tally: Tally | None = None) -> None:
+        """Store and audit the ledgers at the end of a round, whose tally may already be known."""
         before = self.audit
         self.ledgers = ledgers
         self.audit = task.audit_ledgers(ledgers)
-        tally = self.audit.tally_entries_since(before)
+        tally = tally or self.audit.tally_entries_since(before)
         were_false = self.clock > 0 and self.tallies[-1].false > 0
         did_differ = self.clock > 0 and self.tallies[-1].differs
         self.tallies.append(tally)

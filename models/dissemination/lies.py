@@ -122,25 +122,27 @@ class Insight:
 
     def build_view(self, speakers: Nodes, listeners: Nodes, own: Values) -> View:
         """Return what a conduct sees, with one entry for each link and deal. The links are sorted by their speakers."""
+        luck = self.task.conduct_rng.random(own.shape)
+        arrays = {"own": own, **self._collect_knowledge(speakers, listeners), "luck": luck}
+        flat = {name: np.full(own.shape, array).ravel() for name, array in arrays.items()}
+        return View(step=self.clock, **flat)
+
+    def _collect_knowledge(self, speakers: Nodes, listeners: Nodes) -> dict[str, Values]:
+        """Return the arrays of a view besides `own` and `luck`. They broadcast to the shape (links, deals)."""
         task = self.task
         degrees = task.network.out_degrees[speakers]
         places = self._place_listeners(speakers, listeners)
         # an even number of turns, because the middle one of an odd number would stand for the true price
         last_places = degrees + degrees % 2 - 1
         turns = np.where(places == last_places, 1.0, places * (1 / last_places))
-
-        arrays = {
-            "own": own,
+        return {
             "opening": task.guesses[speakers],
             "listener": self.opinions[listeners],
             "low": task.hull[0],
             "high": task.hull[1],
             **self._honest_statistics,
             "turn": turns[:, None],
-            "luck": task.conduct_rng.random(own.shape),
         }
-        flat = {name: np.full(own.shape, array).ravel() for name, array in arrays.items()}
-        return View(step=self.clock, **flat)
 
 
 def choose_prices_to_tell(
@@ -253,6 +255,27 @@ class Quotes:
         self.have_changed = True
         self._has_chosen = True
         return True
+
+    def count_draws_per_round(self) -> int:
+        """Return how many random numbers the views of built-in conducts take in each round after the first."""
+        if self._is_constant:
+            return 0
+        distortions = list_price_changing_conducts(self.evidence.conduct)
+        return self.told.size * sum(not isinstance(single, Misreport) for single in distortions)
+
+    def plan_prices(self, foresight: Insight, rounds: int) -> Values:
+        """Return the present prices and those of the rounds that an insight covers, (rounds + 1, links, deals)."""
+        table = np.full((rounds + 1, *self.told.shape), self.told)
+        if not self._is_constant:
+            speakers, listeners = np.tile(self._speakers, rounds), np.tile(self._listeners, rounds)
+            planned = choose_prices_to_tell(foresight, self.evidence, speakers, listeners)
+            table[1:] = planned.reshape(rounds, *self.told.shape)
+        return table
+
+    def adopt_prices(self, told: Values, earlier: Values) -> None:
+        """Take planned prices as those of this round, which follows a round with the `earlier` ones."""
+        self.told = told.copy()
+        self.have_changed = not _are_prices_equal(told, earlier)
 
 
 def _are_prices_equal(one: Values, other: Values) -> bool:

@@ -24,12 +24,14 @@ def simulate_dissemination(task: Task, max_rounds: int) -> History:
         if history is not None:
             return history
 
-    rounds = ArrayRounds(task) if can_use_array_rounds(task) else Rounds(task)
+    if can_use_array_rounds(task):
+        array_rounds = ArrayRounds(task)
+        array_rounds.play_until_end(max_rounds)
+        return array_rounds.history
+
+    rounds = Rounds(task)
     while rounds.history.ending is None and rounds.history.clock < max_rounds:
-        if isinstance(rounds, ArrayRounds):
-            rounds.play_round()
-        else:
-            rounds.play_round(rounds.take_turn)
+        rounds.play_round(rounds.take_turn)
     return rounds.history
 
 

@@ -16,8 +16,9 @@ converged, so the run ends with the opinions.
 A wait in which nothing happens is no cost of the mechanism, and `cost.py` deducts it.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from functools import cached_property
+from itertools import takewhile
 from math import inf, isnan
 
 from ...agents.conducts import Conduct
@@ -39,6 +40,7 @@ from ...core.parameters import has_own_code, is_of_accord
 from ..messages.borders import Border
 from ..messages.channels import Row
 from .arrays.post import ArrayPost
+from .audit import Tally
 from .convergence import ROUNDING, estimate_duration_of_movements, has_converged, is_creeping
 from .cost import Calm, Meter
 from .dispatcher import Dispatcher
@@ -127,12 +129,11 @@ class Rest:
             return Ending.AT_REST
 
         self._recent_entries = (*self._recent_entries[-2:], history.audit.recorded)
-        noticeable = task.tolerance / 1000 if task.mechanism.converges else 0
         if self._changed_at == history.clock - 1:  # the tally has already made this comparison
             movement = history.tallies[-1].movement
         else:
             movement = history.audit.measure_movement_since(self._ledgers_then)
-        if movement > noticeable:
+        if movement > self._noticeable_movement:
             self._changed_at = history.clock
             self._delivered_at = self._post.busy_until
             if self._do_lies_follow_opinions:  # the lies that have followed must arrive, too
@@ -149,6 +150,26 @@ class Rest:
             return None
         ending = self._find_ending_of_opinions() if self._converges else self._find_ending_of_records()
         return None if ending is None else self._postpone_ending_for_lies(ending)
+
+    @property
+    def _noticeable_movement(self) -> float:
+        return self._task.tolerance / 1000 if self._converges else 0
+
+    def count_skippable_rounds(self, coming: Iterable[Tally]) -> int:
+        """Return how many of the coming rounds of averaging the rule need not see, because the opinions keep moving.
+
+        It must see the last two rounds of such a movement, which it compares with those that follow.
+        """
+        history = self._history
+        if self._changed_at < history.clock or history.waits_since is not None:
+            return 0
+        threshold = max(self._noticeable_movement, ROUNDING)
+        moving = sum(1 for _ in takewhile(lambda tally: tally.movement > threshold, coming))
+        return max(moving - 2, 0)
+
+    def note_skipped_rounds(self) -> None:
+        """Take note of rounds that `count_skippable_rounds` has allowed to skip."""
+        self._changed_at = self._history.clock
 
     def _measure_cost(self, *, stands_still: bool) -> None:
         """Tell the meter how far the run has come to rest, whatever it may still be waiting for."""

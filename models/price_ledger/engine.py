@@ -4,7 +4,7 @@ A run is played in one of four ways. The last two give the same numbers as the f
 
 - `Rounds`: the agents of `agents.py` make their steps.
 - `ServerRounds`: the user's servers make their steps.
-- `ArrayRounds`: numpy averages for all servers, round by round. Only `run` chooses this.
+- `ArrayRounds`: numpy or a compiled loop averages for all servers. Only `run` chooses this.
 - `play_on_arrays`: compiled loops play all rounds at once. Only `run` chooses this.
 """
 
@@ -251,6 +251,22 @@ class LedgerEngine(LedgerModel):
             self._may_skip_servers = True
             if "rounds" in vars(self):  # the user's traitors have already needed the prices
                 self.rounds = self._create_rounds()
+            if self.stage is None and not self.has_own_code and Detail.TRAJECTORIES not in self.record:
+                self._play_array_rounds()
+
+    def _play_array_rounds(self) -> None:
+        """Play the whole run without the model's steps, if `ArrayRounds` act for the servers."""
+        rounds = self.rounds
+        if not isinstance(rounds, ArrayRounds):
+            return
+        self._close_deals()
+        try:
+            rounds.play_until_end(self.scenario.max_steps)
+        finally:
+            self._end_run_at_step(rounds.history.clock)
+            self.running = True  # the user can interrupt the run, and then read or continue it
+        self._stop_if_at_rest()
+        self.running = False
 
     def _can_skip_servers(self) -> bool:
         """Return whether the servers average by accord's own steps, so that `ArrayRounds` may act for them."""

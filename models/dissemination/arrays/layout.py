@@ -6,14 +6,18 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ....agents.mechanisms.trimmed_averaging import TrimmedAveraging
+from ..audit import Audit
 from ..task import NEVER, Task
 
 __all__ = [
+    "MAX_DEGREE_FOR_INSERTION",
+    "MAX_LIE",
     "Hearing",
     "Links",
     "Servers",
     "Spread",
     "Truth",
+    "build_truth",
     "get_trim",
     "list_links",
     "order_by_first_hearing",
@@ -21,7 +25,13 @@ __all__ = [
 
 Values = NDArray[np.float64]
 Numbers = NDArray[np.int64]
+Places = NDArray[np.uint32]
 Flags = NDArray[np.bool_]
+
+MAX_LIE = 1e150
+"""The greatest price for compiled loops. Sums of larger ones could overflow."""
+MAX_DEGREE_FOR_INSERTION = 2_000
+"""The greatest number of opinions that a compiled loop sorts by insertion alone."""
 
 
 class Servers(NamedTuple):
@@ -74,6 +84,12 @@ class Hearing(NamedTuple):
 
     starts: Numbers
     sources: Numbers
+
+
+def build_truth(task: Task, audit: Audit) -> Truth:
+    """Return the standard of an audit in the form for compiled loops."""
+    learners = np.flatnonzero(task.is_learner).astype(np.uint32)
+    return Truth(learners, audit.prices, audit.limits, audit.scales, audit.has_honest_witness)
 
 
 def list_links(task: Task) -> Links:

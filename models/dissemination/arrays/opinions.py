@@ -10,18 +10,13 @@ row of opinions: first those of the servers, and then the prices of the liars' c
 from math import nan
 
 import numpy as np
-from numpy.typing import NDArray
 
 from ....core.compiled import callable_in_loops, compiled
 from ..convergence import ROUNDING, Duration, has_converged, is_creeping
-from .layout import Servers, Truth, Values
+from .layout import MAX_DEGREE_FOR_INSERTION, Places, Servers, Truth, Values
 from .tallies import Row, tally_entries
 
-__all__ = ["average_opinions"]
-
-Places = NDArray[np.uint32]
-
-_MAX_DEGREE_FOR_INSERTION = 2_000
+__all__ = ["average_all", "average_opinions", "average_trimmed"]
 
 callable_in_loops(has_converged, is_creeping)
 
@@ -46,7 +41,7 @@ def average_opinions(
     sorted_sources = [sources.copy() for _ in range(len(opinions) if trim >= 0 else 0)]  # by deal
     now, before = opinions.copy(), opinions.copy()
     hubs = [
-        node for node in range(len(starts) - 1) if starts[node + 1] - starts[node] > _MAX_DEGREE_FOR_INSERTION
+        node for node in range(len(starts) - 1) if starts[node + 1] - starts[node] > MAX_DEGREE_FOR_INSERTION
     ]
     missing = np.full(opinions.shape, nan)
     movers, last_round = np.empty(0, dtype=np.uint32), 0
@@ -64,11 +59,11 @@ def average_opinions(
         before, now = now, before
         for deal in range(len(now)):
             if trim < 0:
-                _average_all(movers, starts, sources, before[deal], now[deal])
+                average_all(movers, starts, sources, before[deal], now[deal])
             else:
                 for hub in hubs:
                     _sort_roughly(sorted_sources[deal][starts[hub] : starts[hub + 1]], before[deal])
-                _average_trimmed(movers, starts, sorted_sources[deal], before[deal], now[deal], trim, ranked)
+                average_trimmed(movers, starts, sorted_sources[deal], before[deal], now[deal], trim, ranked)
 
         rows.append(tally_entries(truth, before, now))
         earlier, latest = rows[-2][5], rows[-1][5]
@@ -105,8 +100,8 @@ def _list_movers(servers: Servers, clock: int) -> tuple[Places, int]:
     return movers[:count], last_round
 
 
-@compiled
-def _average_all(movers: Places, starts: Places, sources: Places, before: Values, now: Values) -> None:
+def average_all(movers: Places, starts: Places, sources: Places, before: Values, now: Values) -> None:
+    """Let each mover take the mean of its own opinion and those that it hears."""
     for node in movers:
         first, end = starts[node], starts[node + 1]
         total = 0.0
@@ -129,10 +124,10 @@ def _sort_roughly(sources: Places, opinions: Values) -> None:
             sources[place] = source
 
 
-@compiled
-def _average_trimmed(
+def average_trimmed(
     movers: Places, starts: Places, sources: Places, before: Values, now: Values, trim: int, ranked: Values
 ) -> None:
+    """Do the same as `average_all`, but drop the most extreme opinions. `ranked` is room for sorting."""
     for node in movers:
         own, start = before[node], np.int64(starts[node])
         count = starts[node + 1] - start
@@ -158,3 +153,6 @@ def _average_trimmed(
         for place in range(first, end):
             total += ranked[place]
         now[node] = (own + total) / (1 + end - first)
+
+
+callable_in_loops(average_all, average_trimmed)

@@ -9,11 +9,9 @@ from ..convergence import estimate_duration_of_movements
 from ..history import Ending, History
 from ..task import NEVER, Task
 from .claims import Claims, are_witnesses_believed
-from .layout import Servers, Spread, Truth, Values, get_trim, order_by_first_hearing
+from .layout import MAX_LIE, Servers, Spread, Truth, Values, build_truth, get_trim, order_by_first_hearing
 
 __all__ = ["play_on_arrays"]
-
-_MAX_LIE = 1e150  # sums of larger prices could overflow
 
 
 def play_on_arrays(task: Task, max_rounds: int) -> History | None:
@@ -28,7 +26,7 @@ def play_on_arrays(task: Task, max_rounds: int) -> History | None:
 
     audit = task.audit_ledgers(np.full(task.guesses.shape, np.nan))
     claims = Claims(task, audit)
-    if (np.abs(claims.prices) > _MAX_LIE).any():
+    if (np.abs(claims.prices) > MAX_LIE).any():
         return None
 
     network = task.network
@@ -42,8 +40,7 @@ def play_on_arrays(task: Task, max_rounds: int) -> History | None:
         first_round=task.first_honest_round,
         max_rounds=max_rounds,
     )
-    learners = np.flatnonzero(task.is_learner).astype(np.uint32)
-    truth = Truth(learners, audit.prices, audit.limits, audit.scales, audit.has_honest_witness)
+    truth = build_truth(task, audit)
     play = _play_opinions if task.mechanism.converges else _play_records
     return play(task, servers, truth, claims)
 

@@ -118,6 +118,26 @@ class ArrayPost:
             self.first_heard[self.unheard[is_heard]] = self.clock
             self.unheard = self.unheard[~is_heard]
 
+    def repeat_round(self, times: int) -> None:
+        """Let rounds pass in which a perfect channel carries messages on the same links as in the present one.
+
+        `replace_prices` must follow before the next delivery.
+        """
+        count = self._counts.pop(self.clock, 0)
+        self._routed[self.clock + times + 1] = self._routed.pop(self.clock + 1, [])
+        self._earlier_messages += times * count
+        self.clock += times
+        self._counts[self.clock] = count
+        if count:
+            self.busy_until = self.clock + 1
+
+    def replace_prices(self, arrived: Values, sent: Values) -> None:
+        """After repeated rounds, set the prices that have arrived in the latest one, and those that were sent in it."""
+        for _, links, _ in self._routed.pop(self.clock + 1):
+            self.latest[links] = arrived[links]
+            self._heard[links] = self.clock - 1
+            self._schedule_arrival(links, sent, self.clock + 1)
+
     def are_first_lies_under_way(self) -> bool:
         """Return whether the channel has yet to deliver the first lie on some link."""
         arrivals = self._first_lie_arrivals

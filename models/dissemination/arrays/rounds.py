@@ -1,19 +1,39 @@
-"""Rounds of plain or trimmed averaging in which all servers act at once, with numpy alone."""
+"""Rounds of plain or trimmed averaging in which all servers act at once, with numpy.
 
+If the lies are known in advance, a *leap* takes the opinions of many rounds from the compiled loop in `forecasts.py`.
+`Rest` still decides when the run ends.
+"""
+
+from functools import cached_property
 from itertools import groupby
 
 import numpy as np
 
 from ....agents.mechanisms import Entry
+from ..audit import Tally
 from ..history import History
 from ..lies import AskAgent, Insight, Quotes, can_quote_together
 from ..rest import Rest
 from ..task import NEVER, Task
-from .layout import get_trim, list_links, order_by_first_hearing
+from .choice import are_forecasts_worthwhile
+from .layout import (
+    MAX_DEGREE_FOR_INSERTION,
+    MAX_LIE,
+    Hearing,
+    Values,
+    get_trim,
+    list_links,
+    order_by_first_hearing,
+)
 from .means import Means
+from .planned_lies import PlannedLies, can_plan_lies
 from .post import ArrayPost
 
 __all__ = ["ArrayRounds"]
+
+_FIRST_LEAP = 100  # rounds
+_LEAP_PER_PAST_ROUND = 3
+_MAX_PRICES_PER_LEAP = 200_000
 
 
 class ArrayRounds:
@@ -50,17 +70,97 @@ class ArrayRounds:
 
     def play_round(self) -> None:
         """Deliver the messages of the previous round, and let all servers act."""
-        task, history, post = self.task, self.history, self._post
-        clock = history.clock + 1
+        clock = self.history.clock + 1
         if clock > 1:
             self._deliver_messages(clock)
         if self._quotes:
             self._tell_lies(clock)
-        if clock >= task.first_honest_round:
+        if clock >= self.task.first_honest_round:
             self._follow_mechanism(clock)
+        self._end_round(self._opinions)
 
-        history.add_round(task, self._opinions.reshape(len(task.prices), -1).T.copy())
-        history.messages = post.messages
+    def play_until_end(self, max_rounds: int) -> None:
+        """Play all remaining rounds. If it saves time, a compiled loop computes the opinions of many at once."""
+        history = self.history
+        while history.ending is None and history.clock < max_rounds:
+            rounds = min(self._count_foreseeable_rounds(), max_rounds - history.clock)
+            if rounds > 1 and are_forecasts_worthwhile(rounds, len(self._lies)) and self._leap(rounds):
+                continue
+
+            last_round = history.clock + max(rounds, 1)
+            while history.ending is None and history.clock < last_round:
+                self.play_round()
+
+    def _count_foreseeable_rounds(self) -> int:
+        """Return the length of the next leap, in which the same servers speak, and all lies are known in advance."""
+        clock = self.history.clock
+        have_all_spoken = clock > self.task.first_honest_round + self.task.resends
+        if not (have_all_spoken and self._is_foreseeable):
+            return 0
+
+        until_crashes = [after - 1 - clock for after in self._rounds_after_crashes if after > clock]
+        by_age = _FIRST_LEAP + _LEAP_PER_PAST_ROUND * clock  # the run can end within a leap
+        by_size = _MAX_PRICES_PER_LEAP // (len(self._opinions) + len(self._links_of_liars))
+        return min(by_age, by_size, *until_crashes)
+
+    @cached_property
+    def _is_foreseeable(self) -> bool:
+        task = self.task
+        has_hub_to_sort = get_trim(task) >= 0 and task.network.in_degrees.max() > MAX_DEGREE_FOR_INSERTION
+        can_plan = all(can_plan_lies(quotes.evidence.conduct) for quotes in self._quotes)
+        return self._post.channel is None and can_plan and not has_hub_to_sort
+
+    def _leap(self, rounds: int) -> bool:
+        """Play several rounds, or until the end. Return False without a change if sums of prices could overflow."""
+        from .forecasts import Traffic, forecast_rounds
+
+        history, post = self.history, self._post
+        plan = PlannedLies(self.task, self._quotes, history.audit, history.clock, rounds)
+        present_prices = np.concatenate([self._opinions, post.latest])
+        if (np.abs(present_prices) > MAX_LIE).any() or not plan.fits_loops():
+            plan.keep_rounds(0)
+            return False
+
+        traffic = Traffic(
+            speakers=self._links.speakers,
+            links_of_movers=self._links_of_movers,
+            lying_links=self._lying_links,
+            latest=post.latest,
+            is_mover=self._is_mover,
+            hearing=self._order_links_of_movers(),
+        )
+        lies = plan.tabulate_prices().take(self._links_of_liars.searchsorted(self._lying_links), axis=1)
+        opinions, tallies = forecast_rounds(self.task, history.audit, traffic, self._opinions, lies[:-1])
+        last = self._follow_forecast(plan, opinions, tallies)
+
+        # restore the state from which single rounds go on
+        plan.keep_rounds(last)
+        self._lies[self._lying_links] = lies[last]
+        self._opinions = opinions[last].copy()
+        np.putmask(self._previous, self._is_mover, opinions[last - 1])
+        arrived = traffic.list_prices(opinions[last - 1], lies[last - 1])
+        post.replace_prices(arrived, sent=traffic.list_prices(opinions[last], lies[last]))
+        return True
+
+    def _follow_forecast(self, plan: PlannedLies, opinions: Values, tallies: list[Tally]) -> int:
+        """Add the rounds of a forecast to the history until `Rest` ends the run, and return their number."""
+        played = 0
+        while played < len(tallies) and self.history.ending is None:
+            skipped = self._rest.count_skippable_rounds(tallies[past] for past in range(played, len(tallies)))
+            if skipped:
+                self.history.tallies += tallies[played : played + skipped]
+                self._rest.note_skipped_rounds()
+
+            played += skipped + 1
+            self._post.repeat_round(skipped + 1)
+            plan.tell_round(played)
+            self._end_round(opinions[played], tallies[played - 1])
+        return played
+
+    def _end_round(self, opinions: Values, tally: Tally | None = None) -> None:
+        task, history = self.task, self.history
+        history.add_round(task, opinions.reshape(len(task.prices), -1).T.copy(), tally)
+        history.messages = self._post.messages
         history.ending = self._rest.note_round_and_find_ending()
 
     def _deliver_messages(self, clock: int) -> None:
@@ -110,14 +210,16 @@ class ArrayRounds:
 
     def _revise_opinions(self) -> None:
         if self._means is None:
-            listeners = self._links.listeners
-            first_heard = np.where(self._is_mover[listeners], self._post.first_heard, NEVER)
-            hearing = order_by_first_hearing(listeners, first_heard, len(self._opinions))
-            self._means = Means(hearing, get_trim(self.task))
+            self._means = Means(self._order_links_of_movers(), get_trim(self.task))
 
         means = self._means.revise_opinions(self._opinions, self._post.latest)
         np.putmask(self._previous, self._is_mover, self._opinions)
         np.putmask(self._opinions, self._is_mover, means)
+
+    def _order_links_of_movers(self) -> Hearing:
+        listeners = self._links.listeners
+        first_heard = np.where(self._is_mover[listeners], self._post.first_heard, NEVER)
+        return order_by_first_hearing(listeners, first_heard, len(self._opinions))
 
     @property
     def entries(self) -> dict[int, list[Entry]]:
