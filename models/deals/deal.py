@@ -3,9 +3,7 @@
 from enum import StrEnum
 from typing import Any, NamedTuple
 
-__all__ = ["UNANSWERED", "Catch", "Deal", "Ending", "Offer", "new_tuple"]
-
-new_tuple = tuple.__new__  # makes a named tuple from all its fields, in less than half the usual time
+__all__ = ["UNANSWERED", "Catch", "Deal", "Ending", "Offer"]
 
 
 class Ending(StrEnum):

@@ -14,7 +14,8 @@ from ...agents.party.dealing import KnownDeal, MarketTurn, call, sold
 from ...agents.trader import Buyer, Seller
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError, quote_value
-from ..deals.deal import Catch, new_tuple
+from ...core.named_tuples import new_tuple
+from ..deals.deal import Catch
 from ..networks.network import Network
 from .back_office import Match
 from .inventory import Amounts

@@ -11,7 +11,8 @@ from math import nan
 from typing import TYPE_CHECKING
 
 from ...agents.market.traders import OwnDeal
-from ..deals.deal import Catch, Deal, Ending, new_tuple
+from ...core.named_tuples import new_tuple
+from ..deals.deal import Catch, Deal, Ending
 from ..seeds import Purpose, Seed
 from .accounts import Accounts, Payment
 from .floor import Floor

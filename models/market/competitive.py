@@ -21,7 +21,7 @@ from math import fsum
 from operator import itemgetter
 from typing import NamedTuple
 
-from ..deals.deal import new_tuple
+from ...core.named_tuples import new_tuple
 
 __all__ = ["Order", "Reach", "Trade", "competitive_trades", "greatest_surplus", "rank_orders"]
 

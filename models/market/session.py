@@ -44,8 +44,9 @@ from ...agents.market.traders import Form, Seats, Shout, Trader
 from ...core.compiled import choose
 from ...core.errors import InputError
 from ...core.loop_cache import Loops
+from ...core.named_tuples import new_tuple
 from ...core.parameters import has_own_code
-from ..deals.deal import Catch, new_tuple
+from ..deals.deal import Catch
 from ..networks.network import Network
 from ..seeds import Purpose, Seed
 from .back_office import BackOffice, Match
