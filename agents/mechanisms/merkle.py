@@ -17,6 +17,8 @@ References
 """
 
 from collections.abc import Sequence
+from functools import lru_cache
+from typing import NamedTuple
 
 from ..merkle.ledger import Ledger
 from ..messages.mail import Mail
@@ -34,11 +36,11 @@ class Merkle(Mechanism):
 
     def commit(self, prices: Sequence[float]) -> tuple[bytes, int]:
         """Return the root of the tree of all deals."""
-        return self._build_ledger(prices).root
+        return _hash_leaves(self._list_leaves(prices)).root
 
     def announce(self, entry: Entry, price: float) -> None:
         """Send the price, with the position of its leaf and the proof."""
-        proof = self._build_ledger(entry.book).proof(entry.deal)
+        proof = _hash_leaves(self._list_leaves(entry.book)).proofs[entry.deal]
         entry.say(price, (entry.deal, proof))
 
     def learn(self, entry: Entry, inbox: Sequence[Mail]) -> None:
@@ -55,5 +57,17 @@ class Merkle(Mechanism):
                 return
             entry.rejected |= {sender}
 
-    def _build_ledger(self, prices: Sequence[float]) -> Ledger:
-        return Ledger(self.leaf(deal, price) for deal, price in enumerate(prices))
+    def _list_leaves(self, prices: Sequence[float]) -> tuple[str, ...]:
+        return tuple(self.leaf(deal, price) for deal, price in enumerate(prices))
+
+
+class _Tree(NamedTuple):
+    root: tuple[bytes, int]
+    proofs: tuple[tuple[bytes, ...], ...]  # by deal
+
+
+@lru_cache(maxsize=64)
+def _hash_leaves(leaves: tuple[str, ...]) -> _Tree:
+    """Return the tree of some leaves. All witnesses, most liars and all runs of a replicate need the same one."""
+    ledger = Ledger(leaves)
+    return _Tree(ledger.root, tuple(map(ledger.proof, range(len(leaves)))))

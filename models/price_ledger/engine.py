@@ -14,8 +14,6 @@ from functools import cached_property
 from logging import getLogger
 from math import nan
 
-import numpy as np
-
 from ...agents.mechanisms.averaging import Averaging
 from ...core.cautions import Caution, issue_caution
 from ...core.errors import InputError
@@ -72,14 +70,16 @@ class LedgerEngine(LedgerModel):
         self._sales = []
         self._has_turn = False
         self._may_skip_servers = False
-        self._task = build_dissemination_task(self, [])
-        empty = np.empty((self.network.n, 0))
-        self._history = History(ledgers=empty, audit=self._task.audit_ledgers(empty))
 
         self.stage = LedgerStage(self) if self.scenario.has_own_agents else None
         if self.stage is not None:
             self._start_own_agents(self.stage)
         self._earlier_steps = []
+
+    @cached_property
+    def _task(self) -> Task:
+        """The task of the servers. Until the deals are closed, it has no prices, and most runs never read it."""
+        return build_dissemination_task(self, [])
 
     def _start_own_agents(self, stage: LedgerStage) -> None:
         """Call the ``__init__`` of the user's agents. Servers need the price there, so the deals are closed now."""

@@ -13,7 +13,6 @@ from ..mesa_model.call_settings import DEADLINE, ESCROW, STEPS, resolve_default
 from ..mesa_model.calls import Sale
 from ..mesa_model.deal_records import RECORD
 from ..networks.bounded_cache import BoundedCache
-from ..networks.built import Same
 from ..seeds import Purpose
 from .agents import PriceNegotiator, bargain_over_price
 from .base import LedgerModel, NegotiationRoom
@@ -99,7 +98,7 @@ def negotiate_without_model_agents(model: LedgerModel) -> list[Sale | None]:
 
 def _negotiate_or_reuse_results(model: LedgerModel) -> _Results:
     scenario = model.scenario
-    settings = Same(scenario.tactic), scenario.pairs, scenario.buyer_bluff, scenario.seller_bluff
+    settings = scenario.tactic, scenario.pairs, scenario.buyer_bluff, scenario.seller_bluff
     chance = model.seed.number, model.seed.replicate, str(model.rng.bit_generator.state)
     defaults = tuple(map(resolve_default, (STEPS, DEADLINE, ESCROW)))
     key = settings, chance, defaults, model.network.n  # the negotiators' ids follow those of the servers
