@@ -124,8 +124,10 @@ class Insight:
         """Return what a conduct sees, with one entry for each link and deal. The links are sorted by their speakers."""
         luck = self.task.conduct_rng.random(own.shape)
         arrays = {"own": own, **self._collect_knowledge(speakers, listeners), "luck": luck}
-        flat = {name: np.full(own.shape, array).ravel() for name, array in arrays.items()}
-        return View(step=self.clock, **flat)
+        table = np.empty((len(arrays), *own.shape))
+        for place, array in enumerate(arrays.values()):
+            table[place] = array
+        return View(step=self.clock, **dict(zip(arrays, table.reshape(len(arrays), -1), strict=True)))
 
     def _collect_knowledge(self, speakers: Nodes, listeners: Nodes) -> dict[str, Values]:
         """Return the arrays of a view besides `own` and `luck`. They broadcast to the shape (links, deals)."""

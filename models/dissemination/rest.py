@@ -155,21 +155,31 @@ class Rest:
     def _noticeable_movement(self) -> float:
         return self._task.tolerance / 1000 if self._converges else 0
 
-    def count_skippable_rounds(self, coming: Iterable[Tally]) -> int:
+    def skip_moving_rounds(self, coming: Iterable[Tally]) -> int:
         """Return how many of the coming rounds of averaging the rule need not see, because the opinions keep moving.
 
-        It must see the last two rounds of such a movement, which it compares with those that follow.
+        The caller must add their tallies to the history. The rule still needs the last two rounds of the movement,
+        which it compares with those that follow.
         """
         history = self._history
         if self._changed_at < history.clock or history.waits_since is not None:
             return 0
         threshold = max(self._noticeable_movement, ROUNDING)
         moving = sum(1 for _ in takewhile(lambda tally: tally.movement > threshold, coming))
-        return max(moving - 2, 0)
+        skipped = max(moving - 2, 0)
+        self._changed_at += skipped
+        return skipped
 
-    def note_skipped_rounds(self) -> None:
-        """Take note of rounds that `count_skippable_rounds` has allowed to skip."""
-        self._changed_at = self._history.clock
+    def skip_frozen_rounds(self, coming: Iterable[Tally]) -> int:
+        """Do the same as `skip_moving_rounds` for rounds that repeat the ledgers exactly, and cannot end the run.
+
+        The lies must change in all these rounds, and must not follow the opinions.
+        """
+        has_moved = any(tally.movement for tally in self._history.tallies[-2:])
+        if has_moved or not self._is_predictable or self._can_end_under_changing_lies():
+            return 0
+        frozen = sum(1 for _ in takewhile(lambda tally: tally.movement == 0, coming))
+        return max(frozen - 1, 0)
 
     def _measure_cost(self, *, stands_still: bool) -> None:
         """Tell the meter how far the run has come to rest, whatever it may still be waiting for."""
@@ -303,17 +313,19 @@ class Rest:
         return not is_creeping(before - oldest, now - before, self._history.audit.limits, duration).any()
 
     def _find_ending_under_changing_lies(self) -> Ending | None:
+        if not self._can_end_under_changing_lies():
+            return None
+        return self._find_ending_by_patience(max(self._changed_at, self._delivered_at))
+
+    def _can_end_under_changing_lies(self) -> bool:
         """End a built-in run only if all entries are true, and trimming keeps them within their present range.
 
         The user's servers end as they would without `settles`. Their lies may differ only in a round number.
         """
+        if self._dispatcher is not None:
+            return True
         conducts = self._task.conducts.values()
-        stays_true = not self._history.tallies[-1].false and trims_endless_lies(
-            self._task.mechanism, conducts
-        )
-        if self._dispatcher is None and not stays_true:
-            return None
-        return self._find_ending_by_patience(max(self._changed_at, self._delivered_at))
+        return not self._history.tallies[-1].false and trims_endless_lies(self._task.mechanism, conducts)
 
     def _have_lies_changed(self) -> bool:
         is_change_under_way = self._post.changed_lies_until > self._history.clock

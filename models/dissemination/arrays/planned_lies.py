@@ -4,6 +4,7 @@ The conducts remain the definition. Each is asked once, with a view that has the
 """
 
 from collections.abc import Sequence
+from functools import cached_property
 
 import numpy as np
 
@@ -63,6 +64,17 @@ class PlannedLies:
         if not by_group:
             return np.empty((rows, 0))
         return np.concatenate(by_group, axis=1).swapaxes(1, 2).reshape(rows, -1)
+
+    def changes_after(self, number: int) -> bool:
+        """Return whether some price changes after so many further rounds."""
+        return self._changes[number]
+
+    @cached_property
+    def _changes(self) -> list[bool]:
+        changes = np.zeros(self._rounds, dtype=np.bool_)
+        for table in self._tables.values():
+            changes |= (np.abs(np.diff(table, axis=0)) > 0).any(axis=(1, 2))  # false for NaN
+        return [bool(change) for change in changes]
 
     def tell_round(self, number: int) -> None:
         """Let the traitors adopt the prices of one of the further rounds, which count from 1."""

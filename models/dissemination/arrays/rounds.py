@@ -5,7 +5,7 @@ If the lies are known in advance, a *leap* takes the opinions of many rounds fro
 """
 
 from functools import cached_property
-from itertools import groupby
+from itertools import groupby, takewhile
 
 import numpy as np
 
@@ -146,10 +146,11 @@ class ArrayRounds:
         """Add the rounds of a forecast to the history until `Rest` ends the run, and return their number."""
         played = 0
         while played < len(tallies) and self.history.ending is None:
-            skipped = self._rest.count_skippable_rounds(tallies[past] for past in range(played, len(tallies)))
-            if skipped:
-                self.history.tallies += tallies[played : played + skipped]
-                self._rest.note_skipped_rounds()
+            skipped = self._rest.skip_moving_rounds(tallies[past] for past in range(played, len(tallies)))
+            if not skipped:
+                with_new_lies = takewhile(plan.changes_after, range(played, len(tallies)))
+                skipped = self._rest.skip_frozen_rounds(tallies[past] for past in with_new_lies)
+            self.history.tallies += tallies[played : played + skipped]
 
             played += skipped + 1
             self._post.repeat_round(skipped + 1)

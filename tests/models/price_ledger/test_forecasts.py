@@ -11,6 +11,7 @@ from accord.core.errors import SettingWarning
 from accord.models import PriceLedger
 from accord.models.dissemination.arrays import rounds as array_rounds
 from accord.models.dissemination.arrays.rounds import ArrayRounds
+from accord.models.dissemination.rest import Rest
 from accord.models.dissemination.rounds import Rounds
 from accord.models.price_ledger.setup import build_dissemination_task
 from hypothesis import given, settings
@@ -68,6 +69,16 @@ def test_only_the_first_rounds_are_played_singly(mechanism, conduct):
     assert compare_rounds(110, mechanism=mechanism, **parameters) == 3
 
 
+@pytest.mark.parametrize(
+    ("mechanism", "conduct"), [("averaging", "drift"), ("trimmed-averaging(f=3)", "drift(rate=1)")]
+)
+def test_the_rule_of_rest_skips_rounds_that_keep_moving_or_are_frozen(mechanism, conduct):
+    note_round = Rest.note_round_and_find_ending
+    with patch.object(Rest, "note_round_and_find_ending", autospec=True, side_effect=note_round) as noted:
+        compare_rounds(100, mechanism=mechanism, conduct={3: conduct})
+    assert 100 < noted.call_count < 130  # 103 calls come from the agents' rounds
+
+
 @pytest.mark.parametrize("conduct", ["colluding", OwnDrift, "drift(rate=1e150)"])
 def test_lies_that_cannot_be_planned_or_could_overflow_are_played_singly(conduct):
     assert compare_rounds(8, conduct={3: conduct}) == 8
@@ -88,13 +99,13 @@ def test_a_model_leaps_and_ends_like_one_that_makes_steps():
 
 
 @pytest.mark.heavy
-@settings(max_examples=150, deadline=None)
+@settings(max_examples=100, deadline=None)
 @given(random=st.randoms(use_true_random=True))
 def test_leaps_agree_with_the_agents_in_random_settings(random):
     kinds = random.sample(CONDUCTS, random.randint(1, 3))
     with patch.object(array_rounds, "_FIRST_LEAP", random.choice([0, 100])):
         compare_rounds(
-            random.choice([5, 40, 90]),
+            random.choice([5, 40, 90, 250]),
             mechanism=random.choice(["averaging", *(f"trimmed-averaging(f={f})" for f in range(4))]),
             network=random.choice(["complete(n=8)", "erdos-renyi(n=9, p=0.5)", "star(n=8)"]),
             witnesses=random.randint(1, 5),
