@@ -15,6 +15,7 @@ from ...core.lazy_attribute import LazyAttribute
 from ..deals.deal import Catch, Deal
 from ..networks.network import Network
 from .interventions import Interventions
+from .trader_lists import TraderLists, pack_lists
 
 __all__ = ["Floor"]
 
@@ -71,6 +72,7 @@ class Floor:
     """
 
     excluded: Collection[int] = ()
+    _packed_lists: tuple[TraderLists, TraderLists] | None = None
 
     # The other parts of the session set these attributes.
     limits: NDArray[np.float64]
@@ -139,6 +141,7 @@ class Floor:
         if reach != self.reach:
             self.reach = reach
             self._cached_hearers = []
+            self._packed_lists = None
 
     @property
     def hearers(self) -> list[list[int]]:
@@ -150,6 +153,12 @@ class Floor:
                     [hearer for hearer in audience if hearer not in refused] if refused else audience
                 )
         return self._cached_hearers
+
+    def pack_partners_and_hearers(self) -> tuple[TraderLists, TraderLists]:
+        """Return `reach` and `hearers` for compiled loops."""
+        if self._packed_lists is None:
+            self._packed_lists = pack_lists(self.reach), pack_lists(self.hearers)
+        return self._packed_lists
 
     def _note_liars(self) -> None:
         """Find the traitors that may quote false prices in this period. The others quote like honest traders."""

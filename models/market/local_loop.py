@@ -6,8 +6,7 @@ Python, at the same moment as without the loop. Conducts, accidents and reputati
 form. Import this module only if `accord.core.compiled.is_fast` returns true.
 """
 
-from collections.abc import Iterator, Sequence
-from itertools import accumulate, chain
+from collections.abc import Iterator
 from math import nan
 from typing import Any, NamedTuple
 
@@ -19,17 +18,10 @@ from ...core.compiled import callable_in_loops, compiled
 from .interventions import control_price
 from .local_quotes import NOBODY, LocalQuotes, find_maker, post_quote, take_quote
 from .session import BLOCK, Session, choose_lure
+from .trader_lists import TraderLists, get_list
 from .turns import draw_block, list_active_traders, reassign_turns
 
 __all__ = ["run_period"]
-
-
-class _Lists(NamedTuple):
-    """A list of traders for each of n traders. That of trader i is ``members[starts[i] : ends[i]]``."""
-
-    starts: Any
-    ends: Any
-    members: Any
 
 
 class _Floor(NamedTuple):
@@ -39,6 +31,8 @@ class _Floor(NamedTuple):
     ----------
     partners, hearers
         `Floor.reach` and `Floor.hearers`.
+    mind_index
+        0 for the traders of the first mind, and 1 for those of the second, (n,).
     lies, lures, is_excluded
         The flags of `Floor.lies`, `Session.luring` and `Floor.excluded`.
     notes_offers
@@ -49,8 +43,9 @@ class _Floor(NamedTuple):
         Whether there is a ceiling or a floor.
     """
 
-    partners: _Lists
-    hearers: _Lists
+    partners: TraderLists
+    hearers: TraderLists
+    mind_index: Any
     lies: Any
     lures: Any
     is_excluded: Any
@@ -61,7 +56,7 @@ class _Floor(NamedTuple):
 
 
 def run_period(session: Session, forms: tuple[Form, Form], *, clear: bool) -> None:
-    """Run a period in the compiled loop. `forms` are those of the buyers' and of the sellers' mind."""
+    """Run a period in the compiled loop. `forms` are those of the first and of the last mind."""
     n = len(session.buys)
     quotes = LocalQuotes(
         session.buys,
@@ -113,9 +108,11 @@ def _describe_floor(session: Session) -> _Floor:
     lies[[node for node in session.conducts if session.lies(node)]] = True
     lures[[*session.luring]] = True
     is_excluded[[*session.excluded]] = True
+    partners, hearers = session.pack_partners_and_hearers()
     return _Floor(
-        partners=_pack_lists(session.reach),
-        hearers=_pack_lists(session.hearers),
+        partners=partners,
+        hearers=hearers,
+        mind_index=session.population.mind_index,
         lies=lies,
         lures=lures,
         is_excluded=is_excluded,
@@ -124,19 +121,6 @@ def _describe_floor(session: Session) -> _Floor:
         high=session.high,
         has_price_controls=session.interventions.controls_prices,
     )
-
-
-def _pack_lists(lists: Sequence[list[int]]) -> _Lists:
-    """Join lists in one array. The traders of a public market share their lists, which are then stored once."""
-    distinct = {id(members): members for members in lists}
-    start_by_id = dict(zip(distinct, accumulate(map(len, distinct.values()), initial=0), strict=False))
-    starts = np.array([start_by_id[id(members)] for members in lists], np.intp)
-    ends = starts + np.fromiter(map(len, lists), np.intp)
-    return _Lists(starts, ends, np.fromiter(chain(*distinct.values()), np.intp))
-
-
-def _get_list(lists: _Lists, trader: int) -> Any:
-    return lists.members[lists.starts[trader] : lists.ends[trader]]
 
 
 def _list_hearers_of_quote(
@@ -148,7 +132,7 @@ def _list_hearers_of_quote(
 
     lies = floor.lies[speaker]
     count = 0
-    for hearer in _get_list(floor.partners if lies else floor.hearers, speaker):
+    for hearer in get_list(floor.partners if lies else floor.hearers, speaker):
         hearers[count] = hearer
         heard[count] = told[hearer] if lies else price
         if not np.isnan(heard[count]):
@@ -162,7 +146,7 @@ def _list_hearers_of_deal(
     """Store who learns from a deal, in ascending order, and the price that each hears. Return their number."""
     hears = np.zeros(len(hearers), np.bool_)
     for party in (taker, maker):
-        for hearer in _get_list(floor.hearers, party):
+        for hearer in get_list(floor.hearers, party):
             hears[hearer] = True
 
     count = 0
@@ -175,18 +159,18 @@ def _list_hearers_of_deal(
 
 enable()
 callable_in_loops(find_maker, post_quote, take_quote, draw_block, list_active_traders, reassign_turns)
-callable_in_loops(choose_lure, control_price, _get_list, _list_hearers_of_quote, _list_hearers_of_deal)
+callable_in_loops(choose_lure, control_price, get_list, _list_hearers_of_quote, _list_hearers_of_deal)
 
 
 @compiled
 def _process_shouts(
     floor: _Floor,
-    quote_bid: Any,
-    hear_bid: Any,
-    memory_bid: Any,
-    quote_ask: Any,
-    hear_ask: Any,
-    memory_ask: Any,
+    quote_first: Any,
+    hear_first: Any,
+    first_memory: Any,
+    quote_second: Any,
+    hear_second: Any,
+    second_memory: Any,
     is_shared: bool,
     learns: bool,
     clear: bool,
@@ -202,7 +186,8 @@ def _process_shouts(
 
     After a deal, the caller must update `limits`. If the maker is `NOBODY`, the shout comes from a liar or must be
     recorded. The caller must then put the liar's price for each of its partners into `told`. The one entry of `shouts`
-    counts the shouts. `loops.Rules` and `loops.period` describe the other parameters.
+    counts the shouts. The parameters after `floor` are the fields of two forms, and `is_shared` is true if both belong
+    to the same mind. `loops.Rules` and `loops.period` describe the others.
     """
     buys, low, high = quotes.buys, floor.low, floor.high
     n = len(buys)
@@ -218,10 +203,10 @@ def _process_shouts(
             size = 1 if learns else min(BLOCK, most - number)
             draw_block(order, luck, size, active, active_count, turns, coins)
         party = order[at]
-        if buys[party]:
-            price = quote_bid(memory_bid, party, True, limits[party], low, high, luck[at])
+        if floor.mind_index[party] == 0:
+            price = quote_first(first_memory, party, buys[party], limits[party], low, high, luck[at])
         else:
-            price = quote_ask(memory_ask, party, False, limits[party], low, high, luck[at])
+            price = quote_second(second_memory, party, buys[party], limits[party], low, high, luck[at])
         at += 1
         number += 1
 
@@ -234,7 +219,7 @@ def _process_shouts(
 
         if floor.lies[party] or floor.notes_offers:
             yield party, NOBODY, price, number
-        partners = _get_list(floor.partners, party)
+        partners = get_list(floor.partners, party)
         if not floor.lies[party]:
             for partner in partners:
                 told[partner] = price
@@ -258,11 +243,8 @@ def _process_shouts(
         else:
             speaker, count = party, _list_hearers_of_quote(floor, party, price, told, hearers, heard)
         if count:
-            hear_bid(
-                memory_bid, coins, speaker, buys[speaker], heard[:count], is_taken, hearers[:count], limits
-            )
-        if count and not is_shared:
-            hear_ask(
-                memory_ask, coins, speaker, buys[speaker], heard[:count], is_taken, hearers[:count], limits
-            )
+            shout = speaker, buys[speaker], heard[:count], is_taken, hearers[:count], limits
+            hear_first(first_memory, coins, *shout)
+            if not is_shared:
+                hear_second(second_memory, coins, *shout)
     shouts[0] = number

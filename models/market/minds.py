@@ -6,6 +6,7 @@ ZIP traders. All traders with equal strategies share one mind, so that it can co
 
 from collections.abc import Sequence
 from dataclasses import replace
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -13,6 +14,7 @@ from numpy.typing import NDArray
 from ...agents.market.traders import Asked, Form, Mind, OwnDeal, Report, Seats, Shout, Trader, Unlearning
 from ...agents.market.traders.gjerstad_dickhaut import GjerstadDickhaut
 from ...agents.market.traders.truthful import Truthful
+from ...core.lazy_attribute import LazyAttribute
 from ...core.loop_cache import Loops
 from ...core.parameters import is_of_accord
 
@@ -41,13 +43,22 @@ def list_needed_loops(strategies: Sequence[Trader]) -> list[Loops]:
 
 
 def list_local_loops(
-    public_loops: list[Loops], traders: float, *, is_whispered: bool, learns: bool
+    public_loops: list[Loops], *, traders: float, minds: int, is_whispered: bool, learns: bool
 ) -> list[Loops]:
     """Return the loops for a market that does not fit its `public_loops`; none if the local loop does not help."""
-    if Loops.BELIEFS in public_loops or traders > _MAX_LOCAL_TRADERS:
+    if Loops.BELIEFS in public_loops or minds > 2 or traders > _MAX_LOCAL_TRADERS:
         return []
     # a public order book is fast enough for whole blocks of shouts
     return [Loops.LOCAL_MARKETS] if is_whispered or learns else []
+
+
+def _compile_pair(one: Any, other: Any) -> tuple[Form, Form] | None:
+    """Return the compiled forms of two minds, which can be the same; None if one of them has no such form."""
+    if not (hasattr(one, "form") and hasattr(other, "form")):
+        return None
+    first = one.form()
+    second = first if other is one else other.form()
+    return None if first is None or second is None else (first, second)
 
 
 class TraderPopulation:
@@ -112,6 +123,11 @@ class TraderPopulation:
             if hasattr(mind, "period_ends")
         ]
         self.take_reports = bool(self._end_hooks)
+
+    @property
+    def mind_index(self) -> NDArray[np.intp]:
+        """For each trader, the index of its mind in `all`, (n,)."""
+        return self._mind_index
 
     @property
     def is_built_in(self) -> bool:
@@ -196,7 +212,8 @@ class TraderPopulation:
         for mind in self._listening:
             mind.hear(shout)
 
-    def _find_minds_of_sides(self) -> list[Mind]:
+    @LazyAttribute
+    def _minds_of_sides(self) -> list[Mind]:
         """Return the mind of the buyers and that of the sellers; empty if a side has several minds."""
         buying = self._mind_index[self._seats.buys]
         selling = self._mind_index[~self._seats.buys]
@@ -204,19 +221,21 @@ class TraderPopulation:
             return []
         return [self.all[buying[0]], self.all[selling[0]]]
 
-    def compile_strategies(self) -> tuple[Form, Form] | None:
-        """Return the compiled forms of the buyers' and of the sellers' mind.
+    @property
+    def fits_public_loop(self) -> bool:
+        """Whether each side has one mind, and the buyers' mind is the first to hear a quote and to draw its numbers."""
+        minds = self._minds_of_sides
+        return bool(minds) and (len(self._listening) < 2 or self._listening[0] is minds[0])
 
-        The result is None if a side has several minds, or if a mind has no such form. It is also None if the sellers'
-        mind hears a quote first, because the loops would give the minds their random numbers in the other order.
-        """
-        minds = self._find_minds_of_sides()
-        if minds and len(self._listening) > 1 and self._listening[0] is not minds[0]:
-            return None
-        forms = [mind.form() for mind in minds if hasattr(mind, "form")]
-        return None if None in forms or len(forms) < 2 else (forms[0], forms[1])
+    def compile_strategies(self) -> tuple[Form, Form] | None:
+        """Return the compiled forms of the buyers' and of the sellers' mind; None unless both fit the public loop."""
+        return _compile_pair(*self._minds_of_sides) if self.fits_public_loop else None
+
+    def compile_first_and_last(self) -> tuple[Form, Form] | None:
+        """Return the compiled forms of the first and of the last mind; None if one of them has no such form."""
+        return _compile_pair(self.all[0], self.all[-1])
 
     def restore_memories(self, memories: Sequence[Values]) -> None:
         """Continue with the memories of the buyers and of the sellers that a compiled loop returns."""
-        for mind, memory in zip(self._find_minds_of_sides(), memories, strict=True):
+        for mind, memory in zip(self._minds_of_sides, memories, strict=True):
             mind.remember(memory)  # type: ignore[attr-defined]

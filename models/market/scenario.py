@@ -217,12 +217,11 @@ class MarketScenario(TradingScenario, ValuationScenario):
         return self.shouts
 
     def estimate_loop_savings(self) -> dict[Loops, float]:
-        has_more_strategies = self.mix.shares or self.traders.by_name or isinstance(self.trader, PerParty)
-        if type(self.institution) is not ContinuousDoubleAuction or has_more_strategies:
+        if type(self.institution) is not ContinuousDoubleAuction:
             return {}
 
         traders, _ = self.valuation.traders_and_units
-        learns = any(strategy.learns for strategy in self.sides)
+        learns = any(strategy.learns for strategy in self.used_strategies)
         needed_loops = self._choose_loops(traders, learns=learns)
         per_period = self.institution.estimate_period_microseconds(
             self.shout_limit, traders, learns=learns, is_local=Loops.LOCAL_MARKETS in needed_loops
@@ -231,16 +230,21 @@ class MarketScenario(TradingScenario, ValuationScenario):
 
     def _choose_loops(self, traders: float, *, learns: bool) -> list[Loops]:
         """Predict the answer of `Session.choose_loops`. A wrong answer costs time, but changes no result."""
-        public_loops = list_needed_loops(self.sides)
+        strategies = self.used_strategies
+        public_loops = list_needed_loops(strategies)
         has_liars = bool(self.traitors) and self.conduct.lies
         is_whispered = self.network is not None or (has_liars and self.conduct.quotes)
         needs_single_shouts = has_liars and not does_conduct_fit_public_loop(self.conduct)
-        if not (is_whispered or needs_single_shouts or self.interventions.controls_prices):
+        is_mixed = len(strategies) > len(self.sides)
+        if not (is_whispered or needs_single_shouts or is_mixed or self.interventions.controls_prices):
             return public_loops
 
-        if any(map(has_own_code, self.sides)):
+        if any(map(has_own_code, strategies)):
             return []
-        return list_local_loops(public_loops, traders, is_whispered=is_whispered, learns=learns)
+        minds = len({*map(str, strategies)})
+        return list_local_loops(
+            public_loops, traders=traders, minds=minds, is_whispered=is_whispered, learns=learns
+        )
 
     def limited_sizes(self) -> Sizes:
         traders, units = self.valuation.traders_and_units

@@ -441,21 +441,26 @@ class Session(BackOffice):
 
     def choose_loops(self) -> list[Loops]:
         """Return the compiled loops that a period of the continuous double auction needs; none if no loop fits."""
+        population = self.population
         if self._fits_public_loop():
-            return self.population.needed_loops
+            return population.needed_loops
 
         is_briefed = self._briefing is not None  # a language model reads the order book
-        if is_briefed or self.reserve > self.low or not self.population.is_built_in:
+        if is_briefed or self.reserve > self.low or not population.is_built_in:
             return []
         return list_local_loops(
-            self.population.needed_loops, len(self.buys), is_whispered=self.is_whispered, learns=self.learns
+            population.needed_loops,
+            traders=len(self.buys),
+            minds=len(population.all),
+            is_whispered=self.is_whispered,
+            learns=self.learns,
         )
 
     def _fits_public_loop(self) -> bool:
         """Return whether all traders quote the prices of their strategies to all, and nobody needs single shouts."""
         if self.is_whispered or self._has_price_controls or self.offers is not None:
             return False
-        return not self.can_fail or self._can_find_breaches_later()
+        return self.population.fits_public_loop and (not self.can_fail or self._can_find_breaches_later())
 
     def _can_find_breaches_later(self) -> bool:
         """Return whether nobody would react to a broken deal in its period. A user's mind may read `Shout.broken`."""
@@ -463,8 +468,11 @@ class Session(BackOffice):
         return self.population.is_built_in and self.keeps is None and does_conduct_fit
 
     def compile_strategies(self) -> tuple[Form, Form] | None:
-        """Return the compiled forms of the buyers' and of the sellers' minds; None if no loop can use them."""
-        return self.population.compile_strategies() if self.choose_loops() else None
+        """Return the two compiled forms that the loop of `choose_loops` needs; None if no loop can run the minds."""
+        needed_loops = self.choose_loops()
+        if Loops.LOCAL_MARKETS in needed_loops:
+            return self.population.compile_first_and_last()
+        return self.population.compile_strategies() if needed_loops else None
 
     def run_compiled_period(self, forms: tuple[Form, Form], *, clear: bool) -> None:
         """Run a period of the continuous double auction in the loop of a public market. See `loops.period`."""

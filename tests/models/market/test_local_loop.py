@@ -87,6 +87,8 @@ def test_zip_traders_with_liars(monkeypatch, conduct, network):
     "settings",
     [
         {"floor": 35, "ceiling": 60},
+        {"mix": {"zero-intelligence": 0.3}},
+        {"mix": {"zip(nudge=5)": 1.0}, "mix_side": "buyers", "network": NETWORK},
         {"record": ["offers"]},
         {"record": ["offers"], "network": NETWORK, "traitors": 3, "conduct": Moody()},
         {"network": NETWORK, "accidents": 0.3, "escrow": False, "reputation": "accusers(q=1)"},
@@ -94,7 +96,17 @@ def test_zip_traders_with_liars(monkeypatch, conduct, network):
         {"network": "ring(n=8)", "valuation": ZERO_COSTS, "record": ["offers"], "trader": "truthful"},
         {"network": NETWORK, "trader": "zero-intelligence", "shouts": 1100, "periods": 2},
     ],
-    ids=["price controls", "offers", "lying offers", "bans", "refusals", "zero", "several blocks"],
+    ids=[
+        "price controls",
+        "mix",
+        "order of minds",
+        "offers",
+        "lying offers",
+        "bans",
+        "refusals",
+        "zero",
+        "several blocks",
+    ],
 )
 def test_other_options(monkeypatch, settings):
     assert_loop_equals_steps(monkeypatch, **({"trader": "zip"} | settings))

@@ -140,6 +140,7 @@ class Generous(Truthful):
         {"trader": Generous()},
         {"network": "ring(n=11)", "trader": OwnTruthful()},
         {"network": "ring(n=11)", "trader": "gjerstad-dickhaut"},
+        {"trader": "zip", "mix": {"truthful": 0.3, "shaded": 0.3}},
         {"accidents": 0.3, "trader": OwnTruthful()},
         {"traitors": 2, "conduct": "breach(lure=true)"},
         {"traitors": 2, "conduct": OwnBreach()},
