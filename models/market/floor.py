@@ -41,11 +41,24 @@ class _PublicQuote(Mapping[int, float]):
 
 
 class _Lie(NamedTuple):
-    """The prices that a liar quotes by listener, whether listeners can find out that they differ, and the occasion."""
+    """What a liar quotes, in ticks.
 
+    Parameters
+    ----------
+    prices
+        The price for each of its partners, in the order of `Floor.reach`; NaN for those who hear nothing.
+    quotes
+        The same prices by listener, without NaN.
+    can_be_exposed
+        Whether listeners can find out that the prices differ.
+    occasion
+        The circumstances under which the liar would quote the same again; None if this is not known.
+    """
+
+    prices: NDArray[np.float64]
     quotes: dict[int, float]
     can_be_exposed: bool
-    occasion: tuple[object, ...]
+    occasion: tuple[object, ...] | None
 
 
 class Floor:
@@ -219,19 +232,24 @@ class Floor:
         """Return what a liar tells its partners. Most conducts need not be asked again until the market changes."""
         occasion = self._describe_occasion(node)
         latest = self._latest_lies.get(node)
-        if latest is not None and latest.occasion == occasion:
+        if occasion is not None and latest is not None and latest.occasion == occasion:
             return latest
 
         listeners = self.reach[node]
         prices = self._falsify_quote(node, price, listeners)
         quotes = {listener: lie for listener, lie in zip(listeners, prices, strict=True) if not isnan(lie)}
-        lie = _Lie(quotes, self._can_expose_lie(quotes), occasion)
-        if ignores_own_quote(self.conducts[node]):
-            self._latest_lies[node] = lie
+        lie = _Lie(np.array(prices), quotes, self._can_expose_lie(quotes), occasion)
+        self._latest_lies[node] = lie
         return lie
 
-    def _describe_occasion(self, node: int) -> tuple[object, ...]:
-        """Return all that decides the quotes of a liar whose conduct has no chance, and ignores the honest price."""
+    def get_latest_lie(self, node: int) -> NDArray[np.float64]:
+        """Return the price that a liar last told each trader of its `reach`; NaN for those who heard nothing."""
+        return self._latest_lies[node].prices
+
+    def _describe_occasion(self, node: int) -> tuple[object, ...] | None:
+        """Return all that decides a liar's quotes; None if it must be asked each time."""
+        if node not in self._repeating_liars:
+            return None
         listeners_and_range = self.reach[node], self._valuation_range
         if node in self._steady_liars:
             return listeners_and_range
@@ -239,13 +257,18 @@ class Floor:
 
     @LazyAttribute
     def _latest_lies(self) -> dict[int, _Lie]:
-        """Return the latest lie of each traitor that repeats it on the same occasion."""
+        """Return the latest lie of each traitor that has told one."""
         return {}
 
     @LazyAttribute
+    def _repeating_liars(self) -> set[int]:
+        """Return the traitors whose lies depend neither on chance nor on the price that they would name."""
+        return {node for node, conduct in self.conducts.items() if ignores_own_quote(conduct)}
+
+    @LazyAttribute
     def _steady_liars(self) -> set[int]:
-        """Return the traitors whose lies depend neither on the period nor on the limit prices."""
-        return {node for node, conduct in self.conducts.items() if has_fixed_quotes(conduct)}
+        """Return the repeating liars whose lies depend neither on the period nor on the limit prices."""
+        return {node for node in self._repeating_liars if has_fixed_quotes(self.conducts[node])}
 
     def keep_opening_prices(self, nodes: NDArray[np.intp], prices: NDArray[np.float64]) -> None:
         """Store the first price of each lying trader as its initial opinion, unless it already has one."""
@@ -275,7 +298,9 @@ class Floor:
         if not len(limits):  # no honest trader has a unit left
             limits = np.array([low, high])
         opening = self._opening_prices.setdefault(node, price)
-        heard = np.nan_to_num(self.limits[listeners] * self.tick, nan=low)
+        heard = self.limits[listeners] * self.tick
+        if not np.isfinite(heard).all():
+            heard = np.nan_to_num(heard, nan=low)
         view = View(
             step=self.period,
             own=np.full(count, price * self.tick),

@@ -43,6 +43,12 @@ def _reduce_groups(operation: np.ufunc, first: float, values: Values, counts: Co
 
     numpy also begins a sum with 0. Without this value, `reduceat` would add the numbers in another order.
     """
-    starts = np.cumsum(counts) - counts
-    reduced: Values = operation.reduceat(np.insert(values, starts, first), starts + np.arange(len(counts)))
+    starts = counts.cumsum() - counts + np.arange(len(counts))
+
+    # `np.insert` would take twice as long for the few values of one run
+    padded = np.full(len(values) + len(counts), first, values.dtype)
+    is_value = np.ones(len(padded), np.bool_)
+    is_value[starts] = False
+    padded[is_value] = values
+    reduced: Values = operation.reduceat(padded, starts)
     return reduced

@@ -7,7 +7,6 @@ form. Import this module only if `accord.core.compiled.is_fast` returns true.
 """
 
 from collections.abc import Iterator
-from math import nan
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -58,6 +57,7 @@ class _Floor(NamedTuple):
 def run_period(session: Session, forms: tuple[Form, Form], *, clear: bool) -> None:
     """Run a period in the compiled loop. `forms` are those of the first and of the last mind."""
     n = len(session.buys)
+    floor = _describe_floor(session)
     quotes = LocalQuotes(
         session.buys,
         shown=np.empty((n, n)),
@@ -73,7 +73,7 @@ def run_period(session: Session, forms: tuple[Form, Form], *, clear: bool) -> No
     turns = read(session.turns, 1)
     coins = read(session.strategy_rng, 2 * n)  # see `Form.hear`
     events = _process_shouts(
-        _describe_floor(session),
+        floor,
         *forms[0],
         *forms[1],
         len(session.population.all) == 1,
@@ -92,10 +92,9 @@ def run_period(session: Session, forms: tuple[Form, Form], *, clear: bool) -> No
             session.complete_deal(party, maker, price, at=session.shouted + number)
             continue
 
-        lies = session.tell(party, price)
+        session.tell(party, price)
         if session.lies(party):
-            for partner in session.reach[party]:
-                told[partner] = lies.get(partner, nan)
+            told[get_list(floor.partners, party)] = session.get_latest_lie(party)
 
     write(turns, session.turns)
     write(coins, session.strategy_rng)

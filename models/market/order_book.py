@@ -193,7 +193,7 @@ class LocalBook:
         For each trader, the traders of the other side with whom it can deal. This relation must be mutual.
     tell
         A function that takes the owner and the price of a quote. It returns a mapping from each trader who sees the
-        quote to the price that this trader sees.
+        quote to the price that this trader sees. If a partner is missing, all keys must be partners.
     clear
         True if a deal removes all quotes, and a new quote is valid only for traders who have not yet seen an equally
         good or better one.
@@ -238,7 +238,7 @@ class LocalBook:
             owner = owners[at]
             partners = self._partners[owner]
             told = self._tell(owner, prices[at])
-            if not all(map(told.__contains__, partners)):
+            if len(told) < len(partners):
                 told = {partner: told.get(partner, nan) for partner in partners}
             self._order_count += 1
 

@@ -200,7 +200,7 @@ def _adjust_margin(known: Any, price: Any, up: Any, factor: Any, term: Any) -> A
 # Only compiled loops call the following functions.
 
 
-def _note_limit(memory: Any, party: int, limit: float) -> None:
+def _note_limit(memory: Any, party: Any, limit: float) -> None:
     """Store the value or cost of a party's next unit. A party without units keeps that of its last one."""
     if not np.isnan(limit) and limit != memory[_LIMIT, party]:
         memory[_LIMIT, party] = limit
@@ -221,10 +221,14 @@ def _hear_quote(
     """Let the hearers learn from a quote. Only those that move their price need random numbers."""
     count = len(hearers)
     for at in range(count):
-        hearer, price = hearers[at], prices[at]
-        _note_limit(memory, hearer, limits[hearer])
+        hearer = np.uintp(hearers[at])  # numba would check each use of a signed index for a negative value
+        has_units = not np.isnan(limits[hearer])
+        if not (has_units or taken):  # a shortcut: such a party learns only from deals
+            continue
 
-        up = _choose_direction(memory[:, hearer], not np.isnan(limits[hearer]), bid, price, taken)
+        _note_limit(memory, hearer, limits[hearer])
+        price = prices[at]
+        up = _choose_direction(memory[:, hearer], has_units, bid, price, taken)
         if up != 0:
             factor, term = uniform(stream, 1 + at), uniform(stream, 1 + count + at)
             margin, step = _adjust_margin(memory[:, hearer], price, up, factor, term)
