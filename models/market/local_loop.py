@@ -67,7 +67,7 @@ def run_period(session: Session, forms: tuple[Form, Form], *, clear: bool) -> No
         cleared=np.zeros(1, np.intp),
     )
     told = np.empty(n)
-    shouts = np.zeros(1, np.intp)
+    shouts = np.array([session.shouts], np.intp)
 
     # The loop draws from copies of the generators, which must then continue where it has stopped.
     turns = read(session.turns, 1)
@@ -79,7 +79,6 @@ def run_period(session: Session, forms: tuple[Form, Form], *, clear: bool) -> No
         len(session.population.all) == 1,
         session.learns,
         clear,
-        session.shouts,
         quotes,
         session.limits,
         told,
@@ -87,18 +86,28 @@ def run_period(session: Session, forms: tuple[Form, Form], *, clear: bool) -> No
         turns,
         coins,
     )
-    for party, maker, price, number in events:
-        if maker != NOBODY:
-            session.complete_deal(party, maker, price, at=session.shouted + number)
-            continue
-
-        session.tell(party, price)
-        if session.lies(party):
-            told[get_list(floor.partners, party)] = session.get_latest_lie(party)
+    try:
+        for party, maker, price, number in events:
+            if maker == NOBODY:
+                _pass_on_quote(session, floor, party, price, told)
+            else:
+                session.complete_deal(party, maker, price, at=session.shouted + number)
+    except BaseException:
+        # numba frees the arrays of a generator only at its end, so it must not be abandoned
+        shouts[0] = 0
+        list(events)
+        raise
 
     write(turns, session.turns)
     write(coins, session.strategy_rng)
     session.shouted += shouts.item()
+
+
+def _pass_on_quote(session: Session, floor: _Floor, speaker: int, price: float, told: Any) -> None:
+    """Let the session record or falsify a quote. A liar's price for each of its partners goes into `told`."""
+    session.tell(speaker, price)
+    if session.lies(speaker):
+        told[get_list(floor.partners, speaker)] = session.get_latest_lie(speaker)
 
 
 def _describe_floor(session: Session) -> _Floor:
@@ -173,7 +182,6 @@ def _process_shouts(
     is_shared: bool,
     learns: bool,
     clear: bool,
-    most: int,
     quotes: LocalQuotes,
     limits: Any,
     told: Any,
@@ -184,9 +192,11 @@ def _process_shouts(
     """Let traders shout until the period ends. Yield the trader, the maker, the price and the number of some shouts.
 
     After a deal, the caller must update `limits`. If the maker is `NOBODY`, the shout comes from a liar or must be
-    recorded. The caller must then put the liar's price for each of its partners into `told`. The one entry of `shouts`
-    counts the shouts. The parameters after `floor` are the fields of two forms, and `is_shared` is true if both belong
-    to the same mind. `loops.Rules` and `loops.period` describe the others.
+    recorded. The caller must then put the liar's price for each of its partners into `told`.
+
+    The one entry of `shouts` is the maximum number of shouts, which the loop finally replaces by their actual number.
+    The six parameters after `floor` are the fields of two forms, and `is_shared` is true if both belong to the same
+    mind. `loops.Rules` and `loops.period` describe the others.
     """
     buys, low, high = quotes.buys, floor.low, floor.high
     n = len(buys)
@@ -196,10 +206,10 @@ def _process_shouts(
     hearers, heard = np.empty(n, np.intp), np.empty(n)
 
     at = size = number = 0
-    while number < most and is_open:
+    while number < shouts[0] and is_open:
         if at == size:
             at = 0
-            size = 1 if learns else min(BLOCK, most - number)
+            size = 1 if learns else min(BLOCK, shouts[0] - number)
             draw_block(order, luck, size, active, active_count, turns, coins)
         party = order[at]
         if floor.mind_index[party] == 0:

@@ -1,6 +1,8 @@
 """The compiled loop for networks and liars runs a market exactly as the plain steps do."""
 
+import gc
 import pickle
+import weakref
 from typing import ClassVar
 
 import numpy as np
@@ -129,3 +131,19 @@ def test_a_market_that_is_too_large_for_the_loop_takes_the_steps(monkeypatch):
     monkeypatch.setattr(minds, "_MAX_LOCAL_TRADERS", 11)
     set_compiled(monkeypatch, is_on=True)
     assert create_market(network=NETWORK).run().session.book is not None
+
+
+def test_an_error_of_a_conduct_reaches_the_caller_and_frees_the_arrays(monkeypatch):
+    class Faulty(Conduct):
+        def quote(self, view):
+            raise ZeroDivisionError
+
+    set_compiled(monkeypatch, is_on=True)
+    market = create_market(traitors=3, conduct=Faulty())
+    with pytest.raises(ZeroDivisionError):
+        market.run()
+
+    limits = weakref.ref(market.session.limits)
+    market.session.limits = None
+    gc.collect()
+    assert limits() is None

@@ -175,6 +175,22 @@ def test_compiled_code_learns_the_same(seed: int) -> None:
     assert memory[:8].tolist() == plain._memory[:8].tolist()
 
 
+@pytest.mark.skipif(not is_fast(), reason="numba is not installed")
+def test_a_compiled_trader_learns_from_its_last_deal_although_it_has_heard_no_quote() -> None:
+    buys, everybody = np.array([True, False]), np.arange(2)
+    plain, fast = (Zip().mind(Seats(buys, 0.0, 100.0), np.random.default_rng(1)) for _ in range(2))
+    quote, hear, memory = fast.form()
+    numbers = np.random.default_rng(1)
+    numbers.random(3 * 2)  # the traders drew their first parameters
+
+    plain.prices(Asked(everybody[1:], buys[1:], np.array([20.0]), 0.0, 100.0, np.zeros(1)))
+    quote(memory, 1, False, 20.0, 0.0, 100.0, 0.0)
+    deal = 1, False, np.full(2, 70.0), True, everybody, np.full(2, np.nan)
+    plain.hear(Shout(*deal))
+    memory = learned(hear, memory, stream.read(numbers, 2 * 2), *deal)
+    assert memory[:8].tolist() == plain._memory[:8].tolist()
+
+
 def test_prices_follow_the_rules_of_cliff_through_many_shouts() -> None:
     trader = Zip(rate=(0.6, 1), momentum=(0.1, 0.4), margin=(0, 0.3), spread=0.2, nudge=300)
     learner = trader.mind(Seats(BUYS, 0, 10**9), np.random.default_rng(5))
