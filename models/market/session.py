@@ -321,7 +321,8 @@ class Session(BackOffice):
             prices = np.where(self.buys[parties], prices, np.maximum(prices, self.reserve))
         if not (self._has_price_controls or self._submitted):
             return prices
-        return control_price(prices, self.buys[parties], self.low, self.high)
+        controlled: Values = control_price(prices, self.buys[parties], self.low, self.high)
+        return controlled
 
     def _merge_submitted_prices(self, parties: NDArray[np.intp], limits: Values, luck: Values) -> Values:
         """Return the prices that were submitted from outside, and ask the strategies for the others."""
