@@ -42,7 +42,7 @@ def split_into_blocks(plan: Plan, done: NDArray[np.bool_], workers: int) -> Iter
 
     # A family has the place of its first point even if this is finished, so that a resumed sweep keeps its order.
     members_by_first = {members[0]: members for members in families}
-    is_due = is_missing.any(axis=1)
+    is_due = np.asarray(is_missing.any(axis=1))
     for members in families:
         is_due[members[0]] = is_due[members].any()
         is_due[members[1:]] = False
