@@ -83,7 +83,7 @@ class AllNeighbours:
         if is_compiled and self.has_loop:
             states = np.empty((2, *before.shape))
             states[0] = before
-            self.bind_loop()(said, states)
+            self.bind_loop()(np.atleast_2d(said), states)
             after: Values = states[1]
         else:
             after = self._apply_rule_to_listeners(before, said, extras)
@@ -122,7 +122,7 @@ class AllNeighbours:
         return bool(degrees @ degrees <= _MAX_DEGREE_IN_LOOP * degrees.sum())
 
     def bind_loop(self) -> Callable[[Values, Values], None]:
-        """Return a compiled loop that takes `said` and some states, and computes all states after the first one."""
+        """Return a compiled loop that takes rows of `said` and some states, and computes those after the first."""
         from .loops import form, updates
 
         links = self._neighbourhoods

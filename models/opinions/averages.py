@@ -44,7 +44,7 @@ class Averages:
         return not isinstance(self._matrix, EqualWeights) and not _is_fused()
 
     def bind_loop(self) -> Callable[[Values, Values], None]:
-        """Return a compiled loop that takes `said` and some states, and computes all states after the first one."""
+        """Return a compiled loop that takes rows of `said` and some states, and computes those after the first."""
         from .loops import averages
 
         assert not isinstance(self._matrix, EqualWeights)

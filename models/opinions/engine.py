@@ -15,8 +15,8 @@ is its true opinion. Its lies are kept apart as quotes, with one quote for each 
 
 If the next opinions depend only on the current ones, `leap` makes several steps at once, and computes the statistics of
 all of them together. Long runs of few parties are then much faster. With numba, compiled loops make these steps.
-If the traitors' quotes can change, a leap makes its steps one by one, but still saves time by noting and judging them
-together.
+If the traitors react to the opinions, a leap makes its steps one by one, but still saves time by noting and judging
+them together.
 
 **Invariants.** The results of a run are the same to the last bit, whichever other runs are in the array. To ensure
 this, each run has its own random numbers, and sums use an order that does not depend on the width of the array.
@@ -34,6 +34,8 @@ from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct, QuotePattern, View
 from ...agents.conducts._honest_quotes import ask_for_quotes
+from ...agents.conducts.drift import Drift
+from ...agents.conducts.random import Random
 from ...agents.opinions.rules import Contact, Rule
 from ...core.array_types import Flags, Indices, Values
 from ...core.compiled import is_worthwhile
@@ -293,7 +295,7 @@ class Opinions:
         if not (self._is_compiled and updates is not None and updates.has_loop):
             return 0
         links = self._layout.count_links_of_all_runs()
-        calls = 0 if self.has_fixed_quotes else _LINKS_PER_ASKING
+        calls = 0 if self.has_fixed_quotes or self._has_planned_quotes else _LINKS_PER_ASKING
         return _LINKS_PER_LEAP // (self._state.size + links + calls)
 
     def leap(self, clock: int, steps: int) -> None:
@@ -327,39 +329,61 @@ class Opinions:
         self._update_statistics()
 
     def _leap_with_changing_quotes(self, clock: int, steps: int) -> None:
-        """Make the steps one by one, so that the traitors can react to each, and then note all their lies together."""
+        """Compute the quotes and the states of several steps, and then note all lies together."""
         states = np.empty((steps + 1, *self._state.shape))
         states[0] = self._state
-        measures = np.empty((len(self.measures), steps, self._layout.runs))
         quotes = np.empty((steps + 1, len(self.runs)))  # beginning with those of the step before the leap
         quotes[0] = self.quotes
 
         self._is_compiled = is_worthwhile(steps * (self._state.size + _STEP_OVERHEAD), Loops.OPINIONS)
-        fill = self._choose_way_to_fill_states()
-        for step in range(steps):
-            quotes[step + 1], _ = self._ask_for_quotes(self._build_view(clock + step))
-            fill(quotes[step + 1], states[step : step + 2])
-            self._state = states[step + 1]
-            self._states = states[step : step + 2]
-            self._update_statistics()
-            measures[:, step] = self.measures[:, 0]
-
+        if self._has_planned_quotes:
+            self._play_planned_quotes(clock, quotes[1:], states)
+        else:
+            self._play_reacting_quotes(clock, quotes[1:], states)
         self._states = states
         self._before = states[-2]
-        self.measures = measures
+        self._state = states[-1]
+
         own = states[:-1].reshape(steps, -1)[:, self._replaced.said_by]
         self.quotes, self.honest_quotes = quotes[-1], own[-1]
         self._note_changed_quotes(clock, quotes[:-1], quotes[1:])
         lied, sizes = self._statistics.lies(quotes[1:], own, self.runs)
         self._changing_lies = Lies(lied, sizes, self._replaced.count_by_run(np.isnan(quotes[1:])))
 
+    @property
+    def _has_planned_quotes(self) -> bool:
+        """Whether the quotes depend only on the initial opinions, the step and chance."""
+        return type(self._conduct) in (Drift, Random)
+
+    def _play_planned_quotes(self, clock: int, quotes: Values, states: Values) -> None:
+        """Fill the quotes and the states of a leap. The conduct quotes for all steps at once, by broadcasting."""
+        steps = np.arange(clock, clock + len(quotes))[:, None]
+        quotes[:] = self._conduct.quote(self._build_view(steps))
+        fill = self._choose_way_to_fill_states()
+        fill(quotes, states)
+        self._states = states
+        self._update_statistics()
+
+    def _play_reacting_quotes(self, clock: int, quotes: Values, states: Values) -> None:
+        """Fill the quotes and the states of a leap step by step, so that the traitors can react to each."""
+        measures = np.empty((len(self.measures), len(quotes), self._layout.runs))
+        fill = self._choose_way_to_fill_states()
+        for step in range(len(quotes)):
+            quotes[step], _ = self._ask_for_quotes(self._build_view(clock + step))
+            self._states = states[step : step + 2]
+            fill(quotes[step : step + 1], self._states)
+            self._state = states[step + 1]
+            self._update_statistics()
+            measures[:, step] = self.measures[:, 0]
+        self.measures = measures
+
     def _fill_states(self, states: Values) -> None:
         """Compute the states after the first one, with the present quotes."""
         fill = self._choose_way_to_fill_states()
-        fill(self.quotes, states)
+        fill(np.atleast_2d(self.quotes), states)
 
     def _choose_way_to_fill_states(self) -> Callable[[Values, Values], None]:
-        """Return a function that takes the quotes and some states, and computes the states after the first one."""
+        """Return a function that takes rows of quotes and some states, and computes the states after the first."""
         updates = self._averages or self._neighbours
         assert updates is not None
         if self._is_compiled and updates.has_loop:
@@ -378,7 +402,7 @@ class Opinions:
         self.quotes, is_passed_on = self._ask_for_quotes(view)
         if not self.has_fixed_quotes:
             self.faults.note_quotes(self._replaced, self.quotes, is_passed_on, self._state, self._openings)
-        self._note_changed_quotes(clock, previous[None], self.quotes)
+        self._note_changed_quotes(clock, np.atleast_2d(previous), self.quotes)
 
     def _note_changed_quotes(self, clock: int, previous: Values, quotes: Values) -> None:
         """Note the runs in which a quote has changed. `previous` has a row for each step from `clock` on."""
@@ -431,17 +455,21 @@ class Opinions:
         """Return the further arguments of the rule, with one entry for each party."""
         return {name: values.reshape(-1) for name, values in self._collect_extras(earlier).items()}
 
-    def _build_view(self, clock: int) -> View:
-        """Return what the traitors know when they choose their quotes, with one entry for each quote."""
+    def _build_view(self, clock: int | Indices) -> View:
+        """Return what the traitors know when they choose their quotes, with one entry for each quote.
+
+        If `clock` is a column of several steps, the luck has a row for each.
+        """
+        rows = () if isinstance(clock, int) else np.shape(clock)[:1]
         luck = []
         if self._conduct.needs_luck:
             for setting, quotes in zip(self._settings, self._quotes_per_run, strict=True):
-                luck.append(setting.luck.random(quotes))
+                luck.append(setting.luck.random((*rows, quotes)))
 
         # the quotes come first among the replacements, before the delayed opinions
         flat, runs = self._state.reshape(-1), self.runs
         return View(
-            step=clock,
+            step=clock,  # type: ignore[arg-type]  # only conducts that broadcast get a column
             own=flat[self._replaced.said_by[: len(runs)]],
             opening=self._openings[self.speakers, runs],
             listener=flat[self._replaced.said_to[: len(runs)]],
@@ -451,7 +479,7 @@ class Opinions:
             honest_high=self.high[runs],
             honest_mean=self.mean[runs],
             turn=self._replaced.turn,
-            luck=np.concatenate(luck) if luck else np.zeros(len(runs)),
+            luck=np.concatenate(luck, axis=-1) if luck else np.zeros(len(runs)),
         )
 
     # Statistics -----------------------------------------------------------------------------------
@@ -597,10 +625,11 @@ class Opinions:
 
 
 def _fill_states_with_numpy(updates: Averages | AllNeighbours, said: Values, states: Values) -> None:
-    """Compute the states after the first one. Runs often end in a cycle of one or two states."""
+    """Compute the states after the first one. `said` has one row for each step, or one for all of them."""
+    is_fixed = len(said) == 1  # runs then often end in a cycle of one or two states
     for step in range(1, len(states)):
-        if step > 2 and np.array_equal(states[step - 1], states[step - 3]):
+        if is_fixed and step > 2 and np.array_equal(states[step - 1], states[step - 3]):
             cycle = states[step - 2 : step]
             states[step:] = cycle[np.arange(len(states) - step) % 2]
             break
-        states[step] = updates.step(states[step - 1], said)
+        states[step] = updates.step(states[step - 1], said[0 if is_fixed else step - 1])

@@ -52,8 +52,8 @@ def updates(
         The neighbours that each row hears, and their weights.
     said_at : (links, columns) or (0, 0)
         For each link, the index in `said` of the opinion that the listener hears, or -1 if it is the true opinion.
-    said : (k,)
-        Opinions that listeners hear instead of the true ones.
+    said : (steps, k) or (1, k)
+        Opinions that listeners hear instead of the true ones, in each step or in all steps.
     states : (steps + 1, rows, columns)
         The first entry is the current state. The loop computes the others.
     """
@@ -70,14 +70,15 @@ def updates(
         own_rows = range(first, first + np.uintp(n))
         for step in range(1, steps):
             before, after = states[step - 1], states[step]
-            repeats = step > 1
+            lies = said[min(step, len(said)) - 1]
+            repeats = step > 1 and len(said) == 1
             for row in own_rows:
                 start, end = np.uintp(indptr[row]), np.uintp(indptr[row + _ONE])
                 count, silent = np.uintp(0), 0
                 for link in range(start, end):
                     opinion, weight = before[np.uintp(indices[link]), column], weights[link]
                     if len(said_at) and said_at[link, column] >= 0:
-                        opinion = said[said_at[link, column]]
+                        opinion = lies[said_at[link, column]]
                     if np.isnan(opinion):
                         silent += weight != 0
                         continue
@@ -113,9 +114,10 @@ def averages(
     ----------
     indptr, indices, data
         The matrix.
-    said_by, said_to, weights, said : (k,)
-        The speakers and the listeners of false opinions as places in the flat state, the weights of the speakers, and
-        the opinions.
+    said_by, said_to, weights : (k,)
+        The speakers and the listeners of false opinions as places in the flat state, and the weights of the speakers.
+    said : (steps, k) or (1, k)
+        These opinions, in each step or in all steps.
     states : (steps + 1, rows, columns)
         The first entry is the current state. The loop computes the others.
     """
@@ -129,10 +131,11 @@ def averages(
                 for column in range(columns):
                     after[i, column] += weight * before[j, column]
 
-        for k in range(len(said)):
+        lies = said[min(step, len(said)) - 1]
+        for k in range(len(lies)):
             speaker, listener = said_by[k], said_to[k]
             own = before[listener // columns, listener % columns]
-            heard = own if np.isnan(said[k]) else said[k]
+            heard = own if np.isnan(lies[k]) else lies[k]
             true = before[speaker // columns, speaker % columns]
             after[listener // columns, listener % columns] += weights[k] * (heard - true)
 

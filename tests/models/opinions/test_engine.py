@@ -194,7 +194,8 @@ def starts(shared: bool) -> list[Setting]:
 )
 @pytest.mark.parametrize("rule", LEAPING, ids=str)
 @pytest.mark.parametrize(
-    "conduct", ["silent", "stubborn(value=2)", "equivocating(reach=0.3)", "colluding", "drift(swing=0.2)"]
+    "conduct",
+    ["silent", "stubborn(value=2)", "equivocating(reach=0.3)", "colluding", "drift(swing=0.2)", "random"],
 )
 @pytest.mark.parametrize("shared", [True, False], ids=["one network", "networks of their own"])
 @pytest.mark.parametrize("loops", [False, True], ids=["numpy", "compiled"])
