@@ -77,7 +77,7 @@ class LedgerEngine(LedgerModel):
         self._earlier_steps = []
 
     @cached_property
-    def _task(self) -> Task:
+    def _task(self) -> Task:  # type: ignore[override]  # a cached property is writable
         """The task of the servers. Until the deals are closed, it has no prices, and most runs never read it."""
         return build_dissemination_task(self, [])
 
