@@ -58,7 +58,8 @@ def threshold(
     runs: Annotated[
         int | None,
         typer.Option(
-            metavar="N", help="Maximum number of runs. Default: a tenth of the runs of the full grid."
+            metavar="N",
+            help="Maximum number of runs. Default: a tenth of the full grid, and fewer if it is fine.",
         ),
     ] = None,
     confidence: Annotated[

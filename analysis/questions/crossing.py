@@ -15,6 +15,11 @@ however the levels are chosen and whenever the search stops. The runs must be in
 with runs, or a level whose runs contradict all remaining answers. If the share crosses the target several
 times, the search then excludes all answers.
 
+**End.** A search is settled when one place remains. On a fine grid, many levels have almost the target share, so this
+would take very long. Such a search can have `most_runs`. It uses all of them if the confidence set spans a third of the
+levels, and only a quarter if it spans a twelfth or less. It goes on as long as runs far from the confidence set
+contradict it, or all runs fit a sharp step, whose exact place is cheap to find.
+
 **Runs without a result.** The share is that among the runs with a result. The search prefers levels at which runs have
 one, and gives up a level after five runs without any. The interval then includes what this level could have excluded.
 
@@ -47,6 +52,10 @@ _MODEL_WEIGHT = 1.0  # weight of the Bayesian model in a prediction, as a number
 _EARLY_CHOICES = 20  # number of choices that also consider the information about the curve
 _CHECK_INTERVAL = 8  # every eighth choice, from the 16th on, checks the assumption
 _PATIENCE = 5  # a level is given up after so many runs, if none has a result
+_MAX_COARSE_LEVELS = 30  # a grid with more levels is fine
+_MIN_EFFORT = (
+    0.25  # share of `most_runs` that a search on a fine grid uses even if its confidence set is small
+)
 
 
 class Crossing:
@@ -63,6 +72,8 @@ class Crossing:
         The share to find, between 0 and 1.
     confidence
         Confidence level of the set of places.
+    most_runs
+        Number of runs with a result that is enough on a fine grid. By default, there is no such number.
 
     Attributes
     ----------
@@ -83,7 +94,9 @@ class Crossing:
     (array([6]), True, 21)
     """
 
-    def __init__(self, levels: int, target: float, confidence: float = 0.95) -> None:
+    def __init__(
+        self, levels: int, target: float, confidence: float = 0.95, most_runs: int | None = None
+    ) -> None:
         self.successes = np.zeros(levels)
         self.runs = np.zeros(levels)
         self.skipped = np.zeros(levels)
@@ -91,6 +104,7 @@ class Crossing:
         # An answer is excluded when the capital against it reaches 1 / (1 - confidence), such as 20.
         self._log_capital_limit = -log(1 - confidence)
         self._choice_count = 0
+        self._most_runs = most_runs if levels > _MAX_COARSE_LEVELS else None
 
         # logarithm of the capital against each place, if the share falls (row 0) or rises (row 1) with the level
         self._capital = np.zeros((2, levels + 1))
@@ -127,8 +141,11 @@ class Crossing:
     def is_settled(self) -> bool:
         """Whether further runs are unlikely to change the confidence set, because it has at most one place.
 
-        It can have more places if only levels without results could tell them apart.
+        It can have more places if only levels without results could tell them apart, or if a fine grid has had
+        enough runs.
         """
+        if self._has_enough_runs and not self._mark_distant_doubts().any():
+            return True
         places = self.places()
         given_up = self._given_up
         if len(places) and given_up.any():
@@ -139,11 +156,32 @@ class Crossing:
             return True
         return len(places) == 1 and not self._mark_doubtful_levels().any()
 
+    @property
+    def _has_enough_runs(self) -> bool:
+        """Whether a search on a fine grid has used the runs that the span of its confidence set allows."""
+        places = self.places()
+        if self._most_runs is None or not len(places):
+            return False
+        span = (places[-1] - places[0] + 1) / len(self.runs)
+        effort = 1 if self._is_sharp_step else np.clip(3 * span, _MIN_EFFORT, 1)
+        return bool(self.runs.sum() >= effort * self._most_runs)
+
+    @property
+    def _is_sharp_step(self) -> bool:
+        """Whether all successes so far lie on one side of all failures."""
+        succeeded = np.flatnonzero(self.successes)
+        failed = np.flatnonzero(self.runs - self.successes)
+        if not len(succeeded) or not len(failed):
+            return True
+        return bool(succeeded[-1] < failed[0] or failed[-1] < succeeded[0])
+
     def choose(self) -> int:
         """Return the level at which the next run should take place."""
         self._choice_count += 1
         if self._choice_count == 1:
             return 0
+        if self._has_enough_runs:  # only these doubts keep the search from ending
+            return int(self._mark_distant_doubts().argmax())
         # Test the assumption of a single crossing: repeat a doubtful level, or try the one farthest from all runs.
         is_check = self._choice_count % _CHECK_INTERVAL == 0 and self._choice_count > _CHECK_INTERVAL
         if is_check or len(self.places()) < 2:
@@ -267,6 +305,14 @@ class Crossing:
         is_unexpectedly_above = (above == 0) & (surplus > 0)
         is_unexpectedly_below = (below == 0) & (surplus < 0)
         return np.asarray(is_unexpectedly_above | is_unexpectedly_below)
+
+    def _mark_distant_doubts(self) -> NDArray[np.bool_]:
+        """Mark the doubtful levels whose distance from the confidence set exceeds its span. Nearer ones are chance."""
+        places = self.places()
+        span = places[-1] - places[0] + 1
+        levels = np.arange(len(self.runs))
+        is_distant = (levels < places[0] - span) | (levels >= places[-1] + span)
+        return np.asarray(is_distant & self._mark_doubtful_levels())
 
     def _estimate_chance_of_result(self) -> NDArray[np.float64]:
         """Estimate how probably a run at each level has a result. Levels without runs are like their neighbours."""

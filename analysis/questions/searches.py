@@ -55,8 +55,10 @@ class Search:
     first_round: Result | None = None
 
 
-def searches_of(plan: Plan, factor: str, target: float, confidence: float) -> list[Search]:
-    """Return a search for each combination of the other factors."""
+def searches_of(
+    plan: Plan, factor: str, target: float, confidence: float, most_runs: int | None = None
+) -> list[Search]:
+    """Return a search for each combination of the other factors. `most_runs` applies to each, as in `Crossing`."""
     design = plan.design
     levels = design.levels.get(factor)
     if levels is None:
@@ -87,7 +89,7 @@ def searches_of(plan: Plan, factor: str, target: float, confidence: float) -> li
     for group in groups:
         points = np.asarray(group, dtype=np.intp)
         points = points[np.argsort(values[points], kind="stable")]
-        searches.append(Search(points, values[points], Crossing(len(points), target, confidence)))
+        searches.append(Search(points, values[points], Crossing(len(points), target, confidence, most_runs)))
     if all(len(search.points) < 2 for search in searches):
         raise InputError(
             f"where={quote_value(design.where)} leaves one level of {factor}", "change the condition"

@@ -19,6 +19,7 @@ from ...core.parameters import get_public_name
 from ...experiments.designs.given_factors import list_given_names, prepare_search
 from ...experiments.designs.level_forms import level_to_label
 from ...experiments.executors.progress import open_progress_bar
+from ...experiments.folders.questions import QUESTION, read_search_file
 from ...experiments.plans.plan import Plan
 from ...experiments.plans.plan_cautions import list_plan_cautions, warn_of_settings
 from ...experiments.studies import studies
@@ -38,6 +39,7 @@ __all__ = ["Threshold", "threshold"]
 
 _SAVING_FACTOR = 10  # the search needs at most a tenth of the runs of the grid
 _REPLICATES = 100  # runs at each point of the grid of a model without a study
+_RUNS_PER_SEARCH = 20  # by default, a search may use this multiple of the runs that it needs in the best case
 
 
 @count_as_one_call
@@ -90,7 +92,10 @@ def threshold(
         Number of runs at each point of the full grid, with which the search is compared. The default is that of the
         study, and 100 for a model.
     runs
-        Maximum number of runs for all searches together; by default, a tenth of those in the full grid.
+        Maximum number of runs for all searches together. Set it to get narrower intervals on a fine grid. By default,
+        the maximum is a tenth of the runs of the full grid, and a search among more than 30 levels ends after about 50
+        to 200 runs, sooner if its interval is narrow. These numbers grow with `confidence`, with a `target` near 0 or
+        1, and with `replicates` above 100.
     seed
         Seed of all random numbers. The default is that of the study, and 0 for a model.
     confidence
@@ -122,18 +127,21 @@ def threshold(
     # This plan has the full grid. It is never run as a whole; the searches choose their points from it.
     plan = Plan.of(full_study.model, factors, full_study.replicates, full_study.seed, (), full_study.where)
     check_response(plan, response)
-    searches = searches_of(plan, factor, target, confidence)
+    folder = None if out is None else Path(out)
+    runs_per_search = None
+    if runs is None and not _lacks_runs_per_search(folder):
+        runs_per_search = _choose_runs_per_search(full_study.replicates, target, confidence)
+    searches = searches_of(plan, factor, target, confidence, runs_per_search)
     _check_axis(plan, factor, by)
     grid_runs = sum(len(search.points) for search in searches) * full_study.replicates
     budget = _choose_budget(runs, grid_runs, len(searches), target, confidence)
 
-    folder = None if out is None else Path(out)
     if folder is not None:
         identity = plan.identity()
         question = {name: identity[name] for name in ("model", "factors", "where", "seed")}
         question |= {"factor": factor, "target": target, "response": response, "confidence": confidence}
         # This records the question in the folder, and refuses a folder that belongs to another question.
-        claim(folder, {**question, "runs": budget}, overwrite=overwrite)
+        claim(folder, {**question, "runs": budget, "runs_per_search": runs_per_search}, overwrite=overwrite)
     warn_of_settings(plan)
     options = {"workers": workers, "time_limit": time_limit}
     with (
@@ -244,11 +252,7 @@ def _choose_budget(
             "leave it out for a tenth of the grid",
         )
     budget = grid_runs // _SAVING_FACTOR if runs is None else runs
-    # In the best case, all runs on one side of the crossing succeed, and all on the other side fail. Each side then
-    # needs the least k for which k equal results have a probability of at most 1 - confidence at the target share.
-    least_successes = ceil(log(1 - confidence) / log(target))
-    least_failures = ceil(log(1 - confidence) / log(1 - target))
-    least_runs = search_count * (least_successes + least_failures)
+    least_runs = search_count * _count_least_runs(target, confidence)
     if budget < least_runs:
         source = (
             f"a tenth of the {grid_runs} runs of the full grid is {budget} runs"
@@ -260,3 +264,25 @@ def _choose_budget(
             f"use runs={least_runs} or more, or fewer levels of the other factors",
         )
     return budget
+
+
+def _choose_runs_per_search(replicates: int, target: float, confidence: float) -> int:
+    """Return the default for the most runs of one search. It does not depend on the number of levels."""
+    usual_runs = _RUNS_PER_SEARCH * _count_least_runs(target, confidence)
+    return max(usual_runs, usual_runs * replicates // _REPLICATES)
+
+
+def _lacks_runs_per_search(folder: Path | None) -> bool:
+    """Return whether a folder has a search of a version in which only the budget ended it. It continues that way."""
+    if folder is None or not (folder / QUESTION).is_file():
+        return False
+    return "runs_per_search" not in read_search_file(folder / QUESTION)
+
+
+def _count_least_runs(target: float, confidence: float) -> int:
+    """Return the number of runs that one search needs in the best case."""
+    # All runs on one side of the crossing then succeed, and all on the other side fail. Each side needs the least k
+    # for which k equal results have a probability of at most 1 - confidence at the target share.
+    least_successes = ceil(log(1 - confidence) / log(target))
+    least_failures = ceil(log(1 - confidence) / log(1 - target))
+    return least_successes + least_failures
