@@ -199,6 +199,7 @@ def _name_hidden_results(rows: pd.DataFrame, names: Sequence[str]) -> str:
     """Name the results that have no room, with the numbers of runs that did not test them."""
     texts = []
     for name in names:
-        untested = int(rows.filter([f"{name}_untested"]).to_numpy().sum())
+        column = f"{name}_untested"
+        untested = int(rows[column].sum()) if column in rows.columns else 0
         texts.append(f"{name} ({untested} untested)" if untested else name)
     return f"Not shown: {', '.join(texts)}." if texts else ""

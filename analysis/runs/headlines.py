@@ -174,7 +174,8 @@ def _find_unsorted_headlines(result: Result, *, appends_class_gains: bool = Fals
     elif class_gains:
         names = [*class_gains, *(name for name in names if name != "honest_gain")]
 
-    names_with_values = [name for name in names if not _is_empty_column(result, name)]
+    empty_columns = _find_empty_columns(result, names)
+    names_with_values = [name for name in names if name not in empty_columns]
     if names_with_values:  # if all columns are empty, they all stay
         names = names_with_values
     listed = ", ".join(f"`{name}`" for name in lacking)
@@ -190,13 +191,14 @@ def _list_declared_names(result: Result) -> list[str]:
     return list(model_class.headlines_of(result.runs))
 
 
-def _is_empty_column(result: Result, name: str) -> bool:
-    """Return whether `name` is a stored column without any values.
+def _find_empty_columns(result: Result, names: Iterable[str]) -> set[str]:
+    """Return the names that are stored columns without any values.
 
     A computed quantity never counts as empty, because a share of inconclusive runs can still be shown as a range.
     """
-    is_stored = name in result.columns["runs"] and name in result.runs.columns
-    return is_stored and bool(result.runs[name].isna().all())
+    runs = result.runs
+    stored = result.columns["runs"].keys() & runs.columns
+    return {name for name in names if name in stored and runs[name].count() == 0}
 
 
 def _is_available(result: Result, name: str) -> bool:
@@ -210,7 +212,7 @@ def _is_available(result: Result, name: str) -> bool:
 def _choose_default_names(result: Result) -> list[str]:
     """Return the outcomes with numbers, then the properties (such as agreement), and then the number of steps."""
     stored = result.columns["runs"]
-    effects = list_effect_columns(result.runs)
+    effects = set(list_effect_columns(result.runs))
     numeric = [name for name in list_numeric_outcomes(result) if name not in effects]
     is_society = "model_seed" in stored and "traitor_nodes" in stored  # a Mesa model with traitors
     if is_society:

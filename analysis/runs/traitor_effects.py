@@ -193,10 +193,14 @@ def order_reporter_means(runs: pd.DataFrame, name: str) -> list[str]:
     honest_name = find_honest_mean(runs, name)
     if honest_name is None or name not in runs or not has_traitors(runs):
         return [name]
-    measured = runs.dropna(subset=[name, "honest_gain"])  # a run without honest agents has no honest gain
-    if measured.empty or measured[honest_name].hasnans:
+    is_measured = (
+        runs[name].notna() & runs["honest_gain"].notna()
+    )  # a run without honest agents has no honest gain
+    means = runs[name][is_measured]
+    honest_means = runs[honest_name][is_measured]
+    if means.empty or honest_means.hasnans:
         return [name]
-    if _is_changed_only_by_traitors(measured[name], measured[honest_name]):
+    if _is_changed_only_by_traitors(means, honest_means):
         return [name, honest_name]
     return [honest_name, name]
 

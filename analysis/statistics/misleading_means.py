@@ -1,12 +1,13 @@
 """Notes on means that are correct, but invite a false conclusion."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from functools import cache, partial
 
 import pandas as pd
 
 from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.gain_changes import find_change
-from ...experiments.frames.honest_means import list_honest_means
+from ...experiments.frames.honest_means import is_honest_mean
 from ...experiments.frames.outcomes import marks
 from ...models.placements.random import Random
 from ...models.records import has_traitors
@@ -18,7 +19,12 @@ from ..runs.stored_scenarios import sample_scenarios
 from ..runs.traitor_effects import advise_on_missing_change
 from .ending_notes import describe_misleading_times
 
-__all__ = ["CHANGING_PARTIES", "describe_composition_effect", "describe_misleading_means"]
+__all__ = [
+    "CHANGING_PARTIES",
+    "describe_composition_effect",
+    "describe_each_misleading_mean",
+    "describe_misleading_means",
+]
 
 CHANGING_PARTIES = (
     "The honest mean covers different parties at each number of traitors, so it can change without lies."
@@ -28,11 +34,21 @@ CHANGING_PARTIES = (
 
 def describe_misleading_means(runs: pd.DataFrame, names: Iterable[str]) -> list[str]:
     """Return what a reader must know about the means of some results. No sentence is repeated."""
-    names = list(names)
+    return _describe_means(runs, list(names), partial(_can_composition_change, runs))
+
+
+def describe_each_misleading_mean(runs: pd.DataFrame, names: Iterable[str]) -> dict[str, list[str]]:
+    """Return the sentences of `describe_misleading_means` for each result by itself."""
+    can_change = cache(partial(_can_composition_change, runs))
+    return {name: _describe_means(runs, [name], can_change) for name in names}
+
+
+def _describe_means(runs: pd.DataFrame, names: Sequence[str], can_change: Callable[[], bool]) -> list[str]:
+    """Return the sentences. `can_change` is `_can_composition_change`, which is slow and rarely needed."""
     sentences = [describe_misleading_times(runs, name) for name in names]
     rules = find_result_rules(runs)
     sentences += [rules.describe_misleading_mean(runs, name) for name in names]
-    sentences.append(describe_composition_effect(runs, names))
+    sentences.append(_describe_composition(runs, names, can_change))
     sentences += [_describe_missing_change(runs, name) for name in names]
     return [sentence for sentence in dict.fromkeys(sentences) if sentence]
 
@@ -44,13 +60,13 @@ def _describe_missing_change(runs: pd.DataFrame, name: str) -> str:
 
 def describe_composition_effect(runs: pd.DataFrame, names: Sequence[str]) -> str:
     """Return a sentence if further traitors change an honest gain or an honest mean merely by leaving it."""
-    has_gain = any(name == "honest_gain" or name in list_class_gains(runs) for name in names)
-    honest_means = [name for name in names if name in list_honest_means(runs)]
-    counts = runs.filter(["traitors", SHARE])
-    if not (has_gain or honest_means) or not (counts.nunique() > 1).any():
-        return ""
-    is_baseline = marks(counts.iloc[:, 0] == 0)
-    if not _has_chosen_traitors(runs[~is_baseline]):
+    return _describe_composition(runs, names, partial(_can_composition_change, runs))
+
+
+def _describe_composition(runs: pd.DataFrame, names: Sequence[str], can_change: Callable[[], bool]) -> str:
+    has_gain = not {"honest_gain", *list_class_gains(runs)}.isdisjoint(names)
+    honest_means = [name for name in names if is_honest_mean(runs, name)]
+    if not (has_gain or honest_means) or not can_change():
         return ""
 
     subject = f"An honest result such as `{honest_means[0]}`" if honest_means else "The honest gain"
@@ -58,11 +74,22 @@ def describe_composition_effect(runs: pd.DataFrame, names: Sequence[str]) -> str
     change = find_change(runs, "honest_gain")
     if change is None or not has_gain:  # no column compares the same parties
         return f"{finding}, so it can change even with `conduct=honest`."
+    is_baseline = _mark_baselines(runs)
     if runs.loc[~is_baseline, change].notna().any():
         return f"{finding}; `honest_change` compares the same parties with and without traitors."
     if not is_baseline.any():
         return f"{finding}; add `traitors=0` to get `honest_change`, which compares the same parties."
     return f"{finding}; `honest_change` would compare the same parties, but needs comparable runs with `traitors=0`."
+
+
+def _can_composition_change(runs: pd.DataFrame) -> bool:
+    """Return whether the number of traitors varies, and they need not be a random sample of the parties."""
+    is_varied = (runs.filter(["traitors", SHARE]).nunique() > 1).any()
+    return bool(is_varied) and _has_chosen_traitors(runs[~_mark_baselines(runs)])
+
+
+def _mark_baselines(runs: pd.DataFrame) -> "pd.Series[bool]":
+    return marks(runs.filter(["traitors", SHARE]).iloc[:, 0] == 0)
 
 
 def _has_chosen_traitors(runs: pd.DataFrame) -> bool:

@@ -126,8 +126,9 @@ def _build_summary(
 
 def _read_outcomes(result: Result, runs: pd.DataFrame, names: Sequence[str]) -> dict[str, Outcome]:
     """Return the values of each named result in all runs. Raise InputError for a factor or an unknown name."""
+    varied_factors = list_varied_factors(result)
     for name in names:
-        if name in list_varied_factors(result):
+        if name in varied_factors:
             raise InputError(
                 f"{quote_value(name)} is not a result of the runs", 'name results as in summary("steps")'
             )

@@ -4,7 +4,7 @@ The built-in `quantities`, which accord derives from other columns, have titles 
 the same name and another meaning, so its title is only its name, written as a heading.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 import pandas as pd
 
@@ -26,7 +26,7 @@ def find_result_title(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> 
     >>> find_result_title("tolerated"), find_result_title("honest_gain")
     ('Agreed and stayed valid', 'Honest gain')
     """
-    column_names = [str(column) for column in columns]
+    column_names = columns.columns if isinstance(columns, pd.DataFrame) else columns
     declared = find_declared_column(columns, name) if isinstance(columns, pd.DataFrame) else None
     if declared is not None and declared.heading:
         return declared.heading
@@ -39,6 +39,6 @@ def find_result_title(name: str, columns: Sequence[str] | pd.DataFrame = ()) -> 
     return heading(name)
 
 
-def counts_lies_in_deals(name: str, columns: Sequence[str]) -> bool:
+def counts_lies_in_deals(name: str, columns: Collection[str]) -> bool:
     """Return whether a result is accord's count of lies in a Mesa model, which ignores what agents only hear."""
     return name in find_deal_counts(columns)[1:]  # the first one counts the contracts

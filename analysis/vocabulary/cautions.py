@@ -30,7 +30,8 @@ def list_paper_cautions(result: Result, names: Collection[str]) -> list[str]:
 
 def list_paper_findings(result: Result, names: Collection[str]) -> list[str]:
     """Return what the cautions about the columns `names`, and those about the whole sweep, have found."""
-    gains = [find_pooled_gain(result.runs, name) for name in names]  # their cautions also concern the changes
+    runs = result.runs
+    gains = [find_pooled_gain(runs, name) for name in names]  # their cautions also concern the changes
     sentences = []
     for caution in list_unexpected_cautions(result):
         if caution.kind == CautionKind.OUTDATED_RUNS:  # it concerns later runs, and not those shown

@@ -7,7 +7,7 @@ import pandas as pd
 from ...experiments.frames.columns import VERDICT_PREFIX
 from ...experiments.frames.declarations import find_declared_column, find_model_or_base, find_result_rules
 from ...experiments.frames.gain_changes import list_changes
-from ...experiments.frames.honest_means import find_honest_mean, list_honest_means
+from ...experiments.frames.honest_means import find_honest_mean, is_honest_mean
 from ...experiments.frames.outcomes import is_property, issues
 from ...experiments.frames.trade_names import ROLE_GAINS, TRADE_NAMES, find_trade_side
 from ...experiments.result import Result
@@ -141,7 +141,7 @@ def _describe_derived_column(runs: pd.DataFrame, name: str) -> str:
     """Describe a column that accord derives from a user's issues, reporters or classes, and that it cannot declare."""
     if name in issues(runs.columns).values():
         return "agreed value of this issue, as a mean over the unbroken deals"
-    if name in list_honest_means(runs):
+    if is_honest_mean(runs, name):
         return f"final mean of `{name.removeprefix('honest_')}` over the honest agents"
     if find_honest_mean(runs, name):
         return "final mean over all agents, including any traitors"

@@ -6,7 +6,7 @@ import pandas as pd
 
 from ...experiments.frames.column_owners import is_column_of_accord, is_issue_column
 from ...experiments.frames.gain_changes import list_changes
-from ...experiments.frames.honest_means import list_honest_means
+from ...experiments.frames.honest_means import is_honest_mean
 from ...experiments.frames.outcomes import find_deal_counts, find_quantity, is_property, issues
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.trade_names import ROLE_GAINS, find_trade_side
@@ -179,7 +179,7 @@ def _name_derived_result(runs: pd.DataFrame, name: str) -> Title | None:
         return Title(f"Change in gain per {adjective} {group.replace('_', ' ')}")
     if name in list_class_gains(runs):
         return Title(f"Gain per honest {name.removeprefix('honest_gain_').replace('_', ' ')}")
-    if name in list_honest_means(runs):
+    if is_honest_mean(runs, name):
         reporter = write_own_name(name.removeprefix("honest_"))
         return reporter._replace(words=f"{reporter.words} of honest agents")
 

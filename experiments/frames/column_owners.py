@@ -74,7 +74,7 @@ def _is_added_to_outcomes(runs: "pd.DataFrame", name: str) -> bool:
         added.append(MOVES_COLUMN)
     if "outcome_count" in runs.columns:
         added += TRADE_NAMES
-    if USAGE.keys() <= {*runs.columns}:
+    if all(column in runs.columns for column in USAGE):
         added += USAGE
     if SHARE in runs.columns:
         added.append("traitors")

@@ -15,12 +15,28 @@ if TYPE_CHECKING:
 __all__ = [
     "append_honest_means",
     "find_honest_mean",
+    "is_honest_mean",
     "list_honest_means",
     "list_stored_names",
     "name_honest_means",
 ]
 
 _NOTED = "honest_means"  # the key in the `attrs` of a frame that lists accord's means; a user can have the same names
+
+
+class _Names(list[str]):
+    """A constant list for `attrs`. pandas would copy a plain one, name by name, in each operation on a column."""
+
+    def __deepcopy__(self, _memo: object) -> "_Names":
+        return self
+
+    def __reduce__(self) -> tuple[type, tuple[list[str]]]:
+        return list, ([*self],)  # a pickled frame must open without accord
+
+
+def is_honest_mean(frame: "pd.DataFrame", name: str) -> bool:
+    """Return whether a column is one of `list_honest_means`."""
+    return name in frame.columns and name in frame.attrs.get(_NOTED, ())
 
 
 def list_honest_means(frame: "pd.DataFrame") -> list[str]:
@@ -31,7 +47,7 @@ def list_honest_means(frame: "pd.DataFrame") -> list[str]:
 def find_honest_mean(frame: "pd.DataFrame", name: str) -> str | None:
     """Return the column with the honest agents' mean of a result; None if the frame has none."""
     honest_name = f"honest_{name}"
-    return honest_name if honest_name in list_honest_means(frame) else None
+    return honest_name if is_honest_mean(frame, honest_name) else None
 
 
 def name_honest_means(stored: Collection[str]) -> dict[str, str]:
@@ -59,5 +75,5 @@ def append_honest_means(frame: "pd.DataFrame", hidden: "pd.DataFrame") -> "pd.Da
     if not names:
         return frame
     extended = pd.concat([frame, hidden[[*names]].rename(columns=names)], axis=1)
-    extended.attrs = {**frame.attrs, _NOTED: [*names.values()]}
+    extended.attrs = {**frame.attrs, _NOTED: _Names(names.values())}
     return extended

@@ -15,7 +15,7 @@ from ...models.deals.party_gains import GAINS_COLUMN, NODE_GAINS_COLUMN, count_g
 from ...models.records import OBSERVERS_COLUMN
 from ...models.society.class_gains import list_class_gains
 from .gain_changes import list_changes
-from .honest_means import list_honest_means
+from .honest_means import is_honest_mean
 from .outcomes import is_ok
 from .regrouping import compute_shifts
 
@@ -75,7 +75,7 @@ class Populations:
         sentences = []
         if any(name in names for name in list_gains(runs)):
             sentences.append(_GAINS_OMIT_OBSERVERS)
-        if any(name in names for name in list_honest_means(runs)):
+        if any(is_honest_mean(runs, name) for name in names):
             sentences.append(_MEANS_INCLUDE_OBSERVERS)
         return sentences
 

@@ -25,7 +25,7 @@ from ..column_words import write_headings, write_levels
 from ..grids import rank_grid_factors, spread_cells
 from .content import Column, Table, build_text_column
 from .entries import build_entries, count_endings
-from .layout import divide_table, fits_one_float
+from .layout import MAX_ROWS, divide_table, fits_one_float
 from .proper_names import spell_classes
 
 __all__ = [
@@ -52,6 +52,9 @@ class Means(NamedTuple):
     headings: Mapping[str, str]
     totals: "pd.Series[int]"  # the number of runs of each row, including the failed ones
     missing_events: Mapping[str, str]  # what the runs without a value lack; empty if this needs no count
+    known_entries: dict[
+        tuple[str, ...], list[Cell]
+    ]  # by result and attacks, because many arrangements are tried
 
     def count_uniform_gap(self, name: str) -> int:
         """Return the number of runs without a result if it is the same in all of several rows, and otherwise 0."""
@@ -93,7 +96,7 @@ def label_means(result: Result, rows: pd.DataFrame, names: Sequence[str], across
     rows.attrs = {
         key: rows.attrs[key] for key in rows.attrs.keys() & {"against", "versus", "padding", "padded"}
     }
-    return Means(result, rows, levels, texts, columns, headings, totals, events)
+    return Means(result, rows, levels, texts, columns, headings, totals, events, known_entries={})
 
 
 def _write_levels(levels: "pd.Series[str]", words: Mapping[str, str]) -> list[str]:
@@ -142,7 +145,8 @@ def _generate_arrangements(means: Means, wanted: Arrangement, are_named: bool) -
 
     for names, attacks in choices:
         layouts = [wanted.across] if wanted.across else [None, *_list_grid_factors(means, attacks)]
-        for count in [len(names)] if are_named else range(len(names), 0, -1):
+        most = min(len(names), MAX_ROWS)  # each result needs a row or a column
+        for count in [len(names)] if are_named else range(most, 0, -1):
             kept = select_main_results(means, names, count)
             yield from (Arrangement(kept, across, attacks) for across in layouts)
 
@@ -152,7 +156,8 @@ def select_main_results(means: Means, names: Sequence[str], count: int) -> list[
     lead, *others = names
     changes = list_main_changes(means.result.runs)
     ranked = [lead, *sorted(others, key=lambda name: name not in changes)]
-    return [name for name in names if name in ranked[:count]]
+    selected = set(ranked[:count])
+    return [name for name in names if name in selected]
 
 
 def _list_grid_factors(means: Means, attacks: Sequence[str]) -> list[str]:
@@ -167,7 +172,7 @@ def arrange_means(means: Means, arrangement: Arrangement, table: Table) -> Table
     first_rows = groups.drop_duplicates().index
     levels = means.levels.loc[first_rows].drop(columns=list(attacks))
     texts = means.texts.loc[first_rows].drop(columns=list(attacks))
-    entries = {name: _build_result_entries(means, arrangement, name, groups) for name in names}
+    entries = {name: _find_result_entries(means, arrangement, name, groups) for name in names}
 
     if across is None:
         keys = [build_text_column(means.headings[factor], texts[factor]) for factor in texts.columns]
@@ -190,6 +195,18 @@ def arrange_means(means: Means, arrangement: Arrangement, table: Table) -> Table
     return table._replace(
         keys=keys, values=values, panels=[title for title in titles for _ in range(row_count)]
     )
+
+
+def _find_result_entries(
+    means: Means, arrangement: Arrangement, name: str, groups: "pd.Series[int]"
+) -> list[Cell]:
+    """Return the entries of a result. Only those of the first one depend on which other results are shown."""
+    if name == arrangement.names[0]:
+        return _build_result_entries(means, arrangement, name, groups)
+    key = (name, *arrangement.attacks)
+    if key not in means.known_entries:
+        means.known_entries[key] = _build_result_entries(means, arrangement, name, groups)
+    return list(means.known_entries[key])
 
 
 def _build_result_entries(

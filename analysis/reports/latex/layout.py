@@ -13,7 +13,7 @@ from ...statistics.cells import Cell
 from .content import Column, Table, list_lines, write_in_line
 from .widths import allow_breaks, measure_numbers, wrap_text
 
-__all__ = ["ROW_GAP", "TITLE_WIDTH", "Part", "divide_table", "fits_one_float"]
+__all__ = ["MAX_ROWS", "ROW_GAP", "TITLE_WIDTH", "Part", "divide_table", "fits_one_float"]
 
 ROW_GAP = 2
 TITLE_WIDTH = 300  # for the titles of panels, whose italics can be wider than the estimate
@@ -23,6 +23,7 @@ _WIDE_PAGE_WIDTH = 467  # with the option `twocolumn`, it has 469
 _PAGE_HEIGHT = 540
 _MAX_KEYS_WIDTH = 260
 _LINE_HEIGHT = 11
+MAX_ROWS = _PAGE_HEIGHT // _LINE_HEIGHT  # a float never has room for more rows, nor for as many columns
 _FRAME_HEIGHT = 40  # the rules, and the space around the caption and the note
 _PANEL_GAP = 6
 _NARROW_GAP = 5
@@ -101,7 +102,7 @@ class Part(NamedTuple):
 def fits_one_float(table: Table, *, wide: bool = False) -> bool:
     """Return whether a table fits one environment, with unbroken intervals and with its means below each other."""
     row_count = max((len(column.cells) for column in table.values), default=0)
-    if _LINE_HEIGHT * row_count > _PAGE_HEIGHT or 20 * len(table.values) > _WIDE_PAGE_WIDTH:  # saves time
+    if row_count > MAX_ROWS or 20 * len(table.values) > _WIDE_PAGE_WIDTH:  # saves time
         return False
     first, *others = divide_table(table, wide=wide)
     is_untidy = not first.style.is_stacked and any(map(_is_ragged, table.values))
