@@ -15,8 +15,8 @@ from ...models.agreement import AgreementModel
 from ..runs.assumptions import list_choices
 from ..runs.dependent_defaults import FAULT_THRESHOLDS, DependentDefault, fingerprint_fault_thresholds
 from ..runs.object_texts import merge_object_texts
-from ..runs.points import rebuild_points
-from ..runs.setting_columns import get_field_name
+from ..runs.points import rebuild_run_scenario
+from ..runs.setting_columns import get_field_name, list_rows
 from ..runs.stored_fields import read_field_values
 from .dependent_defaults import describe_dependent_defaults
 from .escaping import format_code
@@ -76,9 +76,11 @@ def does_f_follow_traitors(model: type[AgreementModel], runs: pd.DataFrame) -> b
     """
     if not any(get_field_name(name) in model.Scenario.model_fields for name in FAULT_THRESHOLDS):
         return False
-    scenarios = list(rebuild_points(model, runs).scenarios.values())
+    first_runs = runs.drop_duplicates("traitors")
+    rebuilt = [rebuild_run_scenario(model, run)[0] for run in list_rows(first_runs)]
+    scenarios = [scenario for scenario in rebuilt if scenario is not None]
     if not scenarios:
-        return _has_unset_threshold(model, runs)
+        return _has_unset_threshold(model, first_runs)
 
     with suppress(InputError):  # the sweep may have only one number of traitors
         scenarios.append(scenarios[0].but(traitors=0))

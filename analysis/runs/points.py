@@ -9,7 +9,7 @@ from ...models.agreement import AgreementModel
 from ...models.declarations import Assumptions
 from ...models.scenario import Scenario
 from .frames import number_groups
-from .setting_columns import Row, list_settings
+from .setting_columns import Row, list_rows, list_settings
 from .stored_scenarios import read_partial_scenario
 
 __all__ = ["Points", "rebuild_points", "rebuild_run_scenario"]
@@ -45,15 +45,15 @@ def rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> Points:
     is_repeat = number_groups(runs, factors).duplicated().to_numpy()
     first_runs = runs[~is_repeat].reset_index(drop=True)
 
-    level_numbers = {factor: number_groups(first_runs, [factor]) for factor in factors}
-    levels = pd.DataFrame(level_numbers, index=first_runs.index)
-    varied_levels = levels.loc[:, levels.nunique() > 1]
+    level_numbers = {factor: number_groups(first_runs, [factor]).to_numpy() for factor in factors}
+    varied_numbers = {factor: numbers for factor, numbers in level_numbers.items() if numbers.any()}
+    varied_levels = pd.DataFrame(varied_numbers, index=first_runs.index)
 
     if len(first_runs) > _MAX_POINTS:
         first_runs = first_runs.sample(_MAX_POINTS, random_state=0)
     scenarios = {}
     unknown: dict[Hashable, list[str]] = {}
-    for point, run in first_runs.to_dict("index").items():
+    for point, run in zip(first_runs.index, list_rows(first_runs), strict=True):
         scenario, unknown[point] = rebuild_run_scenario(model, run)
         if scenario is not None:
             scenarios[point] = scenario

@@ -28,6 +28,7 @@ __all__ = [
     "find_model_class",
     "get_field_name",
     "list_origin_columns",
+    "list_rows",
     "list_settings",
 ]
 
@@ -35,6 +36,7 @@ Row = Mapping[Any, Any]
 """A row of the frame of runs, as a mapping from columns to values."""
 
 _IDENTIFYING_COLUMNS = ("model", "run", "seed", "origin_of_seed", "replicate", "results_folder")
+_NUMPY_SCALAR = np.number | np.bool_
 
 
 def find_model_class(frame: pd.DataFrame) -> type[AgreementModel] | None:
@@ -170,7 +172,18 @@ def find_design_points(frame: pd.DataFrame, factors: Sequence[Any]) -> DesignPoi
     return DesignPoints(point_of_run, rows)
 
 
+def list_rows(frame: pd.DataFrame) -> list[Row]:
+    """Return ``frame.to_dict("records")``, which is slow for frames with many columns or with texts.
+
+    >>> list_rows(pd.DataFrame({"rule": ["linear"], "f": pd.array([None], dtype="Int64"), "steps": 3}))
+    [{'rule': 'linear', 'f': None, 'steps': 3}]
+    """
+    names = frame.columns.to_numpy().tolist()
+    rows = frame.to_numpy(dtype=object).tolist()
+    return [dict(zip(names, map(_cell_to_python, cells), strict=True)) for cells in rows]
+
+
 def _cell_to_python(cell: Any) -> Any:
     if cell is pd.NA:
         return None
-    return cell.item() if isinstance(cell, np.number | np.bool_) else cell
+    return cell.item() if isinstance(cell, _NUMPY_SCALAR) else cell

@@ -4,6 +4,7 @@ from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
+import numpy as np
 import pandas as pd
 
 from ...agents.messages.protocols import protocols
@@ -14,7 +15,7 @@ from ...models.shares import SHARE
 from ...models.society.run import SocietyRun
 from ..plain_frames import label_factor
 from ..reports.assumptions import does_f_follow_traitors
-from ..runs.frames import number_groups, select_finished_runs
+from ..runs.frames import number_groups, select_finished_runs, select_marked_rows
 from ..runs.setting_columns import get_field_name
 from ..runs.withstanding import name_pooled_spots
 from ..statistics.pairs import list_varied_factors
@@ -23,6 +24,10 @@ from .failures import LIMIT, judge_by_criterion, judge_runs
 __all__ = ["UNKNOWN_CONDUCT", "Bracket", "Row", "build_rows", "list_own_labels", "tabulate_conducts"]
 
 UNKNOWN_CONDUCT = "default"
+
+_Group = tuple[
+    str, ...
+]  # the name of some conducts that share a row, and with a criterion that of the placements
 
 
 class Bracket(NamedTuple):
@@ -99,26 +104,27 @@ def build_rows(model: type[AgreementModel], result: Result, criterion: str | Non
     if "placement" in runs.columns:
         placements = label_factor(result, "placement", runs["placement"])[runs["traitors"] > 0]
     pooled_labels = {"conduct": conducts["attack"], "placement": placements.reindex(groups.index)}
+    pools = {name: _list_pools(pooled_labels[name], groups[name]) for name in varied_groups}
+    group_by_run = {index: tuple(names) for index, *names in groups.dropna().itertuples()}
 
     rows = []
     for _, setting in runs.groupby(number_groups(runs, factors)):
         first = setting.index[0]
-        for group, members in _split_by_group(setting, groups):
-            levels = {factor: labels[factor][first] for factor in factors}
-            levels |= {name: group[name] for name in varied_groups}
-            own = members[is_tried[members.index]]
+        for group, members in _split_by_group(setting, group_by_run):
+            names = dict(zip(groups.columns, group or (), strict=False))
+            group_levels = {factor: names.get(factor, "") for factor in pools}
+            levels = {factor: labels[factor][first] for factor in factors} | group_levels
+            own = select_marked_rows(members, is_tried[members.index].to_numpy())
             attacks = conducts["attack"].reindex(own.index).dropna()
             row = _build_row(levels, own, attacks, placements, verdicts.loc[own.index])
-            left_out = verdicts.loc[members.index.difference(own.index)]
             row = row._replace(
-                untried=left_out["untried"].to_dict(),
-                valueless=set(left_out.index[left_out["lacks_value"]]),
-                pools={
-                    name: pooled_labels[name][groups[name] == group[name]].unique().tolist()
-                    for name in varied_groups
-                },
+                pools={name: pools[name].get(level, []) for name, level in group_levels.items()}
             )
-            if has_criterion or does_f_follow_traitors(model, members.drop_duplicates("traitors")):
+            if len(own) < len(members):
+                left_out = verdicts.loc[members.index.difference(own.index)]
+                valueless = set(left_out.index[left_out["lacks_value"]])
+                row = row._replace(untried=left_out["untried"].to_dict(), valueless=valueless)
+            if has_criterion or does_f_follow_traitors(model, members):
                 row = row._replace(safe=Bracket())
             if has_proof[first] and not has_criterion:
                 finished = select_finished_runs(own)
@@ -185,15 +191,24 @@ def _mark_runs_with_known_bounds(model: type[AgreementModel], result: Result) ->
 
 
 def _split_by_group(
-    setting: pd.DataFrame, groups: pd.DataFrame
-) -> Iterator[tuple["pd.Series[str]", pd.DataFrame]]:
-    """Yield the names and the runs of each group of conducts and placements. Runs without traitors belong to all."""
-    groups = groups.reindex(setting.index)
-    is_baseline = setting["traitors"].eq(0)
+    setting: pd.DataFrame, group_by_run: Mapping[Hashable, _Group]
+) -> Iterator[tuple[_Group | None, pd.DataFrame]]:
+    """Yield each group of conducts and placements with its runs. Runs without traitors belong to all.
+
+    The group is None if the setting has only such runs.
+    """
+    is_baseline = setting["traitors"].eq(0).to_numpy()
     if is_baseline.all():
-        yield pd.Series("", index=groups.columns), setting
-    for _, group in groups.dropna().drop_duplicates().iterrows():
-        yield group, setting[groups.eq(group).all(axis=1) | is_baseline]
+        yield None, setting
+    groups = [group_by_run.get(index) for index in setting.index]
+    for group in dict.fromkeys(filter(None, groups)):
+        is_member = np.array([other == group for other in groups]) | is_baseline
+        yield group, select_marked_rows(setting, is_member)
+
+
+def _list_pools(labels: "pd.Series[str]", groups: "pd.Series[str]") -> dict[str, list[str]]:
+    """Return the conducts or the placements for which the name of each group stands."""
+    return {group: labels[groups == group].unique().tolist() for group in groups.unique()}
 
 
 def _build_row(
@@ -209,7 +224,7 @@ def _build_row(
     if tolerated.failed is None:
         return row
     has_failed = runs["traitors"].eq(tolerated.failed) & ~verdicts["tolerated"]
-    example = _choose_example(runs[has_failed], verdicts[has_failed])
+    example = _choose_example(runs.filter(["placement"])[has_failed], verdicts[has_failed])
     return row._replace(
         failure=verdicts["failure"][example],
         attack=attacks.get(example),
@@ -233,9 +248,11 @@ def _choose_example(runs: pd.DataFrame, verdicts: pd.DataFrame) -> Any:
 
 
 def _find_bracket(traitors: "pd.Series[int]", has_passed: "pd.Series[bool]") -> Bracket:
+    counts = traitors.to_numpy(dtype=int)
+    failed_counts = set(counts[~has_passed.to_numpy(dtype=bool, na_value=True)].tolist())
     passed = None
-    for count in sorted(map(int, traitors.unique())):
-        if not has_passed[traitors == count].all():
+    for count in np.unique(counts).tolist():
+        if count in failed_counts:
             return Bracket(passed, count)
         passed = count
     return Bracket(passed)

@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from enum import Enum
+from functools import lru_cache
 from itertools import chain
 from math import inf, isnan
 from types import FunctionType
@@ -109,13 +110,22 @@ def list_possible_levels_of_cell(cell: Any) -> list[Any]:
     if isinstance(cell, float) and isnan(cell):  # pandas writes a missing number as NaN
         return [None]
 
-    value = cell
-    if isinstance(cell, str):
-        with suppress(InputError):
-            value = INFINITIES.get(cell) or text_to_value(cell)
-    if isinstance(value, str) or value is cell:
+    if not isinstance(cell, str) or _is_only_text(cell):
         return [cell]
+    value = _read_text(cell)
     return [value, cell] if str(value) == cell else [cell, value]
+
+
+@lru_cache(maxsize=1024)  # many cells have the same text, and the parser is slow
+def _is_only_text(cell: str) -> bool:
+    return isinstance(_read_text(cell), str)
+
+
+def _read_text(cell: str) -> Any:
+    """Return the value for which a text can stand, or else a text."""
+    with suppress(InputError):
+        return INFINITIES.get(cell) or text_to_value(cell)
+    return cell
 
 
 def level_to_label(level: Any) -> Any:
