@@ -16,8 +16,8 @@ with runs, or a level whose runs contradict all remaining answers. If the share 
 times, the search then excludes all answers.
 
 **End.** A search is settled when one place remains. On a fine grid, many levels have almost the target share, so this
-would take very long. Such a search can have `most_runs`. It uses all of them if the confidence set spans a third of the
-levels, and only a quarter if it spans a twelfth or less. It goes on as long as runs far from the confidence set
+would take very long. Such a search can have `most_runs`. It uses all of them if the confidence set spans half of the
+levels, and only a quarter if it spans an eighth or less. It goes on as long as runs far from the confidence set
 contradict it, or all runs fit a sharp step, whose exact place is cheap to find.
 
 **Runs without a result.** The share is that among the runs with a result. The search prefers levels at which runs have
@@ -163,7 +163,7 @@ class Crossing:
         if self._most_runs is None or not len(places):
             return False
         span = (places[-1] - places[0] + 1) / len(self.runs)
-        effort = 1 if self._is_sharp_step else np.clip(3 * span, _MIN_EFFORT, 1)
+        effort = 1 if self._is_sharp_step else np.clip(2 * span, _MIN_EFFORT, 1)
         return bool(self.runs.sum() >= effort * self._most_runs)
 
     @property
