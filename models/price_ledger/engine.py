@@ -240,10 +240,13 @@ class LedgerEngine(LedgerModel):
     def _try_fast_paths(self) -> None:
         """Play the whole run with compiled loops, or else allow `ArrayRounds`, if nobody would see a difference."""
         if self._can_use_arrays():
+            unused_numbers = self.rng.bit_generator.state
             self._sales = negotiate_without_model_agents(self)
             task = build_dissemination_task(self, [sale.price for sale in self._sales if sale])
             history = play_on_arrays(task, self.scenario.max_steps)
-            if history is not None:
+            if history is None:  # `rounds` negotiates again, and must reach the same prices
+                self.rng.bit_generator.state = unused_numbers
+            else:
                 self._open_ledgers(task, history)
                 self._end_run_at_step(history.clock)
 

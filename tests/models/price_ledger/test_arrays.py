@@ -165,6 +165,8 @@ class OwnQuorum(Quorum):
         {"channel": "loss", "lies_use_channel": False},
         {"resends": 1},
         {"max_steps": 2},
+        {"max_steps": 2, "tactic": "random"},
+        {"max_steps": 2, "tactic": "random", "mechanism": "averaging"},
     ],
 )
 def test_the_agents_play_all_other_runs(parameters):
