@@ -45,6 +45,9 @@ if TYPE_CHECKING:
 
 __all__ = ["StoredFrames"]
 
+# `del` copies no values, unlike `drop`, but each use takes longer the more columns a frame has
+_MAX_DELETED_COLUMNS = 20
+
 
 class StoredFrames(OpenFolder, ReturnsFrameCopies):
     """An open folder that reads the frames of all its runs, or of a selection."""
@@ -326,6 +329,8 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
         stored = read_frame(self._require_folder(), frame, self._layout, kept, names, keeps_hidden=True)
         hidden_names = [name for name in stored.columns if is_hidden_column(name)]
         hidden = stored[hidden_names]
+        if len(hidden_names) > _MAX_DELETED_COLUMNS:
+            return convert_truth_columns(stored.drop(columns=hidden_names)), hidden
         for name in hidden_names:
             del stored[name]
         return convert_truth_columns(stored), hidden
