@@ -16,9 +16,9 @@ with runs, or a level whose runs contradict all remaining answers. If the share 
 times, the search then excludes all answers.
 
 **End.** A search is settled when one place remains. On a fine grid, many levels have almost the target share, so this
-would take very long. Such a search can have `most_runs`. It uses all of them if the confidence set spans half of the
-levels, and only a quarter if it spans an eighth or less. It goes on as long as runs far from the confidence set
-contradict it, or all runs fit a sharp step, whose exact place is cheap to find.
+would take very long. Such a search can have `most_runs`. After a quarter of them, it ends as soon as the confidence
+set is narrow, unless all runs fit a sharp step, whose exact place is cheap to find. It always goes on as long as runs
+far from the confidence set contradict it.
 
 **Runs without a result.** The share is that among the runs with a result. The search prefers levels at which runs have
 one, and gives up a level after five runs without any. The interval then includes what this level could have excluded.
@@ -53,9 +53,10 @@ _EARLY_CHOICES = 20  # number of choices that also consider the information abou
 _CHECK_INTERVAL = 8  # every eighth choice, from the 16th on, checks the assumption
 _PATIENCE = 5  # a level is given up after so many runs, if none has a result
 _MAX_COARSE_LEVELS = 30  # a grid with more levels is fine
-_MIN_EFFORT = (
-    0.25  # share of `most_runs` that a search on a fine grid uses even if its confidence set is small
-)
+# On a fine grid, a confidence set is narrow if it spans at most this number of places, and this share of the levels.
+_NARROW_SPAN = 8
+_NARROW_SHARE = 1 / 8
+_MIN_EFFORT = 0.25  # share of `most_runs` that a search uses even if its confidence set is narrow
 
 
 class Crossing:
@@ -162,8 +163,9 @@ class Crossing:
         places = self.places()
         if self._most_runs is None or not len(places):
             return False
-        span = (places[-1] - places[0] + 1) / len(self.runs)
-        effort = 1 if self._is_sharp_step else np.clip(2 * span, _MIN_EFFORT, 1)
+        span = places[-1] - places[0] + 1
+        is_narrow = span <= min(_NARROW_SPAN, _NARROW_SHARE * len(self.runs))
+        effort = _MIN_EFFORT if is_narrow and not self._is_sharp_step else 1
         return bool(self.runs.sum() >= effort * self._most_runs)
 
     @property

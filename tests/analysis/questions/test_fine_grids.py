@@ -32,6 +32,12 @@ def test_eight_times_the_levels_need_at_most_four_times_the_runs(centre: float, 
     assert fine.runs.sum() <= min(4 * coarse.runs.sum(), 200)
 
 
+def test_a_search_that_ends_early_is_as_precise_as_a_step_of_the_coarse_grid() -> None:
+    found = search(ndtr((FINE - 145) / 10), seed=1)
+    assert 50 < found.runs.sum() < 200
+    assert 1 < np.ptp(found.places()) + 1 <= 8
+
+
 def test_a_coarse_grid_keeps_all_its_runs() -> None:
     shares = ndtr((COARSE - 150) / 10)
     assert search(shares, seed=1).runs.tolist() == search(shares, seed=1, most_runs=None).runs.tolist()
