@@ -379,9 +379,10 @@ class Generals(MessageModel[GeneralsScenario]):
         If a run draws no random numbers, all runs with the same inputs and traitors have the same result, and only one
         of them is simulated. Some runs are simulated together as a batch on arrays. In these runs, every message takes
         exactly one round, and every traitor acts as a set of copies of an honest party. The records are
-        equal to those of single runs.
+        equal to those of single runs. Runs with code of the user are all computed.
         """
-        if find_parts_with_agents(scenario, scenario.protocol):  # they have random numbers
+        # agents have random numbers, and other code of the user can have a state or a generator of its own
+        if find_parts_with_agents(scenario, scenario.protocol) or cls.involves_user_code(scenario):
             return super().run_many(scenario, seeds, record)
 
         models = [cls(scenario, rng=seed, record=record) for seed in seeds]

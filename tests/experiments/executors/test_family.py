@@ -11,7 +11,7 @@ from accord.experiments.executors.in_process import compute_in_process
 from accord.experiments.executors.scheduling import estimate_workload, split_into_blocks
 from accord.experiments.plans.plan import Plan
 from accord.experiments.storage.packet import unpack
-from accord.models import Generals, models
+from accord.models import Generals, Seed, models
 from accord.models.placements.first import First
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.SettingWarning")
@@ -146,6 +146,20 @@ def test_runs_of_a_users_model_or_of_a_language_model_are_not_shared():
     plan = plan_sweep(factors, "negotiation")
     assert len(plan.points.speakers) == 2
     assert group_points_into_families(plan) == []
+
+
+def test_generals_call_a_users_conduct_in_each_of_equal_replicates():
+    calls = []
+
+    class Counted(Silent):
+        def puppet(self, role):
+            calls.append(role.seat.node)
+            return super().puppet(role)
+
+    scenario = Generals.Scenario(traitors=1, conduct=Counted(), placement="last", initial="bits(p=1)")
+    calls.clear()
+    Generals.run_many(scenario, [Seed(1, replicate) for replicate in range(5)])
+    assert calls == [3] * 5
 
 
 def test_faulty_clients_and_servers_count_as_traitors():
