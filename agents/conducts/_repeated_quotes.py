@@ -1,4 +1,4 @@
-"""The conducts whose lies in a market can be repeated without asking them again."""
+"""The conducts whose lies in a market or a negotiation can be repeated without asking them again."""
 
 from ...core.parameters import has_own_code
 from . import Conduct, QuotePattern
@@ -28,5 +28,7 @@ def ignores_own_quote(conduct: Conduct) -> bool:
 
 def has_fixed_quotes(conduct: Conduct) -> bool:
     """Return whether all parts of a conduct that change quotes promise `QuotePattern.FIXED`."""
+    if has_own_code(conduct):  # only models of opinions rely on the promises of a user's conduct
+        return False
     quoting = [single for single in conduct.singles if single.quotes]
     return all(single._find_quote_pattern() is QuotePattern.FIXED for single in quoting)

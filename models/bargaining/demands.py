@@ -4,11 +4,11 @@ import numpy as np
 
 from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.view import View
-from ...agents.conducts import Conduct, QuotePattern
+from ...agents.conducts import Conduct
 from ...agents.conducts import View as Quoting
 from ...agents.conducts._crashes import changes_quotes, crashes_after
+from ...agents.conducts._repeated_quotes import has_fixed_quotes
 from ...agents.conducts.crash import Crash
-from ...core.parameters import has_own_code
 
 __all__ = ["Demands"]
 
@@ -34,7 +34,7 @@ class Demands:
         self._turn = turn
         self._can_crash = any(isinstance(single, Crash) for single in conduct.singles)
         self._lies_from_start = changes_quotes(conduct, 1)
-        self.is_fixed = _has_fixed_quotes(conduct)
+        self.is_fixed = has_fixed_quotes(conduct)
 
         self._latest_profile: Profile | None = None
         self._latest_demand = 0.0
@@ -78,11 +78,3 @@ class Demands:
             luck=np.array([view.luck]),
         )
         return float(self._conduct.quote(quoting)[0])
-
-
-def _has_fixed_quotes(conduct: Conduct) -> bool:
-    """Return whether a conduct demands the same in all rounds, as long as the traitor's profile stays the same."""
-    if has_own_code(conduct):  # only models of opinions rely on the promises of a user's conduct
-        return False
-    quoting = (single for single in conduct.singles if single.quotes)
-    return all(single._find_quote_pattern() is QuotePattern.FIXED for single in quoting)

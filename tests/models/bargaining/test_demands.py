@@ -38,7 +38,7 @@ STAR = {
 )
 def test_a_remembered_demand_is_the_demand_of_each_round(settings, monkeypatch):
     remembered = Negotiation(**STAR | settings).run()
-    monkeypatch.setattr(demands, "_has_fixed_quotes", lambda conduct: False)
+    monkeypatch.setattr(demands, "has_fixed_quotes", lambda conduct: False)
     asked = Negotiation(**STAR | settings).run()
     for one, other in zip(remembered.tables, asked.tables, strict=True):
         assert list(one.transcript) == list(other.transcript)
