@@ -7,7 +7,9 @@ from collections.abc import Hashable, Iterator
 
 import numpy as np
 
+from ...core.by_party import walk_named_parts
 from ...models.declarations import TRAITOR_COUNTS
+from ...models.networks.topologies._function import FromFunction
 from ...models.records import Detail
 from ...models.scenario import Scenario
 from ..plans.plan import Plan
@@ -50,12 +52,21 @@ def _find_parameter(factor: str) -> str:
 
 def _list_points_with_built_in_parts(plan: Plan) -> Iterator[tuple[int, int, dict[str, int]]]:
     """Yield each point without user code or speakers, with its seed and the index of each factor's level."""
-    points = [point for point in plan.points.scenarios if point not in plan.points.speakers]
+    scenarios = plan.points.scenarios  # these have no class of the user, but can have a function
+    points = [
+        point
+        for point, scenario in scenarios.items()
+        if point not in plan.points.speakers and not _has_network_function(scenario)
+    ]
     seeds = plan.design.derive_point_seeds(points, plan.seed).tolist()
     indices = plan.design.find_level_indices(points)
     rows = np.column_stack([*indices.values()]).tolist()
     for point, seed, row in zip(points, seeds, rows, strict=True):
         yield point, seed, dict(zip(indices, row, strict=True))
+
+
+def _has_network_function(scenario: Scenario) -> bool:
+    return any(type(part) is FromFunction for _, part in walk_named_parts(scenario))
 
 
 def _list_free_parameters(scenario: Scenario, record: tuple[str, ...]) -> tuple[str, ...]:

@@ -1,6 +1,7 @@
 """A sweep computes equal runs once, and each row is still that of its own run."""
 
 import accord
+import networkx as nx
 import numpy as np
 import pandas as pd
 import pytest
@@ -160,6 +161,13 @@ def test_generals_call_a_users_conduct_in_each_of_equal_replicates():
     calls.clear()
     Generals.run_many(scenario, [Seed(1, replicate) for replicate in range(5)])
     assert calls == [3] * 5
+
+
+def test_runs_on_the_network_of_a_users_function_are_not_shared():
+    factors = {**ATTACKS, "network": [lambda seed: nx.complete_graph(4), "complete(n=4)"]}
+    plan = plan_sweep(factors)
+    shared = {point for family in group_points_into_families(plan) for point in family}
+    assert {plan.design.point(point)["network"] for point in shared} == {plan.design.levels["network"][1]}
 
 
 def test_faulty_clients_and_servers_count_as_traitors():
