@@ -115,7 +115,7 @@ def compute(
     start = perf_counter()
     try:
         pool.prepare()
-        computed = pool.packets(_yield_until_time_is_over(patience, blocks), time_limit)
+        computed = _compute_until_time_is_over(pool, blocks, time_limit, patience)
         packets = [stored(packet, order) for packet in computed]
     except _Cancelled:
         pool.close()
@@ -147,10 +147,12 @@ def stored(packet: Packet, order: Order) -> Packet | StoredPacket:
     return StoredPacket(replace(packet, payload=b""), file.name)
 
 
-def _yield_until_time_is_over(patience: float, blocks: Sequence[Parcel]) -> Iterator[Parcel]:
+def _compute_until_time_is_over(
+    pool: Pool, blocks: Sequence[Parcel], time_limit: float | None, patience: float
+) -> Iterator[Packet]:
     start = perf_counter()
     for block in blocks:
-        yield block
+        yield from pool.packets([block], time_limit)  # a pool would take a whole family at once
         if perf_counter() - start > patience:
             return
 
