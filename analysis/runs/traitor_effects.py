@@ -193,9 +193,8 @@ def order_reporter_means(runs: pd.DataFrame, name: str) -> list[str]:
     honest_name = find_honest_mean(runs, name)
     if honest_name is None or name not in runs or not has_traitors(runs):
         return [name]
-    is_measured = (
-        runs[name].notna() & runs["honest_gain"].notna()
-    )  # a run without honest agents has no honest gain
+    # a run without honest agents has no honest gain
+    is_measured = runs[name].notna() & runs["honest_gain"].notna()
     means = runs[name][is_measured]
     honest_means = runs[honest_name][is_measured]
     if means.empty or honest_means.hasnans:

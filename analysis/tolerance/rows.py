@@ -25,9 +25,8 @@ __all__ = ["UNKNOWN_CONDUCT", "Bracket", "Row", "build_rows", "list_own_labels",
 
 UNKNOWN_CONDUCT = "default"
 
-_Group = tuple[
-    str, ...
-]  # the name of some conducts that share a row, and with a criterion that of the placements
+# The name of the conducts that share a row. With a criterion, the name of the placements follows.
+_Group = tuple[str, ...]
 
 
 class Bracket(NamedTuple):

@@ -52,9 +52,8 @@ class Means(NamedTuple):
     headings: Mapping[str, str]
     totals: "pd.Series[int]"  # the number of runs of each row, including the failed ones
     missing_events: Mapping[str, str]  # what the runs without a value lack; empty if this needs no count
-    known_entries: dict[
-        tuple[str, ...], list[Cell]
-    ]  # by result and attacks, because many arrangements are tried
+    # by result and attacks, because many arrangements are tried
+    known_entries: dict[tuple[str, ...], list[Cell]]
 
     def count_uniform_gap(self, name: str) -> int:
         """Return the number of runs without a result if it is the same in all of several rows, and otherwise 0."""
