@@ -49,7 +49,7 @@ class Demands:
         """Return whether the traitor crashes between its answer and its counteroffer."""
         return self._can_crash and crashes_after(self._conduct, view.round)
 
-    def choose(self, view: View, honest_bid: int) -> float:
+    def choose_demand(self, view: View, honest_bid: int) -> float:
         """Return the utility that the traitor asks for instead of its honest bid; NaN if it is silent."""
         if not self.is_fixed or view.profile is not self._latest_profile:
             self._latest_demand = self._ask_conduct(view, honest_bid)

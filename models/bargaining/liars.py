@@ -196,7 +196,7 @@ class Lying(Tactic):
         if is_indifferent or not (demands.is_fixed and self.honest.keeps_to_plan):
             return None
 
-        demand = demands.choose(view, int(profile.order[0]))
+        demand = demands.choose_demand(view, int(profile.order[0]))
         return None if isnan(demand) else _find_offer_above(profile, demand)
 
     def _copy_before_crash(self, view: View) -> "Lying":
@@ -207,7 +207,7 @@ class Lying(Tactic):
 
     def _choose_demand(self, view: View, bid: int | None = None) -> float:
         """Return the utility that the party asks for instead of its honest bid; NaN if the party is silent."""
-        return self._demands.choose(view, self.honest.bid(view) if bid is None else bid)
+        return self._demands.choose_demand(view, self.honest.bid(view) if bid is None else bid)
 
     def bid(self, view: View) -> int:
         """Return an outcome that is worth at least the reservation value and the utility that the party asks for."""

@@ -220,10 +220,10 @@ class PlannedSessions:
         skips = self._skips.pop(index, 0)
         plan = self._plans.get(index)
         if plan is None:
-            self._luck.skip(skips)
+            self._luck.skip_draws(skips)
             return False
 
-        self._luck.skip(skips + self._moves_per_session)
+        self._luck.skip_draws(skips + self._moves_per_session)
         table = self._tables[index]
         if self._round == plan.last_round:
             follow_plan(table, plan)

@@ -94,7 +94,7 @@ class Luck:
             self._unused = self._rng.random(50)[::-1].tolist()
         return self._unused.pop()
 
-    def skip(self, count: int) -> None:
+    def skip_draws(self, count: int) -> None:
         """Use up the same numbers as `count` calls of `draw`."""
         left = len(self._unused) - count
         if left >= 0:

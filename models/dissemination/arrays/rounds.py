@@ -84,7 +84,7 @@ class ArrayRounds:
         history = self.history
         while history.ending is None and history.clock < max_rounds:
             rounds = min(self._count_foreseeable_rounds(), max_rounds - history.clock)
-            if rounds > 1 and are_forecasts_worthwhile(rounds, len(self._lies)) and self._leap(rounds):
+            if rounds > 1 and are_forecasts_worthwhile(rounds, len(self._lies)) and self._play_leap(rounds):
                 continue
 
             last_round = history.clock + max(rounds, 1)
@@ -110,7 +110,7 @@ class ArrayRounds:
         can_plan = all(can_plan_lies(quotes.evidence.conduct) for quotes in self._quotes)
         return self._post.channel is None and can_plan and not has_hub_to_sort
 
-    def _leap(self, rounds: int) -> bool:
+    def _play_leap(self, rounds: int) -> bool:
         """Play several rounds, or until the end. Return False without a change if sums of prices could overflow."""
         from .forecasts import Traffic, forecast_rounds
 

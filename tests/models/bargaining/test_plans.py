@@ -175,6 +175,6 @@ def test_a_copy_follows_the_plans_with_its_own_random_numbers():
 def test_skipping_numbers_is_drawing_them(count):
     skipping, drawing = Luck(Seed(1)), Luck(Seed(1))
     assert skipping.draw() == drawing.draw()
-    skipping.skip(count)
+    skipping.skip_draws(count)
     numbers = [drawing.draw() for _ in range(count + 60)]
     assert [skipping.draw() for _ in range(60)] == numbers[count:]

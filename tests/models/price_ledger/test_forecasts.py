@@ -93,7 +93,7 @@ def test_a_model_leaps_and_ends_like_one_that_makes_steps():
     )
     while slow.running:
         slow.step()
-    with patch.object(ArrayRounds, "_leap", autospec=True, side_effect=ArrayRounds._leap) as leap:
+    with patch.object(ArrayRounds, "_play_leap", autospec=True, side_effect=ArrayRounds._play_leap) as leap:
         assert fast.run().recorded() == slow.recorded()
     assert (leap.call_count, fast.steps, fast.running) == (1, 20, False)
 
