@@ -45,7 +45,8 @@ from ..opinions.judge import PROPERTIES, judge
 from ..opinions.result_rules import OpinionRules
 from ..opinions.robustness import ALTERNATIVES
 from ..opinions.scenario import SETTLES_ADVICE, AveragingScenario
-from ..opinions.setup import Setting, draw_initial_settings, generate_settings_for_batch
+from ..opinions.setup import Setting, draw_initial_settings
+from ..opinions.shared_networks import generate_settings_for_batch
 from ..opinions.stepped import SteppedRun, initialise_agents_and_read_opinions
 from ..placements import Placement
 from ..placements._search import draw_candidates, find_worst_placement

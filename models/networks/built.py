@@ -23,6 +23,7 @@ __all__ = [
     "build_undirected_network",
     "check_enough_honest_parties",
     "count_nodes_and_edges",
+    "estimate_network_bytes",
 ]
 
 _random_parts = BoundedCache(capacity=250_000_000)  # the sizes are estimates, and must stay within 300 MB
@@ -188,9 +189,13 @@ def build_or_reuse_network(topology: Any, rng: np.random.Generator) -> Network:
     network: Network | None = _random_parts.get(key)
     if network is None:
         network = build(topology, rng)
-        size = _BYTES_PER_PART + _BYTES_PER_NODE_OR_ARC * (network.n + len(network.indices))
-        _random_parts.add(key, network, size)
+        _random_parts.add(key, network, estimate_network_bytes(network))
     return network
+
+
+def estimate_network_bytes(network: Network) -> int:
+    """Return the memory that a network takes in a cache, with what runs store beside it."""
+    return _BYTES_PER_PART + _BYTES_PER_NODE_OR_ARC * (network.n + len(network.indices))
 
 
 def check_enough_honest_parties(traitors: int, network: str, nodes: int, honest: int = 2) -> None:

@@ -1,6 +1,6 @@
 """Setup: the network, the weights, the traitors and the initial opinions of a run."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import TYPE_CHECKING
@@ -8,8 +8,6 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from ...core.array_types import Indices, Values
-from ...core.parameters import has_own_code
-from ..networks.bounded_cache import BoundedCache
 from ..networks.built import Same, build, check_enough_honest_parties
 from ..networks.network import Network
 from ..networks.routes import is_complete
@@ -28,13 +26,8 @@ __all__ = [
     "build_fixed_network_and_weights",
     "change_links",
     "draw_initial_settings",
-    "generate_settings_for_batch",
+    "draw_network_and_weights",
 ]
-
-_MAX_CACHED_BYTES = 100_000_000
-_BYTES_PER_NETWORK = 5_000
-_BYTES_PER_NODE_OR_ARC = 50
-_random_networks_and_weights = BoundedCache(_MAX_CACHED_BYTES)
 
 
 @dataclass(frozen=True, eq=False)
@@ -94,7 +87,7 @@ def draw_initial_settings(
     def open_stream(purpose: Purpose, is_used: object) -> np.random.Generator:
         return seed.stream(purpose) if is_used else UNUSED
 
-    network, matrix = weighted or _draw_network_and_weights(scenario, seed)
+    network, matrix = weighted or draw_network_and_weights(scenario, seed)
     if scenario.network.is_random:
         check_enough_honest_parties(scenario.traitors, network.name, network.n)
     scenario.rule.check(network.n)
@@ -122,45 +115,13 @@ def draw_initial_settings(
     ]
 
 
-def _draw_network_and_weights(scenario: "AveragingScenario", seed: Seed) -> tuple[Network, Weights]:
+def draw_network_and_weights(scenario: "AveragingScenario", seed: Seed) -> tuple[Network, Weights]:
+    """Return the network of a run, and its weight matrix."""
     if not scenario.network.is_random:
         return build_fixed_network_and_weights(scenario.topology, scenario.weights)
     network = build(scenario.topology, seed.stream(Purpose.NETWORK), changing=True)
     network = scenario.weights.suited(network)
     return network, scenario.weights.matrix(network)
-
-
-def generate_settings_for_batch(
-    scenario: "AveragingScenario", seeds: Iterable[Seed]
-) -> Iterator[list[Setting]]:
-    """Yield the result of `draw_initial_settings` for each seed, but share the network and the weights of a replicate.
-
-    Only a batch may get these settings, because a model shows its network and its matrix to the user.
-    """
-    if has_own_code(scenario):  # it could change a network
-        return (draw_initial_settings(scenario, seed) for seed in seeds)
-
-    parts = Same(scenario.topology), Same(scenario.weights)
-    return (
-        draw_initial_settings(scenario, seed, _draw_or_reuse_weights(scenario, parts, seed)) for seed in seeds
-    )
-
-
-def _draw_or_reuse_weights(
-    scenario: "AveragingScenario", parts: tuple[Same, Same], seed: Seed
-) -> tuple[Network, Weights]:
-    if not scenario.network.is_random:
-        return _build_weighted_network(*parts)
-
-    key = parts, seed.number, seed.replicate
-    weighted: tuple[Network, Weights] | None = _random_networks_and_weights.get(key)
-    if weighted is None:
-        weighted = _draw_network_and_weights(scenario, seed)
-        network = weighted[0]
-        size = _BYTES_PER_NETWORK + _BYTES_PER_NODE_OR_ARC * (network.n + len(network.indices))
-        if size <= _MAX_CACHED_BYTES:
-            _random_networks_and_weights.add(key, weighted, size)
-    return weighted
 
 
 def change_links(settings: Sequence[Setting], opinions: Values, *, joined: bool) -> list[Setting]:
