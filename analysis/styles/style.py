@@ -19,6 +19,7 @@ import matplotlib as mpl
 import numpy as np
 from matplotlib.artist import Artist
 from matplotlib.axes import Axes
+from matplotlib.backend_bases import RendererBase
 from matplotlib.collections import Collection as Shapes
 from matplotlib.colors import to_hex, to_rgb, to_rgba_array
 from matplotlib.figure import Figure
@@ -29,6 +30,7 @@ from matplotlib.typing import ColorType
 
 from ...core.files_in_use import retry_while_in_use
 from .fonts import has_only_true_type_fonts
+from .shared_axes import hold_ranges
 
 __all__ = [
     "BLACK",
@@ -135,6 +137,11 @@ class Page(Figure):
         self._was_displayed = not is_end_of_cell
         if not is_repeated:
             raise NotImplementedError  # IPython then displays the figure in its usual formats
+
+    def draw(self, renderer: RendererBase) -> None:
+        """Arrange and draw the figure. The ranges of its panels are brought up to date only once."""
+        with hold_ranges(self.axes):
+            super().draw(renderer)
 
     def _repr_png_(self) -> bytes | None:
         return None if self.is_drawing else self._render_image("png")
@@ -308,7 +315,7 @@ def save(drawn: Figure | Axes, path: str | os.PathLike[str]) -> tuple[Path, Path
     savefig = partial(_save_for_print, figure, figure.savefig, False)
     engine = figure.get_layout_engine()
     screen_dpi = figure.dpi
-    with style():
+    with style(), hold_ranges(figure.axes):
         # place the panels once for both files, because `savefig` would draw the whole figure to place them
         if engine is not None and figure.axes:
             file_dpi = mpl.rcParams["savefig.dpi"]

@@ -12,6 +12,7 @@ from ...experiments.frames.gain_changes import list_changes
 from ..styles.fitting import add_cautions, fit_axes
 from ..styles.latex_text import Caption
 from ..styles.lettering import formulas_in, keep_as_text
+from ..styles.shared_axes import PostponedAutoscaling
 from ..styles.style import GREY, SMALL, font_size, style
 from ..vocabulary.results import name_time
 from . import marks
@@ -141,12 +142,14 @@ def _fill_grid(
     grid: Panels, picture: Picture, look: Look, frames: Mapping[str, pd.DataFrame]
 ) -> dict[str, Any]:
     """Draw each result in its panels, and return the mark of each group by its label."""
+    parts = [(ax, y, rows) for y, frame in frames.items() for ax, rows in grid.parts(frame)]
+    autoscaling = PostponedAutoscaling(grid.figure.axes, [ax for ax, _, rows in parts if rows.any()])
     key: dict[str, Any] = {}
-    for y, frame in frames.items():
-        for ax, rows in grid.parts(frame):
-            is_of_other_result = len(frames) > 1 and not rows.any()
-            if not is_of_other_result:
-                key |= _fill_panel(ax, picture, look, y, frame, rows)
+    for ax, y, rows in parts:
+        is_of_other_result = len(frames) > 1 and not rows.any()
+        if not is_of_other_result:
+            with autoscaling.focus_on(ax):
+                key |= _fill_panel(ax, picture, look, y, frames[y], rows)
     return key
 
 

@@ -98,7 +98,11 @@ class Factor(NamedTuple):
         """Give a horizontal axis the scale and the ticks of the levels, and return their coordinates."""
         if not self.values:
             ax.set_xticks(range(len(self.levels)), self.labels)
-            ax.set_xlim(-0.5, len(self.levels) - 0.5)
+            limits = (-0.5, len(self.levels) - 0.5)
+            if (
+                ax.get_autoscalex_on() or ax.get_xlim() != limits
+            ):  # setting them is slow if many panels share them
+                ax.set_xlim(limits)
             return np.arange(len(self.levels), dtype=float)
 
         set_scale(ax, "x", scale)

@@ -16,6 +16,7 @@ from ..styles.fitting import NARROWEST, fit, panels_across
 from ..styles.latex_text import Caption
 from ..styles.lettering import keep_as_text
 from ..styles.pages import name_row
+from ..styles.shared_axes import hold_ranges
 from ..styles.style import COLUMN, PAGE, SMALL, Page, font_size
 from .factors import Factor
 
@@ -189,8 +190,9 @@ class Panels(sns.FacetGrid):
             self._legend = self.figure.legend(
                 key.values(), key.keys(), title=title, loc="outside lower center", alignment="left"
             )
-        keep_as_text(self.figure)
-        fit(self.figure, list(self.axes.flat), self._aspect)
+        with hold_ranges(self.figure.axes):
+            keep_as_text(self.figure)
+            fit(self.figure, list(self.axes.flat), self._aspect)
 
     def _share_axes_by_result(self) -> None:
         """Give all panels of a result the same vertical range, and write its name beside the first one."""
