@@ -17,8 +17,6 @@ from accord.models.price_ledger.setup import build_dissemination_task
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-pytestmark = pytest.mark.slow
-
 CONDUCTS = [
     *("drift", "drift(rate=-0.3, swing=2)", "drift(rate=0)", "drift(rate=1e-5)", "drift(rate=1e149)"),
     *("random", "random + misreport", "extreme + random", "random + drift", "silent + drift"),
