@@ -110,7 +110,7 @@ def declared():
         for package in PACKAGES
         for found in pkgutil.walk_packages(import_module(package).__path__, f"{package}.")
         # these need NegMAS or numba, and declare no parameters
-        if not found.name.endswith(("guest_session", "market.loops"))
+        if not found.name.endswith(("guest_session", "market.loops", "market.local_loop"))
     ]
     return {
         f"{module.__name__.split('.')[2]}.{name}": numbers
