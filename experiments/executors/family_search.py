@@ -53,11 +53,8 @@ def _find_parameter(factor: str) -> str:
 def _list_points_with_built_in_parts(plan: Plan) -> Iterator[tuple[int, int, dict[str, int]]]:
     """Yield each point without user code or speakers, with its seed and the index of each factor's level."""
     scenarios = plan.points.scenarios  # these have no class of the user, but can have a function
-    points = [
-        point
-        for point, scenario in scenarios.items()
-        if point not in plan.points.speakers and not _has_network_function(scenario)
-    ]
+    without_speakers = [point for point in scenarios if point not in plan.points.speakers]
+    points = [point for point in without_speakers if not _has_network_function(scenarios[point])]
     seeds = plan.design.derive_point_seeds(points, plan.seed).tolist()
     indices = plan.design.find_level_indices(points)
     rows = np.column_stack([*indices.values()]).tolist()

@@ -24,7 +24,9 @@ __all__ = ["PlannedLies", "can_plan_lies"]
 
 def can_plan_lies(conduct: Conduct) -> bool:
     """Return whether the prices of a conduct depend only on the task, the round and chance."""
-    return not has_own_code(conduct) and all(
+    if has_own_code(conduct):
+        return False
+    return all(
         type(single) in (Drift, Equivocating, Misreport, Random) or single._has_constant_quotes()
         for single in list_price_changing_conducts(conduct)
     )
