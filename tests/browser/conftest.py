@@ -1,4 +1,4 @@
-"""Fixtures: one server, one browser and two tabs for all tests in a process."""
+"""Fixtures: one server, one browser and a few tabs for all tests in a process."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -6,7 +6,7 @@ from typing import Any
 import accord
 import pytest
 
-from .visitor import STILL, WATCH, Visitor, browsing, missing, serving
+from .visitor import PHONE, STILL, WATCH, Visitor, browsing, missing, serving
 
 
 @pytest.fixture(scope="session")
@@ -38,6 +38,14 @@ def tabs(address: str, browser: Any) -> list[Visitor]:
     return visitors
 
 
+@pytest.fixture(scope="session")
+def phone_tab(address: str, browser: Any) -> Visitor:
+    """Return the tab of a phone, which has a touch screen."""
+    visitor = Visitor(browser, address, PHONE)
+    visitor.context.add_init_script(STILL)
+    return visitor
+
+
 def _lent(tab: Visitor) -> Iterator[Visitor]:
     tab.troubles.clear()
     yield tab
@@ -55,3 +63,9 @@ def visitor(tabs: list[Visitor]) -> Iterator[Visitor]:
 def another(tabs: list[Visitor]) -> Iterator[Visitor]:
     """Return the tab of a second user."""
     yield from _lent(tabs[1])
+
+
+@pytest.fixture
+def phone_visitor(phone_tab: Visitor) -> Iterator[Visitor]:
+    """Return the tab of a user with a phone, whichever size the other tabs have."""
+    yield from _lent(phone_tab)

@@ -1,4 +1,7 @@
-"""A server that starts as for a user, and a visitor that opens its pages in the system's Chromium, without a window."""
+"""A server that starts as for a user, and a visitor that opens its pages in the system's Chromium, without a window.
+
+`ACCORD_CHROMIUM` names another program than the usual one, and `ACCORD_PHONE=1` opens the tabs as on a phone.
+"""
 
 import os
 import re
@@ -37,6 +40,8 @@ FLAGS = (
     "--disable-sync",
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost",  # no other machine can be reached
 )
+LAPTOP = (1280, 800)
+PHONE = (390, 844)
 WATCH = ("-m", "accord", "watch", "--port", "0", "--no-open")
 NOWHERE = "/?results&page=none"  # an invalid address, whose page is quickly drawn
 SHOW = """
@@ -62,6 +67,10 @@ STILL = """addEventListener("DOMContentLoaded", () => document.head.insertAdjace
 @cache
 def chromium() -> str | None:
     """Return the path of the system's Chromium, or None if there is none that works."""
+    if chosen := os.environ.get("ACCORD_CHROMIUM"):
+        path = shutil.which(chosen)
+        assert path, f"ACCORD_CHROMIUM={chosen} is not a program: use a name on the PATH, such as chromium"
+        return path
     # the first one has no windows and menus, and needs less processor time
     names = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
     found = filter(None, map(shutil.which, names))
@@ -136,7 +145,8 @@ class Visitor:
     address
         The address of the server.
     size
-        The size of the window in pixels.
+        The size of the window in pixels. A tab of the size `PHONE` has a touch screen. The default is `LAPTOP`, or
+        `PHONE` if `ACCORD_PHONE` is 1.
 
     Attributes
     ----------
@@ -145,8 +155,12 @@ class Visitor:
     """
 
     def __init__(
-        self, browser: Any, address: str, size: tuple[int, int] = (1280, 800), **settings: Any
+        self, browser: Any, address: str, size: tuple[int, int] | None = None, **settings: Any
     ) -> None:
+        if size is None:
+            size = PHONE if os.environ.get("ACCORD_PHONE") == "1" else LAPTOP
+        if size == PHONE:
+            settings = {"has_touch": True, "is_mobile": True, **settings}
         width, height = size
         self.address = address
         self.context = browser.new_context(viewport={"width": width, "height": height}, **settings)
@@ -319,8 +333,10 @@ class Visitor:
         """Change the size of the window for the body of the `with` statement."""
         before = self.page.viewport_size
         self.page.set_viewport_size({"width": width, "height": height})
-        yield
-        self.page.set_viewport_size(before)
+        try:
+            yield
+        finally:  # the next test gets the same tab
+            self.page.set_viewport_size(before)
 
     def boxes(self, selector: str) -> list[dict[str, float]]:
         """Return the positions and sizes of elements, in one request. An element that is not displayed has None."""
