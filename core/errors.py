@@ -25,6 +25,7 @@ from .fields import BOUNDS
 from .hints import find_similar_names, find_terms
 from .notebook_errors import render_refusal
 from .shell import format_install_command, format_shell_command
+from .wrong_types import explain_wrong_type
 
 __all__ = [
     "EXTRAS",
@@ -243,9 +244,7 @@ class InputError(ValueError):
         # if `known` maps the names to pydantic's fields, a message can also quote the description of a field
         fields = known if isinstance(known, Mapping) else dict.fromkeys(known)
         reports = _select_likeliest_errors([dict(report) for report in error.errors()])
-        # a value that can have several types has a report for each of them, and only the last one is kept
-        last_by_location = {tuple(map(str, report["loc"])): report for report in reports}
-        reports = list(last_by_location.values())
+        reports = _keep_one_report_per_value(reports)
 
         first, *others = (_convert_report(owner, fields, report) for report in reports[:_MAX_LISTED_ERRORS])
         if len(reports) > _MAX_LISTED_ERRORS:
@@ -434,6 +433,19 @@ def _select_likeliest_errors(errors: list[dict[str, Any]]) -> list[dict[str, Any
     return likeliest
 
 
+def _keep_one_report_per_value(reports: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Return the last report for each value. A value that can have several types has a report for each of them.
+
+    If a number or a string would do, the report about the number is kept, because quotes would rarely help.
+    """
+    by_location: dict[tuple[str, ...], dict[str, Any]] = {}
+    for report in reports:
+        location = tuple(map(str, report["loc"]))
+        if location not in by_location or report["type"] != "string_type":
+            by_location[location] = report
+    return list(by_location.values())
+
+
 def _convert_report(owner: str, fields: Mapping[str, Any], report: dict[str, Any]) -> InputError:
     """Return the error for one of pydantic's reports. Its "ctx" has the violated bound or a validator's exception."""
     field = shorten_text(".".join(str(key) for key in report["loc"]))  # it can have names from the input
@@ -441,6 +453,10 @@ def _convert_report(owner: str, fields: Mapping[str, Any], report: dict[str, Any
 
     if report["type"] == "extra_forbidden":
         return UnknownNameError.of_parameter(owner, field, fields)
+    if report["type"] == "missing" and isinstance(report["loc"][-1], int):
+        whole, _, _ = field.rpartition(".")
+        sentence = f"{whole}={quote_value(report['input'])} has too few entries"
+        return InputError(sentence, "add the missing ones", setting=whole, owners=[owner])
     if report["type"] == "missing":
         return InputError(f"{field} is missing", f"give {field}=...", setting=field, owners=[owner])
     if isinstance(context.get("error"), Exception):
@@ -462,6 +478,8 @@ def _describe_refused_value(field: str, fields: Mapping[str, Any], report: dict[
         if bound in context:
             return f"{field}={quote_value(value)} must be {words} {context[bound]}", ""
     for bound, words in _LENGTH_BOUNDS.items():
+        if bound in context and isinstance(value, str):
+            return f"{field}={quote_value(value)} must have a length of {words} {context[bound]}", ""
         if bound in context:
             length = context.get("actual_length")
             return f"{field} has {length} entries and must have {words} {context[bound]}", ""
@@ -469,6 +487,9 @@ def _describe_refused_value(field: str, fields: Mapping[str, Any], report: dict[
         meaning = getattr(fields.get(field), "description", None) or "see its description"
         sentence = f"{field}={quote_value(value)}: this parameter cannot read an attribute of the parties"
         return sentence, f"give its value directly ({meaning})"
+    if explanation := explain_wrong_type(report, fields.get(field)):
+        fault, fix = explanation
+        return f"{field}={quote_value(value)} {fault}", fix
     message = report["msg"]
     return f"{field}={quote_value(value)}: {message[:1].lower()}{message[1:]}", ""
 

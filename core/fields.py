@@ -11,12 +11,14 @@ __all__ = [
     "BOUNDS",
     "Number",
     "Proportion",
+    "accepts_list",
     "bounds",
     "declare_optional_count",
     "explained",
     "form",
     "index_names",
     "list_entry_names",
+    "list_words",
     "validate_value",
 ]
 
@@ -87,6 +89,35 @@ def list_entry_names(info: FieldInfo) -> tuple[str, ...]:
         if isinstance(annotation, WithJsonSchema) and annotation.json_schema:
             names += annotation.json_schema.get("examples", ())
     return tuple(names)
+
+
+def list_words(annotation: Any) -> list[Any]:
+    """Return the fixed values that a type accepts, perhaps beside numbers.
+
+    >>> list_words(int | Literal["traitors"] | None)
+    ['traitors']
+    """
+    literals = [member for member in _list_members(annotation) if get_origin(member) is Literal]
+    return [word for literal in literals for word in get_args(literal)]
+
+
+def accepts_list(annotation: Any) -> bool:
+    """Return whether a type accepts a list of values.
+
+    >>> accepts_list(tuple[int, ...] | None), accepts_list(int)
+    (True, False)
+    """
+    return any(get_origin(member) in (tuple, list) for member in _list_members(annotation))
+
+
+def _list_members(annotation: Any) -> list[Any]:
+    """Return the types in a union, or else the type itself, without their constraints."""
+    origin = get_origin(annotation)
+    if origin is Annotated:
+        return _list_members(get_args(annotation)[0])
+    if origin in (Union, UnionType):
+        return [member for argument in get_args(annotation) for member in _list_members(argument)]
+    return [annotation]
 
 
 def validate_value(field: FieldInfo, value: Any) -> Any:

@@ -32,16 +32,16 @@ class Thing(Parameters):
         ({"kin": "a"}, "unknown thing parameter 'kin'; did you mean 'kind'? Known: kind, n, parts, sizes"),
         (
             {"n": "many"},
-            "thing: n='many': input should be a valid integer, unable to parse string as an integer",
+            "thing: n='many' is not a whole number; give one in digits, such as 3",
         ),
         ({"kind": "b"}, "thing: kind b is sold out; take a"),
         (
             {"sizes": (1, "x")},
-            "thing: sizes.1='x': input should be a valid number, unable to parse string as a number",
+            "thing: sizes.1='x' is not a number; give one in digits, with a point before any decimals",
         ),
         (
             {"sizes": "big"},
-            "thing: sizes='big': input should be a valid number, unable to parse string as a number",
+            "thing: sizes='big' is not a number; give one in digits, with a point before any decimals, such as 1.0",
         ),
         ({"parts": (1, 2, 3)}, "thing: parts has 3 entries and must have at most 2"),
         (

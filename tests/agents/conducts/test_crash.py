@@ -198,7 +198,7 @@ def test_bad_input() -> None:
     with pytest.raises(InputError, match=r"crash: loses=disk: a party that never restarts"):
         conducts.choose("crash(loses=disk)")
     with pytest.raises(
-        InputError, match=r"crash: loses='head': input should be 'nothing', 'memory' or 'disk'"
+        InputError, match=r"crash: loses='head' is not one of the choices; use 'nothing', 'memory' or 'disk'"
     ):
         conducts.choose("crash(recover=1, loses=head)")
     with pytest.raises(

@@ -77,7 +77,7 @@ def test_bits_that_are_not_kept_must_be_zero() -> None:
         ({"name": "blake2s", "bits": 300}, "hashing: bits=300: blake2s has 256 bits; use bits <= 256"),
         ({"salt": -1}, "hashing: salt=-1 must be at least 0"),
         ({"salt": 2**64}, "hashing: salt=18446744073709551616 must be less than 18446744073709551616"),
-        ({"name": "crc32"}, "hashing: name='crc32': input should be 'sha256', .*"),
+        ({"name": "crc32"}, "hashing: name='crc32' is not one of the choices; use 'sha256', .*"),
     ],
 )
 def test_bad_input(parameters: dict[str, Any], message: str) -> None:

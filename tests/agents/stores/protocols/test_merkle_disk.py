@@ -172,8 +172,8 @@ def test_it_states_its_guarantees_and_refuses_invalid_settings() -> None:
     for settings, message in (
         ({"bits": 300}, "bits=300: sha256 has 256 bits; use bits <= 256"),
         ({"bits": 0}, "bits=0 must be at least 1"),
-        ({"digest": "md5"}, "digest='md5': input should be 'sha256'"),
-        ({"cut": "leaf"}, "cut='leaf': input should be 'every-level' or 'root'"),
+        ({"digest": "md5"}, "digest='md5' is not one of the choices; use 'sha256'"),
+        ({"cut": "leaf"}, "cut='leaf' is not one of the choices; use 'every-level' or 'root'"),
         ({"patience": 0}, "patience=0 must be greater than 0"),
     ):
         with pytest.raises(InputError, match=message):

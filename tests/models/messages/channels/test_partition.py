@@ -100,7 +100,7 @@ def test_a_partitioned_party_decides_after_the_partition() -> None:
             {"at": 1, "until": 5, "every": 4},
             r"every=4 must be greater than until - at = 4, otherwise the partition never ends",
         ),
-        ({"blocks": "up"}, r"partition: blocks='up': input should be 'both', 'out' or 'in'"),
+        ({"blocks": "up"}, r"partition: blocks='up' is not one of the choices; use 'both', 'out' or 'in'"),
     ],
 )
 def test_bad_input(settings: dict[str, Any], message: str) -> None:
