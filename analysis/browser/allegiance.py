@@ -15,10 +15,10 @@ from ...experiments.user_code.model_types import has_network
 from ...models.placements.given import Given
 from ..subjects.mesa_model import is_society
 from ..subjects.opinions import traitors_of
-from .address import Address
 from .controls import changed
 from .diagram import is_drawable
 from .playback import Playback
+from .scene_limits import open_changed_run
 from .traitor_settings import choose_acting_conduct
 
 if TYPE_CHECKING:
@@ -115,5 +115,4 @@ def _open_run(playback: Playback, settings: dict[str, Any]) -> Playback:
     scenario = type(playback.scenario)(**settings)
     if acting := choose_acting_conduct(scenario):
         scenario = scenario.but(**acting)
-    address = playback.address
-    return Playback(playback.kind, Address.of(address.model, scenario, address.seed, address.replicate))
+    return open_changed_run(playback, scenario, playback.address.seed)

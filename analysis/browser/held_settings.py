@@ -9,6 +9,7 @@ from ...core.typed_text import format_parameter
 from ...models.shares import RIVALS, SHARE, has_traitor_share
 from .controls import find_implied_edits
 from .playback import Playback
+from .scene_limits import drop_scene_limit
 from .traitor_settings import drop_named_nodes
 
 __all__ = ["list_held_settings", "varies_parameter_of"]
@@ -25,7 +26,7 @@ def list_held_settings(playback: Playback, varied: Mapping[str, str]) -> dict[st
     A sweep sets each parameter in one place. If a parameter of a part varies, such as `network.n`, the part is
     written without this parameter. The number and the share of traitors replace each other.
     """
-    held = dict(playback.canonical.settings) | drop_named_nodes(playback.scenario, varied)
+    held = dict(drop_scene_limit(playback).settings) | drop_named_nodes(playback.scenario, varied)
     varies_conduct = any(path.partition(".")[0] == "conduct" for path in varied)
     if "conduct" not in held and not varies_conduct and not RIVALS.keys().isdisjoint(varied):
         with suppress(InputError):  # the plan reports invalid levels

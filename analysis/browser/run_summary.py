@@ -12,6 +12,7 @@ from ...models.catalogue.negotiation import Negotiation
 from ...models.catalogue.price_ledger import PriceLedger
 from ...models.catalogue.servers import Servers
 from ...models.verdict import Kind, Status, Verdict
+from ..runs.reached_limit import name_reached_limit
 from .run_summaries.averaging import summarise_averaging
 from .run_summaries.generals import summarise_generals
 from .run_summaries.market import summarise_market
@@ -43,7 +44,8 @@ def summarise_run(model: AgreementModel) -> RunSummary:
     for kind, summarise in _SUMMARIES.items():
         if isinstance(model, kind) and model.properties == kind.properties:  # a subclass can have other goals
             return summarise(model)
-    return RunSummary(remark=_describe_verdict(model))
+    limit = name_reached_limit(model)
+    return RunSummary(f"The run stopped at {limit}." if limit else "", _describe_verdict(model))
 
 
 def _describe_verdict(model: AgreementModel) -> str:
@@ -57,7 +59,7 @@ def _describe_verdict(model: AgreementModel) -> str:
     if missed_goal:
         return missed_goal
     has_deals = bool(verdict.deal_counts)
-    if verdict.event or has_deals:
+    if verdict.event or has_deals or name_reached_limit(model):
         return verdict.event
     return f"The run ended at step {model.clock}."
 

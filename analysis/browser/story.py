@@ -13,13 +13,16 @@ from ...models.agreement import AgreementModel
 from ...models.catalogue.price_ledger import PriceLedger
 from ..runs.deal_results import Tile, build_tiles, describe_tiles
 from ..runs.honest_repeat import find_honest_settings, repeat_without_lies
+from ..runs.reached_limit import name_reached_limit
 from .costs import list_cost_tiles
 from .differences import describe_change
 from .markup import ListedLink, PlainText
 from .own_runs import runs_user_code
 from .playback import Playback
 from .run_summary import summarise_run
+from .scene_limits import has_lost_limit
 from .scenes import Scene, Side, named, scenes_of
+from .tile_notes import explain_deal_tiles
 from .treachery import describe_traitors
 
 __all__ = [
@@ -38,6 +41,7 @@ __all__ = [
 Told = tuple[Scene, Side]  # a scene, and the run of it that is shown: the first run or its counterpart
 _IDLE_SECONDS = 0.5  # seconds without a step, after which the run without lies is computed
 _EXPECTATION = "What do you expect now?"
+_OWN_LIMIT_NOTE = "This one has the model’s own step limit."
 _CHANCE_NOTE = "This is one seed, so a difference can be due to chance. “Compare many runs” shows means."
 
 
@@ -91,18 +95,16 @@ def Cost(playback: Playback, frame: int) -> None:
     """Show the tiles of a run that is not compared with a run without lies."""
     with playback.lock:
         tiles = list_cost_tiles(playback.model)
-    solara.HTML(tag="div", classes=["accord-cost"], unsafe_innerHTML="".join(map(_format_tile, tiles)))
+        limit = name_reached_limit(playback.model)
+    solara.HTML(tag="div", classes=["accord-cost"], unsafe_innerHTML=_format_tiles(tiles, limit))
 
 
 @solara.component
 def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = False) -> None:
-    """Show what happened up to the present step, and tiles about the deals. Screen readers read each single step.
-
-    If the result `is_told` by the text of a scene, the remark after the counts is only for screen readers.
-    """
+    """Show what happened up to the present step, and tiles about the deals. Screen readers read each single step."""
     # `honest_results` are those of the same run without lies. They were computed for the pair (model, step) in
     # `compared_at`.
-    (compared_at, honest_results), set_comparison = solara.use_state((None, {}))
+    (compared_at, honest_results), set_comparison = solara.use_state((None, None))
     with playback.lock:
         model = playback.model
         step = playback.step
@@ -132,14 +134,13 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
 
         counts, remark = summarise_run(model)
         spoken_text = "" if is_playing else f"Step {playback.step}. "
-        if is_told and remark:
-            spoken_text += f"{remark} "
-            remark = ""
         visible_text = f"{counts} {remark}".strip()
         if tiles:  # the tiles show these numbers, so their sentence is only for screen readers
             spoken_text += describe_tiles(model, tiles)
         if tiles and not counts:
             visible_text = f"{visible_text} {_introduce_tiles(model, tiles)}".lstrip()
+        limit = name_reached_limit(model)
+        note = explain_deal_tiles(model)
 
     changes_at_each_step = bool(tiles or counts)
     live = "off" if changes_at_each_step and is_playing else "polite"
@@ -149,16 +150,35 @@ def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = F
         html = re.sub(r"\S+ %", r"<nobr>\g<0></nobr>", escape(visible_text))
         solara.HTML(tag="span", unsafe_innerHTML=html)
     if tiles:
-        solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML="".join(map(_format_tile, tiles)))
+        solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML=_format_tiles(tiles, limit))
+    if note:
+        PlainText("small", note)
     do_lies_matter = any(tile.usual not in ("", tile.value) for tile in tiles)
     if do_lies_matter:
         PlainText("small", _CHANCE_NOTE)
 
 
-def _format_tile(tile: Tile) -> str:
+def _format_tiles(tiles: list[Tile], limit: str) -> str:
+    """Return tiles as HTML. `limit` names the limit that has ended their run, if one has."""
+    return "".join(_format_tile(tile, limit) for tile in tiles)
+
+
+def _format_tile(tile: Tile, limit: str) -> str:
     """Return a tile as HTML, with the value of the run without lies if it is known. Its column is the tooltip."""
-    comparison = f"without lies: {tile.usual}" if tile.usual else ""
-    return f'<div title="{escape(tile.column)}">{escape(tile.title)} <b>{tile.value}</b> {comparison}</div>'
+    notes = [tile.note] if tile.note else []
+    if limit:
+        notes.append(f"at {limit}")
+    if tile.usual:
+        notes.append(f"without lies: {tile.usual}{_mark_usual_limit(tile, limit)}")
+    text = f"{escape(tile.title)} <b>{tile.value}</b> {'; '.join(notes)}"
+    return f'<div title="{escape(tile.column)}">{text}</div>'
+
+
+def _mark_usual_limit(tile: Tile, limit: str) -> str:
+    """Return the words that say how the run without lies has ended. There are none if no limit has ended either run."""
+    if not tile.usual_limit:
+        return " in the end" if limit else ""
+    return " at this limit" if tile.usual_limit == limit else f" at {tile.usual_limit}"
 
 
 def _introduce_tiles(model: AgreementModel, tiles: list[Tile]) -> str:
@@ -188,6 +208,8 @@ def Changed(scene: Scene, playback: Playback, rule: str = "", has_ended: bool = 
     """Show how the user has changed a scene. The tooltip has the settings as they are typed."""
     words, typed = solara.use_memo(lambda: describe_change(scene, playback), [scene, playback])
     text = _format_rule(rule) if rule else escape(f"The first run was “{scene.title}”.")
+    if has_lost_limit(scene, playback):
+        text += f" {_OWN_LIMIT_NOTE}"
     if not has_ended:
         text += f" {_EXPECTATION}"
     with solara.Div(classes=["accord-question"]):

@@ -57,6 +57,7 @@ _VALUES: dict[str, dict[str, tuple[str, ...]]] = {
         "institution": ("continuous-double-auction", "call-auction(price_rule=pairs)", "posted-prices"),
         "network": (_COMPLETE, _SMALL_WORLD, _STAR, _RING),
         "traitors": ("0", "1", "2", "4", "8"),
+        "escrow": ("false", "true"),
     },
     "averaging": {
         "rule": ("linear", "median", "trimmed-mean", "w-msr"),

@@ -16,12 +16,12 @@ from ...models.catalogue import models
 from ...models.scenario import Scenario
 from ..vocabulary.factors import name_factor
 from ..vocabulary.levels import shorten_factor_title, write_value
-from .address import Address
 from .controls import changed
 from .error_messages import message_of
 from .game import has_person
 from .menus import tabulate_parts
 from .playback import Playback
+from .scene_limits import open_changed_run
 from .scenes import Scene, scenes_of
 from .state import use_state_of
 from .switch_values import MIN_NODES, SWITCHES, Switch
@@ -43,7 +43,9 @@ def list_switches(playback: Playback) -> list[Switch]:
     switches = []
     for _, field, values in SWITCHES[name]:
         sized = [value.format(n=model.network.n) for value in values or scenario.choices(field)]
-        by_text = {write_value(parts, field, value.partition("(")[0]): value for value in sized}
+        by_text = {
+            write_value(parts, field, text_to_value(value.partition("(")[0])): value for value in sized
+        }
         # The title of a figure's panel has the short form, such as "Traitors: 3", with which all rows fit in one line.
         label = shorten_factor_title(name_factor(parts, field))
         switches.append(Switch(label, field, by_text))
@@ -56,7 +58,7 @@ def find_switched_scene(playback: Playback) -> Scene | None:
     scenes = scenes_of(playback.address.model)
     if not (switches and scenes):
         return None
-    fields = {"placement", *(switch.field for switch in switches)}
+    fields = {"placement", "max_steps", *(switch.field for switch in switches)}
     for scene in scenes:
         with suppress(Exception):  # a scene that fails shows its error on its own page
             differences = scene.side.address.settings.items() ^ playback.canonical.settings.items()
@@ -91,8 +93,7 @@ def Switches(
             return
         try:
             switched = changed(latest.scenario, {field: value})
-            new = Address.of(address.model, switched, latest.address.seed, latest.address.replicate)
-            made = Playback(playback.kind, new)
+            made = open_changed_run(latest, switched, latest.address.seed)
         except Exception as error:  # invalid input, or a bug in the model
             set_wrong(message_of(error))
         else:

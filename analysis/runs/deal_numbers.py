@@ -28,6 +28,7 @@ def list_titles(model: AgreementModel) -> dict[str, str]:
     return {
         "kept": "Number of deals kept",
         "broken": "Number of broken deals",
+        "unsettled": "Number of unsettled deals",
         **{name: heading(name) for name in rules.story_shares},
         "due": "Share of predicted gains",
         **{name: heading(name) for name in rules.story_losses},

@@ -12,38 +12,49 @@ from ...models.agreement import AgreementModel
 from ...models.records import find_price_column
 from ..labels import number, share
 from .deal_numbers import collect_deal_numbers, find_sides, list_shares, list_titles
+from .honest_repeat import HonestRepeat
+from .reached_limit import name_reached_limit
 
 __all__ = ["Tile", "build_tiles", "describe_tiles"]
 
 # the columns that a result can have in the frame of runs, if they have another name
 _COLUMNS = {"broken": "breached", "honest": "honest_gain", "traitors": "traitor_gain"}
+_DEAL_COUNTS = ("kept", "broken", "unsettled")
 
 
 class Tile(NamedTuple):
-    """One result as texts. `usual` is its value without lies, and `column` its name in code, if these are known."""
+    """One result as texts. `usual` is its value without lies, and `column` its name in code, if these are known.
+
+    `usual_limit` names the limit that has ended the run without lies, if one has. `note` qualifies the value.
+    """
 
     title: str
     value: str
     usual: str = ""
     column: str = ""
     counts_deals: bool = False
+    usual_limit: str = ""
+    note: str = ""
 
 
-def build_tiles(model: AgreementModel, usual: dict[str, float] | None = None) -> list[Tile]:
-    """Return a tile for each result so far; none for a model without deals. `usual` has the results without lies."""
+def build_tiles(model: AgreementModel, repeat: HonestRepeat | None = None) -> list[Tile]:
+    """Return a tile for each result so far; none for a model without deals. `repeat` is the run without lies."""
     results = collect_deal_numbers(model) if model.count_deals() else {}
-    usual = usual or {}
+    usual, usual_limit = repeat or HonestRepeat({})
 
     tiles = []
     for name, title in _choose_titles(model, results).items():
         if name not in results:
             continue
-        if name in model.result_rules.story_losses and results[name] == 0:
+        if name in ("unsettled", *model.result_rules.story_losses) and results[name] == 0:
             continue
         format_value = share if name in list_shares(model) else number
         value = format_value(results[name], short=True)
         usual_value = format_value(usual.get(name, nan), short=True)
-        tiles.append(Tile(title, value, usual_value, _find_column(model, name), name in ("kept", "broken")))
+        column = _find_column(model, name)
+        is_mean_price = name in find_price_column(results) and results.get("kept", 0) > 1
+        note = "on average" if is_mean_price else ""
+        tiles.append(Tile(title, value, usual_value, column, name in _DEAL_COUNTS, usual_limit, note))
     return tiles
 
 
@@ -94,9 +105,13 @@ def describe_tiles(model: AgreementModel, shown: list[Tile]) -> str:
     if _differs_without_lies(kept_deals):
         deals_in_words += f" (without lies: {kept_deals.usual} kept)"
 
-    text = f"By step {model.clock}, {deals_in_words}."
+    limit = name_reached_limit(model)
+    when = f"At {limit}" if limit else f"By step {model.clock}"
+    text = f"{when}, {deals_in_words}."
     if other_results:
         text += f" {other_results[0].upper()}{other_results[1:]}."
+    if kept_deals.usual_limit:
+        text += f" The run without lies stopped at {kept_deals.usual_limit}."
     return text
 
 

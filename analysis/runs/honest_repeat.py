@@ -7,7 +7,7 @@ from contextlib import suppress
 from math import inf
 from threading import Event
 from time import thread_time
-from typing import TYPE_CHECKING, Any, TypeGuard
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard
 
 from ...agents.language.speaker import find_language_model_parts
 from ...core.side_effects import guard_repeat
@@ -16,22 +16,30 @@ from ...models.agreement import AgreementModel
 from ...models.limits import DEALING_STEPS
 from ...models.placements.given import Given
 from .deal_numbers import collect_deal_numbers, has_gains
+from .reached_limit import name_reached_limit
 
 if TYPE_CHECKING:
     from ...models.settlement.scenario import SettlementScenario
 
 
-__all__ = ["find_honest_settings", "repeat_without_lies"]
+__all__ = ["HonestRepeat", "find_honest_settings", "repeat_without_lies"]
 
 _MAX_SECONDS = 10.0  # longest computing time for a repeat
 
 
+class HonestRepeat(NamedTuple):
+    """The main numbers of the run without lies, and the words for the limit that has ended it, if one has."""
+
+    numbers: dict[str, float]
+    limit: str = ""
+
+
 def repeat_without_lies(
     model: AgreementModel, cancelled: Event | None = None, *, runs_own_code: bool = True
-) -> dict[str, float]:
+) -> HonestRepeat | None:
     """Return the results without lies at the same step, or at the end if the run has ended.
 
-    The result is empty if the repeat fails, takes too long or is cancelled. It is also empty if there are no lies to
+    The result is None if the repeat fails, takes too long or is cancelled. It is also None if there are no lies to
     remove, or if the repeat needs the user's code and `runs_own_code` is false.
     """
     last_step = model.clock if model.running else inf
@@ -39,19 +47,19 @@ def repeat_without_lies(
     with suppress(Exception):  # a limit, or a bug in a user's code, must not hide the run itself
         changes = find_honest_settings(model)
         if not changes:
-            return {}
+            return None
         scenario = model.scenario.but(**changes)
         if not runs_own_code and model.involves_user_code(scenario):
-            return {}
+            return None
 
         with guard_repeat(type(model), scenario):  # keeps the user's code from changing files
             honest_model = type(model)(scenario, rng=model.seed, record=())
             while honest_model.running and honest_model.clock < last_step:
                 if thread_time() > deadline or (cancelled and cancelled.is_set()):
-                    return {}
+                    return None
                 _step_within_limit(honest_model)
-        return collect_deal_numbers(honest_model)
-    return {}
+        return HonestRepeat(collect_deal_numbers(honest_model), name_reached_limit(honest_model))
+    return None
 
 
 def _step_within_limit(model: AgreementModel) -> None:

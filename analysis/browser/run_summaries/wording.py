@@ -4,9 +4,8 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from ....models.agreement import AgreementModel
-from ....models.messages.base import MessageModel
-from ....models.verdict import Status
-from ...labels import join_names, number, plural
+from ...labels import join_names, number
+from ...runs.reached_limit import name_reached_limit
 
 __all__ = ["RunSummary", "count_parties", "state_counts", "write_range"]
 
@@ -22,12 +21,8 @@ def state_counts(model: AgreementModel, clause: str) -> str:
     """Return a clause as a sentence, which also says whether the run goes on, has ended, or was cut off."""
     if model.running:
         return f"So far, {clause}."
-    if model.verdict.termination is not Status.HELD:
-        if isinstance(model, MessageModel) and model.simulation.cut:
-            return f"At the limit of events, {clause}."
-        if model.clock == model.scenario.max_steps:
-            return f"At the limit of {plural(model.clock, 'step')}, {clause}."
-    return f"In the end, {clause}."
+    limit = name_reached_limit(model)
+    return f"At {limit}, {clause}." if limit else f"In the end, {clause}."
 
 
 def count_parties(nouns: tuple[str, str], total: int, groups: Mapping[str, int], goal: str) -> str:

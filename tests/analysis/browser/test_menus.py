@@ -41,7 +41,8 @@ def test_buttons_have_the_words_of_the_menus(model: str) -> None:
             assert f"Number of {label.lower()}" == controls[field].label
         else:
             assert label == controls[field].label
-            assert set(values) <= set(controls[field].words.values())
+            is_flag = controls[field].kind == "switch"
+            assert set(values) <= ({"No", "Yes"} if is_flag else set(controls[field].words.values()))
 
 
 def test_a_menu_has_the_words_of_the_figures() -> None:

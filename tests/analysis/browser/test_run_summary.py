@@ -45,12 +45,18 @@ def read_numbers(text: str) -> list[float]:
     return [float(found.replace(",", "")) for found in re.findall(NUMBER, text)]
 
 
+def would_go_on(model: Any) -> bool:
+    """Return whether a higher limit makes a run longer."""
+    longer = type(model)(model.scenario.but(max_steps=model.clock + 1), rng=model.seed).run()
+    return bool(longer.clock > model.clock)
+
+
 def read_clause(model: Any) -> str:
     """Check the words that begin the counts, and return the rest."""
     when, _, clause = summarise_run(model).counts.removesuffix(".").partition(", ")
     assert (when == "So far") == model.running
     if not model.running:
-        is_cut = model.clock == model.scenario.max_steps and model.verdict.termination != "held"
+        is_cut = model.clock == model.scenario.max_steps and would_go_on(model)
         assert when == (f"At the limit of {model.clock} steps" if is_cut else "In the end")
     return clause
 
@@ -91,7 +97,7 @@ def read_groups(clause: str, nothing: str) -> dict[str, int]:
         (
             "two-faced-sender",
             {"max_events": 20},
-            "At the limit of events, none of the 4 honest generals has decided.",
+            "At the limit of 20 events, none of the 4 honest generals has decided.",
         ),
         (
             "crashed-coordinator",

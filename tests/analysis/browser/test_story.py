@@ -121,7 +121,9 @@ def test_a_sentence_keeps_the_step_of_its_event(
         assert stepped.running
         stepped.step()
     assert happened(stepped).startswith(f"At step {stepped.clock},")
-    assert happened(whole.run()) == happened(stepped)
+    assert happened(whole.run()).removeprefix("The run stopped at the limit of 80 steps. ") == happened(
+        stepped
+    )
 
 
 @pytest.mark.parametrize(
@@ -154,7 +156,7 @@ def test_the_deals_come_first(name: str, deals: str, last: str) -> None:
 def test_people_who_exchange_coins_miss_no_price() -> None:
     model = models["exchange"](exchange="coin", max_steps=3, rng=1).run()
     deals = model.outcome()["exchanges"]
-    assert happened(model) == f"By step 3, there were {deals} deals. Gain per party 0."
+    assert happened(model) == f"At the limit of 3 steps, there were {deals} deals. Gain per party 0."
 
 
 def test_tiles_are_compared_when_the_run_rests(rendered: Callable[..., Any]) -> None:

@@ -37,7 +37,7 @@ def test_every_switch_keeps_the_picture_of_the_network(model: str, rendered: Cal
     offered = buttons(rendered(Switches(Playback(models[model], scene.side.address), shown.append)))
     for button in offered.values():
         button.fire_event("click", {})
-    assert len(shown) == len(offered) - 3
+    assert len(shown) == len(offered) - len(SWITCHES[model])
     for run in shown:
         view = views_in(find_switched_scene(run), run.model)[0]
         run.go(2)

@@ -30,7 +30,7 @@ def test_the_same_parties_are_compared_with_a_run_without_traitors(
 ) -> None:
     model = models[name](**settings, traitors=2, conduct="breach", rng=3, replicate=2).run()
     honest = models[name](**settings, rng=3, replicate=2).run()
-    row, counts, usual = model.outcome(), model.verdict.deal_counts, repeat_without_lies(model)
+    row, counts, usual = model.outcome(), model.verdict.deal_counts, repeat_without_lies(model).numbers
     assert (counts.kept, counts.broken) == (row[kept], row["breached"])
     assert counts.broken > 0
     assert (usual["kept"], usual["broken"]) == (honest.outcome()[kept], 0)
@@ -71,11 +71,11 @@ def test_a_cheated_market_is_told_with_its_losses() -> None:
 def test_a_running_model_is_compared_at_its_step_and_an_ended_one_at_the_end() -> None:
     model = Market(**CHEATED)
     model.step()
-    assert repeat_without_lies(model)["kept"] == Market(periods=1, rng=1).run().outcome()["trades"]
+    assert repeat_without_lies(model).numbers["kept"] == Market(periods=1, rng=1).run().outcome()["trades"]
     early = Dispatch(
         case="ieee", network="complete(n=6)", traitors=1, conduct="stubborn(value=5)", rng=1
     ).run()
-    assert repeat_without_lies(early)["kept"] == 1
+    assert repeat_without_lies(early).numbers["kept"] == 1
 
 
 def test_sessions_without_a_deal_count() -> None:
@@ -93,7 +93,7 @@ def test_sessions_without_a_deal_count() -> None:
 def test_faulty_servers_are_liars_too() -> None:
     model = Settlement(servers=7, faulty_servers=3, server_conduct="silent", periods=2, rng=1).run()
     assert model.verdict.deal_counts[:3] == (0, 0, 12)
-    assert repeat_without_lies(model)["kept"] == 12
+    assert repeat_without_lies(model).numbers["kept"] == 12
 
 
 def test_a_shortage_is_no_saving() -> None:
@@ -114,7 +114,7 @@ def test_nothing_is_compared_without_lies_or_with_a_player() -> None:
 def test_a_cancelled_comparison_has_no_results() -> None:
     cancelled = Event()
     cancelled.set()
-    assert repeat_without_lies(Market(**CHEATED).run(), cancelled) == {}
+    assert repeat_without_lies(Market(**CHEATED).run(), cancelled) is None
 
 
 @pytest.mark.heavy
