@@ -57,7 +57,8 @@ module.exports = {
       if (busy || inside || !KEYS[event.key]) return;
       const buttons = KEYS[event.key].map((name) => document.querySelector(`.accord-transport [aria-label="${name}"]`));
       const button = buttons.find((each) => each && !each.disabled);
-      if (button) button.click();
+      const isHeldSpace = event.repeat && event.key === " "; // it would play and pause in turns
+      if (button && !isHeldSpace) button.click();
       event.preventDefault();
     },
   },

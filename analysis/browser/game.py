@@ -14,7 +14,8 @@ from ...agents.language.speaker import find_language_model_parts
 from ...core.errors import InputError
 from ...core.side_effects import SideEffectError, guard_repeat
 from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
-from ..reports.games import find_persons, format_points, format_terms
+from ..reports.games import find_persons, format_points
+from ..run_plots.diagrams.session_labels import write_terms
 from .address import Address
 
 if TYPE_CHECKING:
@@ -154,7 +155,7 @@ def best_reply(model: "Negotiation", address: Address) -> list[str]:
         return [f"{opening} more than {won} against this opponent."]
     assert best.deal is not None
     assert best.agreed is not None
-    how = f"hold out until round {best.deal.round + 1}, and close at {format_terms(table.space, best.agreed)}"
+    how = f"hold out until round {best.deal.round + 1}, and close at {write_terms(table.space, best.agreed)}"
     return [f"Against this opponent, you could have won {'' if is_exact else 'at least '}{won}: {how}."]
 
 

@@ -1,6 +1,6 @@
 """The panel in which a visitor accepts an offer, makes an offer or leaves."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from functools import partial
 from html import escape
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -12,8 +12,17 @@ from ...agents.bargaining.points import shown, value_points
 from ...agents.bargaining.turns import LONGEST_TEXT, Reply, Turn
 from ...agents.bargaining.view import Answer
 from ...core.errors import InputError
+from ..labels import join_names, party_name
 from ..reports.game_results import review_session
-from ..reports.games import describe_decision, describe_rules, describe_worth, find_persons, format_points
+from ..reports.games import (
+    describe_decision,
+    describe_rules,
+    describe_worth,
+    find_persons,
+    format_points,
+    format_value,
+    name_parties,
+)
 from ..subjects.model_types import has_tables
 from .address import Address
 from .choice import Choice
@@ -28,6 +37,7 @@ if TYPE_CHECKING:
 __all__ = ["MovePanel"]
 
 _MAX_MENU_LENGTH = 250  # largest number of values in a menu; an issue with more values has a text field
+_ANSWERS = {"accept": Answer.ACCEPT, "leave": Answer.LEAVE}
 _JOB_STORY = (
     "The interview went well, and the firm wants to hire you. Only your salary and your holidays are still open. "
     "You and the employer take turns to make offers. Its points are secret, and it may give in as time runs out."
@@ -47,10 +57,12 @@ def MovePanel(playback: Playback, frame: int, go_on: Callable[[], None]) -> None
             lambda: "" if model.running else _format_result(model, playback), [model.running]
         )
 
-    def play(make_reply: Callable[[], Reply]) -> None:
+    def play(make_reply: Callable[[], Reply], seen_move: int) -> None:
         try:
             with playback.lock:
-                if len(playback.address.moves) != move_number:  # the second click of a double click
+                if (
+                    len(playback.address.moves) != seen_move
+                ):  # a second click before the page showed the answer
                     return
                 playback.play(make_reply())
             set_error_message("")
@@ -81,10 +93,20 @@ def MovePanel(playback: Playback, frame: int, go_on: Callable[[], None]) -> None
 
 
 def _introduce_game(playback: Playback, turn: Turn) -> str:
-    """Return the story of the job interview for its candidate, and otherwise the first line of the rules."""
+    """Return the story of the job interview for its candidate, and otherwise the names of the parties."""
     assert hasattr(playback.scenario, "domain")
     is_candidate = str(playback.scenario.domain) == "job-points" and turn.view.seat == 0
-    return _JOB_STORY if is_candidate else describe_rules(turn)[0]
+    if is_candidate:
+        return _JOB_STORY
+    assert turn.view.transcript is not None
+    others = _quote_names(name_parties(turn.view.transcript))
+    own_name = others.pop(turn.view.seat)
+    return f"You play the role of {own_name}, and negotiate with {join_names(others)}."
+
+
+def _quote_names(names: Iterable[str]) -> list[str]:
+    """Return names in quotes, with which both a role and a person's name fit into a sentence."""
+    return [f"“{name}”" for name in names]
 
 
 def _format_result(model: "AgreementModel", playback: Playback) -> str:
@@ -102,7 +124,8 @@ def _format_result(model: "AgreementModel", playback: Playback) -> str:
             parts += [_format_paragraphs([ending]), html, _format_paragraphs([caption])]
 
     nodes = sorted({table.nodes[seat] for table in model.tables for seat in find_persons(table)})
-    you = f"In the charts, you are {' and '.join(map(model.label, nodes))}."
+    own_names = _quote_names(party_name(model.label(node)) for node in nodes)
+    you = f"The charts call you {join_names(own_names)}."
     closing = " ".join([*best_reply(model, playback.address), you])
     return "".join(parts) + _format_paragraphs([closing])
 
@@ -119,7 +142,7 @@ class _Draft(NamedTuple):
 
 
 @solara.component
-def _Form(turn: Turn, move_number: int, play: Callable[[Callable[[], Reply]], None]) -> None:
+def _Form(turn: Turn, move_number: int, play: Callable[[Callable[[], Reply], int], None]) -> None:
     """Show a choice for each issue, a text, and the buttons. The choices begin at the person's latest offer."""
     view = turn.view
     offer, set_offer = solara.use_state(_list_initial_values(turn))
@@ -146,17 +169,21 @@ def _Form(turn: Turn, move_number: int, play: Callable[[Callable[[], Reply]], No
         attributes={"maxlength": LONGEST_TEXT},
     )
 
-    def make_offer() -> None:
-        play(lambda: Reply(turn.outcome(offer), text.strip()))
+    def build_reply(act: str) -> Reply:
+        return Reply(turn.outcome(offer) if act == "offer" else _ANSWERS[act], text.strip())
 
-    def give_answer(answer: Answer) -> None:
-        play(lambda: Reply(answer, text.strip()))
+    def make_move(click: dict[str, Any]) -> None:
+        play(partial(build_reply, click["act"]), click["move_number"])
 
-    with solara.Row(gap="8px", style="flex-wrap: wrap; margin: 12px 0"):
-        solara.Button("Offer", on_click=make_offer, color="primary", disabled=not turn.can_offer)
-        no_offer = turn.question.offer is None
-        solara.Button("Accept", on_click=lambda: give_answer(Answer.ACCEPT), outlined=True, disabled=no_offer)
-        solara.Button("Leave", on_click=lambda: give_answer(Answer.LEAVE), outlined=True)
+    can_accept = turn.question.offer is not None
+    _Buttons(move_number=move_number, can_offer=turn.can_offer, can_accept=can_accept, event_move=make_move)
+
+
+@solara.component_vue("move_buttons.vue")
+def _Buttons(
+    move_number: int, can_offer: bool, can_accept: bool, event_move: Callable[[dict[str, Any]], None]
+) -> None:
+    """Show Offer, Accept and Leave. A click reports its act, and the number of the move that was on the screen."""
 
 
 def _list_initial_values(turn: Turn) -> list[str]:
@@ -177,9 +204,9 @@ def _show_issue(turn: Turn, axis: int, chosen: str, scores: Any, on_value: Calla
         return
 
     values = [str(shown(issue, level)) for level in range(size)]
-    labels = values
+    labels = [format_value(issue, level) for level in range(size)]
     if scores is not None:
-        labels = [f"{value} ({format_points(scores[level])})" for level, value in enumerate(values)]
+        labels = [f"{label} ({format_points(scores[level])})" for level, label in enumerate(labels)]
     value_by_label = dict(zip(labels, values, strict=True))
     chosen_label = labels[values.index(chosen)] if chosen in values else ""
     Choice(issue.name, chosen_label, labels, lambda label: on_value(value_by_label[label]))

@@ -16,11 +16,19 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import numpy as np
 import pandas as pd
 
-from ...agents.bargaining.points import shown, value_points
+from ...agents.bargaining.points import value_points
 from ...models.bargaining.deal_quality import solve_bargain
 from ...models.bargaining.session import Table
 from ...models.deals.deal import Ending
-from .games import find_persons, format_points, format_terms, format_utility, make_printable, name_parties
+from .games import (
+    find_persons,
+    format_points,
+    format_terms,
+    format_utility,
+    format_value,
+    make_printable,
+    name_parties,
+)
 
 if TYPE_CHECKING:
     from ...models.catalogue.negotiation import Negotiation
@@ -119,7 +127,7 @@ def _build_row(table: Table, title: str, outcome: int | None) -> list[str]:
         gains = ["0" for _ in table.seats]
     else:
         levels = zip(space.issues, space.levels(outcome), strict=True)
-        values = [str(shown(issue, level)) for issue, level in levels]
+        values = [format_value(issue, level) for issue, level in levels]
         gains = [format_utility(gain) for gain in _compute_nominal_gains(table, outcome)]
     return [title, *values, *gains]
 

@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from ...agents.bargaining.outcomes import Space
+from ...agents.bargaining.outcomes import Issue, Space
 from ...agents.bargaining.points import shown, value_points
 from ...agents.bargaining.transcript import Move, Transcript
 from ...agents.bargaining.turns import Turn
@@ -32,11 +32,13 @@ __all__ = [
     "format_points",
     "format_terms",
     "format_utility",
+    "format_value",
     "make_printable",
     "name_parties",
 ]
 
 _MAX_LISTED_VALUES = 12
+_MIN_GROUPED_NUMBER = 10_000  # smaller numbers, such as years, have no separator of thousands
 _MOVE_VERBS = {
     "offer": "offered",
     "accept": "accepted",
@@ -174,6 +176,15 @@ def format_terms(space: Space, outcome: int) -> str:
     """Return the value of each issue in an outcome."""
     levels = zip(space.issues, space.levels(outcome), strict=True)
     return ", ".join(f"{issue.name}={shown(issue, level)}" for issue, level in levels)
+
+
+def format_value(issue: Issue, level: int) -> str:
+    """Return the exact value of an issue as people read it, such as "51,000", or "12" for 12.0."""
+    value = shown(issue, level)
+    if isinstance(value, str | bool):
+        return str(value)
+    text = f"{value:,}" if abs(value) >= _MIN_GROUPED_NUMBER else str(value)
+    return text.removesuffix(".0")
 
 
 def format_points(utility: float) -> str:

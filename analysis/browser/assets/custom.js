@@ -10,3 +10,36 @@ window.addEventListener("DOMContentLoaded", () => {
   const page = document.getElementById("vue-app-template");
   if (page) page.text = page.text.replace("<v-progress-linear", '$& aria-label="The server is working"');
 }
+
+// A double click, a double tap or a held key counts as one press. The second would play another move, undo a toggle,
+// or hit whatever has taken the place of the button. Only the buttons that move a run by one step may repeat.
+{
+  const PRESSED = "button, a, summary";
+  const REPEATING = '.accord-transport :is([aria-label="Step"], [aria-label="Back"])';
+  const DOUBLE_TAP = { milliseconds: 300, pixels: 20 };
+  let lastTap = null;
+
+  const isGuarded = ({ target }, selector) => target.closest?.(selector) && !target.closest(REPEATING);
+  const ignore = (event) => {
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  };
+  // Not all browsers count taps as they count clicks.
+  const isSecondTap = (tap, first) =>
+    first &&
+    tap.timeStamp - first.timeStamp < DOUBLE_TAP.milliseconds &&
+    Math.hypot(tap.clientX - first.clientX, tap.clientY - first.clientY) < DOUBLE_TAP.pixels;
+
+  let isTouch = false;
+  window.addEventListener("pointerdown", (event) => (isTouch = event.pointerType === "touch"), true);
+  window.addEventListener("click", (event) => {
+    if (!event.detail) return; // from a key or a script
+    const isRepeated = isTouch ? isSecondTap(event, lastTap) : event.detail > 1;
+    lastTap = isTouch ? event : null;
+    // A click on a chart can turn a node into a traitor. Charts have their own rules for taps.
+    if (isRepeated && isGuarded(event, isTouch ? PRESSED : `${PRESSED}, canvas`)) ignore(event);
+  }, true);
+  window.addEventListener("keydown", (event) => {
+    if (event.repeat && event.key === "Enter" && isGuarded(event, PRESSED)) ignore(event);
+  }, true);
+}

@@ -6,13 +6,13 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from ....agents.bargaining.outcomes import Continuous, Space
-from ....agents.bargaining.points import shown
 from ....agents.bargaining.profile import Profile
 from ....models.bargaining.domains.pie import Pie
 from ....models.bargaining.domains.trade import Trade
 from ....models.bargaining.session import Table
 from ....models.deals.deal import Ending
 from ...labels import number, shortened
+from ...reports.games import format_value
 from .concession_bars import is_mediated, is_signed, list_shown_sessions
 from .dealings import PARTIES, TERMS
 from .plots import name_in_role
@@ -32,6 +32,7 @@ __all__ = [
 
 MAX_LINES_OF_TERMS = 4  # largest number of lines for the terms of one deal
 _MAX_SESSIONS_WITH_LONG_PRICES = 10  # with more, "price = 36" becomes "at 36", which fits on its link
+_UNITS = ("euros", "dollars", "days", "weeks", "months", "years")
 _QUOTES = ("bid", "ask")  # by seat, because the buyer is the first party of a trade
 
 
@@ -131,7 +132,19 @@ def label_last_offers(model: "Negotiation", where: Any, winners: set[int]) -> li
 def write_terms(space: Space, outcome: int) -> str:
     """Return the exact value of each issue in an outcome, such as "price = 12, delivery = fast"."""
     levels = zip(space.issues, space.levels(outcome), strict=True)
-    return ", ".join(f"{issue.name} = {number(str(shown(issue, level)))}" for issue, level in levels)
+    return ", ".join(_write_term(issue.name, format_value(issue, level)) for issue, level in levels)
+
+
+def _write_term(name: str, value: str) -> str:
+    """Return an issue with its value. A unit at the end of the name moves behind the value.
+
+    >>> _write_term("salary in euros", "51,000"), _write_term("lease in years", "1"), _write_term("pay in kind", "no")
+    ('salary = 51,000 euros', 'lease = 1 year', 'pay in kind = no')
+    """
+    quantity, _, unit = name.rpartition(" in ")
+    if not quantity or unit not in _UNITS:
+        return f"{name} = {value}"
+    return f"{quantity} = {value} {unit.removesuffix('s') if value == '1' else unit}"
 
 
 def describe_terms(model: "Negotiation", table: Any) -> str:
@@ -140,7 +153,7 @@ def describe_terms(model: "Negotiation", table: Any) -> str:
         price = _write_price(table, table.deal.outcome)
         return f"at {price}" if len(model.tables) > _MAX_SESSIONS_WITH_LONG_PRICES else f"price = {price}"
     terms = table.space.outcome(table.deal.outcome)
-    lines = [f"{issue} = {number(value, short=True)}" for issue, value in terms.items()]
+    lines = [_write_term(issue, number(value, short=True)) for issue, value in terms.items()]
     if len(lines) > MAX_LINES_OF_TERMS:
         lines[MAX_LINES_OF_TERMS - 1 :] = [f"and {len(lines) - MAX_LINES_OF_TERMS + 1} more"]
     if isinstance(model.scenario.domain, Pie):

@@ -65,7 +65,7 @@ def test_each_opponent_of_the_game_gives_the_points_that_the_page_names() -> Non
     address, most = JOB, []
     for _ in range(5):
         pattern = r"won (\d+) points: hold out until round (\d+), and close at \D+(\d+)\D+(\d+)"
-        points, last, *terms = re.findall(pattern, told(address, "leave"))[0]
+        points, last, *terms = re.findall(pattern, re.sub(r"(?<=\d),(?=\d)", "", told(address, "leave")))[0]
         game = Playback(Negotiation, address)
         while game.turn:
             if game.turn.view.round >= int(last):
