@@ -21,6 +21,7 @@ from .inputs import use_input
 from .markup import PlainText
 from .menus import list_main_settings, name_controls
 from .playback import Playback
+from .scene_limits import open_changed_run
 from .state import use_state_of
 
 __all__ = ["ControlPanel"]
@@ -72,9 +73,8 @@ def ControlPanel(
                 seed = Address.read(f"?seed={pending['seed']}").seed  # checked like the seed in an address
             settings = {key: value for key, value in pending.items() if key != "seed"}
             scenario, needed = with_needs(latest.scenario, settings)
-            new_address = Address.of(address.model, scenario, seed, latest.address.replicate)
             # Some errors appear only now, when the network is built.
-            new_run = Playback(playback.kind, new_address)
+            new_run = open_changed_run(latest, scenario, seed)
         except Exception as error:  # invalid input, or a bug in the model
             set_edits(pending)
             set_error((_choose_control_for_error(error, path, offered), message_of(error)))

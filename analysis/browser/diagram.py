@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
+from ...agents.negotiator import Bargainer, Holder, Negotiator
+from ...agents.party import base
 from ...experiments.user_code.model_types import has_network
 from ...models.networks.network import Network
 from ...models.society.society import Society
@@ -55,6 +57,7 @@ _THIN = 2_000  # smallest number of links that are drawn without arrowheads
 _EDGED = 400  # largest number of parties for which the marks of honest parties have an outline
 _WIDTHS = ((761, 1300), (481, 760), (310, 480))  # of a chart in pixels; each range has its own labels
 _MAX_TALL_LABELS = 10  # with more labels of several lines, the links of a narrow chart would be hidden
+_GENERIC_CLASSES = (base.Party, Negotiator, Bargainer, Holder)
 _SYMBOLS = ("circle", "rect", "triangle", "diamond", "pin", "arrow", "roundRect")
 
 
@@ -87,7 +90,7 @@ def parties(model: "AgreementModel") -> list[Party]:
     else:
         agents = sorted(model.agents, key=lambda agent: agent.unique_id)  # the model may have shuffled them
         classes = [type(agent) for agent in agents]
-    kinds = [agent_class.__name__.lower() for agent_class in classes] or ["party"] * net.n
+    kinds = [_name_kind(model, agent_class) for agent_class in classes] or ["party"] * net.n
     if has_simulation(model):  # a traitor keeps the shape of a server or a client
         kinds = [
             model.host(node).__name__.lower() if kind == "traitor" else kind
@@ -102,6 +105,13 @@ def parties(model: "AgreementModel") -> list[Party]:
         )
         for node, kind in enumerate(kinds)
     ]
+
+
+def _name_kind(model: "AgreementModel", agent_class: type) -> str:
+    """Return the noun for the agents of a class. The generic classes of accord take the noun of the model."""
+    if agent_class in _GENERIC_CLASSES:
+        return model.party_nouns[0]
+    return agent_class.__name__.lower()
 
 
 def places(model: "AgreementModel", number: int) -> NDArray[np.int64]:

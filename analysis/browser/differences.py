@@ -12,6 +12,7 @@ from ..vocabulary.factors import name_factor
 from ..vocabulary.levels import write_value
 from .address import Address
 from .playback import Playback
+from .scene_limits import has_lost_limit, remove_limit
 from .scenes import Scene
 
 __all__ = ["describe_change", "describe_pinned"]
@@ -43,6 +44,8 @@ def describe_pinned(pinned: Playback, present: Playback) -> str:
 def describe_change(scene: Scene, present: Playback) -> tuple[str, str]:
     """Return the changed settings in words, and as they are typed. A single change also names the earlier value."""
     first = scene.side.address
+    if has_lost_limit(scene, present):  # this is no change by the user
+        first = remove_limit(first)
     differences = _list_differences(first, first.scenario(present.kind), present)
     words = "; ".join(f"{title} = {shortened(now, _MAX_VALUE_LENGTH)}" for title, _, now, _ in differences)
     if len(differences) == 1:

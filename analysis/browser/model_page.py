@@ -228,12 +228,11 @@ def Run(
                                 "Charts appear when the model collects data or its agents make deals."
                             )
                     with solara.Div(classes=["accord-beside"]):
-                        is_told = told is not None and not playback.running
                         Treachery(playback, frame)
                         for sentence in deadlocks:
                             solara.Warning(f"{sentence}.", dense=True).key(sentence)
                         Cost(playback, frame)
-                        Happened(playback, frame, is_playing=player.is_playing, is_told=is_told)
+                        Happened(playback, frame, is_playing=player.is_playing)
                         if scene and scene.puzzle:
                             PuzzlePanel(scene, playback, has_ended=not playback.running).key(
                                 f"puzzle {bench.key}"

@@ -100,7 +100,7 @@ def Cost(playback: Playback, frame: int) -> None:
 
 
 @solara.component
-def Happened(playback: Playback, frame: int, is_playing: bool, is_told: bool = False) -> None:
+def Happened(playback: Playback, frame: int, is_playing: bool) -> None:
     """Show what happened up to the present step, and tiles about the deals. Screen readers read each single step."""
     # `honest_results` are those of the same run without lies. They were computed for the pair (model, step) in
     # `compared_at`.

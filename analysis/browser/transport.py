@@ -7,6 +7,7 @@ import solara
 from solara.alias import rv
 
 from ...models.files.safe_names import file_name
+from ..runs.reached_limit import name_reached_limit
 from .choice import Choice
 from .download import frames_of
 from .film import film
@@ -64,7 +65,7 @@ def Transport(
             style_="min-width: 90px",
             attributes={"aria-label": "step"},
         ).key(f"slider {id(playback)}")  # a late move on the slider of another run means nothing
-        ended = "" if running else f"<span class='ended'>, {'your move' if playback.turn else 'ended'}</span>"
+        ended = "" if running else f"<span class='ended'>, {_name_halt(playback)}</span>"
         solara.HTML(tag="div", classes=["accord-step"], unsafe_innerHTML=f"step {step}{ended}")
         speeds = {f"{rate:,} {'steps' if rate > 1 else 'step'}/s": rate for rate in SPEEDS}
         now = next(text for text, rate in speeds.items() if rate == speed)
@@ -108,6 +109,14 @@ def Saved(name: str, icon: str, title: str, file: str, content: Callable[[], byt
     """Show a button that computes a file and saves it."""
     with solara.FileDownload(content, file):
         solara.Button(name, icon_name=icon, text=True, small=True, attributes={"title": title})
+
+
+def _name_halt(playback: Playback) -> str:
+    """Return the words after the step of a run that has no next step."""
+    if playback.turn:
+        return "your move"
+    with playback.lock:
+        return "at limit" if name_reached_limit(playback.model) else "ended"
 
 
 def _button(icon: str, name: str, on_click: Callable[[], None], disabled: bool) -> None:

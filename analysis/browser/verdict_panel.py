@@ -8,6 +8,7 @@ from solara.alias import rv
 
 from ...models.verdict import Judgement, Property, Status, Verdict
 from ..labels import heading, join_names
+from ..runs.reached_limit import name_reached_limit
 from ..vocabulary.title import lower_first_word
 from .bound_notes import explain_bounds, reword_bound
 from .markup import PlainText
@@ -34,6 +35,8 @@ def VerdictPanel(playback: Playback, frame: int, to: Callable[[int], None]) -> N
                 text = verdict.describe_property(declared, max_parties=_MAX_NAMED_PARTIES)
                 texts.append(reword_bound(playback.model, text))
         summary = _summarise_verdict(verdict, is_running=playback.model.running)
+        if limit := name_reached_limit(playback.model):
+            summary += f"; stopped at {limit}"
         note = explain_bounds(playback.model)
 
     tiles: list[solara.Element] = []

@@ -14,7 +14,7 @@ def test_a_run_plays_to_its_end_and_no_further(visitor: Visitor) -> None:
     visitor.wait_for_step(4)
     visitor.button("Play").wait_for()
     assert not visitor.running
-    assert "ended" in visitor.page.inner_text(".accord-step")
+    assert "at limit" in visitor.page.inner_text(".accord-step")
     visitor.press("Play")  # plays the run again
     visitor.page.wait_for_selector(".accord-step .ended")
     visitor.press("Reset")

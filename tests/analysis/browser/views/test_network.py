@@ -104,7 +104,7 @@ def test_many_different_decisions_have_a_continuous_scale() -> None:
 
 def test_only_traitors_have_a_ring() -> None:
     for name, honest, traitor in (
-        ("averaging", "Negotiator", "Party, traitor"),
+        ("averaging", "Party", "Party, traitor"),
         ("market", "Seller", "Seller, traitor"),
         ("servers", "Server", "Server, traitor"),
     ):
@@ -119,8 +119,8 @@ def test_only_traitors_have_a_ring() -> None:
 @pytest.mark.parametrize(
     ("name", "step", "settings", "legend"),
     [
-        ("averaging", 0, {}, ["Negotiator"]),
-        ("averaging", 0, {"traitors": "1"}, ["Negotiator", "Traitor", "Nothing sent"]),
+        ("averaging", 0, {}, ["Party"]),
+        ("averaging", 0, {"traitors": "1"}, ["Party", "Traitor", "Nothing sent"]),
         (
             "generals",
             0,
@@ -203,7 +203,7 @@ def test_parties_outside_the_initial_range_have_a_colour_and_a_legend() -> None:
     assert {"name": "Outside the initial range"} not in _chart("averaging", **settings)["legend"]["data"]
     later = _chart("averaging", 40, **settings)
     assert later["legend"]["data"][-1] == {"name": "Outside the initial range"}
-    for row in _marks(later)["Negotiator"]["data"]:
+    for row in _marks(later)["Party"]["data"]:
         inside = later["visualMap"]["min"] <= _value(row)[3] <= later["visualMap"]["max"]
         assert (row == _value(row)) == inside
         assert inside or (row["visualMap"] is False and row["itemStyle"] == {"color": PURPLE})
@@ -235,7 +235,7 @@ def test_decisions_are_texts_even_if_they_look_like_numbers(name: str, kind: str
         assert {each["name"]: each.get("type") for each in series.get("dimensions", ())}["held"] == kind
 
 
-@pytest.mark.parametrize(("n", "crowds"), [(400, []), (401, ["Negotiator"])])
+@pytest.mark.parametrize(("n", "crowds"), [(400, []), (401, ["Party"])])
 def test_many_honest_parties_are_a_crowd(n: int, crowds: list[str]) -> None:
     chart = _chart("averaging", network=f"grid(rows=1, columns={n})", traitors="2")
     assert [name for name, each in _marks(chart).items() if "crowd" in each] == crowds
