@@ -64,9 +64,8 @@ def test_a_double_click_on_accept_does_not_skip_the_result(visitor: Visitor) -> 
     visitor.button("Accept").click()
     visitor.button("Play again").hover()
     click_again(visitor)
-    visitor.press("Back")
-    assert "move=accept" in visitor.page.url
-    visitor.press("To the end")
+    visitor.button("Pin").click()  # a game that goes on has no such button
+    visitor.button("Unpin").wait_for()
     assert "The charts call you “candidate”." in visitor.text
     assert "close at salary = 51,000 euros" in visitor.text
 
