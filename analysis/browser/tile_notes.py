@@ -7,7 +7,7 @@ from ...models.catalogue.treaty import Treaty
 
 __all__ = ["explain_deal_tiles"]
 
-_STOLEN_UNITS = "The efficiency counts a stolen unit as traded, so it can fall if {defence} the thefts."
+_STOLEN_UNITS = "For the efficiency, a stolen unit counts as traded. This is why {defence} can lower it."
 _ESCROW = (
     "With escrow, a broken deal moves neither good nor money. Without it, a stolen unit would count as traded, so the "
     "efficiency could be higher."
@@ -21,9 +21,9 @@ def explain_deal_tiles(model: AgreementModel) -> str:
     if counts is None:
         return ""
     if isinstance(model, Market) and counts.broken:
-        return _ESCROW if model.scenario.escrow else _STOLEN_UNITS.format(defence="escrow stops")
+        return _ESCROW if model.scenario.escrow else _STOLEN_UNITS.format(defence="escrow")
     if isinstance(model, Settlement) and any(model.clearing.stolen):
-        return _STOLEN_UNITS.format(defence="proofs stop")
+        return _STOLEN_UNITS.format(defence="proofs")
     if isinstance(model, Treaty) and counts.kept > 1:
         return _RIVAL_TREATIES
     return ""

@@ -25,7 +25,7 @@ def wait_until_seen(visitor: Visitor, text: str) -> None:
         ("lost-disk", "No command counts as served, because two servers had different entries"),
         ("liar-among-servers", "No command counts as served, because a ledger contained a command"),
         ("no-quorum", "Number of unsettled deals 90"),
-        ("thieves", "The efficiency counts a stolen unit as traded"),
+        ("thieves", "For the efficiency, a stolen unit counts as traded"),
         ("two-treaties", "Nobody gains anything while different treaties are in force"),
     ],
 )
@@ -36,7 +36,7 @@ def test_the_reason_for_a_tile_is_visible(visitor: Visitor, scene: str, reason: 
 
 def test_a_button_adds_escrow_and_the_page_explains_the_efficiency(visitor: Visitor) -> None:
     open_end(visitor, "thieving-neighbours")
-    wait_until_seen(visitor, "The efficiency counts a stolen unit as traded")
+    wait_until_seen(visitor, "For the efficiency, a stolen unit counts as traded")
     visitor.page.get_by_role("group", name="Escrow").get_by_role("button", name="Yes").click()
     wait_until_seen(visitor, "With escrow, a broken deal moves neither good nor money")
     assert "Value stolen" not in visitor.text

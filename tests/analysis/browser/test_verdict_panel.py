@@ -89,7 +89,12 @@ def test_the_verdict_names_the_server_that_has_kept_its_disk() -> None:
         ("true-and-false-price", {"mechanism": "merkle"}, 99, "all tested properties held"),
         ("stubborn-traitor", {}, 1, "average preservation violated"),
         ("one-crash-too-many", {}, 9, "no violation so far"),
-        ("one-crash-too-many", {}, 99, "no violation, but termination inconclusive"),
+        (
+            "one-crash-too-many",
+            {},
+            99,
+            "no violation, but termination inconclusive; stopped at the limit of 75 steps",
+        ),
         ("two-faced-sender", {"traitors": "1"}, 99, "no property was tested"),
     ],
 )
