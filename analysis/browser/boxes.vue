@@ -1,18 +1,30 @@
 <template>
   <fieldset class="accord-boxes">
     <legend>{{ label }}</legend>
-    <label v-for="(each, place) in choices" :key="each" :title="each">
-      <input type="checkbox" :value="each" :checked="value.includes(each)" @change="change(each, $event.target.checked)"> {{ texts[place] }}
-    </label>
+    <div v-for="(each, place) in choices" :key="each">
+      <label :title="each"><input type="checkbox" :value="each" v-model="ticked" @change="change(each)"> {{ texts[place] }}</label>
+      <button v-if="choices.length > 2" type="button" :aria-label="'only ' + texts[place]" @click="choose([each])">only</button>
+    </div>
   </fieldset>
 </template>
 
 <script>
 module.exports = {
+  data: () => ({ ticked: [] }),
+  watch: { value: { immediate: true, handler(value) { this.ticked = [...value]; } } },
   methods: {
-    change(each, chosen) {
-      this.event_chosen(chosen ? [...this.value, each] : this.value.filter((other) => other !== each));
+    change(clicked) {
+      this.choose(this.ticked.length ? this.ticked : this.choices.filter((each) => each !== clicked));
+    },
+    choose(choices) {
+      this.ticked = choices;
+      this.event_chosen(choices);
     },
   },
 };
 </script>
+
+<style id="accord-boxes">
+.accord-boxes > div { display: flex; align-items: center; gap: 8px; min-height: 24px; }
+.accord-boxes button { min-width: 32px; min-height: 24px; margin-left: auto; font-size: 12px; color: var(--held); }
+</style>

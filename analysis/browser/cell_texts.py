@@ -1,9 +1,10 @@
 """The texts in the cells of heat maps, and in the lists of their runs. They show which runs did not end normally."""
 
 import math
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 
+import numpy as np
 import pandas as pd
 
 from ...experiments.frames.bounds import has_declared_share
@@ -11,16 +12,18 @@ from ...experiments.frames.outcomes import find_quantity, is_property
 from ..labels import number, share
 from ..questions.tally import describe_tally, list_tally_sentences
 from ..runs.quantities import quantities
+from ..statistics.cells import count_decimals, count_row_decimals
 from ..statistics.endings import read_outcome
 from ..vocabulary.results import SHARE_OF_RUNS, is_built_in_quantity, name_property, name_result
 
 __all__ = [
     "AT_LEAST",
     "NO_VALUE",
+    "Estimate",
+    "build_table_row",
     "cell_label",
     "choose_format",
     "describe_tally_of_cells",
-    "format_estimate",
     "is_fraction",
     "is_share",
     "list_tally_lines",
@@ -33,7 +36,11 @@ AT_LEAST = "≥ "
 NO_VALUE = "#d4d4d4"
 """The colour of a cell in which no run has a result."""
 
+Estimate = tuple[float, tuple[float, float] | None]
+"""A share or a mean, with the ends of its interval if it has one."""
+
 _MAX_DECIMALS = 4
+_MIN_PLAIN_NUMBER = 10**-_MAX_DECIMALS  # smaller numbers get an exponent
 _REASONS = {
     "failed": "failed",
     "untested": "not tested",
@@ -46,6 +53,8 @@ _REASONS = {
 def cell_label(value: str, valued: int, counts: Mapping[str, int]) -> str:
     r"""Return the text in a cell. `value` is the share or mean of `valued` runs, and `counts` their tally.
 
+    The count "absent" has the runs that an unfinished sweep still lacks.
+
     >>> counts = {"ok": 10, "untested": 7}
     >>> cell_label("100 %", 3, counts), cell_label("", 0, counts), cell_label("9", 2, {"ok": 2, "unfinished": 1})
     ('100 %\nn = 3 of 10', 'not tested', '≥ 9')
@@ -53,7 +62,7 @@ def cell_label(value: str, valued: int, counts: Mapping[str, int]) -> str:
     if not valued:
         reasons = sorted((gap for gap in _REASONS if counts.get(gap)), key=lambda gap: -counts[gap])
         return "\n".join(_REASONS[gap] for gap in reasons[:2]) or _REASONS["missing"]
-    total = int(counts.get("ok", 0) + counts.get("failed", 0))
+    total = sum(counts.get(status, 0) for status in ("ok", "failed", "absent"))
     if counts.get("unfinished"):
         value = AT_LEAST + value
     if valued < total:
@@ -61,39 +70,50 @@ def cell_label(value: str, valued: int, counts: Mapping[str, int]) -> str:
     return value
 
 
-def choose_format(interval: tuple[float, float] | None, *, is_a_share: bool) -> Callable[[float], str]:
-    """Return the format of a mean and of the ends of its interval. It omits digits that are due to chance."""
-    if is_a_share:
-        return partial(share, short=True)
-    low, high = interval or (0.0, 0.0)
-    if high > low:
-        return partial(
-            format_estimate, margin_of_error=(high - low) / 2, could_be_share=low >= 0 and high <= 1
-        )
-    return partial(number, short=True)
+def build_table_row(label: str, interval: str, notes: Sequence[str]) -> dict[str, str]:
+    """Return what the table of a chart says about a cell or a point, by the headings of its columns."""
+    return {"Value": label.replace("\n", ", "), "95 % interval": interval or "none", "Runs": "; ".join(notes)}
 
 
-def format_estimate(value: float, margin_of_error: float, *, could_be_share: bool = False) -> str:
-    """Return a value rounded to the first digit of its margin of error, or to the second if the first is 1 or 2.
+def choose_format(estimates: Sequence[Estimate], *, are_shares: bool) -> Callable[[float], str]:
+    """Return one format for all numbers of a chart, so that a greater number never looks smaller.
 
-    A value of 1 or more keeps its first digit, however wide its interval is. A value that could be a share does not
-    become 0 or 1, because this would hide a rare failure.
+    Means get the decimals of a column in a summary, which the narrowest interval determines.
 
-    >>> format_estimate(-11.01, 5.4), format_estimate(0.8432, 0.07), format_estimate(47_312.5, 1_600)
-    ('-11', '0.84', '47,300')
-    >>> format_estimate(0.9983, 0.12, could_be_share=True), format_estimate(0.004, 0.05), format_estimate(-0.2, 7)
-    ('0.998', '0.00', '0')
+    >>> format_mean = choose_format([(0.944, (0.6, 1.0)), (0.931, (0.8, 1.0))], are_shares=False)
+    >>> format_mean(0.944), format_mean(0.931)
+    ('0.94', '0.93')
     """
-    decimals = -math.floor(math.log10(margin_of_error / 3))
-    if abs(value) >= 1:
-        decimals = max(decimals, -math.floor(math.log10(abs(value))))
-    could_hide_failure = could_be_share and 0 < round(value, _MAX_DECIMALS) < 1
-    while could_hide_failure and round(value, decimals) in (0, 1):
-        decimals += 1
+    if are_shares:
+        return partial(share, short=True)
+    means = np.array([mean for mean, _ in estimates], dtype=float)
+    ends = np.array([interval or (np.nan, np.nan) for _, interval in estimates], dtype=float).reshape(-1, 2)
+    margins = (ends[:, 1] - ends[:, 0]) / 2
+    if not (margins > 0).any() and (means == means.round()).all():
+        return partial(number, short=True)
+
+    common, row_decimals = count_row_decimals(means, margins)
+    could_be_shares = np.nanmax([*means, *ends[:, 1]]) <= 1
+    while could_be_shares and any(_hides_failure(mean, common) for mean in means):
+        common += 1
+    return partial(_format_mean, decimals=common, most_decimals=max(common, *row_decimals))
+
+
+def _hides_failure(mean: float, decimals: int) -> bool:
+    """Return whether rounding turns a share into 1, although a few runs have failed."""
+    return round(mean, decimals) == 1 and round(mean, _MAX_DECIMALS) < 1
+
+
+def _format_mean(value: float, decimals: int, most_decimals: int) -> str:
+    """Return a value with some decimals. A small one gets up to `most_decimals`, to show two digits."""
+    if not math.isfinite(value):
+        return number(value)
+    if round(value, most_decimals):
+        decimals = max(decimals, min(count_decimals(abs(value), digits=2), most_decimals))
     rounded = round(value, decimals)
-    if abs(decimals) > _MAX_DECIMALS:  # a very precise or very large value
-        return number(rounded)
-    return f"{rounded:z,.{max(decimals, 0)}f}"
+    if decimals > _MAX_DECIMALS and abs(rounded) < _MIN_PLAIN_NUMBER:
+        return number(rounded, short=True)
+    return f"{rounded:z,.{decimals}f}"
 
 
 def describe_tally_of_cells(counts: Mapping[str, int]) -> str:

@@ -19,24 +19,28 @@ from ...experiments.result import Result
 from ...models.declarations import Feature
 from ..labels import number, plural, share, span
 from ..questions.tally import has_gaps, marks_of
+from ..reports.network_sizes import describe_networks
+from ..runs.missing_runs import describe_missing_runs
 from ..runs.outcomes import list_properties
 from ..statistics.endings import Outcome, read_outcome
-from ..statistics.missing_values import describe_missing_values
 from ..statistics.population_notes import describe_populations
 from ..statistics.result_cautions import list_result_cautions
 from ..statistics.summary import summarise
 from ..statistics.tallies import negate_share
 from ..styles.style import VERMILION
 from ..vocabulary.factors import name_factor
+from .cell_coverage import find_absent_levels, find_absent_runs
 from .cell_texts import (
     AT_LEAST,
     NO_VALUE,
+    build_table_row,
     cell_label,
     choose_format,
     describe_tally_of_cells,
     is_share,
     list_tally_lines,
 )
+from .mean_notes import list_mean_notes
 from .scale import gradient
 from .selection import Selection, describe_level, level_texts, outcomes, places, worst
 from .sweep_charts import draw_heat_map, measure_heat_map
@@ -71,6 +75,7 @@ class Cell(NamedTuple):
         The mean share of commands without an answer, if the value is a latency; otherwise 0.
     counts
         The numbers of runs that did not end normally, by the names of `accord.analysis.questions.tally`.
+        The count "absent" has the runs that an unfinished sweep still lacks.
     open
         The number of runs with other harmful settings, if none of the runs with these settings has a result.
     upper
@@ -118,9 +123,15 @@ class Cells:
         self.cells = list(_summarise_cells(result, selection, self.shares))
         names = [selection.shown]
         filtered = result.only(selection.runs(result)["run"])
-        self._scope_notes = describe_populations(result, names) + describe_missing_values(
-            filtered.runs, names
-        )
+        self._scope_notes = [
+            *describe_populations(result, names),
+            *list_mean_notes(filtered.runs, _strip_verdict(result, selection.shown), result.features),
+            *(line.replace("`", "") for line in describe_networks(filtered, brief=True)),
+        ]
+        self._absent_levels = find_absent_levels(result, selection)
+        self._unfinished_note = describe_missing_runs(result)
+        estimates = [(cell.value, cell.interval) for cell in self.cells if cell.value is not None]
+        self._format_number = choose_format(estimates, are_shares=self.shares)
         self.cautions = list_result_cautions(filtered, names)
 
     @property
@@ -130,12 +141,16 @@ class Cells:
 
     @property
     def note(self) -> str:
-        """Whom the means cover, and what the marks ``*`` and ``†`` mean, if a cell has them."""
+        """Whom the means cover, and what the marks ``*``, ``†`` and ``‡`` mean, if a cell has them."""
         notes = list(self._scope_notes)
         if any(cell.unanswered for cell in self.cells):
             notes.append("* Some commands got no answer. They are not part of the latency.")
         if any(cell.open for cell in self.cells):
             notes.append("† With some other harmful settings, no run has a result.")
+        if self._absent_levels:
+            notes.append(
+                "‡ Some of the combined levels have no runs, so this cell is not comparable with the others."
+            )
         return " ".join(notes)
 
     @property
@@ -144,17 +159,17 @@ class Cells:
         total: Counter[str] = Counter()
         for cell in self.cells:
             total.update(cell.counts)
-        caution = describe_tally_of_cells(total)
-        if any(0 < cell.valued < cell.runs for cell in self.cells):
-            caution += " In a cell, n is the number of runs that count."
-        return caution
+        sentences = [self._unfinished_note, describe_tally_of_cells(total)]
+        if any(0 < cell.valued < cell.runs + cell.counts["absent"] for cell in self.cells):
+            sentences.append("In a cell, n is the number of runs that count.")
+        return " ".join(filter(None, sentences))
 
     @property
     def option(self) -> Chart:
         """The chart. A click on a cell reports its row and column."""
         values = [cell.value for cell in self.cells if cell.value is not None]
         least, most = (0.0, 1.0) if self.shares else (min(values, default=0.0), max(values, default=0.0))
-        ends = self._format_end_of_scale(least), self._format_end_of_scale(most)
+        ends = self._format_number(least), self._format_number(most)
         axes = [
             (self._titles.get(self._selection.columns, ""), self._columns),
             (self._titles.get(self._selection.rows, ""), self._rows),
@@ -163,15 +178,18 @@ class Cells:
         items = [self._draw_cell(cell, least) for cell in sorted(self.cells, key=self._is_chosen)]
         return draw_heat_map(axes, items, gradient(least, most, dimension=2, ends=ends))
 
-    def _format_end_of_scale(self, value: float) -> str:
-        """Return the smallest or the largest value of the map as its cell shows it."""
-        interval = next((cell.interval for cell in self.cells if cell.value == value), None)
-        return choose_format(interval, is_a_share=self.shares)(value)
-
     def _draw_cell(self, cell: Cell, least: float) -> dict[str, Any]:
-        lines = self._explain_cell(cell)
+        label = self._label_cell(cell)
+        interval = " to ".join(map(self._format_number, cell.interval or ()))
+        notes = self._list_notes(cell)
+        lines = self._describe_value(cell)
+        if interval:
+            lines.append(f"95 % interval {interval}")
+        lines += notes
         item: dict[str, Any] = {
-            "name": escape("; ".join(lines), quote=False),  # for the table of the map
+            "name": escape("; ".join(lines), quote=False),
+            "label": {"formatter": label},
+            "row": build_table_row(label, interval, [plural(cell.runs, "run"), *notes]),
             "go": [cell.row, cell.column],
             "tooltip": {"formatter": "<br>".join(map(escape, lines))},
             "itemStyle": {},
@@ -183,24 +201,29 @@ class Cells:
             item["value"] = [cell.column, cell.row, least]
             item["visualMap"] = False
             item["itemStyle"] |= {"color": NO_VALUE}
-            item["label"] = {"formatter": cell_label("", 0, cell.counts)}
-            return item
+        else:
+            item["value"] = [cell.column, cell.row, cell.value]
+        return item
 
-        item["value"] = [cell.column, cell.row, cell.value]
+    def _label_cell(self, cell: Cell) -> str:
+        """Return the text in a cell, with its marks."""
+        if cell.value is None:
+            return cell_label("", 0, cell.counts)
         text = self._format_value(cell)
         if cell.unanswered:
             text += "*"
         if cell.open:
             text += "†"
-        item["label"] = {"formatter": cell_label(text, cell.valued, cell.counts)}
-        return item
+        if (cell.row, cell.column) in self._absent_levels:
+            text += "‡"
+        return cell_label(text, cell.valued, cell.counts)
 
     def _is_chosen(self, cell: Cell) -> bool:
         places = {self._selection.rows: cell.row, self._selection.columns: cell.column}
         return bool(self._chosen) and tuple(places[axis] for axis in self._selection.axes) == self._chosen
 
-    def _explain_cell(self, cell: Cell) -> list[str]:
-        """Return the lines that explain a cell."""
+    def _describe_value(self, cell: Cell) -> list[str]:
+        """Return the lines with the levels and the value of a cell."""
         axes = (
             (self._selection.rows, self._rows, cell.row),
             (self._selection.columns, self._columns, cell.column),
@@ -216,10 +239,15 @@ class Cells:
             bound = AT_LEAST if cell.counts["unfinished"] else ""
             lines.append(f"{self.title}, mean of {runs}: {bound}{self._format_value(cell)}")
             lines.append(f"smallest {number(cell.low)}, largest {number(cell.high)}")
-        if cell.interval:
-            low, high = map(choose_format(cell.interval, is_a_share=self.shares), cell.interval)
-            lines.append(f"95 % interval {low} to {high}")
+        return lines
 
+    def _list_notes(self, cell: Cell) -> list[str]:
+        """Return the lines that explain the marks of a cell."""
+        lines = []
+        if levels := self._absent_levels.get((cell.row, cell.column)):
+            lines.append(f"no runs with {levels}")
+        if cell.counts["absent"]:
+            lines.append(f"{plural(cell.counts['absent'], 'run')} not yet computed")
         if cell.unanswered:
             lines.append(f"{share(cell.unanswered)} of the commands got no answer")
         if cell.harm and cell.value != 1:
@@ -233,9 +261,8 @@ class Cells:
         return lines
 
     def _format_value(self, cell: Cell) -> str:
-        """Return the share or the mean of a cell, with only the digits that its interval supports."""
-        format_number = choose_format(cell.interval, is_a_share=self.shares)
-        ends = [format_number(value) for value in (cell.value, cell.upper) if value is not None]
+        """Return the share or the mean of a cell, or its two ends if some runs are inconclusive."""
+        ends = [self._format_number(value) for value in (cell.value, cell.upper) if value is not None]
         return span(ends[0], ends[-1])
 
 
@@ -257,6 +284,7 @@ def _summarise_cells(result: Result, selection: Selection, shares: bool) -> Iter
         outcome = Outcome(table["value"], True, {"inconclusive": table["inconclusive"]}, (0, 1))
     intervals = _estimate_intervals(runs.loc[table.index], table, outcome)
     ending_counts = table.groupby(_CELL)[list(marks.columns)].sum().to_dict("index")
+    absent_counts = _count_absent_runs(result, selection)
 
     place: Any
     for place, part in table.groupby(_CELL):
@@ -268,6 +296,8 @@ def _summarise_cells(result: Result, selection: Selection, shares: bool) -> Iter
         else:
             low, high = known.min(), part["upper"].max()
         counts = {str(name): int(count) for name, count in ending_counts[place].items()}
+        harm = part["harm"].iloc[0]
+        counts["absent"] = absent_counts[row, column, harm]
         yield Cell(
             row=int(row),
             column=int(column),
@@ -278,7 +308,7 @@ def _summarise_cells(result: Result, selection: Selection, shares: bool) -> Iter
             successes=int(known.sum()) if shares else 0,
             runs=len(part),
             unfinished=counts["failed"],
-            harm=part["harm"].iloc[0],
+            harm=harm,
             unanswered=float(part["unanswered"].mean()),
             counts=counts,
             open=open_runs.get(place, 0) if value else 0,  # no other settings can be worse than 0
@@ -287,18 +317,32 @@ def _summarise_cells(result: Result, selection: Selection, shares: bool) -> Iter
         )
 
 
-def _place_runs(result: Result, selection: Selection, runs: pd.DataFrame, outcome: Outcome) -> dict[str, Any]:
-    """Return the columns with the cell, the harmful setting and the value of each run. `Cell` explains their names."""
+def _count_absent_runs(result: Result, selection: Selection) -> Counter[tuple[Any, ...]]:
+    """Return how many runs each harmful setting of each cell still lacks."""
+    absent = find_absent_runs(result, selection)
+    settings = pd.DataFrame(_find_settings(result, selection, absent))
+    return Counter(settings.itertuples(index=False, name=None))
+
+
+def _find_settings(result: Result, selection: Selection, runs: pd.DataFrame) -> dict[str, Any]:
+    """Return the columns with the cell and the harmful setting of each run."""
     indices = places(result, runs)
     without_factor = np.zeros(len(runs), dtype=np.intp)
-    waits = _find_unanswered_column(runs, selection.shown)
-    lower, upper = outcome.compute_range()
     return {
         "row": indices.get(selection.rows, without_factor),
         "column": indices.get(selection.columns, without_factor),
+        "harm": _name_settings(result, indices, worst(result, selection)),
+    }
+
+
+def _place_runs(result: Result, selection: Selection, runs: pd.DataFrame, outcome: Outcome) -> dict[str, Any]:
+    """Return the columns with the cell, the harmful setting and the value of each run. `Cell` explains their names."""
+    waits = _find_unanswered_column(runs, selection.shown)
+    lower, upper = outcome.compute_range()
+    return {
+        **_find_settings(result, selection, runs),
         "value": lower,
         "upper": upper,
-        "harm": _name_settings(result, indices, worst(result, selection)),
         "unanswered": runs[waits].to_numpy(float, na_value=0.0) if waits in runs else 0.0,
     }
 

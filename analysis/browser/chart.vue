@@ -1,8 +1,10 @@
 <template>
-  <div class="accord-chart">
+  <div class="accord-chart" :class="{ 'has-cells': 'minWidth' in sent }">
     <template v-if="links"><canvas ref="links" aria-hidden="true"></canvas><canvas ref="crowd" aria-hidden="true"></canvas></template>
     <div v-show="ring" class="accord-chart-ring" :style="ring"></div>
-    <div ref="canvas" :style="{ height: height + 'px', minHeight: sent.minHeight ? sent.minHeight + 'px' : null, '--phone-height': (sent.phoneHeight || 0) + 'px' }" role="img" :aria-label="name" @pointerenter="point(true)" @mouseleave="point(false)"></div>
+    <div ref="canvas" :style="{ height: height + 'px', minHeight: sent.minHeight ? sent.minHeight + 'px' : null, minWidth: sent.minWidth ? sent.minWidth + 'px' : null, '--phone-height': (sent.phoneHeight || 0) + 'px' }" role="img" :aria-label="name" @pointerenter="point(true)" @mouseleave="point(false)" :tabindex="cells.length ? 0 : null" @keydown="press" @focus="enter" @blur="visit(null)"></div>
+    <div v-if="cells.length" class="accord-spoken" role="status">{{ visitedCell ? visitedCell.name : "" }}</div>
+    <small v-if="isClipped">Scroll sideways to see the whole chart.</small>
     <div class="accord-chart-tools" v-if="!is_small">
       <v-btn v-if="dataSeries.length" x-small text @click="listed = !listed" :aria-expanded="String(listed)" :aria-label="'table of ' + name">Table</v-btn>
       <v-btn x-small text @click="save('png')" :aria-label="'save ' + name + ' as PNG'">PNG</v-btn>
@@ -11,7 +13,14 @@
     <div v-if="listed && dataSeries.length" class="accord-chart-table" tabindex="0" role="region" :aria-label="'Values of ' + name">
       <table v-for="table in tables">
         <thead><tr><th v-for="each in table.heads" scope="col">{{ each }}</th></tr></thead>
-        <tbody><tr v-for="row in table.rows"><td v-for="each in row">{{ each }}</td></tr></tbody>
+        <tbody>
+          <tr v-for="(row, at) in table.rows">
+            <td v-for="(each, column) in row">
+              <button v-if="table.targets && !column" type="button" :aria-label="table.names[at]" @click="event_go(table.targets[at])">{{ each }}</button>
+              <template v-else>{{ each }}</template>
+            </td>
+          </tr>
+        </tbody>
       </table>
     </div>
   </div>
@@ -82,9 +91,37 @@ const tabulateSeries = (option, series) => {
   const heads = axes.map((axis) => axis.name || (axis.data ? "name" : "value"));
   const readAxes = (point) => axes.map((axis, at) => (axis.data ? readValue(axis.data[Math.round(point[at])]) : point[at]));
   if (series.type === "heatmap") {
-    return { heads: [...heads, "value"], rows: series.data.map((cell) => [...readAxes(readValue(cell)), cell.name || readValue(cell)[2]]) };
+    return { heads: [...heads, "value"], rows: series.data.map((cell) => [...readAxes(readValue(cell)), readValue(cell)[2]]) };
   }
   return { heads: ["kind", ...heads], rows: points.map((point) => [series.name, ...readAxes(point)]) };
+};
+
+// Cells are the results of a sweep, in a heat map or on a curve. Each has its own `row` of texts, and opens its runs.
+const listCells = (option) => {
+  const items = ((option.series || [])[0] || {}).data || [];
+  const cells = items[0] && items[0].row ? items.map((item, dataIndex) => ({ ...item, dataIndex })) : [];
+  const isMap = cells.length && option.series[0].type === "heatmap";
+  return cells.map((cell) => ({ ...cell, x: cell.value[0], y: isMap ? cell.value[1] : 0 })).sort((one, two) => one.y - two.y || one.x - two.x);
+};
+
+const tabulateCells = (option, cells) => {
+  const axes = [[option.yAxis, "y"], [option.xAxis, "x"]].filter(([axis, side]) => side === "x" || axis.name);
+  const listLevels = (cell) => axes.map(([axis, side]) => (axis.data ? axis.data[cell[side]] : cell[side]) || (axis.name ? cell[side] : "All runs"));
+  return {
+    heads: [...axes.map(([axis]) => axis.name || "Setting"), ...Object.keys(cells[0].row)],
+    rows: cells.map((cell) => [...listLevels(cell), ...Object.values(cell.row)]),
+    names: cells.map((cell) => `${listLevels(cell).join(", ")}: list the runs`),
+    targets: cells.map((cell) => cell.go),
+  };
+};
+
+// Returns the cell to which a key leads. Left and right follow the order of reading, so that they reach every cell.
+const findNextCell = (cells, present, key) => {
+  const column = cells.filter((cell) => cell.x === present.x);
+  const beside = (line, offset) => line[line.indexOf(present) + offset] || present;
+  return {
+    ArrowLeft: beside(cells, -1), ArrowRight: beside(cells, 1), ArrowUp: beside(column, -1), ArrowDown: beside(column, 1), Home: cells[0], End: cells.at(-1),
+  }[key];
 };
 
 // Series with the same headings share a table.
@@ -119,12 +156,14 @@ const FAINT = { light: "#dcdcdc", dark: "#444" };
 const painted = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
 
 module.exports = {
-  data() { return { listed: false, ring: null }; },
+  data() { return { listed: false, ring: null, visited: null, isClipped: false }; },
   computed: {
     sent() { return JSON.parse(this.option); },
     whole() { return this.links ? { ...this.sent, series: [JSON.parse(this.links), ...this.sent.series] } : this.sent; },
     dataSeries() { return (this.sent.series || []).filter((series) => hasData(this.sent, series)); },
-    tables() { return buildTables(this.sent, this.dataSeries); },
+    cells() { return listCells(this.sent); },
+    visitedCell() { return this.cells.find((cell) => String(cell.go) === this.visited); },
+    tables() { return this.cells.length ? [tabulateCells(this.sent, this.cells)] : buildTables(this.sent, this.dataSeries); },
   },
   mounted() {
     window.addEventListener("accord-node", this.markNode);
@@ -137,6 +176,7 @@ module.exports = {
       this.draw();
       this.observer = new ResizeObserver(() => this.resize());
       this.observer.observe(this.$refs.canvas);
+      this.observer.observe(this.$el);
       return painted();
     });
     window.accordLastChart = turn.catch(console.error);
@@ -205,6 +245,32 @@ module.exports = {
       const sent = this.selected && this.sent.legend ? { ...this.sent, legend: keepSelection(this.sent.legend) } : this.sent;
       this.chart.setOption(this.links ? withoutCrowds(sent, this.isPointed) : sent, isSameKind ? { replaceMerge } : true);
       this.paint();
+      if (this.visitedCell) this.visit(this.visitedCell);
+    },
+    enter() {
+      if (this.$refs.canvas.matches(":focus-visible")) this.visit(this.cells[0]);
+    },
+    press(event) {
+      if (!this.cells.length || event.altKey || event.ctrlKey || event.metaKey) return;
+      const present = this.visitedCell || this.cells[0];
+      const next = findNextCell(this.cells, present, event.key);
+      const opens = ["Enter", " "].includes(event.key);
+      if (next || opens) event.preventDefault();
+      if (next) this.visit(next);
+      if (opens) this.event_go(present.go);
+    },
+    visit(cell) {
+      // The keyboard's cell gets the ring and its tooltip.
+      this.visited = cell ? String(cell.go) : null;
+      this.ring = null;
+      if (!this.chart) return;
+      this.chart.dispatchAction({ type: "hideTip" });
+      if (!cell) return;
+      const hasValue = cell.value[1] !== null;
+      const [x, y] = this.chart.convertToPixel({ gridIndex: 0 }, [cell.x, hasValue ? cell.value[1] : this.sent.yAxis.min || 0]);
+      this.ring = { transform: `translate(${x}px, ${y}px)` };
+      this.$el.scrollLeft = x - this.$el.clientWidth / 2;
+      if (hasValue) this.chart.dispatchAction({ type: "showTip", seriesIndex: 0, dataIndex: cell.dataIndex });
     },
     point(isPointed) {
       this.isPointed = isPointed;
@@ -213,6 +279,7 @@ module.exports = {
     resize() {
       // the observer also reports the first size, which the chart already has
       const { clientWidth, clientHeight } = this.$refs.canvas || {};
+      this.isClipped = clientWidth > this.$el.clientWidth;
       if (!clientWidth || (clientWidth === this.chart.getWidth() && clientHeight === this.chart.getHeight())) return;
       this.chart.resize();
       this.paint();
@@ -266,6 +333,11 @@ module.exports = {
       const renderer = type === "svg" ? "svg" : "canvas";
       const chart = this.echarts.init(hidden, "accord-light", { renderer, width, height });
       chart.setOption({ ...this.whole, animation: false });
+      // what the user has hidden in a legend, or in a scale of categories, stays hidden
+      const { legend = [], visualMap = [] } = this.chart.getOption();
+      const hiddenSeries = legend.flatMap(({ selected }) => Object.keys(selected).filter((name) => !selected[name]));
+      hiddenSeries.forEach((name) => chart.dispatchAction({ type: "legendUnSelect", name }));
+      visualMap.filter(({ type }) => type === "piecewise").forEach(({ selected }) => chart.dispatchAction({ type: "selectDataRange", selected }));
       const link = document.createElement("a");
       link.href = chart.getDataURL({ type, pixelRatio: 3, backgroundColor: "#fff" });
       link.download = `${this.name.toLowerCase().replace(/\W+/g, "-")}.${type}`;
@@ -286,6 +358,15 @@ module.exports = {
 .accord-chart-ring { position: absolute; z-index: 1; width: 34px; height: 34px; margin: -17px; border: 2px dashed; border-radius: 50%; pointer-events: none; }
 .accord-chart-tools { position: absolute; right: 8px; top: 8px; }
 @media (max-width: 520px) { .accord-chart > [role=img] { min-height: var(--phone-height); } }
+/* the chart of a sweep scrolls sideways if its texts need more room, and its buttons are below it */
+.accord-chart.has-cells { position: relative; overflow: auto hidden; }
+.accord-chart.has-cells > [role=img] { overflow: hidden; }
+.accord-chart.has-cells > small { font-size: 12.5px; }
+.accord-chart.has-cells :is(th, td) { white-space: normal; }
+.accord-chart.has-cells > [role=img]:focus-visible { outline: 2px solid var(--held); outline-offset: -2px; }
+.accord-chart.has-cells .accord-chart-ring { color: var(--violated); border: 3px solid; box-shadow: 0 0 0 1px #fff, inset 0 0 0 1px #fff; width: 46px; border-radius: 6px; margin-left: -23px; }
+.accord-view .accord-chart.has-cells > :is(small, .accord-chart-tools, .accord-chart-table) { display: block; position: sticky; inset: auto auto auto 0; opacity: 1; }
+.accord-chart-table button { min-width: 24px; min-height: 24px; text-align: left; text-decoration: underline; color: var(--held); }
 .accord-chart-table { max-height: 240px; overflow: auto; font-size: 12px; }
 .accord-chart-table th, .accord-chart-table td { padding: 1px 10px 1px 0; text-align: left; white-space: nowrap; }
 </style>

@@ -63,6 +63,9 @@ def Boxes(
     on_value: Callable[[list[str]], None],
     names: Mapping[str, str] | None = None,
 ) -> None:
-    """Show a box for each choice, and call `on_value` with all selected texts after a click."""
+    """Show a box for each choice, and call `on_value` with all ticked choices after a click.
+
+    At least one box is always ticked: a click on the last one ticks all the others.
+    """
     texts = [(names or {}).get(choice, choice) for choice in choices]
     _Boxes(label=label, value=[*value], choices=[*choices], texts=texts, event_chosen=on_value)

@@ -34,6 +34,10 @@ _NO_ROWS = "nothing"  # the choice for the rows if only one setting varies
 _INTERVALS_NOTE = (
     "Bars are 95 % confidence intervals. Those of a share can be padded to allow for a rare collapse."
 )
+_COMMAND_NOTE = (
+    "The page saves nothing. This command computes the same runs, and saves them in the folder after --out. "
+    "If that folder has earlier results, it is renamed first."
+)
 
 
 @solara.component
@@ -209,12 +213,12 @@ def _SweepChart(
 ) -> None:
     """Show the curve or the map, the result that it shows, and the command for the same runs."""
     # The chart is cached, because the page is drawn again at every step of its run.
-    titles, option, endings, population_notes, cautions = solara.use_memo(
+    titles, option, endings, notes, cautions = solara.use_memo(
         lambda: (
             {name: sweep.title(name) for name in results},
             sweep.option(shown_result),
             sweep.endings(shown_result),
-            sweep.describe_population(shown_result),
+            sweep.list_notes(shown_result),
             sweep.list_result_cautions(shown_result),
         ),
         [sweep, shown_result, finished],
@@ -227,19 +231,17 @@ def _SweepChart(
     PlainText("h3", title)
     for caution in cautions:
         solara.Warning(format_caution(caution.plain), dense=True)
-    for note in filter(None, [endings, *population_notes]):
-        PlainText("p", note)
+    if caption := " ".join(filter(None, [endings, *notes])):
+        PlainText("p", caption)
     is_heat_map = len(sweep.levels) > 1
-    hint = f"{_INTERVALS_NOTE} Click a point to list its runs."
+    hint = f"{_INTERVALS_NOTE} Click a point to list its runs, or use the arrow keys and Enter."
     height = 300  # pixels
     if is_heat_map:
-        hint = "Click a cell to list its runs."
+        hint = "Click a cell to list its runs, or use the arrow keys and Enter."
         _, row_levels = sweep.levels.values()
         height = measure_heat_map(len(row_levels))
     Drawing(option, title, height, event_go=lambda cell: choose_cell(tuple(cell)), run=sweep.command)
-    PlainText(
-        "p", f"{hint} This command computes the same runs, and saves their data if you add --out FOLDER:"
-    )
+    PlainText("p", f"{hint} {_COMMAND_NOTE}")
     PlainText("code", sweep.command)
 
 

@@ -14,9 +14,10 @@ from ...experiments.expected_cautions import list_unexpected_cautions
 from ...experiments.result import Result
 from ...experiments.storage.revisions import has_other_revision
 from ..figures import figures
-from ..labels import heading, plural
+from ..labels import heading, join_names, plural
 from ..runs.cautions import format_caution
 from ..runs.headlines import find_headlines
+from ..statistics.by_factor import has_sampled_design
 from ..statistics.result_cautions import list_result_captions
 from ..vocabulary.factors import name_factor
 from ..vocabulary.sweeps import name_sweep
@@ -28,12 +29,15 @@ from .markup import PlainText
 from .menus import order_settings
 from .picture import offered, picture
 from .reopening import changed_since
-from .selection import Selection, describe_level, level_texts, mixed, outcomes, worst
+from .selection import Selection, describe_level, level_texts, list_linked_factors, mixed, outcomes, worst
 from .site import SITE
 
 __all__ = ["ResultsPage"]
 
 _NO_FIGURE = "none"
+_MAP_HINT = (
+    "Click a cell to list its runs, or use the arrow keys and Enter. The table has counts and intervals."
+)
 
 
 # All state of the page is in its address, which a `Selection` describes. The components below get two selections.
@@ -143,11 +147,9 @@ def Choices(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
         go_to(chosen.but(**factor_by_axis, cell=()))
 
     def set_filter(factor: str, levels: list[str]) -> None:
-        """Keep only these levels of a factor. An empty list keeps all of them."""
+        """Keep only these levels of a factor."""
         filters = {name: kept for name, kept in chosen.kept.items() if name != factor}
         kept_levels = tuple(level for level in varied[factor] if level in levels)
-        if not kept_levels:
-            kept_levels = tuple(varied[factor])
         # Without a filter, the map shows all levels of its own factors, but only one level of the others.
         is_needless = factor in fitted.axes and len(kept_levels) == len(varied[factor])
         if not is_needless:
@@ -169,11 +171,9 @@ def Choices(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
                     axis.capitalize(), factor, list(varied), partial(set_axis, axis), hint=factor, names=names
                 )
         for factor, levels in varied.items():
-            # A factor that is on no axis and has no filter shows the level that the page has chosen for the map.
-            is_filter = factor in fitted.axes or factor in chosen.kept
             Boxes(
-                f"Filter by {titles[factor].phrase}" if is_filter else f"{titles[factor].words} on the map",
-                list(fitted.kept.get(factor, ())),
+                f"{titles[factor].words} on the map",
+                list(fitted.kept.get(factor, levels)),
                 levels,
                 lambda levels, factor=factor: set_filter(factor, levels),
                 names=level_texts(result, factor),
@@ -199,13 +199,15 @@ def Map(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[S
 
     with solara.Div(classes=["accord-view"]):
         PlainText("h3", cells.title)
-        PlainText("p", f"{_write_map_caption(result, fitted)} {cells.note}")
+        if caption := f"{_write_map_caption(result, fitted)} {cells.note}".strip():
+            PlainText("p", caption)
         for caution in cells.cautions:
             solara.Warning(format_caution(caution), dense=True)
         endings = cells.endings
         if endings:
             PlainText("p", endings)
         Drawing(option=option, name=cells.title, height=cells.height, event_go=toggle_cell)
+        PlainText("p", _MAP_HINT)
 
 
 @solara.component
@@ -319,12 +321,21 @@ def _write_map_caption(result: Result, fitted: Selection) -> str:
     pooled_factors = [name_factor(result.runs, factor).phrase for factor in mixed(result, fitted)]
     harmful_factors = [name_factor(result.runs, factor).phrase for factor in worst(result, fitted)]
 
+    linked_factors = [
+        name_factor(result.runs, factor).phrase for factor in list_linked_factors(result, fitted)
+    ]
+
     sentences = []
+    if has_sampled_design(result):
+        sentences.append("This sweep is a sample, in which all factors vary at once.")
+    if linked_factors:
+        sentences.append(
+            f"The cells also differ in {join_names(linked_factors)}, so they show no factor's effect alone."
+        )
     if held:
         sentences.append(f"All cells have runs with {', '.join(held)}.")
     if pooled_factors:
         sentences.append(f"Each cell combines runs with different levels of {', '.join(pooled_factors)}.")
     if harmful_factors:
         sentences.append(f"Each cell shows the runs with the most harmful {' and '.join(harmful_factors)}.")
-    sentences.append("Hover over a cell for counts and intervals. Click it to list its runs.")
     return " ".join(sentences)

@@ -60,6 +60,7 @@ def categories(colours: Mapping[str, str], *, dimension: int) -> dict[str, Any]:
         "dimension": dimension,
         "categories": [*colours],
         "inRange": {"color": [*colours.values()]},
+        "hoverLink": False,  # ECharts would look for the category in the links of a network, and raise an error
         "right": 0,
         "top": "middle",
     }

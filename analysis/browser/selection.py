@@ -15,6 +15,7 @@ from ..figures import Overview, figures
 from ..runs.headlines import find_headlines
 from ..runs.outcomes import list_properties
 from ..runs.quantities import quantities
+from ..statistics.by_factor import has_sampled_design
 from ..vocabulary.factors import name_factor
 from ..vocabulary.levels import name_levels_in_words
 from ..vocabulary.results import name_property, name_result
@@ -22,7 +23,17 @@ from ..vocabulary.results import name_property, name_result
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
-__all__ = ["Selection", "describe_level", "level_texts", "mixed", "outcomes", "places", "worst"]
+__all__ = [
+    "Selection",
+    "describe_level",
+    "level_texts",
+    "list_linked_factors",
+    "mixed",
+    "outcomes",
+    "places",
+    "select_points",
+    "worst",
+]
 
 _FILTER_PREFIX = "keep."  # in an address, a filter has the form keep.FACTOR=LEVEL
 _RESULT_DTYPES = ("int64", "Int64", "float64", "boolean", "bool")
@@ -153,7 +164,7 @@ class Selection:
         # The factor of the rows must vary within a column.
         within_columns: list[str] = []
         if columns:
-            all_points = _select_points(result, kept={})
+            all_points = select_points(result, kept={})
             within_columns = _list_varying_factors(all_points, [columns])
         candidates = [factor for factor in unused if factor in within_columns]
         rows = self.rows or min(candidates, key=rank_as_rows, default="")
@@ -182,10 +193,13 @@ class Selection:
     def _choose_held_levels(self, result: Result) -> dict[str, tuple[str, ...]]:
         """Return a level for each factor that varies within the cells, unless the selection filters this factor.
 
-        It is the level that occurs in the most cells. In a tie, the first level wins.
+        It is the level that occurs in the most cells. In a tie, the first level wins. A sample holds no factor, because
+        few of its points share a level.
         """
+        if has_sampled_design(result):
+            return {}
         held: dict[str, tuple[str, ...]] = {}
-        points = _select_points(result, self.kept)
+        points = select_points(result, self.kept)
         overview = _choose_overview(result, self.shown)
         # The study's figure shows the most harmful levels of the factors in `worst`, and pools those in `combined`.
         never_held = {*self.kept, *overview.worst, *overview.combined}
@@ -249,8 +263,15 @@ def outcomes(result: Result) -> dict[str, str]:
 def mixed(result: Result, selection: Selection) -> list[str]:
     """Return the factors that have several levels within some cell of the map."""
     harmful_factors = worst(result, selection)
-    varying = _list_varying_factors(_select_points(result, selection.kept), selection.axes)
+    varying = _list_varying_factors(select_points(result, selection.kept), selection.axes)
     return [factor for factor in varying if factor not in harmful_factors]
+
+
+def list_linked_factors(result: Result, selection: Selection) -> list[str]:
+    """Return the factors that are on no axis, but change from cell to cell, as in a sample or with paired levels."""
+    points = select_points(result, selection.kept)
+    others = {*selection.axes, *_list_varying_factors(points, selection.axes)}
+    return [factor for factor in result.factors if factor not in others and points[factor].nunique() > 1]
 
 
 def worst(result: Result, selection: Selection) -> tuple[str, ...]:
@@ -301,7 +322,7 @@ def _choose_overview(result: Result, shown: str) -> Overview:
     return Overview(shown, opening.columns, opening.rows)
 
 
-def _select_points(result: Result, kept: Mapping[str, tuple[str, ...]]) -> pd.DataFrame:
+def select_points(result: Result, kept: Mapping[str, tuple[str, ...]]) -> pd.DataFrame:
     """Return the points of the sweep, which are its combinations of levels, that pass the filters.
 
     The frame has a row for each point, and a column for each factor with the index of its level.

@@ -8,12 +8,12 @@ from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
+import pyarrow as pa
 
 from ...core.calls import enter_call, identify_call
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ...core.parameters import Parameters
-from ...core.shell import format_shell_command
 from ...core.text_form import written
 from ...experiments.designs.attack_levels import expand_attacks
 from ...experiments.designs.levels import read_levels
@@ -28,23 +28,19 @@ from ...experiments.frames.truth_values import convert_truth_columns
 from ...experiments.plans.plan import Plan
 from ...experiments.plans.plan_cautions import list_plan_cautions
 from ...experiments.plans.plan_notes import list_scenario_notes
-from ...experiments.user_code.file_paths import renamed
-from ...experiments.user_code.loading import from_here, get_model_address
-from ...experiments.user_code.own_parts import locate_named_parts
+from ...experiments.user_code.loading import get_model_address
 from ...models.agreement import AgreementModel
 from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.mesa_model.model import MesaModel
 from ...models.scenario import Scenario
 from ...models.verdict import Status
 from ..questions.tally import marks_of, tally_of
+from ..reports.network_sizes import describe_unequal_networks
 from ..runs.frame_cautions import find_explained_cuts, list_frame_cautions
+from ..runs.headlines import advise_on_dropped_gain
 from ..runs.quantities import quantities
 from ..statistics.endings import read_outcome
-from ..statistics.missing_values import (
-    describe_missing_values,
-    list_selection_cautions,
-    read_incomplete_outcomes,
-)
+from ..statistics.missing_values import list_selection_cautions, read_incomplete_outcomes
 from ..statistics.population_notes import describe_population
 from ..statistics.result_cautions import list_distortion_cautions
 from ..vocabulary.factors import name_factor
@@ -54,10 +50,12 @@ from .address import Address
 from .allowance import without_answers
 from .cell_texts import describe_tally_of_cells, name_result_of_run, run_texts
 from .held_settings import list_held_settings, varies_parameter_of
+from .mean_notes import list_mean_notes
 from .menus import tabulate_parts
 from .own_runs import reserve_generators
 from .playback import Playback
 from .site import SITE
+from .sweep_command import format_sweep_command
 from .sweep_drawing import Cell, draw_sweep
 from .sweep_results import NUMBER_TYPES, list_final_results, prefer_traitor_effects, results_of
 from .switch_values import name_networks
@@ -97,23 +95,6 @@ def _count_runs(levels: Mapping[str, Sequence[object]], replicates: int) -> int:
     return runs
 
 
-def _format_command(
-    model_class: type[AgreementModel],
-    held: Mapping[str, str],
-    varied: Mapping[str, str],
-    replicates: int,
-    seed: int,
-) -> str:
-    """Return the shell command that computes the same runs. It names the user's files from the current folder."""
-    settings = [f"{name}={text}" for name, text in (*held.items(), *varied.items())]
-    address_by_class_name = locate_named_parts(" ".join(settings))
-    settings = renamed(settings, address_by_class_name)
-    model = from_here(get_model_address(model_class))
-    return format_shell_command(
-        "accord", "sweep", model, *settings, "--replicates", replicates, "--seed", seed
-    )
-
-
 class SmallSweep:
     """Runs with the settings of a playback, except for one or two settings with several levels.
 
@@ -128,7 +109,7 @@ class SmallSweep:
     >>> playback = Playback(Averaging, Address("averaging", {"network": "petersen"}, seed=1))
     >>> sweep = SmallSweep(playback, {"traitors": "0,1"}, replicates=2)
     >>> sweep.command
-    'accord sweep averaging network=petersen traitors=0,1 --replicates 2 --seed 1'
+    'accord sweep averaging network=petersen traitors=0,1 --replicates 2 --seed 1 --out results/averaging-...'
     >>> len(list(sweep.compute()))
     4
     """
@@ -150,7 +131,7 @@ class SmallSweep:
         # a shorthand stands for several attacks
         levels = expand_attacks(playback.kind.Scenario, typed_levels)
         self.total = _count_runs(levels, replicates)
-        self.command = _format_command(playback.kind, held, varied, replicates, address.seed)
+        self.command = format_sweep_command(playback.kind, {**held, **varied}, replicates, address.seed)
         self.levels = {name: [*map(written, values)] for name, values in levels.items()}
         labels = {name: [*map(_label_level, values)] for name, values in levels.items()}
         if "network" in varied and not varies_parameter_of("network", varied):
@@ -167,6 +148,7 @@ class SmallSweep:
             enter_call(self._call_id),
         ):
             self._plan = Plan.of(playback.kind, factors, replicates, address.seed, ())
+            self._layout = self._plan.layout
             self._plan_warnings = [*list_plan_cautions(self._plan), *list_scenario_notes(self._plan)]
             is_ledger = get_model_address(playback.kind) == LEDGER_MODEL
             self._ledger_code = self._plan.read_values().code if is_ledger else None
@@ -236,7 +218,7 @@ class SmallSweep:
     @property
     def results(self) -> list[str]:
         """The results that the map can show, the most important one first. The order is final after the last run."""
-        runs = self._build_frame_with_settings()
+        runs, _ = self._tabulate_runs()
         if len(runs) == self.total:
             results = list_final_results(self._plan.model, runs, self.levels)
         else:
@@ -274,8 +256,8 @@ class SmallSweep:
         if cautions:
             # A cut run has stopped at `max_steps`. If a caution already explains this, it is not reported again.
             explained_cuts = find_explained_cuts(runs_by_caution)
-            runs = self._build_frame_with_settings().head(len(run_numbers)).assign(run=run_numbers)
-            warnings += list_frame_cautions(plan.model, runs, warnings, explained_cuts)
+            runs, _ = self._tabulate_runs()
+            warnings += list_frame_cautions(plan.model, runs.head(len(run_numbers)), warnings, explained_cuts)
 
         shared_seeds = describe_shared_seeds({**seeds, "run": [*cautions]}, plan.replicates)
         if shared_seeds:
@@ -338,7 +320,7 @@ class SmallSweep:
     def name_result_of_run(self, shown: str) -> str:
         """Return the title of a result in the list of single runs."""
         runs, _ = self._tabulate_runs()
-        return name_result_of_run(runs.assign(model=get_model_address(self._plan.model)), shown)
+        return name_result_of_run(runs, shown)
 
     def texts(self, cell: tuple[int, ...], shown: str) -> list[str]:
         """Return a result of each finished run of a cell, as text."""
@@ -351,12 +333,11 @@ class SmallSweep:
         if not len(runs):
             return ""
         endings = marks_of(runs, read_outcome(runs, shown))
-        sentences = [describe_tally_of_cells(tally_of(endings)), *describe_missing_values(runs, [shown])]
-        return " ".join(filter(None, sentences))
+        return describe_tally_of_cells(tally_of(endings))
 
     def list_result_cautions(self, shown: str) -> list[Caution]:
         """Return the cautions about the means of one result in the finished runs."""
-        runs = self._build_frame_with_settings()
+        runs, _ = self._tabulate_runs()
         if not len(runs):
             return []
         scenarios = map(self._get_scenario, range(len(self._plan.design)))
@@ -365,15 +346,33 @@ class SmallSweep:
             *list_distortion_cautions(runs, scenarios, [shown]),
         ]
 
-    def describe_population(self, shown: str) -> list[str]:
-        """Return the sentences on whom the means of a result cover; usually none."""
+    def list_notes(self, shown: str) -> list[str]:
+        """Return the notes that the command prints below the means of a result, and those on whom the means cover."""
         runs, _ = self._tabulate_runs()
-        if shown not in runs:
+        if not len(runs):
             return []
-        replicates, points = np.divmod(np.arange(len(runs)), len(self._plan.design))
-        numbers = points * self._plan.replicates + replicates
-        populations = Populations(numbers, pd.DataFrame(self._hidden[: len(runs)]), self._plan.replicates)
-        return describe_population(runs.assign(run=numbers), populations, shown)
+        notes = list_mean_notes(runs, shown, self._plan.model.has or ())
+        if shown in runs:
+            hidden = pd.DataFrame(self._hidden[: len(runs)])
+            populations = Populations(runs["run"].to_numpy(), hidden, self._plan.replicates)
+            notes += describe_population(runs, populations, shown)
+        if len(runs) == self.total:
+            notes.append(advise_on_dropped_gain(self.results, runs).replace("`", ""))
+            # the networks may have to be built again, which would be too slow for each picture
+            with reserve_generators(self._plan.model, self._original_scenario), enter_call(self._call_id):
+                notes += describe_unequal_networks(runs, [*self.levels], self._name_levels_of_run)
+        if self._plan.replicates == 1:
+            notes.append("Each setting has only one run, so there are no intervals.")
+        return [*filter(None, notes)]
+
+    def _name_levels_of_run(self, factors: Sequence[str], row: int) -> str:
+        """Return the levels of some varied settings in a row of the frame of runs, in words."""
+        cell, _ = self._rows[row]
+        names = []
+        for factor, (title, words), index in zip(self.levels, self._axes, cell, strict=True):
+            if factor in factors:
+                names.append(f"{title.phrase} = {words[index]}" if "." in factor else words[index])
+        return " with ".join(names)
 
     def option(self, judged: str) -> dict[str, Any]:
         """Return a chart with the share or the mean of one of the `results`. A click on a mark reports its cell.
@@ -383,16 +382,6 @@ class SmallSweep:
         runs, rows_by_cell = self._tabulate_runs()
         axes = [(str(title), words) for title, words in self._axes]
         return draw_sweep(runs, rows_by_cell, judged, axes, self.where)
-
-    def _build_frame_with_settings(self) -> pd.DataFrame:
-        """Return the finished runs with their factors, on which headlines and cautions can depend."""
-        runs, rows_by_cell = self._tabulate_runs()
-        settings: dict[str, Any] = dict(self._held)
-        for axis, (name, levels) in enumerate(self.levels.items()):
-            settings[name] = pd.Series(
-                {row: levels[cell[axis]] for cell, rows in rows_by_cell.items() for row in rows}
-            )
-        return runs.assign(**{name: values for name, values in settings.items() if name not in runs})
 
     def _tabulate_runs(self) -> tuple[pd.DataFrame, dict[Cell, list[int]]]:
         """Return the frame of the finished runs, and the numbers of the rows of each cell."""
@@ -408,8 +397,17 @@ class SmallSweep:
             declare_shares(runs, self._columns)
             if self._ledger_code is not None:
                 note_ledger_code(runs, self._ledger_code)
-            self._cached_table = self._append_traitor_effects(runs, cells), rows_by_cell
+            runs = self._append_settings(self._append_traitor_effects(runs, cells))
+            self._cached_table = runs, rows_by_cell
         return self._cached_table
+
+    def _append_settings(self, runs: pd.DataFrame) -> pd.DataFrame:
+        """Return the runs with their model, numbers and factors, on which intervals and cautions can depend."""
+        layout = self._layout
+        replicates, points = np.divmod(np.arange(len(runs)), len(layout.design))
+        settings = pa.table(layout.settings_of(points * layout.replicates + replicates)).to_pandas()
+        settings["model"] = layout.model
+        return runs.assign(**{name: settings[name] for name in settings if name not in runs})
 
     def _append_traitor_effects(self, runs: pd.DataFrame, cells: Sequence[Cell]) -> pd.DataFrame:
         """Return the runs with the changes of their gains and their honest means, as a stored sweep has them."""

@@ -8,13 +8,14 @@ from typing import Any, NamedTuple
 import numpy as np
 import pandas as pd
 
-from ..labels import number, plural, span
+from ..labels import plural, span
 from ..questions.tally import has_gaps, marks_of, tally_of
 from ..statistics.endings import read_outcome
 from ..statistics.summary import summarise
 from .cell_texts import (
     AT_LEAST,
     NO_VALUE,
+    build_table_row,
     cell_label,
     choose_format,
     is_fraction,
@@ -49,15 +50,19 @@ def draw_sweep(
     """Return the chart of a result. `axes` has the title and the levels of each setting; `where` names a cell."""
     are_shares = bool(len(runs)) and is_share(runs, judged)
     summaries = _summarise_cells(runs, rows_by_cell, judged) if len(runs) else {}
+    valued = [summary for summary in summaries.values() if summary.run_count]
+    estimates = [(summary.mean_range[0], summary.interval) for summary in valued]
+    format_value = choose_format(estimates, are_shares=are_shares)
     items = [
-        _draw_cell(cell, where(cell), summary, is_a_share=are_shares) for cell, summary in summaries.items()
+        _draw_cell(cell, where(cell), summary, format_value, is_a_share=are_shares)
+        for cell, summary in summaries.items()
     ]
     if len(axes) > 1:
-        means = [summary.mean_range[0] for summary in summaries.values() if summary.run_count]
+        means = [mean for mean, _ in estimates]
         if are_shares or (len(runs) and is_fraction(runs, judged)):
             means += [0, 1]
         least, most = min(means, default=0.0), max(means, default=0.0)
-        ends = ("0%", "100%") if are_shares else (number(least, short=True), number(most, short=True))
+        ends = ("0%", "100%") if are_shares else (format_value(least), format_value(most))
         return draw_heat_map(axes, items, gradient(least, most, dimension=2, ends=ends))
 
     ((title, levels),) = axes
@@ -92,8 +97,7 @@ def _compute_intervals(
     """Return the confidence interval of a result, as in summaries, for each cell that has one."""
     cells = sorted(rows_by_cell)
     cell_of_run = pd.Series({row: index for index, cell in enumerate(cells) for row in rows_by_cell[cell]})
-    replicate_of_run = cell_of_run.groupby(cell_of_run).cumcount()
-    runs = runs.assign(_cell=cell_of_run, replicate=replicate_of_run)
+    runs = runs.assign(_cell=cell_of_run)
     table = summarise(runs, ["_cell"], outcomes={"_result": read_outcome(runs, shown)})
     ends = table[["_cell", "_result_low", "_result_high"]].itertuples(index=False)
     return {
@@ -101,11 +105,11 @@ def _compute_intervals(
     }
 
 
-def _draw_cell(cell: Cell, name: str, summary: _Summary, *, is_a_share: bool) -> dict[str, Any]:
+def _draw_cell(
+    cell: Cell, name: str, summary: _Summary, format_value: Callable[[float], str], *, is_a_share: bool
+) -> dict[str, Any]:
     """Return a cell as a data item of ECharts."""
     mean_range, run_count, tally, interval = summary
-    is_in_map = len(cell) > 1
-    format_value = choose_format(interval, is_a_share=is_a_share)
     value_text = span(*(format_value(end).replace(" ", "") for end in mean_range))
 
     prefix = AT_LEAST if tally["unfinished"] else ""
@@ -114,18 +118,21 @@ def _draw_cell(cell: Cell, name: str, summary: _Summary, *, is_a_share: bool) ->
     first_line = f"{name}: {prefix}{finding}" if run_count else f"{name}: no result"
     tally_lines = list_tally_lines(tally)
 
-    column, row = cell if is_in_map else (cell[0], 0)
+    column, row = cell if len(cell) > 1 else (cell[0], 0)
     lowest_mean, _ = mean_range
     table_text = f"{first_line}. {' '.join(tally_lines)}" if has_gaps(tally) and tally_lines else first_line
+    label = cell_label(value_text, run_count, tally)
+    interval_text = " to ".join(map(format_value, interval or ()))
     item: dict[str, Any] = {
         "name": table_text,
         "value": [column, row, lowest_mean],
         "go": list(cell),  # what a click reports
-        "label": {"formatter": cell_label(value_text, run_count, tally)},
+        "label": {"formatter": label},
+        "row": build_table_row(label, interval_text, [runs_text, *tally_lines]),
         "tooltip": {"formatter": "<br>".join(map(escape, [first_line, *tally_lines]))},
     }
-    if interval and not is_in_map:
-        words = f"95 % interval {' to '.join(map(format_value, interval))}"
+    if interval:
+        words = f"95 % interval {interval_text}"
         item["name"] += f" ({words})"
         item["tooltip"]["formatter"] += f"<br>{words}"
     if not run_count:

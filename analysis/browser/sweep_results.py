@@ -38,7 +38,8 @@ def results_of(kind: type[AgreementModel], runs: pd.DataFrame | None = None) -> 
     properties = [declared.name for declared in kind.properties]
     numbers = [name for name, column in kind.outcomes.items() if column.dtype in NUMBER_TYPES]
     if issubclass(kind, MesaModel):
-        numbers = _order_mesa_results(numbers, runs)
+        settings = ["run", "replicate", "seed", *kind.Scenario.model_fields]
+        numbers = _order_mesa_results(numbers, runs.drop(columns=settings, errors="ignore"))
 
     issue_columns = runs.filter(regex="^issue_").columns  # the agreed terms of negotiations
     columns = {"steps", *kind.outcomes, *numbers, *properties, *issue_columns}

@@ -38,6 +38,7 @@ from .traitor_effects import (
 
 __all__ = [
     "Headlines",
+    "advise_on_dropped_gain",
     "find_declared_lead",
     "find_frame_headlines",
     "find_headlines",
@@ -86,11 +87,16 @@ def _show_traitor_effects(
     runs = result.runs
     with_changes = replace_gains_by_changes(headlines.names, runs, against)
     names = drop_misleading_gains(with_changes, runs, against)
-    advice = "" if names == with_changes else _advise_on_dropped_gain(runs)
+    advice = advise_on_dropped_gain(with_changes, runs, against)
     return Headlines(tuple(add_honest_means(names, runs)), f"{headlines.note} {advice}".strip())
 
 
-def _advise_on_dropped_gain(runs: pd.DataFrame) -> str:
+def advise_on_dropped_gain(
+    names: list[str], runs: pd.DataFrame, against: Mapping[str, Any] | None = None
+) -> str:
+    """Return how to get the effect on honest parties if a summary drops their gain from some results; usually empty."""
+    if drop_misleading_gains(names, runs, against) == names:
+        return ""
     if "traitors" not in runs.columns and SHARE not in runs.columns:  # the traitors are named instead
         return ""
     advice = advise_on_missing_change(runs, "honest_change")

@@ -18,6 +18,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
 from ...experiments.frames.summary_names import ENDS, GAPS
 from ..labels import headings, number, span
@@ -29,6 +30,7 @@ __all__ = [
     "align_columns",
     "build_cells",
     "count_decimals",
+    "count_row_decimals",
     "drop_empty_columns",
     "find_symbols",
     "format_cells",
@@ -192,34 +194,45 @@ def find_symbols(table: pd.DataFrame, *, equal_decimals: bool = False) -> set[st
 def _choose_formats(table: pd.DataFrame, column: Any) -> Sequence[_Format]:
     """Return the format of each row. All have equally many decimals, except those whose mean needs more."""
     means = table[column].to_numpy(dtype=float)
-    finite_means = means[np.isfinite(means)]
-    greatest = float(np.abs(finite_means).max(initial=0.0))
-    if greatest == 0:  # zero has no significant digits to count
-        greatest = 1.0
-    if not _MIN_PLAIN_NUMBER <= greatest < 1e7:
+    margins = (table[f"{column}_high"] - table[f"{column}_low"]).to_numpy(dtype=float) / 2
+    if not _MIN_PLAIN_NUMBER <= _find_greatest(means) < 1e7:
         return [_build_format(".2e")] * len(table)
 
-    margins = (table[f"{column}_high"] - table[f"{column}_low"]).to_numpy(dtype=float) / 2
-    narrowest = float(margins[margins > 0].min(initial=np.inf))
-    decimals = _choose_decimals(greatest, margin_of_error=narrowest)
-    noise = _NUMERICAL_ERROR * min(greatest, 1)
+    common, row_decimals = count_row_decimals(means, margins)
+    is_tiny = np.fmax(np.abs(means), margins) < _MIN_PLAIN_NUMBER
     return [
-        _choose_row_format(mean, margin, decimals, noise)
-        for mean, margin in zip(means, np.nan_to_num(margins), strict=True)
+        _build_format(".1e" if tiny and decimals > common else f"z.{decimals}f")
+        for decimals, tiny in zip(row_decimals, is_tiny, strict=True)
     ]
 
 
-def _choose_row_format(mean: float, margin_of_error: float, decimals: int, noise: float) -> _Format:
-    """Return a format with the `decimals` of the column, or with more if a precise mean needs them for two digits."""
+def count_row_decimals(means: NDArray[np.float64], margins: NDArray[np.float64]) -> tuple[int, list[int]]:
+    """Return the decimals of a column of means, and those of each row. A small, precise mean can need more.
+
+    The margin of error is NaN if a mean has no interval.
+
+    >>> count_row_decimals(np.array([0.944, 0.931, 0.00022]), np.array([0.2, 0.05, 0.0001]))
+    (3, [3, 3, 5])
+    """
+    greatest = _find_greatest(means)
+    narrowest = float(margins[margins > 0].min(initial=np.inf))
+    common = _choose_decimals(greatest, margin_of_error=narrowest)
+    noise = _NUMERICAL_ERROR * min(greatest, 1)
+    rows = zip(means, np.nan_to_num(margins), strict=True)
+    return common, [_choose_row_decimals(mean, margin, common, noise) for mean, margin in rows]
+
+
+def _find_greatest(means: NDArray[np.float64]) -> float:
+    """Return the greatest finite magnitude. It is 1 if all means are 0, which has no significant digits to count."""
+    return float(np.abs(means[np.isfinite(means)]).max(initial=0.0)) or 1.0
+
+
+def _choose_row_decimals(mean: float, margin_of_error: float, decimals: int, noise: float) -> int:
+    """Return the `decimals` of the column, or more if a precise mean needs them for two digits."""
     lost_detail = max(abs(mean - round(mean, decimals)), margin_of_error) if math.isfinite(mean) else 0
     if not noise < lost_detail < 10**-decimals:  # rounding hides nothing, or less than the margin of error
-        return _build_format(f"z.{decimals}f")
-
-    size = max(abs(mean), margin_of_error)
-    needed = count_decimals(size, digits=2)
-    if needed > decimals and size < _MIN_PLAIN_NUMBER:
-        return _build_format(".1e")
-    return _build_format(f"z.{max(needed, decimals)}f")
+        return decimals
+    return max(decimals, count_decimals(max(abs(mean), margin_of_error), digits=2))
 
 
 def _build_format(specification: str) -> _Format:

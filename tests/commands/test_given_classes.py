@@ -285,7 +285,7 @@ def test_the_command_of_a_page_names_the_file_of_the_model() -> None:
     Path("lab/mine.py").write_text(OTHERS)
     playback = Playback(load_model("lab/mine.py:Town"), Address("town"))
     run_command(SmallSweep(playback, {"size": "1,3"}, replicates=1).command)
-    assert Result.open("results/town").runs["size"].tolist() == [1, 3]
+    assert Result.open(*Path("results").glob("town-*")).runs["size"].tolist() == [1, 3]
 
 
 def test_the_command_of_a_page_repeats_the_runs_of_a_society() -> None:
@@ -299,7 +299,9 @@ def test_the_command_of_a_page_repeats_the_runs_of_a_society() -> None:
 
     run_command(page.command)
     assert len(set(shown)) == 4
-    assert Result.open("results/village").runs["honest_gain"].tolist() == pytest.approx(shown, rel=0.005)
+    assert Result.open(*Path("results").glob("village-*")).runs["honest_gain"].tolist() == pytest.approx(
+        shown, rel=0.005
+    )
 
 
 @pytest.mark.heavy

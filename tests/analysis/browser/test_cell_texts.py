@@ -2,7 +2,7 @@
 
 import pandas as pd
 import pytest
-from accord.analysis.browser.cell_texts import cell_label, format_estimate, is_share, run_texts
+from accord.analysis.browser.cell_texts import cell_label, choose_format, is_share, run_texts
 
 
 @pytest.mark.parametrize(
@@ -42,4 +42,25 @@ def test_each_kind_of_result_has_its_words() -> None:
 
 
 def test_a_wide_interval_does_not_round_a_large_mean_to_zero() -> None:
-    assert format_estimate(47, 318) == "50"
+    assert choose_format([(47, (-271, 365))], are_shares=False)(47) == "47"
+
+
+@pytest.mark.parametrize(
+    ("means_and_margins", "texts"),
+    [
+        ([(0.944, 0.35), (0.931, 0.05)], ["0.944", "0.931"]),
+        ([(1.45, 1.1), (1.4, 0.5), (1_250, 400)], ["1.4", "1.4", "1,250"]),
+        ([(0.00022, 0.0001), (0.5, 0.2), (1e-17, 1e-17)], ["0.00022", "0.500", "0.000"]),
+        ([(3e-7, 1e-7), (8e-9, 1e-9)], ["3e-07", "8e-09"]),
+        ([(-0.2, 7), (-11.01, 5.4)], ["-0.2", "-11.0"]),
+    ],
+)
+def test_the_means_of_a_chart_are_rounded_alike(means_and_margins: list, texts: list[str]) -> None:
+    estimates = [(mean, (mean - margin, mean + margin)) for mean, margin in means_and_margins]
+    format_mean = choose_format(estimates, are_shares=False)
+    assert [format_mean(mean) for mean, _ in estimates] == texts
+
+
+def test_rounding_hides_no_rare_failure() -> None:
+    format_mean = choose_format([(0.9983, (0.7, 1)), (0.5, (0.3, 0.7))], are_shares=False)
+    assert [format_mean(0.9983), format_mean(0.5)] == ["0.998", "0.500"]

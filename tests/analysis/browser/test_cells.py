@@ -67,8 +67,8 @@ def test_a_latency_is_marked_if_commands_got_no_answer() -> None:
     assert [each.unanswered > 0 for each in shown.cells] == [False, True]
     labels = [each["label"]["formatter"] for each in shown.option["series"][0]["data"]]
     assert [label.endswith("*") for label in labels] == [False, True]
-    assert shown.note.startswith("* Some commands got no answer.")
-    assert not cells(found, shown="throughput").note
+    assert shown.note.startswith("Outside the proven bounds: 2 of 4 runs. * Some commands got no answer.")
+    assert cells(found, shown="throughput").note == "Outside the proven bounds: 2 of 4 runs."
 
 
 def same_numbers(result: Result, figure: str, measure: str, column: str) -> list[float]:
@@ -173,8 +173,8 @@ def test_a_mean_has_only_the_digits_that_its_interval_supports() -> None:
         ["true_share_low", "true_share_high"]
     ].values.tolist()
     assert [cell.value for cell in shown.cells] == pytest.approx([0.358, 0.193], abs=0.005)
-    assert labels(shown) == shown.option["visualMap"]["text"] == ["0.36", "0.2"]
-    assert shown.option["series"][0]["data"][1]["name"].endswith("largest 0.5882; 95 % interval 0.0 to 0.6")
+    assert labels(shown) == shown.option["visualMap"]["text"] == ["0.36", "0.19"]
+    assert shown.option["series"][0]["data"][1]["name"].endswith("largest 0.5882; 95 % interval 0.00 to 0.60")
     assert shown.option["visualMap"]["hoverLink"] is False
 
 
@@ -202,7 +202,7 @@ def labels(shown: Cells) -> list[str]:
 def test_runs_without_a_clear_result_are_marked_and_counted() -> None:
     # with 30 liars, no voter decides
     found = sweep("sampling", {"voters": 100, "traitors": [0, 30], "max_steps": 60}, replicates=2)
-    assert labels(cells(found)) == ["1.0", "0.0"]  # the share of voters that decided
+    assert labels(cells(found)) == ["1.00", "0.00"]  # the share of voters that decided
     agreed = cells(found, shown="agreement held")
     assert labels(agreed) == ["100 %", "not tested"]
     assert labels(cells(found, shown="agreement violated")) == ["0 %", "not tested"]

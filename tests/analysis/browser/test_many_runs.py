@@ -206,4 +206,4 @@ def test_a_mean_has_only_the_digits_that_its_interval_supports(rows: dict[str, s
     (item,) = sweep.option("honest_gain")["series"][0]["data"]
     assert item["value"][-1] == pytest.approx(29.63, abs=0.01)
     assert item["label"]["formatter"] == "30"
-    assert item["name"].endswith("30, the mean of 10 runs" + ("" if rows else " (95 % interval 10 to 49)"))
+    assert item["name"].endswith("30, the mean of 10 runs (95 % interval 10 to 49)")

@@ -33,7 +33,7 @@ def test_the_command_has_the_same_runs(playback: Playback) -> None:
     sweep = SmallSweep(playback, {"traitors": "0..2", "rule": "linear,w-msr"}, 2)
     assert list(sweep.compute()) == list(range(1, 13))
     _, _, model, *settings = shlex.split(sweep.command)
-    settings, (_, replicates, _, seed) = settings[:-4], settings[-4:]
+    settings, (_, replicates, _, seed, *_) = settings[:-7], settings[-7:]
     factors = {name: [*read_levels(text)] for name, _, text in (each.partition("=") for each in settings)}
     runs = accord.sweep(model, factors, replicates=int(replicates), seed=int(seed)).runs
     for column, traitors in enumerate((0, 1, 2)):
@@ -79,7 +79,10 @@ def test_the_map_shows_the_share_of_runs(playback: Playback) -> None:
     data = sweep.option("validity")["series"][0]["data"]
     assert [each["value"] for each in data] == [[0, 0, 1.0], [1, 0, 0.0]]
     assert [each["label"]["formatter"] for each in data] == ["100%", "0%"]
-    assert data[1]["name"] == "number of traitors = 2, update rule = Linear: 0% of 2 runs"
+    assert (
+        data[1]["name"]
+        == "number of traitors = 2, update rule = Linear: 0% of 2 runs (95 % interval 0 % to 84 %)"
+    )
 
 
 def test_one_factor_gives_a_curve_with_intervals() -> None:
@@ -285,11 +288,11 @@ def test_a_curve_has_no_interval_where_no_price_can_be_false() -> None:
 def test_a_mean_by_role_states_its_weights() -> None:
     address = Address("market", {"conduct": "breach", "periods": "1"}, seed=1)
     sweep = SmallSweep(Playback(models["market"], address), {"traitors": "0,4"}, 4)
-    assert not sweep.describe_population("honest_change_buyer")
+    assert not sweep.list_notes("honest_change_buyer")
     list(sweep.compute())
-    (sentence,) = sweep.describe_population("honest_change_buyer")
+    definition, sentence = sweep.list_notes("honest_change_buyer")
     assert "gives each run equal weight" in sentence
-    assert not sweep.describe_population("honest_change")
+    assert sweep.list_notes("honest_change") == [definition]
 
 
 def test_a_result_has_the_cautions_of_a_stored_sweep() -> None:
@@ -299,7 +302,7 @@ def test_a_result_has_the_cautions_of_a_stored_sweep() -> None:
     list(sweep.compute())
     (caution,) = sweep.list_result_cautions("issue_price")
     assert "of the agreed price cover only runs with a deal (20 % to 50 %" in caution.plain
-    assert "omit runs without a deal" in sweep.endings("issue_price")
+    assert "omit runs without a deal" in sweep.list_notes("issue_price")[0]
     assert sweep.list_result_cautions("total_gain") == []
 
 
@@ -310,3 +313,29 @@ def test_a_latency_has_the_caution_about_the_first_election() -> None:
     list(sweep.compute())
     assert "first election" in sweep.list_result_cautions("latency")[0]
     assert sweep.list_result_cautions("latency_median") == []
+
+
+@pytest.mark.parametrize(
+    ("model", "settings", "varied", "note"),
+    [
+        (
+            "generals",
+            {"network": "wheel(n=7)", "f": "2"},
+            {"traitors": "0,1"},
+            "Outside the proven bounds: 2 of 2 runs.",
+        ),
+        ("generals", {}, {"network": "complete(n=4),complete(n=5)"}, "(n = 5) has 5 nodes and 10 links."),
+        (
+            "market",
+            {"periods": "1", "conduct": "breach"},
+            {"traitors": "2,4"},
+            "add traitors=0 to the sweep.",
+        ),
+    ],
+)
+def test_a_comparison_has_the_notes_of_its_command(
+    model: str, settings: dict, varied: dict, note: str
+) -> None:
+    sweep = SmallSweep(Playback(models[model], Address(model, settings)), varied, 1)
+    list(sweep.compute())
+    assert note in " ".join(sweep.list_notes(sweep.results[0]))
