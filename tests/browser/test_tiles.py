@@ -47,4 +47,4 @@ def test_charts_do_not_name_the_classes_of_honest_parties(visitor: Visitor, scen
     open_end(visitor, scene)
     charts = " ".join(visitor.charts.values())
     assert '"name":"Party"' in charts
-    assert not [name for name in ("Negotiator", "Bargainer", "Holder") if name in charts]
+    assert not [name for name in ("negotiator", "bargainer", "holder") if name in charts.lower()]

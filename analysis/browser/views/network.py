@@ -300,6 +300,8 @@ def _format_recorded_columns(model: AgreementModel, party_count: int) -> dict[st
     is_now = columns.pop("step") == model.clock
     nodes = columns.pop("party")[is_now].tolist()
     columns.pop("label", None)
+    if "role" in columns:  # the data call an honest party a negotiator, whatever it does
+        columns["role"] = np.where(columns["role"] == "negotiator", "honest", columns["role"].astype(object))
     return {
         name: _join_values_by_party(nodes, values[is_now].tolist(), party_count)
         for name, values in columns.items()
