@@ -59,11 +59,11 @@ def test_the_game_ends_with_the_wishes_of_the_employer_and_better_deals() -> Non
     assert [*deals] == ["Outcome", "salary in euros", "days of holiday", "Gain for you", "Gain for employer"]
     rows = deals.to_numpy().tolist()
     assert rows[:3] == [
-        ["Your deal", "50000", "20", "25", "65"],
-        ["Nash bargaining solution", "47000", "26", "52", "71"],
-        ["Pareto improvement", "45000", "26", "42", "85"],
+        ["Your deal", "50,000", "20", "25", "65"],
+        ["Nash bargaining solution", "47,000", "26", "52", "71"],
+        ["Pareto improvement", "45,000", "26", "42", "85"],
     ]
-    assert rows[-1] == ["Best deal for employer", "45000", "20", "0", "100"]
+    assert rows[-1] == ["Best deal for employer", "45,000", "20", "0", "100"]
     assert (
         remarks[-1] == "At stake for employer: 70 points for salary in euros, 30 points for days of holiday."
     )
