@@ -52,7 +52,7 @@ def answers(model: "StoreModel") -> Sketch:
 
     sketch = Sketch()
     colours = {_WRITE: GREEN, _READ: BLUE, _WRONG: VERMILION, _OPEN: GREY}
-    headings = [f"command {index + 1}" for index in range(first_shown, longest_history)]
+    headings = [f"command {index}" for index in range(first_shown, longest_history)]
     sketch.grid(headings, cells_by_label, colours)
     return sketch
 

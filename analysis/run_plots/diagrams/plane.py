@@ -61,5 +61,5 @@ def plane(model: "Vectors") -> Plot:
     title = f"Opinions at step {model.clock}"
     if is_far.any():
         title += f"; {plural(int(is_far.sum()), 'traitor')} far outside"
-    x, y = Axis.around("Coordinate 1", seen[:, 0]), Axis.around("Coordinate 2", seen[:, 1])
+    x, y = Axis.around("Coordinate 0", seen[:, 0]), Axis.around("Coordinate 1", seen[:, 1])
     return Plot(title, x, y, marks, (1, 1.1))

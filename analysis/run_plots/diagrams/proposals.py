@@ -18,7 +18,7 @@ __all__ = ["proposals"]
 
 @diagram("Proposals", model="legislature", place=0, main=True)
 def proposals(model: "Legislature") -> list[Plot]:
-    """Bars show the share that each member would get from the latest proposal, and how it votes."""
+    """Bars show each member's share and vote in the latest proposal. Proposal 1 is round 0 in the data."""
     bars = _plot_shares(model)
     if len(model.proposals) < 2:
         return [bars]

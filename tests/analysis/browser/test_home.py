@@ -81,7 +81,7 @@ def test_a_picture_has_marks_but_no_legend_or_labels(name: str) -> None:
 @pytest.mark.parametrize(
     ("name", "texts"),
     [
-        ("lost-disk", {"client 0", "command 1", "command 2", "writes 1", "reads 0 (wrong)"}),
+        ("lost-disk", {"client 0", "command 0", "command 1", "writes 1", "reads 0 (wrong)"}),
         ("two-threads-one-room", {"thread 0", "thread 1", "0", "1", "2", "outside", "inside"}),
         ("three-generals", set()),  # it has too many
     ],
