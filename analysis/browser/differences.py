@@ -32,13 +32,19 @@ class _Difference(NamedTuple):
 def describe_pinned(pinned: Playback, present: Playback) -> str:
     """Return the note about a pinned run. It names each differing setting, with its value in both runs."""
     if pinned is present:
-        return "This run is pinned. Change a setting, and the new run appears next to it."
+        change = (
+            "Change a setting, or edit your code and press Reset" if pinned.is_watched else "Change a setting"
+        )
+        return f"This run is pinned. {change}, and the new run appears next to it."
 
     differences = _list_differences(pinned.canonical, pinned.scenario, present)
     clauses = [f"{title} = {before} (now {now})" for title, before, now, _ in differences]
     if pinned.address.moves != present.address.moves:
         clauses.append("other moves")
-    return f"The pinned run has {'; '.join(clauses) or 'the same settings and the same seed'}."
+    note = f"The pinned run has {'; '.join(clauses) or 'the same settings and the same seed'}."
+    if pinned.is_watched and pinned.code_version != present.code_version:
+        return f"Your code has changed, and the pinned run keeps the earlier code. {note}"
+    return note
 
 
 def describe_change(scene: Scene, present: Playback) -> tuple[str, str]:

@@ -2,8 +2,10 @@
 
 import csv
 import json
-from collections.abc import Callable
-from io import BytesIO, TextIOWrapper
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from io import BytesIO, StringIO
+from math import isnan
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 from zipfile import ZIP_DEFLATED, ZipFile
@@ -11,16 +13,22 @@ from zipfile import ZIP_DEFLATED, ZipFile
 import numpy as np
 import pandas as pd
 
-from ...core.side_effects import SideEffectError, guard_repeat
+from ...core.errors import InputError
+from ...core.side_effects import guard_repeat
+from ...experiments.user_code.file_paths import without_folders
 from ...models.catalogue.generals import Generals
 from ...models.files.safe_names import file_name
+from ...models.mesa_model import MesaModel
 from ...models.records import Detail
 from ..reports.escaping import format_csv
 from ..subjects.held_values import held, quantity
 from ..subjects.mesa_model import is_society
 from ..subjects.model_types import has_deals
 from ..subjects.opinions import shown_opinions
+from .error_messages import message_of
 from .playback import Playback
+from .repetition_notes import OTHER_NUMBERS
+from .saving import Saving
 
 if TYPE_CHECKING:
     from ...models.agreement import AgreementModel
@@ -32,66 +40,123 @@ __all__ = ["frames_of"]
 _Reader = Callable[[Any], Any]
 
 
-def frames_of(playback: Playback) -> bytes:
+def frames_of(playback: Playback, saving: Saving | None = None) -> bytes:
     """Return a ZIP archive with the records of a run up to the present step, as CSV files.
 
     It contains all frames and tables of the model, and each party's opinion at each step. Models whose parties hold
     prices or other values have these instead of opinions. A traitor has the value that it says, as in the charts.
-    The archive also contains the address of the present step.
+    The archive also contains the address of the present step. `missing.txt` and the notes of `saving` say what it
+    lacks. It never mixes the numbers of the page with those of a repetition that differs.
     """
-    omission = ""  # the text of missing.txt, which says what the archive lacks
+    saving = saving or Saving()
     with playback.lock:
-        model = playback.model
-        record = model.recorded()
-        run = {key: [value] for key, value in record.run.items()}
-        frames: dict[str, Any] = {"run": run, "steps": record.steps, "parties": record.parties}
-        # A page records only what its charts need. If frames are missing, the run is repeated with all of them.
-        # `frame_outcomes` has all frames that the model declares, and `model.record` names the recorded ones.
-        has_all_frames = model.frame_outcomes.keys() <= model.record
-        if not has_all_frames:
-            try:
-                repetition = _repeat_with_all_frames(playback)
-                record = repetition.model.recorded()
-            except SideEffectError as error:
-                omission = f"Some frames are missing: {error}.\n"
-        frames |= record.frames
-        if has_deals(model) and not is_society(model):
-            frames["deals"] = _complete_deal_frame(model, frames.get("deals", {}))
+        address, last_step = playback.here, playback.complete_step
+        failure = playback.failure
+        frames = {} if failure else _read_frames(playback.model, saving)
+        readers = _choose_readers(playback.model)
+        lacks_frames = not playback.model.frame_outcomes.keys() <= _list_known_frames(playback.model)
 
-    # This frame has one row for each table of the model: its name, and its columns as JSON.
-    tables = frames.pop(Detail.TABLES, {"table": (), "columns": ()})
-    frames_and_tables = list(frames.items())
-    for name, columns_json in zip(tables["table"], tables["columns"], strict=True):
-        frames_and_tables.append((name, json.loads(columns_json)))
+    if failure:
+        saving.notes.append(f"The data end at step {last_step}. {failure}.")
+        frames = _read_frames_before_error(playback, last_step, saving)
+    elif lacks_frames:  # a page records only what its charts need
+        with _note_failure(saving, "Some frames are missing"):
+            frames |= _read_further_frames(_repeat_with_all_frames(playback, last_step, saving).model)
 
     buffer = BytesIO()
     with ZipFile(buffer, "w", ZIP_DEFLATED) as archive:
-        for name, columns in frames_and_tables:
-            if columns:
-                archive.writestr(_choose_file_name(archive, name), format_csv(pd.DataFrame(columns)))
-        for name, read_values in _choose_readers(model).items():
-            try:
-                with guard_repeat(type(model), model.scenario):
-                    _write_values(archive, name, read_values, playback)
-            except SideEffectError as error:
-                omission += f"The {name} of some or all steps are missing: {error}.\n"
-        if omission:
-            archive.writestr("missing.txt", omission)
-        archive.writestr("address.txt", f"{playback.here}\n")
+        for name, table in _list_tables(frames):
+            archive.writestr(_choose_file_name(archive, name), format_csv(table))
+        for name, read_values in readers.items():
+            with _note_failure(saving, f"The {name} of the steps are missing"):
+                values = _format_values(name, read_values, playback, last_step, saving)
+                archive.writestr(_choose_file_name(archive, name), values)
+        if saving.notes:
+            archive.writestr("missing.txt", without_folders("\n".join(saving.notes)) + "\n")
+        archive.writestr("address.txt", f"{address}\n")
     return buffer.getvalue()
 
 
-def _repeat_with_all_frames(playback: Playback) -> Playback:
-    """Repeat a run up to its present step, and record every frame that its model declares.
+@contextmanager
+def _note_failure(saving: Saving, consequence: str) -> Iterator[None]:
+    """Turn an error into a note, so that the rest of the data is still saved."""
+    try:
+        yield
+    except Exception as error:  # a bug or a side effect in the user's code
+        saving.notes.append(f"{consequence}: {message_of(error)}.")
 
-    Raises SideEffectError if the user's code has side effects in the repetition.
+
+def _list_known_frames(model: "AgreementModel") -> set[str]:
+    """Return the frames that a model can provide. A Mesa model keeps its deals even if they are not recorded."""
+    return {*model.frame_outcomes} if isinstance(model, MesaModel) else {*model.record}
+
+
+def _read_frames(model: "AgreementModel", saving: Saving) -> dict[str, pd.DataFrame]:
+    """Return the frames of a model. If one of the user's methods fails, return those that do not need it."""
+    frames: dict[str, pd.DataFrame] = {}
+    with _note_failure(saving, "The results of the run are missing"):
+        record = model.recorded()
+        run = {key: [value] for key, value in record.run.items()}
+        frames = _copy_frames({"run": run, "steps": record.steps, "parties": record.parties})
+        frames |= _read_further_frames(model, record.frames)
+    if not frames:
+        for name, read_columns in (("steps", model.step_columns), ("parties", model.party_columns)):
+            with _note_failure(saving, f"The frame {name} is missing"):
+                frames |= _copy_frames({name: read_columns()})
+    return frames
+
+
+def _read_further_frames(
+    model: "AgreementModel", recorded: Mapping[str, Any] | None = None
+) -> dict[str, pd.DataFrame]:
+    """Return the frames that only some models have. `recorded` has them if the record was read already."""
+    frames = dict(model.recorded().frames if recorded is None else recorded)
+    if isinstance(model, MesaModel):
+        frames = {name: model.frame_columns(name) for name in model.frame_outcomes}
+    if has_deals(model) and not is_society(model):
+        frames["deals"] = _complete_deal_frame(model, frames.get("deals", {}))
+    return _copy_frames(frames)
+
+
+def _copy_frames(frames: Mapping[str, Any]) -> dict[str, pd.DataFrame]:
+    """Return frames that later steps of a playing run cannot change."""
+    return {name: pd.DataFrame(columns) for name, columns in frames.items() if columns}
+
+
+def _read_frames_before_error(playback: Playback, last_step: int, saving: Saving) -> dict[str, pd.DataFrame]:
+    """Return the frames of a run whose next step has failed. Its own model has made a part of this step."""
+    with _note_failure(saving, f"The last rows can contain a part of step {last_step + 1}"):
+        return _read_frames(_repeat_with_all_frames(playback, last_step, saving).model, saving)
+    with playback.lock:
+        return _read_frames(playback.model, saving)
+
+
+def _list_tables(frames: Mapping[str, pd.DataFrame]) -> list[tuple[str, pd.DataFrame]]:
+    """Return the frames with their names. The tables of a Mesa model replace the frame that has a row for each."""
+    named = [(name, frame) for name, frame in frames.items() if name != Detail.TABLES]
+    if Detail.TABLES in frames:
+        for name, columns_json in frames[Detail.TABLES][["table", "columns"]].itertuples(index=False):
+            named += _copy_frames({name: json.loads(columns_json)}).items()
+    return named
+
+
+def _repeat_with_all_frames(playback: Playback, last_step: int, saving: Saving) -> Playback:
+    """Repeat a run up to a step, and record every frame that its model declares.
+
+    Raises InputError if the repetition differs, has side effects, or is stopped.
     """
-    model = playback.model
-    with guard_repeat(type(model), model.scenario):
-        start = playback.address.at(0)
-        repetition = Playback(playback.kind, start, [*model.frame_outcomes], scenario=playback.scenario)
-        repetition.go(playback.step)
-    return repetition
+    with guard_repeat(playback.kind, playback.scenario):
+        run = playback.repeat([*playback.kind.frame_outcomes])
+        for _ in saving.walk(run, last_step):
+            _require_same_run(run)
+    if run.step < last_step:
+        raise InputError(f"you stopped at step {run.step}")
+    return run
+
+
+def _require_same_run(run: Playback) -> None:
+    if run.has_diverged:
+        raise InputError(f"accord would have to repeat the run, but {OTHER_NUMBERS}")
 
 
 def _choose_file_name(archive: ZipFile, name: str) -> str:
@@ -146,31 +211,32 @@ def _read_shown_values(model: "AgreementModel") -> Any:
     return None if values is None else shown_opinions(model, values)
 
 
-def _write_values(archive: ZipFile, name: str, read_values: _Reader, playback: Playback) -> None:
-    """Write what each party held at each step. Vectors have one row for each coordinate.
+def _format_values(
+    name: str, read_values: _Reader, playback: Playback, last_step: int, saving: Saving
+) -> str:
+    """Return what each party held at each step, as CSV. Vectors have one row for each coordinate.
 
-    The run is repeated, because a playback keeps only some steps.
+    The run is repeated, because a playback keeps only some steps. Raises InputError if the repetition differs or has
+    side effects.
     """
-    run = Playback(playback.kind, playback.address.at(0), scenario=playback.scenario)
-    last_step = playback.step
-    with (
-        archive.open(_choose_file_name(archive, name), "w", force_zip64=True) as file,
-        TextIOWrapper(file, "utf-8", newline="") as text_file,
-    ):
-        write_row = csv.writer(text_file, lineterminator="\n").writerow
-        values = read_values(run.model)
-        parties = range(0 if values is None else len(values))
-        has_vectors = np.ndim(values) == 2
-        key_columns = ["step", "coordinate"] if has_vectors else ["step"]
-        header = [*key_columns, *map(run.model.label, parties)]
-        text_file.write(format_csv(pd.DataFrame(columns=header)))
-
-        while values is not None:
+    text = StringIO()
+    write_row = csv.writer(text, lineterminator="\n").writerow
+    with guard_repeat(playback.kind, playback.scenario):
+        run = playback.repeat()
+        for step in saving.walk(run, last_step):
+            _require_same_run(run)
+            values = read_values(run.model)
+            if values is None:
+                continue
+            has_vectors = np.ndim(values) == 2
+            if not text.tell():
+                key_columns = ["step", "coordinate"] if has_vectors else ["step"]
+                header = [*key_columns, *map(run.model.label, range(len(values)))]
+                text.write(format_csv(pd.DataFrame(columns=header)))
             rows_by_coordinate = np.atleast_2d(values.T).tolist()  # one column for each party
             for coordinate, row in enumerate(rows_by_coordinate):
-                cells = ["" if value != value else value for value in row]  # only NaN differs from itself
-                write_row([run.step, coordinate, *cells] if has_vectors else [run.step, *cells])
-            if run.step >= last_step:
-                break
-            run.go(run.step + 1)
-            values = read_values(run.model)
+                cells = ["" if isnan(value) else value for value in row]
+                write_row([step, coordinate, *cells] if has_vectors else [step, *cells])
+    if run.step < last_step:
+        saving.notes.append(f"The {name} end at step {run.step} of {last_step}, where you stopped.")
+    return text.getvalue()

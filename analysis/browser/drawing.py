@@ -6,7 +6,7 @@ from typing import Any
 
 import solara
 
-__all__ = ["Drawing"]
+__all__ = ["Drawing", "format_json"]
 
 
 # Solara passes the arguments to the Vue component in chart.vue, which does the drawing. The function needs no body.
@@ -45,11 +45,11 @@ def Drawing(
         # The first series draws the links of a network.
         # It is a separate argument, so that Solara sends it only if it has changed.
         link_series, *other_series = option["series"]
-        links = _format_json(link_series)
+        links = format_json(link_series)
         option = {**option, "series": other_series}
     # The chart is sent as JSON text. Otherwise, Solara and Vue would visit each of its numbers several times a step.
     return _Chart(
-        option=_format_json(option),
+        option=format_json(option),
         links=links,
         name=name,
         height=height,
@@ -60,7 +60,7 @@ def Drawing(
     )
 
 
-def _format_json(data: Mapping[str, Any]) -> str:
+def format_json(data: Mapping[str, Any]) -> str:
     """Return data as JSON. JSON has no infinite numbers and no NaN, so they become missing values."""
     # `default` converts the numbers and arrays of NumPy.
     text = json.dumps(data, separators=(",", ":"), default=lambda number: number.tolist())

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ..styles.style import GREY
-from .curves import span
+from .axes import join_axes, list_components
 
 __all__ = ["with_earlier"]
 
@@ -23,39 +23,23 @@ def with_earlier(now: Mapping[str, Any], earlier: Mapping[str, Any]) -> Mapping[
     # Both charts are in the format of Apache ECharts, in which "xAxis" and "yAxis" have one axis or a list of axes.
     axes: dict[str, Any] = {}
     for name in ("xAxis", "yAxis"):
-        present_axes, earlier_axes = _list_components(now[name]), _list_components(earlier[name])
+        present_axes, earlier_axes = list_components(now[name]), list_components(earlier[name])
         present_types = [axis["type"] for axis in present_axes]
         earlier_types = [axis["type"] for axis in earlier_axes]
         if present_types != earlier_types or present_types[0] == "category":
             return now
-        joined = [_join_axes(*pair) for pair in zip(present_axes, earlier_axes, strict=True)]
+        joined = [join_axes(*pair) for pair in zip(present_axes, earlier_axes, strict=True)]
         axes[name] = joined if isinstance(now[name], list) else joined[0]
 
     # A line has its points in its entry "data", or names columns of the chart's dataset in its entry "encode".
     # In the joint chart, the dataset of the earlier run has the index 1.
     has_dataset = "dataset" in earlier
     datasets = {"dataset": [now["dataset"], earlier["dataset"]]} if has_dataset else {}
-    legend, *other_legends = _list_components(now.get("legend", {}))
+    legend, *other_legends = list_components(now.get("legend", {}))
     # a legend of the type "scroll" stays in one line
     legend = {"type": "scroll", **legend, "data": [*legend.get("data", ()), _LEGEND_NAME]}
     series = [*now["series"], *_draw_in_grey(earlier["series"], has_dataset=has_dataset)]
     return {**now, **axes, **datasets, "legend": [legend, *other_legends], "series": series}
-
-
-def _list_components(entry: Any) -> list[Any]:
-    return entry if isinstance(entry, list) else [entry]
-
-
-def _join_axes(present: dict[str, Any], earlier: dict[str, Any]) -> dict[str, Any]:
-    """Return an axis that contains the values of both axes."""
-    if "min" not in present or "max" not in present:
-        return present
-    low, high = min(present["min"], earlier["min"]), max(present["max"], earlier["max"])
-    if (low, high) == (present["min"], present["max"]):
-        return present
-    if "interval" in present:  # the distance between ticks must fit the new ends
-        return {**present, **span([low, high])}
-    return {**present, "min": low, "max": high}
 
 
 def _draw_in_grey(series: list[dict[str, Any]], *, has_dataset: bool) -> Iterator[dict[str, Any]]:

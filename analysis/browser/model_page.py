@@ -16,7 +16,6 @@ from ...models.networks.topologies.given import Given
 from ..labels import heading
 from .address import Address
 from .allegiance import can_turn_nodes, turn_node
-from .deadlocks import explain_deadlocks
 from .differences import describe_pinned
 from .error_messages import message_of
 from .game import has_person
@@ -29,17 +28,18 @@ from .opening import use_opening
 from .playback import Playback
 from .player import use_player
 from .puzzle import PuzzlePanel
+from .repetition_notes import list_repetition_notes
+from .run_results import PinnedResults, Verdict, show_results, use_deadlocks
 from .scenes import Scene, side_of
 from .settings import Habits, Settings
 from .site import SITE, purpose
 from .small_sweep import SmallSweep
 from .state import use_state_of
-from .story import Answer, Changed, Cost, Happened, Question, Rule, Treachery, state_rule
+from .story import Answer, Changed, Question, Rule, state_rule
 from .switches import Switches, find_switched_scene, list_switches
 from .transcript import Transcript
 from .transport import Tools, Transport
-from .verdict_panel import VerdictPanel
-from .view_panel import Seen, use_views
+from .view_panel import Seen, SeenWithPinned, use_views
 from .views import View
 
 __all__ = ["ModelPage"]
@@ -138,8 +138,7 @@ def Run(
     player = use_player(playback, pinned, scene, habits, bench.load_edits)
     frame = player.frame
     to = player.go_to
-    with playback.lock:
-        deadlocks = solara.use_memo(lambda: explain_deadlocks(playback), [playback, playback.running])
+    deadlocks = use_deadlocks(playback)
 
     compared = [playback, *filter(None, [pinned])] if has_settings else []
     last, set_last = use_state_of(playback, 0)
@@ -174,11 +173,11 @@ def Run(
     def charts(views: list[View]) -> None:
         if playback.is_secret:
             return
-        earlier = None if pinned else bench.earlier
         for view in views:
-            Seen(view, playback, frame, to, earlier, turn=turn if can_turn else None).key(view.title)
             if pinned:
-                Seen(view, pinned, frame, to, None, is_pinned=True).key(f"pinned {view.title}")
+                SeenWithPinned(view, playback, pinned, frame, to, turn if can_turn else None).key(view.title)
+            else:
+                Seen(view, playback, frame, to, bench.earlier, turn if can_turn else None).key(view.title)
 
     is_game = has_person(playback.scenario)
     has_switches = bool(list_switches(playback))
@@ -205,6 +204,8 @@ def Run(
                 rv.Html(tag="div", class_="accord-pinned", attributes={"role": "status"}, children=[note])
             for sentence in map(str, warned):
                 solara.Warning(f"{sentence}.", dense=True)
+            for note in list_repetition_notes(playback, pinned):
+                solara.Warning(note, dense=True)
             if player.trouble:
                 solara.Error(player.trouble)
             if isinstance(getattr(playback.model.scenario, "network", None), File | Given):
@@ -228,11 +229,9 @@ def Run(
                                 "Charts appear when the model collects data or its agents make deals."
                             )
                     with solara.Div(classes=["accord-beside"]):
-                        Treachery(playback, frame)
-                        for sentence in deadlocks:
-                            solara.Warning(f"{sentence}.", dense=True).key(sentence)
-                        Cost(playback, frame)
-                        Happened(playback, frame, is_playing=player.is_playing)
+                        if pinned:
+                            PlainText("h3", f"Present run, step {playback.step}")
+                        show_results(playback, frame, player.is_playing, deadlocks)
                         if scene and scene.puzzle:
                             PuzzlePanel(scene, playback, has_ended=not playback.running).key(
                                 f"puzzle {bench.key}"
@@ -243,7 +242,9 @@ def Run(
                             Answer(told, playback.seen >= told[0].step or not playback.running)
                         elif scene:
                             Answer((scene, scene.side), False, is_changed=True)
-                        VerdictPanel(playback, frame, to)
+                        Verdict(playback, frame, to)
+                    if pinned:
+                        PinnedResults(pinned, frame, to, player.is_playing, player.runs.pinned_error)
             is_pinned = bench.pinned is not None
             Tools(playback, frame, is_pinned, lambda: bench.pin(None if is_pinned else playback)).key("tools")
             with solara.Div().key("comparison"):

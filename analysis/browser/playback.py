@@ -7,7 +7,7 @@ run stops in the middle of a step when it needs another move, and is repeated as
 """
 
 from collections.abc import Collection, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from dataclasses import replace
 from math import inf
 from sys import maxsize
@@ -23,6 +23,7 @@ from ...models.agreement import AgreementModel
 from ...models.catalogue.generals import Generals
 from ...models.declarations import Feature, features
 from ...models.limits import DEALING_STEPS, STEPS
+from ...models.mesa_model import MesaModel
 from ...models.messages.base import MessageModel
 from ...models.messages.trace import Schedule
 from ...models.records import Detail
@@ -30,11 +31,14 @@ from ...models.scenario import Scenario
 from ...models.seeds import Seed
 from ..subjects.held_values import Trail
 from .address import Address
+from .error_messages import message_of
+from .fingerprints import Fingerprints
 from .game import Script, Waiting, has_person
+from .kept_seeds import KeptSeeds
 from .own_runs import reserve_generators, runs_user_code
 from .site import SITE
 
-__all__ = ["Playback", "Together"]
+__all__ = ["Playback"]
 
 _OPENING = (
     10.0  # seconds that a run may compute to reach the step at which it opens, or the next turn of a game
@@ -55,6 +59,8 @@ class Playback:
         Further frames that the model records.
     scenario
         The scenario of the address, if it exists already. It keeps its classes when the user edits their file.
+    original
+        The playback that this one repeats; see `repeat`.
 
     Attributes
     ----------
@@ -68,6 +74,10 @@ class Playback:
         The last step of the run, once the playback has reached it.
     code_version : int
         The number of edits of the user's files that the site had loaded at the start of the run.
+    failure : str
+        A sentence about the error with which the present step has stopped halfway; empty if the step is complete.
+    has_diverged : bool
+        Whether the user's code gave other numbers when the run was repeated.
     is_between : bool
         Whether `deliver` has delivered some messages of the next step, but not all.
     turn : Turn or None
@@ -94,7 +104,7 @@ class Playback:
 
     turn: Turn | None
     _script: Script  # supplies the person's moves from the address, and counts those that were made
-    _has_failed_step: bool  # whether a step has stopped halfway with an error
+    failure: str
 
     def __init__(
         self,
@@ -103,6 +113,7 @@ class Playback:
         frames: Collection[str] = (),
         *,
         scenario: Scenario | None = None,
+        original: "Playback | None" = None,
     ) -> None:
         self._frames = frames
         self.kind = kind
@@ -110,9 +121,13 @@ class Playback:
         self.code_version = SITE.code.version
         # Caches keep the results of the user's code only within one call of accord. Every repetition of the run enters
         # the same call, so that going back gives the same network.
-        self._call_id = identify_call()
+        self._call_id: str = original._call_id if original else identify_call()
         with enter_call(self._call_id):
             self.scenario = address.scenario(kind) if scenario is None else scenario
+        self._seeds: KeptSeeds = original._seeds if original else KeptSeeds()
+        self._fingerprints: Fingerprints = original._fingerprints if original else Fingerprints()
+        self.has_diverged: bool = original is not None and original.has_diverged
+        self._runs_user_code = runs_user_code(kind, self.scenario)
         # While this lock is held, no other browser tab uses the global random generators.
         self._generator_lock = reserve_generators(kind, self.scenario)
         self.is_secret = has_person(self.scenario)
@@ -162,8 +177,18 @@ class Playback:
 
     @property
     def here(self) -> Address:
-        """The address of the run at the present step."""
-        return self.address.at(self.step)
+        """The address of the run at the present step, or at the one before if this step has failed."""
+        return self.address.at(self.complete_step)
+
+    @property
+    def complete_step(self) -> int:
+        """The present step, or the one before if this step has failed."""
+        return self._complete_step if self.failure else self.step
+
+    @property
+    def unseeded_places(self) -> list[str]:
+        """The lines of the user's code that have created a random generator without a seed."""
+        return self._seeds.places
 
     @property
     def canonical(self) -> Address:
@@ -195,14 +220,15 @@ class Playback:
         deadline = monotonic() + within
         with self.lock:
             is_past_step = step < self.step or (step == self.step and self.is_between)
-            if is_past_step or self._has_failed_step:
+            if is_past_step or self.failure or self._has_failed_start:
+                self._keep_fingerprint()
                 self._restart()
             while self.running and self.model.clock < step:
                 self._check_step_limits()
                 with self._supply_answers():
                     self.model.step()
-                self.is_between = False
-                self.trail.note(self.model)
+                    self.is_between = False
+                    self._note_step()
                 if monotonic() >= deadline:
                     break
             self.seen = max(self.seen, self.step)
@@ -210,6 +236,18 @@ class Playback:
                 self.last = self.step
                 self.is_secret = False
             return self.step >= step or not self.running
+
+    def repeat(self, frames: Collection[str] = ()) -> "Playback":
+        """Return another playback of the same run, at step 0, which also records some further `frames`."""
+        with self.lock:
+            self._keep_fingerprint()
+        return Playback(self.kind, self.address.at(0), frames, scenario=self.scenario, original=self)
+
+    def describe_error(self, error: Exception) -> str:
+        """Return a sentence about an error of `go` or `deliver`, with the step that it has prevented."""
+        if self._has_failed_start:
+            return f"The run could not start again: {message_of(error)}"
+        return self.failure or f"The run cannot go beyond step {self.step}: {message_of(error)}"
 
     def play(self, move: Reply) -> None:
         """Make the move for which the run waits, and go on to the next turn or to the end.
@@ -241,7 +279,7 @@ class Playback:
         if not isinstance(model, MessageModel) or not self.running:
             return False
         # A replicated store sends too many messages to show them one by one.
-        if Feature.STORE in features(model) or self._has_failed_step:
+        if Feature.STORE in features(model) or self.failure:
             return False
         # Such a model has its own `step`, which may change the messages before they arrive.
         if not model.can_skip_steps:
@@ -263,13 +301,39 @@ class Playback:
     def _supply_answers(self) -> Iterator[None]:
         """Supply the moves of the address and the answers of language models. Note a turn that has no move yet."""
         try:
-            with self._generator_lock, self._use_records(), played_by(self._script):
+            with self._enter_run(), played_by(self._script):
                 yield
         except Waiting as waiting:
             self.turn = waiting.turn
-        except Exception:
-            self._has_failed_step = True
+        except Exception as error:
+            self.failure = f"Step {self._complete_step + 1} failed: {message_of(error)}"
             raise
+
+    @contextmanager
+    def _enter_run(self) -> Iterator[None]:
+        """Provide what the model needs in its constructor and in each step."""
+        kept_seeds = self._seeds.supply() if self._runs_user_code else nullcontext()
+        try:
+            with self._generator_lock, self._use_records(), kept_seeds:
+                yield
+        except SystemExit as error:  # it would end the thread without a word
+            raise InputError("your code calls exit", "set running = False to end a run") from error
+
+    def _note_step(self) -> None:
+        """Record a step that is complete, and compare it with the same step of earlier repetitions."""
+        self.trail.note(self.model)
+        self._complete_step = self.step
+        if self._is_compared and not self._fingerprints.match(self.model):
+            self.has_diverged = True
+
+    def _keep_fingerprint(self) -> None:
+        if self._is_compared and not (self.is_between or self.failure):
+            self._fingerprints.keep(self.model)
+
+    @property
+    def _is_compared(self) -> bool:
+        """Whether repetitions must be checked. Built-in code always gives the same run."""
+        return self._runs_user_code and self.turn is None
 
     def _check_moves(self) -> None:
         """Raise an InputError unless all moves of the address are possible."""
@@ -299,22 +363,24 @@ class Playback:
     def _restart(self) -> None:
         """Create the model anew, at step 0."""
         self.turn = None
-        self._has_failed_step = False
+        self._has_failed_start = True  # until the constructor returns
+        self._seeds = self._seeds.rewind()
         self._script = Script(self.address.moves)
-        self.is_between = False  # whether messages of the next step were delivered
         trace_options: dict[str, Any] = {}
         if issubclass(self.kind, MessageModel):
             trace_options = {"traced": True, "schedule": self._get_schedule()}
         # Only markets have accusations. Their many bids and asks are not recorded, because no view shows them.
         is_market = Detail.ACCUSATIONS in self.kind.frame_outcomes
         further_frames = tuple(self._frames) if is_market else (Detail.OFFERS, *self._frames)
+        if issubclass(self.kind, MesaModel):
+            further_frames += (Detail.TABLES,)
 
         seed: int | Seed = self.address.seed
         if self._get_schedule() is not None:
             # The cautions about the settings do not apply to a recorded schedule. With a `Seed` instead of a number,
             # the model does not issue them.
             seed = Seed.of(seed, self.address.replicate)
-        with self._generator_lock, self._use_records(), enter_call(self._call_id):
+        with self._enter_run(), enter_call(self._call_id):
             self.model: AgreementModel = self.kind(
                 self.scenario,
                 rng=seed,
@@ -323,45 +389,16 @@ class Playback:
                 **trace_options,
             )
 
+        self._has_failed_start = self.is_between = False
+        self.failure = ""
+        self._complete_step = 0
         self._start_generals()
         self.trail = Trail()
-        self.trail.note(self.model)
+        self._note_step()
 
     def _start_generals(self) -> None:
         """Let built-in generals send their first messages, which would otherwise leave and arrive within step 1."""
         model = self.model
-        if isinstance(model, Generals) and not runs_user_code(self.kind, self.scenario):
+        if isinstance(model, Generals) and not self._runs_user_code:
             with self._supply_answers():
                 model.simulation.drain(0)  # process the events up to time 0
-
-
-class Together:
-    """One run, or several runs that share one set of controls. A run that has ended waits for the others."""
-
-    def __init__(self, *runs: Playback) -> None:
-        self._runs = runs
-
-    @property
-    def step(self) -> int:
-        """The present step: the largest one, if some runs have ended."""
-        return max(run.step for run in self._runs)
-
-    @property
-    def seen(self) -> int:
-        """The largest step that any run has reached so far."""
-        return max(run.seen for run in self._runs)
-
-    @property
-    def running(self) -> bool:
-        """Whether any run has a next step."""
-        return any(run.running for run in self._runs)
-
-    def go(self, step: int, within: float = inf) -> bool:
-        """Go to a step in all runs. `Playback.go` explains the parameters and the result."""
-        arrived = [run.go(step, within) for run in self._runs]
-        return all(arrived)
-
-    def deliver(self) -> bool:
-        """Deliver one message in each run. Return False if no run has a message left in its next step."""
-        delivered = [run.deliver() for run in self._runs]
-        return any(delivered)

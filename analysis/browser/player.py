@@ -13,10 +13,11 @@ from ...models.agreement import AgreementModel
 from ...models.catalogue.price_ledger import PriceLedger
 from ...models.declarations import Feature, features
 from .error_messages import message_of
-from .playback import Playback, Together
+from .playback import Playback
 from .scenes import Scene
 from .settings import Habits
 from .state import use_state_of
+from .together import Together
 from .transport import SPEEDS
 
 __all__ = ["Player", "use_player"]
@@ -70,7 +71,7 @@ def use_player(
 ) -> Player:
     """Play a run in a component, together with a pinned run. Going to step 0 after an edit calls `load_edits`."""
     frame, set_frame = solara.use_state(0)
-    goal, set_goal = use_state_of(playback, _Goal(maxsize) if habits.plays else _HERE)
+    goal, set_goal = use_state_of(playback, _choose_first_goal(playback, habits))
     speed, set_speed = use_state_of(
         playback, habits.speed or (_choose_scene_speed(scene, playback.model) if scene else 5)
     )
@@ -124,7 +125,7 @@ def use_player(
         try:
             return advance()
         except Exception as error:  # a bug in the model must not break the page
-            set_trouble(f"Step {runs.step} failed: {message_of(error)}")
+            set_trouble(playback.describe_error(error))
             return True
 
     def compute_frame(stride: int) -> bool:
@@ -182,12 +183,19 @@ def use_player(
     )
 
 
+def _choose_first_goal(playback: Playback, habits: Habits) -> _Goal:
+    """Return the goal of a run that has just opened. A slow run opens before it has reached the step of its address."""
+    if habits.plays:
+        return _Goal(maxsize)
+    wanted = playback.address.step or 0
+    return _Goal(wanted, fast=True) if playback.running and playback.step < wanted else _HERE
+
+
 def _join_runs(playback: Playback, pinned: Playback | None) -> Together:
     """Return the runs that share the controls, after bringing a pinned run to the present step."""
-    if pinned is None:
-        return Together(playback)
-    pinned.go(playback.step, _BURST)
-    return Together(playback, pinned)
+    runs = Together(playback, pinned)
+    runs.bring_pinned_to(playback.step, _BURST)
+    return runs
 
 
 def _shows_single_messages(scene: Scene | None) -> bool:

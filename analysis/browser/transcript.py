@@ -17,9 +17,10 @@ from .markup import PlainText
 from .playback import Playback
 from .plots import plots_to_chart
 
-__all__ = ["Transcript", "as_html", "said"]
+__all__ = ["NUMBERING", "Transcript", "as_html", "said"]
 
 _MOST = 200  # largest number of moves on a page
+NUMBERING = "Rounds and sessions count from 1 here, but from 0 in the data."
 
 
 def _session(playback: Playback) -> Table | None:
@@ -95,6 +96,7 @@ def Transcript(playback: Playback, frame: int, is_pinned: bool = False) -> None:
     notes = [f"{which} offers and answers{messages}."]
     if len(tables) > 1:
         notes.append(f"This is session {tables.index(table) + 1} of {len(tables)}.")
+    notes.append(NUMBERING)
 
     with solara.Div(classes=["accord-view", *(["is-pinned"] if is_pinned else [])]):
         PlainText("h3", title)

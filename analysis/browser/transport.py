@@ -1,6 +1,8 @@
 """The playback controls, and the tools for a whole run: pin it, save it as data or as a film, and link to it."""
 
 from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
 from sys import maxsize
 
 import solara
@@ -11,8 +13,10 @@ from ..runs.reached_limit import name_reached_limit
 from .choice import Choice
 from .download import frames_of
 from .film import film
-from .playback import Playback, Together
+from .playback import Playback
 from .python_line import write_python
+from .save_button import SaveButton
+from .together import Together
 
 __all__ = ["SPEEDS", "Tools", "Transport"]
 
@@ -90,9 +94,9 @@ def Tools(playback: Playback, frame: int, is_pinned: bool, pin: Callable[[], Non
             )
             name = file_name(playback.address.model)
             hint = "Save the values of this single run as CSV files"
-            Saved("Data", "mdi-table", hint, f"{name}.zip", lambda: frames_of(playback))
+            SaveButton("Data", "mdi-table", hint, f"{name}.zip", partial(frames_of, playback))
             hint = "Save a page that plays alone"
-            Saved("Film", "mdi-movie-outline", hint, f"{name}.html", lambda: film(playback))
+            SaveButton("Film", "mdi-movie-outline", hint, f"{name}.html", partial(film, playback))
             hint = "Copy the line of Python that repeats this run"
             Copy(label="Python", icon="mdi-language-python", hint=hint, text=code, is_path=False)
         hint = "Copy the address of this step"
@@ -104,19 +108,13 @@ def Copy(label: str, icon: str, hint: str, text: str, is_path: bool) -> None:
     """Show a button that copies a text, and then shows it. A path is completed with the address of the site."""
 
 
-@solara.component
-def Saved(name: str, icon: str, title: str, file: str, content: Callable[[], bytes]) -> None:
-    """Show a button that computes a file and saves it."""
-    with solara.FileDownload(content, file):
-        solara.Button(name, icon_name=icon, text=True, small=True, attributes={"title": title})
-
-
 def _name_halt(playback: Playback) -> str:
     """Return the words after the step of a run that has no next step."""
     if playback.turn:
         return "your move"
-    with playback.lock:
+    with playback.lock, suppress(Exception):  # the verdict panel reports a bug in the user's `judge`
         return "at limit" if name_reached_limit(playback.model) else "ended"
+    return "ended"
 
 
 def _button(icon: str, name: str, on_click: Callable[[], None], disabled: bool) -> None:

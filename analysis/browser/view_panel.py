@@ -7,15 +7,18 @@ from typing import Any
 import solara
 
 from ...models.mesa_model import MesaModel
+from .axes import share_axes
 from .drawing import Drawing
 from .earlier import with_earlier
 from .error_messages import message_of
 from .markup import PlainText
 from .playback import Playback
 from .scenes import Scene, views_in
-from .views import View
+from .views import Chart, View, fitting
 
-__all__ = ["Seen", "use_views"]
+__all__ = ["Seen", "SeenWithPinned", "use_views"]
+
+_OTHER_AXES = "Its axes differ from those of the present run."
 
 
 @solara.component
@@ -25,27 +28,70 @@ def Seen(
     frame: int,
     to: Callable[[int], None],
     earlier: Playback | None,
-    is_pinned: bool = False,
     turn: Callable[[int], None] | None = None,
 ) -> None:
     """Show a view of the present step, and behind it the lines of an earlier run. A click on a node calls `turn`."""
     before = solara.use_memo(lambda: _line_chart(view, earlier), [view, earlier])
-    title = view.heading(playback.model)
+    chart = _draw_chart(view, playback)
+    if before and not isinstance(chart, str):
+        chart = with_earlier(chart, before)
+    _show_chart(view, playback, chart, to, turn)
+
+
+@solara.component
+def SeenWithPinned(
+    view: View,
+    playback: Playback,
+    pinned: Playback,
+    frame: int,
+    to: Callable[[int], None],
+    turn: Callable[[int], None] | None = None,
+) -> None:
+    """Show a view of the present run, and next to it that of a pinned run, on the same axes."""
+    chart, pinned_chart = _draw_chart(view, playback), _draw_chart(view, pinned)
+    remark = ""
+    if not isinstance(chart, str) and not isinstance(pinned_chart, str):
+        chart, pinned_chart, are_axes_shared = share_axes(chart, pinned_chart)
+        remark = "" if are_axes_shared else _OTHER_AXES
+    with solara.Div(style="display: contents"):  # each chart is a cell of the page's grid
+        _show_chart(view, playback, chart, to, turn)
+        if isinstance(pinned_chart, str) and view not in fitting(pinned.model):
+            PlainText("p", "The pinned run has no such chart.", classes=["accord-view", "is-pinned"])
+        else:
+            _show_chart(view, pinned, pinned_chart, to, None, is_pinned=True, remark=remark)
+
+
+def _draw_chart(view: View, playback: Playback) -> Chart | str:
+    """Return the chart of the present step, or the reason why there is none."""
     try:
-        option: Any = view(playback)
+        return view(playback)
     except Exception as error:  # a bug in one view must not hide the others
-        solara.Error(f"{title} cannot be drawn: {message_of(error)}")
+        return f"{view.title} cannot be drawn: {message_of(error)}"
+
+
+def _show_chart(
+    view: View,
+    playback: Playback,
+    chart: Chart | str,
+    to: Callable[[int], None],
+    turn: Callable[[int], None] | None,
+    *,
+    is_pinned: bool = False,
+    remark: str = "",
+) -> None:
+    if isinstance(chart, str):
+        solara.Error(chart)
         return
 
-    caption = view.write_caption(playback.model)
+    title = view.heading(playback.model)
+    caption = f"{remark} {view.write_caption(playback.model)}".lstrip()
     if turn is None:
-        option = {key: value for key, value in option.items() if key != "nodes"}
-    elif "nodes" in option:
+        chart = {key: value for key, value in chart.items() if key != "nodes"}
+    elif "nodes" in chart:
         caption += " Click a node to make it a traitor or honest."
     with solara.Div(classes=["accord-view", *(["is-pinned"] if is_pinned else [])]):
         PlainText("h3", f"{title} (pinned run)" if is_pinned else title)
         solara.HTML(tag="p", unsafe_innerHTML=escape(caption, quote=False))
-        chart = with_earlier(option, before) if before else option
         Drawing(chart, title, view.height, event_step=to, event_go=turn, run=str(playback.address))
 
 
@@ -53,13 +99,13 @@ def use_views(scene: Scene | None, playback: Playback) -> list[View]:
     """Return the views of a run. A Mesa model gets a view when it first has data for it, and then keeps this view."""
     known: dict[View, None] = solara.use_memo(dict, [playback])
 
-    def fitting() -> list[View]:
+    def list_views() -> list[View]:
         with playback.lock:
             known.update(dict.fromkeys(views_in(scene, playback.model)))
         return [*known]  # new views come last, so that the others do not move
 
     views: list[View] = solara.use_memo(
-        fitting, [playback, issubclass(playback.kind, MesaModel) and playback.seen]
+        list_views, [playback, issubclass(playback.kind, MesaModel) and playback.seen]
     )
     return views
 

@@ -6,15 +6,26 @@ while a user's constructor runs. Their numbers stay the same.
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from contextvars import ContextVar
 from functools import cache, wraps
 from random import Random, SystemRandom
 from threading import RLock
-from typing import Any
+from typing import Any, Protocol
 
 import numpy as np
 from numpy.random import bit_generator
 
-__all__ = ["UnseededGenerators"]
+__all__ = ["SEED_SOURCE", "UnseededGenerators", "wrap_seeding"]
+
+
+class _SeedSource(Protocol):
+    def draw_seed(self, generator: object = None) -> int: ...
+
+    def note_own_seed(self, generator: object) -> None: ...
+
+
+SEED_SOURCE: ContextVar[_SeedSource | None] = ContextVar("seed_source", default=None)
+"""What gives unseeded generators their seeds in place of the operating system. The browser sets it to repeat a run."""
 
 _WATCHING = RLock()  # only one thread watches at a time
 _watchers: list["UnseededGenerators"] = []
@@ -44,7 +55,7 @@ class UnseededGenerators:
         if not _WATCHING.acquire(blocking=False):
             yield
             return
-        _wrap_seeding()
+        wrap_seeding()
         _watchers.append(self)
         try:
             yield
@@ -54,7 +65,7 @@ class UnseededGenerators:
 
 
 @cache
-def _wrap_seeding() -> None:
+def wrap_seeding() -> None:
     """Wrap the functions for good. Python 3.13 and later stop optimising a class after about a thousand changes."""
     set_seed = Random.seed
     set_state = Random.setstate
@@ -66,16 +77,24 @@ def _wrap_seeding() -> None:
             watcher._plain.pop(id(self), None)
             if a is None:
                 watcher._plain[id(self)] = self
+        source = SEED_SOURCE.get()
+        if source is not None and a is None:
+            a = source.draw_seed(self)
+        elif source is not None:
+            source.note_own_seed(self)
         set_seed(self, a, version)
 
     @wraps(set_state)
     def note_state(self: Random, state: Any) -> None:  # a copy begins as an unseeded generator
         for watcher in _watchers:
             watcher._plain.pop(id(self), None)
+        if source := SEED_SOURCE.get():
+            source.note_own_seed(self)
         set_state(self, state)
 
     def note_entropy(bits: int) -> int:
-        entropy: int = draw_entropy(bits)
+        source = SEED_SOURCE.get()
+        entropy: int = draw_entropy(bits) if source is None else source.draw_seed() % 2**bits
         for watcher in _watchers:
             watcher._entropies.add(entropy)
         return entropy

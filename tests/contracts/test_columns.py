@@ -42,9 +42,9 @@ COMMON_COLUMNS = {*DealingModel.shared_outcomes, "covered", "uncovered"}
 HOMONYMS = {
     "browser/cells.py": {"unanswered"},  # a field of its cells
     "browser/download.py": {"deal"},  # the number of a row
-    "browser/film.py": {"offers"},  # a key for the script of the page
     "browser/home.py": {"coalition"},  # the model
     "browser/plots.py": {"distance"},  # an option of ECharts
+    "browser/reel.py": {"offers"},  # a key for the script of a film
     "browser/transport.py": {"ended"},  # a word on the page
     "notebook.py": {"ended"},
     "questions/fitting/diagnosis.py": {"groups"},  # of observations

@@ -60,5 +60,5 @@ views: Catalogue[View] = _Views(__name__, "view")
 
 def fitting(model: "AgreementModel") -> list[View]:
     """Return the views that can show a model, in the order of the page."""
-    suitable = [candidate for candidate in views.values() if candidate.fits(model)]
+    suitable = [candidate for candidate in views.values() if candidate.may_fit(model)]
     return sorted(suitable, key=lambda candidate: candidate.place)

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any, Unpack
 from ...run_plots.diagrams import Declaration, Options
 
 if TYPE_CHECKING:
+    from ....models.agreement import AgreementModel
     from ..playback import Playback
 
 __all__ = ["Chart", "View", "view"]
@@ -23,6 +24,13 @@ class View(Declaration):
         with playback.lock:
             chart: Chart = self._draw(playback)
         return chart
+
+    def may_fit(self, model: "AgreementModel") -> bool:
+        """Like `fits`, but return True after a bug in the user's columns, which the page then shows in this view."""
+        try:
+            return self.fits(model)
+        except Exception:
+            return True
 
 
 def view(title: str, **options: Unpack[Options]) -> "Callable[[Callable[[Playback], Chart]], View]":

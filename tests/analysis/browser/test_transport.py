@@ -5,7 +5,8 @@ from typing import Any
 import ipyvuetify as vw
 import pytest
 from accord.analysis.browser.address import Address
-from accord.analysis.browser.playback import Playback, Together
+from accord.analysis.browser.playback import Playback
+from accord.analysis.browser.together import Together
 from accord.analysis.browser.transport import Tools, Transport
 from accord.models.catalogue import models
 
