@@ -17,7 +17,7 @@ from .reel import record_reel
 from .saving import Saving
 from .scenes import side_of
 from .site import purpose
-from .transcript import NUMBERING
+from .transcript import explain_numbering
 
 __all__ = ["film"]
 
@@ -44,7 +44,7 @@ def film(playback: Playback, saving: Saving | None = None) -> bytes:
         "title": escape(title),
         "about": escape(about),
         "remarks": escape(without_folders(" ".join(remarks))),
-        "numbering": escape(NUMBERING),
+        "numbering": escape(explain_numbering(playback)),
         "source": escape(f"Made with accord {__version__}: {_format_link(playback.canonical)}"),
         "echarts": _read_echarts_script(),
         "theme": _read_theme_script(),

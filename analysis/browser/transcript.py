@@ -17,10 +17,10 @@ from .markup import PlainText
 from .playback import Playback
 from .plots import plots_to_chart
 
-__all__ = ["NUMBERING", "Transcript", "as_html", "said"]
+__all__ = ["Transcript", "as_html", "explain_numbering", "said"]
 
 _MOST = 200  # largest number of moves on a page
-NUMBERING = "Rounds and sessions count from 1 here, but from 0 in the data."
+_NUMBERING = "Rounds and sessions count from 1 here, but from 0 in the data."
 
 
 def _session(playback: Playback) -> Table | None:
@@ -50,6 +50,21 @@ def said(playback: Playback, most: int | None = None) -> list[MoveText]:
         names = name_parties(table.transcript, reader) if seats else labels
         lines = describe_moves(moves, table.space, names, utilities)
         return [_reword_terms(line, table, move.outcome) for line, move in zip(lines, moves, strict=True)]
+
+
+def explain_numbering(playback: Playback) -> str:
+    """Return how the numbers in the moves differ from those in the data; empty if the run is no negotiation."""
+    table = _session(playback)
+    if table is None:
+        return ""
+    sentences = [_NUMBERING]
+    if find_persons(table):  # the rules of a game number the parties without names by their seats, from 1
+        names = name_parties(table.transcript)
+        for seat, node in enumerate(table.nodes):
+            label = party_name(playback.model.label(node))
+            if not table.transcript.names[seat] and names[seat] != label:
+                sentences.append(f"The game’s {names[seat]} is {label} in the charts and the data.")
+    return " ".join(sentences)
 
 
 def _reword_terms(line: MoveText, table: Table, outcome: int | None) -> MoveText:
@@ -96,7 +111,7 @@ def Transcript(playback: Playback, frame: int, is_pinned: bool = False) -> None:
     notes = [f"{which} offers and answers{messages}."]
     if len(tables) > 1:
         notes.append(f"This is session {tables.index(table) + 1} of {len(tables)}.")
-    notes.append(NUMBERING)
+    notes.append(explain_numbering(playback))
 
     with solara.Div(classes=["accord-view", *(["is-pinned"] if is_pinned else [])]):
         PlainText("h3", title)
