@@ -252,5 +252,5 @@ def _CellRuns(sweep: SmallSweep, cell: tuple[int, ...], shown_result: str) -> No
     PlainText("div", f"{sweep.name_result_of_run(shown_result)}:")
     with rv.Html(tag="ul", class_="accord-links"):
         texts = sweep.texts(cell, shown_result)
-        for number, (result, run) in enumerate(zip(texts, sweep.runs(cell), strict=False), start=1):
-            ListedLink(str(run.address), f"Run {number}: {result}")
+        for result, run in zip(texts, sweep.runs(cell), strict=False):
+            ListedLink(str(run.address), f"Replicate {run.address.replicate}: {result}")

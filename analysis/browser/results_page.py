@@ -233,6 +233,7 @@ def Behind(result: Result, chosen: Selection, fitted: Selection, go_to: Callable
                     length=page_count,
                     total_visible=9,
                 )
+                PlainText("p", "Pages count from 1 here, but from 0 in the address.")
 
 
 @solara.component

@@ -47,7 +47,7 @@ def test_a_heat_map_of_many_runs_opens_a_run(visitor: Visitor) -> None:
     box = chart.bounding_box()
     visitor.page.mouse.click(box["x"] + box["width"] * 0.3, box["y"] + 40)
     visitor.page.get_by_text("Runs with number of traitors = 0").wait_for()
-    visitor.page.get_by_role("link", name="run 2:").click()
+    visitor.page.get_by_role("link", name="Replicate 1:").click()
     visitor.page.wait_for_url("**replicate=1**")
     assert "traitors=" not in visitor.page.url
     visitor.page.get_by_text("All runs are finished.").wait_for()  # the map stays
