@@ -35,8 +35,8 @@ _INTERVALS_NOTE = (
     "Bars are 95 % confidence intervals. Those of a share can be padded to allow for a rare collapse."
 )
 _COMMAND_NOTE = (
-    "The page saves nothing. This command computes the same runs, and saves them in the folder after --out. "
-    "If that folder has earlier results, it is renamed first."
+    "The page saves nothing. Run this command where you started accord watch to compute the same runs. "
+    "It saves them in the folder after --out, and first renames that folder if it has earlier results."
 )
 
 

@@ -8,7 +8,6 @@ from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
-import pyarrow as pa
 
 from ...core.calls import enter_call, identify_call
 from ...core.cautions import Caution, CautionKind
@@ -19,18 +18,13 @@ from ...experiments.designs.attack_levels import expand_attacks
 from ...experiments.designs.levels import read_levels
 from ...experiments.designs.run_cautions import merge_run_cautions
 from ...experiments.designs.shared_seeds import SEED_COLUMNS, build_seed_caution, describe_shared_seeds
-from ...experiments.frames.bounds import declare_shares
-from ...experiments.frames.gain_changes import add_gain_changes, find_baselines
-from ...experiments.frames.honest_means import append_honest_means
 from ...experiments.frames.populations import Populations
 from ...experiments.frames.proven_zeros import LEDGER_MODEL, note_ledger_code
-from ...experiments.frames.truth_values import convert_truth_columns
 from ...experiments.plans.plan import Plan
 from ...experiments.plans.plan_cautions import list_plan_cautions
 from ...experiments.plans.plan_notes import list_scenario_notes
 from ...experiments.user_code.loading import get_model_address
 from ...models.agreement import AgreementModel
-from ...models.deals.party_gains import GAINS_COLUMN
 from ...models.mesa_model.model import MesaModel
 from ...models.scenario import Scenario
 from ...models.verdict import Status
@@ -57,7 +51,8 @@ from .playback import Playback
 from .site import SITE
 from .sweep_command import format_sweep_command
 from .sweep_drawing import Cell, draw_sweep
-from .sweep_results import NUMBER_TYPES, list_final_results, prefer_traitor_effects, results_of
+from .sweep_frame import append_traitor_effects, tabulate_results
+from .sweep_results import list_final_results, prefer_traitor_effects, results_of
 from .switch_values import name_networks
 
 __all__ = ["SmallSweep", "Watched"]
@@ -160,10 +155,6 @@ class SmallSweep:
         self._varied = dict(varied)
         self._held = held
         self._original_scenario = playback.scenario
-        self._columns = playback.kind.outcomes
-        self._dtypes = {
-            name: NUMBER_TYPES.get(column.dtype, "object") for name, column in self._columns.items()
-        }
 
         # `compute` adds each finished run to these attributes, while another thread can read them.
         self._finished_count = 0
@@ -388,41 +379,15 @@ class SmallSweep:
         finished = list(self._rows)  # a copy, because another thread adds runs
         cached_runs, _ = self._cached_table
         if len(finished) > len(cached_runs):
-            cells = [cell for cell, _ in finished]
             rows_by_cell: dict[Cell, list[int]] = {}
-            for row, cell in enumerate(cells):
+            for row, (cell, _) in enumerate(finished):
                 rows_by_cell.setdefault(cell, []).append(row)
-            runs = convert_truth_columns(pd.DataFrame([results for _, results in finished]))
-            runs = runs.astype(self._dtypes)
-            declare_shares(runs, self._columns)
+            runs = tabulate_results(self._plan.model, self._layout, [results for _, results in finished])
             if self._ledger_code is not None:
                 note_ledger_code(runs, self._ledger_code)
-            runs = self._append_settings(self._append_traitor_effects(runs, cells))
+            runs = append_traitor_effects(runs, self._hidden[: len(runs)], self.levels, self._layout.model)
             self._cached_table = runs, rows_by_cell
         return self._cached_table
-
-    def _append_settings(self, runs: pd.DataFrame) -> pd.DataFrame:
-        """Return the runs with their model, numbers and factors, on which intervals and cautions can depend."""
-        layout = self._layout
-        replicates, points = np.divmod(np.arange(len(runs)), len(layout.design))
-        settings = pa.table(layout.settings_of(points * layout.replicates + replicates)).to_pandas()
-        settings["model"] = layout.model
-        return runs.assign(**{name: settings[name] for name in settings if name not in runs})
-
-    def _append_traitor_effects(self, runs: pd.DataFrame, cells: Sequence[Cell]) -> pd.DataFrame:
-        """Return the runs with the changes of their gains and their honest means, as a stored sweep has them."""
-        hidden = self._hidden[: len(runs)]
-        # In a model with deals, each run has the gains of its parties, encoded as one text.
-        gain_texts = [values.get(GAINS_COLUMN) for values in hidden]
-        if any(gain_texts):
-            settings = pd.DataFrame(cells, columns=[*self.levels]).assign(
-                seed=self._seed,
-                replicate=np.arange(len(runs)) // len(self._plan.design),
-                traitor_nodes=runs["traitor_nodes"],
-            )
-            baselines = find_baselines(settings, gain_texts, self.levels, get_model_address(self._plan.model))
-            runs = add_gain_changes(runs, gain_texts, baselines)
-        return append_honest_means(runs, pd.DataFrame(hidden))
 
 
 def _read_parameters_of_quantities(model: AgreementModel) -> dict[str, Any]:

@@ -339,3 +339,10 @@ def test_a_comparison_has_the_notes_of_its_command(
     sweep = SmallSweep(Playback(models[model], Address(model, settings)), varied, 1)
     list(sweep.compute())
     assert note in " ".join(sweep.list_notes(sweep.results[0]))
+
+
+def test_a_caution_can_depend_on_a_derived_result() -> None:
+    settings = {"conduct": "crash(at=20)", "commands": "20", "max_steps": "60", "allow_below_bound": "true"}
+    sweep = SmallSweep(Playback(models["servers"], Address("servers", settings)), {"traitors": "3"}, 1)
+    list(sweep.compute())
+    assert any("lost a quorum for good" in warning for warning in sweep.warnings)
