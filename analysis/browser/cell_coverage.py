@@ -33,6 +33,9 @@ def find_absent_levels(result: Result, selection: Selection) -> dict[tuple[int, 
     In a grid, each cell should have all selected levels of the pooled factors, even those that a condition excludes.
     Otherwise, and for the factors of harmful settings, it should have the levels of its own points.
     """
+    has_all_points = not (result.design.where or result.design.control)
+    if has_all_points and find_absent_runs(result, selection).empty:
+        return {}
     pooled = mixed(result, selection)
     factors = [*pooled, *worst(result, selection)]
     if not factors:

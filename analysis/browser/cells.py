@@ -149,7 +149,7 @@ class Cells:
             notes.append("† With some other harmful settings, no run has a result.")
         if self._absent_levels:
             notes.append(
-                "‡ Some of the combined levels have no runs, so this cell is not comparable with the others."
+                "A cell with ‡ lacks some of the combined levels, so it is not comparable with the others."
             )
         return " ".join(notes)
 
@@ -320,6 +320,8 @@ def _summarise_cells(result: Result, selection: Selection, shares: bool) -> Iter
 def _count_absent_runs(result: Result, selection: Selection) -> Counter[tuple[Any, ...]]:
     """Return how many runs each harmful setting of each cell still lacks."""
     absent = find_absent_runs(result, selection)
+    if absent.empty:
+        return Counter()
     settings = pd.DataFrame(_find_settings(result, selection, absent))
     return Counter(settings.itertuples(index=False, name=None))
 

@@ -161,7 +161,7 @@ def test_a_cell_without_one_of_its_levels_has_marks(reader: Visitor, folder: Pat
             is ("no runs with update rule" in row["Runs"])
             is (runs["rule"].nunique() == 1)
         )
-    assert "‡ Some of the combined levels have no runs" in reader.text
+    assert "A cell with ‡ lacks some of the combined levels" in reader.text
 
 
 def test_a_sample_says_that_all_factors_vary(reader: Visitor, folder: Path) -> None:
