@@ -84,6 +84,10 @@ def _find_common_scale(first: _Axis, second: _Axis) -> _Axis | None:
 
     if first["type"] != second["type"]:  # a logarithmic axis could not show the zeros of a linear one
         return span([first["min"], first["max"], second["min"], second["max"]])
+    if (
+        first["type"] == "log" and first["min"] != second["min"]
+    ):  # each chart draws its zeros just below its own axis
+        return None
     joined = join_axes(first, second)
     return {key: joined[key] for key in ("min", "max", "interval") if key in joined}
 

@@ -19,6 +19,8 @@ from accord.analysis.browser.saving import Saving
 from accord.models import Averaging
 from accord.models.mesa_model import adapted
 
+from ...waiting import wait_until
+
 SMALL = {"network": "ring(n=4)", "initial": "ramp", "max_steps": "4"}
 
 
@@ -142,3 +144,9 @@ def test_an_error_in_the_results_leaves_the_page_and_the_steps(rendered):
     with ZipFile(BytesIO(frames_of(Playback(Misjudged, address)))) as archive:
         assert len(pd.read_csv(archive.open("steps.csv"))) == 5
         assert b"test_saving.py, line" in archive.read("missing.txt")
+
+
+def test_a_slow_run_goes_on_to_the_step_of_its_address(rendered, monkeypatch):
+    monkeypatch.setattr("accord.analysis.browser.playback._OPENING", 0)
+    every = rendered(ModelPage(Averaging, Address("averaging", SMALL, step=3)))
+    wait_until(lambda: [each.v_model for each in every() if isinstance(each, vw.Slider)] == [3])
