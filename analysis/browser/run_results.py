@@ -16,7 +16,7 @@ from .verdict_panel import VerdictPanel
 __all__ = ["PinnedResults", "Verdict", "show_results", "use_deadlocks"]
 
 
-def _guard_component(component: Any, name: str) -> Callable[..., solara.Element]:
+def _guard_component(component: Any, name: str) -> Any:
     """Return a component that shows an error of the user's code, such as `judge`, in place of its content.
 
     The given component must call all its hooks before the methods of the model.
