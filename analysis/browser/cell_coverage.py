@@ -1,5 +1,7 @@
 """Which runs the cells of a heat map lack: those of an unfinished sweep, and whole levels of the combined factors."""
 
+from typing import Any
+
 import numpy as np
 import pandas as pd
 
@@ -61,7 +63,8 @@ def _group_by_cell(indices: pd.DataFrame, selection: Selection) -> dict[tuple[in
     """Split a frame with the level indices of all factors by the row and the column of the map."""
     without_factor = np.zeros(len(indices), dtype=np.intp)
     keys = [indices.get(axis, without_factor) for axis in (selection.rows, selection.columns)]
-    return {(int(row), int(column)): group for (row, column), group in indices.groupby(keys)}
+    groups: Any = indices.groupby(keys)
+    return {(int(row), int(column)): group for (row, column), group in groups}
 
 
 def _name_levels(result: Result, levels: list[tuple[str, int]]) -> str:

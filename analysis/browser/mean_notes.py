@@ -4,7 +4,6 @@ from collections.abc import Collection
 
 import pandas as pd
 
-from ...models.declarations import Feature
 from ..reports.circumstances import describe_uncovered_runs
 from ..runs.traitor_effects import explain_changes
 from ..statistics.misleading_means import describe_misleading_means
@@ -13,7 +12,7 @@ from ..statistics.missing_values import describe_missing_values
 __all__ = ["list_mean_notes"]
 
 
-def list_mean_notes(runs: pd.DataFrame, name: str, features: Collection[Feature]) -> list[str]:
+def list_mean_notes(runs: pd.DataFrame, name: str, features: Collection[str]) -> list[str]:
     """Return what a reader must know about the means of a result, in runs of a model with these features."""
     notes = [
         explain_changes(runs, [name]),
