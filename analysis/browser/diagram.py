@@ -3,7 +3,7 @@
 import pickle
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
-from itertools import cycle
+from itertools import cycle, product
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
@@ -14,7 +14,6 @@ from ...agents.party import base
 from ...experiments.user_code.model_types import has_network
 from ...models.networks.network import Network
 from ...models.society.society import Society
-from ..run_plots.diagrams import HEIGHT
 from ..run_plots.diagrams.plots import choose_link_size
 from ..styles.label_places import Label, label_places
 from ..styles.node_link import layout
@@ -56,6 +55,8 @@ _REACH = 0.86  # share of an arc that is drawn, so that marks do not cover the a
 _THIN = 2_000  # smallest number of links that are drawn without arrowheads
 _EDGED = 400  # largest number of parties for which the marks of honest parties have an outline
 _WIDTHS = ((761, 1300), (481, 760), (310, 480))  # of a chart in pixels; each range has its own labels
+_HEIGHTS = ((370, 500), (240, 369))  # the same for heights; looks.css fits the main chart into the window
+_MAX_SQUEEZED_LABELS = 12  # with more labels, a chart keeps its usual height on a short phone
 _MAX_TALL_LABELS = 10  # with more labels of several lines, the links of a narrow chart would be hidden
 _GENERIC_CLASSES = (base.Party, Negotiator, Bargainer, Holder)
 _SYMBOLS = ("circle", "rect", "triangle", "diamond", "pin", "arrow", "roundRect")
@@ -197,27 +198,52 @@ def mark(number: int, *, is_traitor: bool) -> dict[str, Any]:
 
 
 def add_labels(chart: dict[str, Any], labels: Sequence[Label], links: Any) -> dict[str, Any]:
-    """Return a chart with labels on its first panel. Only the page knows its width, so it chooses among layouts."""
+    """Return a chart with labels on its first panel. Only the page knows its size, so it chooses among layouts."""
     x, y = (np.ravel(chart[name])[0] for name in ("xAxis", "yAxis"))
-    limits, media = [(x[end], y[end]) for end in ("min", "max")], list[Any]()
+    limits = [(x[end], y[end]) for end in ("min", "max")]
     lines = [label.text.split("\n") for label in labels]
     extents = [(5 + max(sum(map(_width, line)) for line in text), 13 * len(text)) for text in lines]
     narrow, wide = (entry["option"] for entry in chart.get("media", [{"option": {}}] * 2))
-    for widths, option in zip(_WIDTHS, (wide, wide, narrow), strict=True):
+
+    media = []  # ECharts takes the last layout whose query fits, and else the one without a query
+    for heights, widths in product(_HEIGHTS, _WIDTHS):
+        is_narrow = widths == _WIDTHS[-1]
+        option = narrow if is_narrow else wide
         grid = np.ravel(option.get("grid", chart["grid"]))[0]
-        height = _room(HEIGHT, grid["top"], grid["bottom"])
-        sizes = [(_room(width, grid["left"], grid["right"]), height) for width in widths]
-        hidden = _find_crowding_labels(labels) if widths == _WIDTHS[-1] else set()
+        sizes = [_measure_panel(grid, width, height) for width, height in zip(widths, heights, strict=True)]
+        hidden = _find_crowding_labels(labels) if is_narrow else set()
         data = [
             {"value": labels[index].at, "name": labels[index].text, "label": {"offset": [right, -up]}}
             for index, (right, up) in _places(pickle.dumps((labels, extents, links, limits, sizes))).items()
             if index not in hidden
         ]
-        query = {"query": {"maxWidth": widths[1]}} if media else {}
-        media.append({**query, "option": {**option, "series": [{"id": "labels", "data": data}]}})
+        entry = {"option": {**option, "series": [{"id": "labels", "data": data}]}}
+        if query := _write_query(widths, heights):
+            entry["query"] = query
+        media.append(entry)
+
     series = {"id": "labels", "type": "scatter", "data": [], "z": 6, "symbolSize": 0.01, "silent": True}
     series |= {"itemStyle": {"opacity": 1}, "label": LABEL_STYLE}
-    return {**chart, "series": [*chart["series"], series], "media": media}
+    labelled = {**chart, "series": [*chart["series"], series], "media": media}
+    if len(labels) > _MAX_SQUEEZED_LABELS:
+        usual_height, _ = _HEIGHTS[0]
+        labelled["phoneHeight"] = max(chart.get("phoneHeight", 0), usual_height)  # an entry for chart.vue
+    return labelled
+
+
+def _write_query(widths: tuple[int, int], heights: tuple[int, int]) -> dict[str, int]:
+    """Return the condition for the layout of these sizes. The largest sizes have no upper limit."""
+    query = {}
+    if widths != _WIDTHS[0]:
+        query["maxWidth"] = widths[1]
+    if heights != _HEIGHTS[0]:
+        query["maxHeight"] = heights[1]
+    return query
+
+
+def _measure_panel(grid: dict[str, Any], width: int, height: int) -> tuple[float, float]:
+    """Return the width and the height of a panel in a chart of a given size."""
+    return _room(width, grid["left"], grid["right"]), _room(height, grid["top"], grid["bottom"])
 
 
 def _find_crowding_labels(labels: Sequence[Label]) -> set[int]:
@@ -226,7 +252,7 @@ def _find_crowding_labels(labels: Sequence[Label]) -> set[int]:
     return set(tall) if len(tall) > _MAX_TALL_LABELS else set()
 
 
-@lru_cache(maxsize=96)  # most steps leave the nodes and their labels as they are
+@lru_cache(maxsize=192)  # most steps leave the nodes and their labels as they are
 def _places(arguments: bytes) -> dict[int, Any]:
     return label_places(*pickle.loads(arguments))
 

@@ -89,3 +89,16 @@ def test_nodes_on_a_straight_line_keep_their_names() -> None:
     page = models["averaging"](network=line, rng=1).plot()
     assert not overlapping(page)
     assert [text.get_visible() for text in page.axes[0].texts] == [True] * 5
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_a_name_is_nearest_to_its_own_node_at_all_sizes(seed: int) -> None:
+    rng = np.random.default_rng(seed)
+    points, radii, half = rng.random((36, 2)), rng.uniform(5, 16, 36), np.array([8, 6.5])
+    labels = list(map(Label, points, ["name"] * 36, radii))
+    places = label_places(labels, [2 * half] * 36, [], UNIT, [(300, 160), (470, 290)])
+    assert len(places) > 10
+    for size in ((300, 160), (470, 160), (380, 220), (300, 290), (470, 290)):
+        centres = (points * size)[list(places)] + list(places.values())
+        gaps = np.maximum(np.abs(centres[:, None] - points * size) - half, 0)
+        assert np.linalg.norm(gaps, axis=2).argmin(axis=1).tolist() == list(places)

@@ -97,7 +97,8 @@ def test_many_offers_give_way_on_a_phone(links, on_phone):
     for layout in chart["media"]:
         (labels,) = layout["option"]["series"]
         counts.append(sum("bid" in label["name"] for label in labels["data"]))
-    assert counts == [links, links, on_phone]
+    assert counts[:3] == [links, links, on_phone]
+    assert min(counts[3:5]) >= 0.8 * links  # short charts have less room
 
 
 def test_a_cross_marks_only_a_failure_that_lies_cause():
