@@ -27,11 +27,16 @@ from .state import use_state_of
 __all__ = ["ControlPanel"]
 
 # Unless a scene chooses others, the controls of these fields are shown with the main settings, and not under "More".
-_FIRST_FIELDS = ("network", "conduct", "escrow", "reputation")
+_FIRST_FIELDS = ("escrow", "reputation")
 _UNSET = "not set"
 # A change by the user can need other settings to change too. For each run that a change has opened, this has a text
 # with those settings, such as "network.n=4".
 _NEEDED_SETTINGS: WeakKeyDictionary[Playback, str] = WeakKeyDictionary()
+
+
+@solara.component_vue("error_guide.vue")
+def _ErrorGuide(message: str) -> None:
+    """Bring the control that shows this message into sight, and close the menus that could cover it."""
 
 
 @solara.component
@@ -53,7 +58,8 @@ def ControlPanel(
     # `path_and_error` has the path of the control that shows the error, and the message.
     edits, set_edits = use_state_of(playback, dict[str, str]())
     path_and_error, set_error = use_state_of(playback, ("", ""))
-    error_path, _ = path_and_error
+    error_path, error_message = path_and_error
+    has_opened_more = solara.use_ref(False)
     address = playback.address
     offered = solara.use_memo(
         lambda: _list_offered_controls(playback) if is_open else [], [playback, is_open]
@@ -96,14 +102,11 @@ def ControlPanel(
         for control in group:
             other_value = other_values[control.path] if differs_from_other_run(control) else ""
             Typed(control, edits, path_and_error, edit, other_value).key(control.path)
+            if control.path == error_path:
+                _Refusal(discard).key("refusal")
 
     with solara.Div():
-        if edits and is_open:
-            solara.Warning(
-                "These settings are not valid. The page still shows the last valid run.", dense=True
-            )
-            solara.Button("Discard changes", on_click=discard, text=True, small=True)
-        elif is_open and _NEEDED_SETTINGS.get(playback):
+        if is_open and not edits and _NEEDED_SETTINGS.get(playback):
             note = f"Your change needs {_NEEDED_SETTINGS[playback]}, so the page has set this too."
             rv.Html(tag="div", class_="accord-pinned", attributes={"role": "status"}, children=[note])
         show_controls(first_controls or more_controls)
@@ -121,23 +124,34 @@ def ControlPanel(
                 small=True,
                 attributes={"title": "Run again with other random numbers"},
             )
+        if error_path == "seed" and is_open:
+            _Refusal(discard).key("refusal")
         if first_controls and more_controls:
-            # "More" is open if it contains the error, or a setting that differs from its default. Most settings of a
-            # scene differ from their defaults, so there only a difference from the other run counts.
+            # "More" opens if it contains a setting that differs from its default. Most settings of a scene differ from
+            # their defaults, so there only a difference from the other run counts. Only the user closes it again.
             differing_fields = {
-                _get_field(control) for control in more_controls if differs_from_other_run(control)
+                _get_field(control.path) for control in more_controls if differs_from_other_run(control)
             }
             is_scene = bool(telling)
             changed_fields = differing_fields if is_scene else playback.canonical.settings
-            is_more_open = any(
-                _get_field(control) in changed_fields or control.path == error_path
-                for control in more_controls
-            )
+            if any(_get_field(control.path) in changed_fields for control in more_controls):
+                has_opened_more.current = True
             with rv.Html(
-                tag="details", class_="accord-more", attributes={"open": True} if is_more_open else {}
+                tag="details",
+                class_="accord-more",
+                attributes={"open": True} if has_opened_more.current else {},
             ).key("more settings"):
                 PlainText("summary", "More")
                 show_controls(more_controls)
+        _ErrorGuide(message=error_message).key("error guide")
+
+
+@solara.component
+def _Refusal(discard: Callable[[], None]) -> None:
+    """Say that the changes have opened no run. This stands below the error, so that the edited field does not move."""
+    with solara.Div(classes=["accord-refusal"]):
+        solara.Warning("These settings are not valid. The page still shows the last valid run.", dense=True)
+        solara.Button("Discard changes", on_click=discard, text=True, small=True)
 
 
 def _list_offered_controls(playback: Playback) -> list[Control]:
@@ -151,24 +165,21 @@ def _list_offered_controls(playback: Playback) -> list[Control]:
 def _choose_first_controls(
     playback: Playback, offered: Sequence[Control], telling: Sequence[str]
 ) -> list[Control]:
-    """Return the controls above "More": those of the user's classes, the main ones, and the scene's or usual ones."""
-    by_path = {control.path: control for control in offered}
-    of_scene = [by_path[path] for path in telling if path in by_path]
-    further = of_scene or _select_controls(offered, _FIRST_FIELDS)
-    first: list[Control] = []
-    for path in list_main_settings(by_path):  # the parameters of a part stay below it
-        first += [by_path[path], *(control for control in further if control.owner == path)]
-    first += [control for control in further if control not in first]
+    """Return the controls above "More": those of the user's classes, the main ones, and the scene's or usual ones.
 
-    of_user = _select_controls(offered, _list_user_fields(playback))
-    return of_user + [control for control in first if control not in of_user]
+    A part and its parameters always stay together.
+    """
+    paths = [control.path for control in offered]
+    of_scene = [_get_field(path) for path in telling if path in paths]
+    fields = [*_list_user_fields(playback), *list_main_settings(paths), *(of_scene or _FIRST_FIELDS)]
+    return _select_controls(offered, list(dict.fromkeys(fields)))
 
 
 def _select_controls(offered: Sequence[Control], fields: Sequence[str]) -> list[Control]:
     """Return the controls of some fields and of their parts, in the order of the fields."""
     selected: list[Control] = []
     for field in fields:
-        selected += [control for control in offered if _get_field(control) == field]
+        selected += [control for control in offered if _get_field(control.path) == field]
     return selected
 
 
@@ -188,9 +199,9 @@ def _list_user_fields(playback: Playback) -> list[str]:
     return with_user_class + [field for field in declared if field not in with_user_class]
 
 
-def _get_field(control: Control) -> str:
+def _get_field(path: str) -> str:
     """Return the field of the scenario to which a control belongs, such as "network" for `network.n`."""
-    return control.path.partition(".")[0]
+    return path.partition(".")[0]
 
 
 def _format_value(text: str) -> str:
@@ -209,10 +220,9 @@ def _format_value(text: str) -> str:
 def _choose_control_for_error(error: Exception, edited: str, offered: Sequence[Control]) -> str:
     """Return the path of the control that shows an error: that of the refused setting, or else the edited one."""
     refused = error.setting if isinstance(error, InputError) else ""
-    edited_field, _, _ = edited.partition(".")
     is_offered = any(control.path == refused for control in offered)
     # if a whole part is refused, its edited parameter is the more exact place
-    return refused if is_offered and refused != edited_field else edited
+    return refused if is_offered and refused != _get_field(edited) else edited
 
 
 @solara.component

@@ -8,7 +8,7 @@ from zipfile import ZipFile
 import pandas as pd
 import pytest
 
-from .visitor import Visitor
+from .visitor import LAPTOP, PHONE, Visitor
 
 RUN = "/?model=averaging&traitors=3&seed=1"
 TRANSPORT = ("Reset", "Back", "Play", "Step", "To the end")
@@ -40,13 +40,20 @@ def test_everything_fits_in_the_window_and_has_light_and_dark_colours(visitor: V
 
 
 @pytest.mark.heavy
-def test_the_page_does_not_move_during_a_run(visitor: Visitor) -> None:
-    visitor.switch_to(RUN)
-    still = ".accord-chart, .accord-transport, .accord-transport button, .accord-step"
-    before = visitor.boxes(still)
-    for _ in range(10):
-        visitor.press("Step")
-        assert visitor.boxes(still) == before
+@pytest.mark.parametrize(
+    ("size", "charts"),
+    # on a phone, the further charts are below the sentence about the run, which can grow
+    [(LAPTOP, ".accord-chart"), (PHONE, ".is-main .accord-chart")],
+    ids=["laptop", "phone"],
+)
+def test_the_page_does_not_move_during_a_run(visitor: Visitor, size: tuple[int, int], charts: str) -> None:
+    with visitor.window(*size):
+        visitor.switch_to(RUN)
+        still = f"{charts}, .accord-transport, .accord-transport button, .accord-step"
+        before = visitor.boxes(still)
+        for _ in range(10):
+            visitor.press("Step")
+            assert visitor.boxes(still) == before
 
 
 @pytest.mark.heavy

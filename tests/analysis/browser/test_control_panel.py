@@ -1,4 +1,5 @@
 from collections.abc import Callable
+from itertools import pairwise
 from typing import Any
 
 import ipyvuetify as vw
@@ -148,7 +149,25 @@ def test_a_scene_offers_its_settings_after_the_main_ones_and_names_a_needed_sett
     every = rendered(ControlPanel(playback, shown.append, telling=telling))()
     fields = [widget for widget in every if "data-control" in (getattr(widget, "attributes", None) or {})]
     paths = [field.attributes["data-control"] for field in fields]
-    assert paths[:7] == ["institution", "network", "traitors", "conduct", "reputation", "periods", "seed"]
-    fields[4].v_model = "Bans after accusations"
+    own_paths = [path for path in paths if "." not in path]
+    assert own_paths[:7] == ["institution", "network", "traitors", "conduct", "reputation", "periods", "seed"]
+    fields[paths.index("reputation")].v_model = "Bans after accusations"
     texts = [getattr(widget, "children", ()) for widget in rendered(ControlPanel(shown[0], shown.append))()]
     assert ["Your change needs network=complete(n=22), so the page has set this too."] in texts
+
+
+@pytest.mark.parametrize(
+    ("model", "telling"),
+    [("price-ledger", ("witnesses",)), ("negotiation", ("domain.cost",)), ("servers", ())],
+)
+def test_parameters_follow_their_part(
+    rendered: Callable[..., Any], model: str, telling: tuple[str, ...]
+) -> None:
+    playback = Playback(models[model], Address(model, {"traitors": "1"}))
+    every = rendered(ControlPanel(playback, lambda other: None, telling=telling))()
+    paths = [(getattr(widget, "attributes", None) or {}).get("data-control") for widget in every]
+    paths = list(filter(None, paths))
+    assert any("." in path for path in paths)
+    for before, path in pairwise(["", *paths]):
+        if "." in path:
+            assert before.partition(".")[0] == path.partition(".")[0], path
