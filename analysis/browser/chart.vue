@@ -152,6 +152,7 @@ const withoutCrowds = (option, hasTooltips) => ({
 });
 
 const REACH = 14; // largest distance between a click and its node, in pixels
+const TOUCH_REACH = 24; // the same for a finger
 const FAINT = { light: "#dcdcdc", dark: "#444" };
 const painted = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
 
@@ -211,14 +212,25 @@ module.exports = {
       });
       // Nodes are found by their positions, because ECharts does not draw crowds, and other marks can cover a node.
       const surface = this.chart.getZr();
+      this.$refs.canvas.onpointerdown = ({ pointerType }) => { this.isTouched = pointerType === "touch"; };
       surface.on("click", (event) => {
         const node = this.findNode(event);
-        if (node !== null) this.event_go(node);
+        if (node === null) return;
+        if (this.isTouched) this.showTappedNode(node, event);
+        else this.event_go(node);
       });
       surface.on("mousemove", (event) => this.findNode(event) !== null && surface.setCursorStyle("pointer"));
     },
     locateNode(node) {
       return this.chart.convertToPixel({ gridIndex: 0 }, this.sent.nodes[node]);
+    },
+    showTappedNode(node, { event }) {
+      // node_picker.vue raises a button that turns the node. The browser's click after the tap must not press it.
+      event.preventDefault();
+      // A finger can miss a small node. After ECharts has handled the tap, point at the node as a mouse does.
+      const [zrX, zrY] = this.locateNode(node);
+      setTimeout(() => this.chart.isDisposed() || this.chart.getZr().handler.dispatch("mousemove", { zrX, zrY }));
+      window.dispatchEvent(new CustomEvent("accord-tap", { detail: node }));
     },
     findNode({ offsetX, offsetY }) {
       const distances = (this.sent.nodes || []).map((_, node) => {
@@ -226,7 +238,7 @@ module.exports = {
         return Math.hypot(x - offsetX, y - offsetY);
       });
       const least = Math.min(...distances);
-      return least <= REACH ? distances.indexOf(least) : null;
+      return least <= (this.isTouched ? TOUCH_REACH : REACH) ? distances.indexOf(least) : null;
     },
     markNode({ detail: node }) {
       const place = node !== null && this.chart && this.sent.nodes && this.locateNode(node);
