@@ -86,5 +86,5 @@ def _write_example(info: FieldInfo | None) -> str:
 def _can_repeat(value: object) -> bool:
     """Return whether a value is a single number or string that is short enough to appear in a fix."""
     if isinstance(value, int):
-        return abs(value) < 10**_MAX_REPEATED_LENGTH  # Python refuses to write very long numbers
+        return abs(value) < 10.0**_MAX_REPEATED_LENGTH  # Python refuses to write very long numbers
     return isinstance(value, float | str) and len(str(value)) <= _MAX_REPEATED_LENGTH

@@ -71,7 +71,7 @@ def _choose_sides(costs: Any, tried: Any, halves: Any) -> dict[int, int]:
     """Return the side of each label that finds a free one. Of similar sides, it takes the one that most labels have."""
     centres = tried.transpose(0, 2, 1).reshape(len(tried), 2, *costs.shape)  # by size, axis, label and side
     halves = halves.T[:, :, None]
-    sides = {}
+    sides: dict[int, int] = {}
     counts = np.zeros(_SIDE_COUNT)
     for index, own in enumerate(costs):
         side = int((own - _HABIT_GAIN * counts / max(len(sides), 1)).argmin())
