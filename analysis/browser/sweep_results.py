@@ -38,8 +38,7 @@ def results_of(kind: type[AgreementModel], runs: pd.DataFrame | None = None) -> 
     properties = [declared.name for declared in kind.properties]
     numbers = [name for name, column in kind.outcomes.items() if column.dtype in NUMBER_TYPES]
     if issubclass(kind, MesaModel):
-        settings = ["run", "replicate", "seed", *kind.Scenario.model_fields]
-        numbers = _order_mesa_results(numbers, runs.drop(columns=settings, errors="ignore"))
+        numbers = _order_mesa_results(numbers, _drop_settings(kind, runs))
 
     issue_columns = runs.filter(regex="^issue_").columns  # the agreed terms of negotiations
     columns = {"steps", *kind.outcomes, *numbers, *properties, *issue_columns}
@@ -86,6 +85,12 @@ def prefer_traitor_effects(results: list[str], runs: pd.DataFrame) -> list[str]:
     with_changes = replace_gains_by_changes(results, runs)
     preferred = add_honest_means(drop_misleading_gains(with_changes, runs), runs)
     return list(dict.fromkeys([*preferred, *results]))
+
+
+def _drop_settings(kind: type[AgreementModel], runs: pd.DataFrame) -> pd.DataFrame:
+    """Return the runs without their numbers, their settings and the parameters of parts, such as `network.n`."""
+    settings = {"run", "replicate", "seed", *kind.Scenario.model_fields}
+    return runs.drop(columns=[name for name in runs.columns if name.partition(".")[0] in settings])
 
 
 def _order_mesa_results(numbers: list[str], runs: pd.DataFrame) -> list[str]:

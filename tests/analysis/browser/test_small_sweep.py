@@ -239,6 +239,14 @@ def test_a_late_gain_replaces_the_chart_only_at_the_end() -> None:
     assert "1.75" in sweep.texts((0,), "honest_gain")
 
 
+def test_a_varied_parameter_of_a_part_is_no_result() -> None:
+    playback = Playback(load_model(Lottery), Address("lottery", {"network": "ring(n=4)", "max_steps": "1"}))
+    sweep = SmallSweep(playback, {"network.n": "4,5"}, 1)
+    list(sweep.compute())
+    assert "trust" in sweep.results
+    assert "network.n" not in sweep.results
+
+
 def test_a_warning_names_the_setting_that_fixes_the_seed() -> None:
     playback = Playback(MesaModel.of(BoltzmannWealth), Address("wealth", {"model_seed": "7"}))
     sweep = SmallSweep(playback, {"max_steps": "1"}, 2)
