@@ -41,6 +41,7 @@ Estimate = tuple[float, tuple[float, float] | None]
 
 _MAX_DECIMALS = 4
 _MIN_PLAIN_NUMBER = 10**-_MAX_DECIMALS  # smaller numbers get an exponent
+_MAX_PLAIN_NUMBER = 1e12  # and so do greater ones
 _REASONS = {
     "failed": "failed",
     "untested": "not tested",
@@ -93,7 +94,7 @@ def choose_format(estimates: Sequence[Estimate], *, are_shares: bool) -> Callabl
         return partial(number, short=True)
 
     common, row_decimals = count_row_decimals(means, margins)
-    could_be_shares = np.nanmax([*means, *ends[:, 1]]) <= 1
+    could_be_shares = not (np.fmax(means, ends[:, 1]) > 1).any()
     while could_be_shares and any(_hides_failure(mean, common) for mean in means):
         common += 1
     return partial(_format_mean, decimals=common, most_decimals=max(common, *row_decimals))
@@ -106,8 +107,8 @@ def _hides_failure(mean: float, decimals: int) -> bool:
 
 def _format_mean(value: float, decimals: int, most_decimals: int) -> str:
     """Return a value with some decimals. A small one gets up to `most_decimals`, to show two digits."""
-    if not math.isfinite(value):
-        return number(value)
+    if math.isnan(value) or abs(value) >= _MAX_PLAIN_NUMBER:
+        return number(value, short=True)
     if round(value, most_decimals):
         decimals = max(decimals, min(count_decimals(abs(value), digits=2), most_decimals))
     rounded = round(value, decimals)

@@ -41,6 +41,10 @@ def test_each_kind_of_result_has_its_words() -> None:
     assert not is_share(runs, "deals")
 
 
+def test_a_mean_of_opposite_infinities_has_no_text() -> None:
+    assert not choose_format([(float("nan"), None)], are_shares=False)(float("nan"))
+
+
 def test_a_wide_interval_does_not_round_a_large_mean_to_zero() -> None:
     assert choose_format([(47, (-271, 365))], are_shares=False)(47) == "47"
 
@@ -53,6 +57,7 @@ def test_a_wide_interval_does_not_round_a_large_mean_to_zero() -> None:
         ([(0.00022, 0.0001), (0.5, 0.2), (1e-17, 1e-17)], ["0.00022", "0.500", "0.000"]),
         ([(3e-7, 1e-7), (8e-9, 1e-9)], ["3e-07", "8e-09"]),
         ([(-0.2, 7), (-11.01, 5.4)], ["-0.2", "-11.0"]),
+        ([(1.234e30, 1e29), (5.5, 1)], ["1.23e+30", "6"]),
     ],
 )
 def test_the_means_of_a_chart_are_rounded_alike(means_and_margins: list, texts: list[str]) -> None:
