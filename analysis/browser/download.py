@@ -54,7 +54,7 @@ def frames_of(playback: Playback, saving: Saving | None = None) -> bytes:
         failure = playback.failure
         frames = {} if failure else _read_frames(playback.model, saving)
         readers = _choose_readers(playback.model)
-        lacks_frames = not playback.model.frame_outcomes.keys() <= _list_known_frames(playback.model)
+        lacks_frames = bool(_list_unrecorded_frames(playback.model))
 
     if failure:
         saving.notes.append(f"The data end at step {last_step}. {failure}.")
@@ -86,9 +86,11 @@ def _note_failure(saving: Saving, consequence: str) -> Iterator[None]:
         saving.notes.append(f"{consequence}: {message_of(error)}.")
 
 
-def _list_known_frames(model: "AgreementModel") -> set[str]:
-    """Return the frames that a model can provide. A Mesa model keeps its deals even if they are not recorded."""
-    return {*model.frame_outcomes} if isinstance(model, MesaModel) else {*model.record}
+def _list_unrecorded_frames(model: "AgreementModel") -> list[str]:
+    """Return the frames that a model declares, but can provide only in a repetition that records them."""
+    if isinstance(model, MesaModel):  # it keeps its deals anyway, and to record them would add to its results
+        return []
+    return [name for name in model.frame_outcomes if name not in model.record]
 
 
 def _read_frames(model: "AgreementModel", saving: Saving) -> dict[str, pd.DataFrame]:
@@ -141,12 +143,12 @@ def _list_tables(frames: Mapping[str, pd.DataFrame]) -> list[tuple[str, pd.DataF
 
 
 def _repeat_with_all_frames(playback: Playback, last_step: int, saving: Saving) -> Playback:
-    """Repeat a run up to a step, and record every frame that its model declares.
+    """Repeat a run up to a step, so that its model can provide every frame that it declares.
 
     Raises InputError if the repetition differs, has side effects, or is stopped.
     """
     with guard_repeat(playback.kind, playback.scenario):
-        run = playback.repeat([*playback.kind.frame_outcomes])
+        run = playback.repeat(_list_unrecorded_frames(playback.model))
         for _ in saving.walk(run, last_step):
             _require_same_run(run)
     if run.step < last_step:

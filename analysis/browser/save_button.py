@@ -30,8 +30,10 @@ def _Button(
 
 
 @solara.component
-def SaveButton(label: str, icon: str, hint: str, file: str, make_file: Callable[[Saving], bytes]) -> None:
-    """Show a button that saves the result of `make_file` under the name `file`."""
+def SaveButton(
+    label: str, icon: str, hint: str, file: str, make_file: Callable[[Saving], bytes], run: object
+) -> None:
+    """Show a button that saves the result of `make_file` under the name `file`. Another `run` closes its notes."""
     saving, set_saving = solara.use_state(None)
     progress, set_progress = solara.use_state("")
     notes, set_notes = solara.use_state(list[str]())
@@ -64,6 +66,7 @@ def SaveButton(label: str, icon: str, hint: str, file: str, make_file: Callable[
         set_content(made[0] if made else None)
         set_progress("")
 
+    solara.use_effect(lambda: set_notes([]), [run])
     solara.use_thread(follow_worker, dependencies=[saving], intrusive_cancel=False)
     _Button(
         label=label,

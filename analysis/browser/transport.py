@@ -94,9 +94,9 @@ def Tools(playback: Playback, frame: int, is_pinned: bool, pin: Callable[[], Non
             )
             name = file_name(playback.address.model)
             hint = "Save the values of this single run as CSV files"
-            SaveButton("Data", "mdi-table", hint, f"{name}.zip", partial(frames_of, playback))
+            SaveButton("Data", "mdi-table", hint, f"{name}.zip", partial(frames_of, playback), playback)
             hint = "Save a page that plays alone"
-            SaveButton("Film", "mdi-movie-outline", hint, f"{name}.html", partial(film, playback))
+            SaveButton("Film", "mdi-movie-outline", hint, f"{name}.html", partial(film, playback), playback)
             hint = "Copy the line of Python that repeats this run"
             Copy(label="Python", icon="mdi-language-python", hint=hint, text=code, is_path=False)
         hint = "Copy the address of this step"

@@ -11,10 +11,12 @@ import mesa
 import numpy as np
 import pandas as pd
 import pytest
+import solara
 from accord.analysis.browser import Address, Playback, reel
 from accord.analysis.browser.download import frames_of
 from accord.analysis.browser.model_page import ModelPage
 from accord.analysis.browser.reel import record_reel
+from accord.analysis.browser.save_button import SaveButton
 from accord.analysis.browser.saving import Saving
 from accord.models import Averaging
 from accord.models.mesa_model import adapted
@@ -150,3 +152,31 @@ def test_a_slow_run_goes_on_to_the_step_of_its_address(rendered, monkeypatch):
     monkeypatch.setattr("accord.analysis.browser.playback._OPENING", 0)
     every = rendered(ModelPage(Averaging, Address("averaging", SMALL, step=3)))
     wait_until(lambda: [each.v_model for each in every() if isinstance(each, vw.Slider)] == [3])
+
+
+def test_the_data_of_a_failed_run_do_not_call_a_repeatable_model_erratic():
+    playback, saving = play_walk(lambda: fail_in_step(4), steps=0), Saving()
+    with pytest.raises(ZeroDivisionError):
+        playback.go(5)
+    with ZipFile(BytesIO(frames_of(playback, saving))) as archive:
+        assert pd.read_csv(archive.open("steps.csv"))["step"].max() == 3
+    (note,) = saving.notes
+    assert note.startswith("The data end at step 3. Step 4 failed")
+
+
+def test_the_note_on_a_saved_file_disappears_with_its_run(rendered):
+    run = solara.reactive("first")
+
+    def make_file(saving):
+        saving.notes.append("A step is missing.")
+        return b"data"
+
+    @solara.component
+    def Page():
+        SaveButton("Data", "mdi-table", "", "run.zip", make_file, run.value)
+
+    (button,) = [each for each in rendered(Page())() if hasattr(each, "notes")]
+    button.vue_start(None)
+    wait_until(lambda: button.notes and not button.progress)
+    run.set("second")
+    assert button.notes == []
