@@ -36,7 +36,7 @@ _INTERVALS_NOTE = (
 )
 _COMMAND_NOTE = (
     "The page saves nothing. Run this command where you started accord watch to compute the same runs. "
-    "It saves them in the folder after --out, and first renames that folder if it has earlier results."
+    "It saves them in the folder after --out. If that folder has results of other code, it is renamed first."
 )
 
 
