@@ -40,7 +40,7 @@ SUBJECT_FOLDERS = ("figures", "laboratory", "measures", "run_plots/diagrams", "s
 COMMON_COLUMNS = {*DealingModel.shared_outcomes, "covered", "uncovered"}
 """The columns that base classes define: those of `DealingModel`, and the record of `AgreementModel.uncovered`."""
 HOMONYMS = {
-    "browser/cells.py": {"unanswered"},  # a field of its cells
+    "browser/cell_summaries.py": {"unanswered"},  # a field of its cells
     "browser/download.py": {"deal"},  # the number of a row
     "browser/home.py": {"coalition"},  # the model
     "browser/plots.py": {"distance"},  # an option of ECharts
