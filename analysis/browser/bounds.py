@@ -1,15 +1,17 @@
 """Bounds: reject scenarios that are too large for the browser, before any memory is used for them.
 
 Anyone who can reach the server can open any address. No address may exhaust the memory of the machine. This
-module limits networks and single numbers. `accord.models.limits` has the browser's limits for the sizes that scenarios
-state, such as parties times dimensions.
+module limits networks, single numbers and steps. `accord.models.limits` has the browser's limits for the sizes that
+scenarios state, such as parties times dimensions.
 """
 
 from ...core.errors import InputError, shorten_text
 from ...core.parameters import Parameters, get_name_for_errors
-from ...models.limits import LINKS, PARTIES, LargeSize
+from ...models.agreement import AgreementModel
+from ...models.declarations import Feature
+from ...models.limits import DEALING_STEPS, LINKS, PARTIES, STEPS, LargeSize
 
-__all__ = ["require_watchable"]
+__all__ = ["require_watchable", "require_watchable_step"]
 
 _SWEEP_ADVICE = "or run the model without the browser: accord sweep"
 _COUNT = 1_000_000  # limit of each whole-number parameter, such as the number of traders, levels or events
@@ -47,3 +49,12 @@ def require_watchable(parameters: Parameters) -> None:
                 f"{owner}: {name}={count_text} is above the browser's limit of {limit:,}",
                 f"use a smaller value, {_SWEEP_ADVICE}",
             )
+
+
+def require_watchable_step(model: AgreementModel) -> None:
+    """Raise an InputError if the next step exceeds the limit on steps, or that on steps times dealing parties."""
+    next_step = model.clock + 1
+    STEPS.require(next_step)
+    network = getattr(model, "network", None)
+    if network is not None and Feature.DEALS in (model.has or ()):
+        DEALING_STEPS.require(next_step * network.n)

@@ -22,7 +22,6 @@ from ...core.errors import InputError
 from ...models.agreement import AgreementModel
 from ...models.catalogue.generals import Generals
 from ...models.declarations import Feature, features
-from ...models.limits import DEALING_STEPS, STEPS
 from ...models.mesa_model import MesaModel
 from ...models.messages.base import MessageModel
 from ...models.messages.trace import Schedule
@@ -31,6 +30,7 @@ from ...models.scenario import Scenario
 from ...models.seeds import Seed
 from ..subjects.held_values import Trail
 from .address import Address
+from .bounds import require_watchable_step
 from .error_messages import message_of
 from .fingerprints import Fingerprints
 from .game import Script, Waiting, has_person
@@ -40,9 +40,8 @@ from .site import SITE
 
 __all__ = ["Playback"]
 
-_OPENING = (
-    10.0  # seconds that a run may compute to reach the step at which it opens, or the next turn of a game
-)
+# seconds that a run may compute to reach the step at which it opens, or the next turn of a game
+_OPENING = 10.0
 _UNTIL_END = maxsize  # a step that no run reaches, so `go` stops only at the end or at a person's turn
 
 
@@ -224,7 +223,7 @@ class Playback:
                 self._keep_fingerprint()
                 self._restart()
             while self.running and self.model.clock < step:
-                self._check_step_limits()
+                require_watchable_step(self.model)
                 with self._supply_answers():
                     self.model.step()
                     self.is_between = False
@@ -289,13 +288,6 @@ class Playback:
             self.is_between = self.is_between or was_delivered
             self.trail.note_kinds(model)
         return was_delivered
-
-    def _check_step_limits(self) -> None:
-        """Raise an InputError if the next step exceeds the limit on steps, or that on steps times dealing parties."""
-        STEPS.require(self.step + 1)
-        network = getattr(self.model, "network", None)
-        if network is not None and Feature.DEALS in (self.model.has or ()):
-            DEALING_STEPS.require((self.step + 1) * network.n)
 
     @contextmanager
     def _supply_answers(self) -> Iterator[None]:

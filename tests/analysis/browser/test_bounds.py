@@ -93,7 +93,7 @@ def test_robots_that_meet_stop_the_run(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_a_run_with_deals_stops_before_its_records_are_too_large(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(
-        "accord.analysis.browser.playback.DEALING_STEPS", replace(limits.DEALING_STEPS, in_browser=100)
+        "accord.analysis.browser.bounds.DEALING_STEPS", replace(limits.DEALING_STEPS, in_browser=100)
     )
     with also_checked(require_watchable):
         playback = Playback(models["exchange"], Address("exchange", {"exchange": "coin"}))
