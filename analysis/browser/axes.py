@@ -1,6 +1,7 @@
 """Common axes for the charts of two runs, so that the same place in both means the same values."""
 
 from collections.abc import Mapping
+from itertools import chain
 from typing import Any
 
 from .curves import span
@@ -60,7 +61,7 @@ def _list_axes(chart: _Chart, side: str) -> list[_Axis]:
 
 
 def _span_lines(lines: list[list[float | None]]) -> _Axis:
-    return span([value for line in lines for value in line if value is not None])
+    return span([value for value in chain(*lines) if value is not None])
 
 
 def _set_scales(chart: dict[str, Any], side: str, scales: list[_Axis | None]) -> None:
@@ -84,9 +85,8 @@ def _find_common_scale(first: _Axis, second: _Axis) -> _Axis | None:
 
     if first["type"] != second["type"]:  # a logarithmic axis could not show the zeros of a linear one
         return span([first["min"], first["max"], second["min"], second["max"]])
-    if (
-        first["type"] == "log" and first["min"] != second["min"]
-    ):  # each chart draws its zeros just below its own axis
+    # Each chart draws its zeros just below its own logarithmic axis.
+    if first["type"] == "log" and first["min"] != second["min"]:
         return None
     joined = join_axes(first, second)
     return {key: joined[key] for key in ("min", "max", "interval") if key in joined}

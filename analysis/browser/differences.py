@@ -32,10 +32,8 @@ class _Difference(NamedTuple):
 def describe_pinned(pinned: Playback, present: Playback) -> str:
     """Return the note about a pinned run. It names each differing setting, with its value in both runs."""
     if pinned is present:
-        change = (
-            "Change a setting, or edit your code and press Reset" if pinned.is_watched else "Change a setting"
-        )
-        return f"This run is pinned. {change}, and the new run appears next to it."
+        edit = ", or edit your code and press Reset" if pinned.is_watched else ""
+        return f"This run is pinned. Change a setting{edit}, and the new run appears next to it."
 
     differences = _list_differences(pinned.canonical, pinned.scenario, present)
     clauses = [f"{title} = {before} (now {now})" for title, before, now, _ in differences]

@@ -149,7 +149,7 @@ def _repeat_with_all_frames(playback: Playback, last_step: int, saving: Saving) 
     """
     with guard_repeat(playback.kind, playback.scenario):
         run = playback.repeat(_list_unrecorded_frames(playback.model))
-        for _ in saving.walk(run, last_step):
+        for _ in saving.walk_steps(run, last_step):
             _require_same_run(run)
     if run.step < last_step:
         raise InputError(f"you stopped at step {run.step}")
@@ -225,7 +225,7 @@ def _format_values(
     write_row = csv.writer(text, lineterminator="\n").writerow
     with guard_repeat(playback.kind, playback.scenario):
         run = playback.repeat()
-        for step in saving.walk(run, last_step):
+        for step in saving.walk_steps(run, last_step):
             _require_same_run(run)
             values = read_values(run.model)
             if values is None:

@@ -35,12 +35,12 @@ def film(playback: Playback, saving: Saving | None = None) -> bytes:
     reel = record_reel(playback, scene, saving)
     title = side.title if side else heading(playback.address.model)
     about = side.question if side else purpose(playback.kind)
-    answer = scene.explain_side(side) if scene and side and reel.is_whole else ""
+    answer = scene.explain_side(side) if scene and side else ""
     remarks = [*saving.notes, *reel.remarks]
 
     compressed_content = gzip.compress(format_json(reel.content).encode(), mtime=0)
     replacements = {
-        "answer": escape(answer),
+        "answer": escape(answer) if reel.is_whole else "",
         "title": escape(title),
         "about": escape(about),
         "remarks": escape(without_folders(" ".join(remarks))),

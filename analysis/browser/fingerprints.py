@@ -25,11 +25,11 @@ class Fingerprints:
     def __init__(self) -> None:
         self._by_step: dict[int, int] = {}
 
-    def keep(self, model: AgreementModel) -> None:
+    def keep_step(self, model: AgreementModel) -> None:
         """Keep the fingerprint of the present step, unless this step has one."""
         self._by_step.setdefault(model.clock, _take_fingerprint(model))
 
-    def match(self, model: AgreementModel) -> bool:
+    def match_step(self, model: AgreementModel) -> bool:
         """Return False if the first run that reached the present step had other numbers there."""
         is_due = model.clock.bit_count() <= 1
         if not is_due and model.clock not in self._by_step:

@@ -23,9 +23,8 @@ from ...models.mesa_model.unseeded import SEED_SOURCE, wrap_seeding
 __all__ = ["KeptSeeds"]
 
 _SEEDING_MODULES = {__name__, wrap_seeding.__module__, "random"}
-_SEEDED_STATE = re.compile(
-    r"RandomState\((?!\))"
-)  # NumPy asks for a seed here even if it then uses the given one
+# `RandomState(7)` asks the operating system for a seed, although it then uses the given one.
+_SEEDED_STATE = re.compile(r"RandomState\((?!\))")
 
 
 class KeptSeeds:

@@ -60,9 +60,8 @@ def MovePanel(playback: Playback, frame: int, go_on: Callable[[], None]) -> None
     def play(make_reply: Callable[[], Reply], seen_move: int) -> None:
         try:
             with playback.lock:
-                if (
-                    len(playback.address.moves) != seen_move
-                ):  # a second click before the page showed the answer
+                # A second click can arrive before the page has shown the answer to the first.
+                if len(playback.address.moves) != seen_move:
                     return
                 playback.play(make_reply())
             set_error_message("")

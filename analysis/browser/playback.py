@@ -315,12 +315,12 @@ class Playback:
         """Record a step that is complete, and compare it with the same step of earlier repetitions."""
         self.trail.note(self.model)
         self._complete_step = self.step
-        if self._is_compared and not self._fingerprints.match(self.model):
+        if self._is_compared and not self._fingerprints.match_step(self.model):
             self.has_diverged = True
 
     def _keep_fingerprint(self) -> None:
         if self._is_compared and not (self.is_between or self.failure):
-            self._fingerprints.keep(self.model)
+            self._fingerprints.keep_step(self.model)
 
     @property
     def _is_compared(self) -> bool:

@@ -22,9 +22,8 @@ from .views import Chart, View
 __all__ = ["Reel", "record_reel"]
 
 _MAX_FRAMES = 120  # a longer run shows evenly spaced steps
-_SCOUTING_SECONDS = (
-    2.0  # time for a first pass without charts, which finds the length and the colours of a fast run
-)
+# time for a first pass without charts, which finds the length and the colours of a fast run
+_SCOUTING_SECONDS = 2.0
 
 
 class _Frame(NamedTuple):
@@ -75,7 +74,7 @@ class Reel:
             self._stride *= 2
             self._frames = [frame for frame in self._frames if frame.step % self._stride == 0]
 
-    def offer_step(self) -> None:
+    def add_frame_if_due(self) -> None:
         """Add a frame of the present step if one is due."""
         self.make_room(self._run.step)
         if self._run.step % self._stride == 0 or not self._run.running:
@@ -134,8 +133,8 @@ def record_reel(playback: Playback, scene: Scene | None, saving: Saving) -> Reel
     saving.last = playback.last or scout.last
     ending = ""
     try:
-        for _ in saving.walk(run):
-            reel.offer_step()
+        for _ in saving.walk_steps(run):
+            reel.add_frame_if_due()
     except Exception as error:  # a bug in the model, or a limit of the browser
         ending = f"{run.describe_error(error)}."
     if not reel.is_whole:
@@ -156,7 +155,7 @@ def _add_last_frame(reel: Reel, run: Playback, saving: Saving) -> None:
     with suppress(Exception):  # the reel then ends a few steps earlier
         if run.failure:
             run.go(0)
-            for _ in saving.walk(run, last_step):
+            for _ in saving.walk_steps(run, last_step):
                 pass
         if run.step == last_step and not run.has_diverged:
             reel.add_frame()

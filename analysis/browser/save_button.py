@@ -39,13 +39,13 @@ def SaveButton(
     notes, set_notes = solara.use_state(list[str]())
     content, set_content = solara.use_state(None)
 
-    def start(_: object) -> None:
+    def start_saving(_: object) -> None:
         if not progress:
             set_notes([])
             set_progress("Starting")
             set_saving(Saving())
 
-    def stop(_: object) -> None:
+    def stop_saving(_: object) -> None:
         if saving is not None:
             saving.stopped.set()
 
@@ -54,7 +54,7 @@ def SaveButton(
             return
         made: list[bytes] = []
         # The worker must not draw the page, because it runs under the guard against side effects of the user's code.
-        worker = Thread(target=_try_making, args=(make_file, saving, made), daemon=True)
+        worker = Thread(target=_try_to_make_file, args=(make_file, saving, made), daemon=True)
         worker.start()
         while worker.is_alive():
             if cancelled.is_set():  # the user has left the page
@@ -76,14 +76,14 @@ def SaveButton(
         progress=progress,
         notes=notes,
         content=content,
-        event_start=start,
-        event_stop=stop,
+        event_start=start_saving,
+        event_stop=stop_saving,
         event_saved=lambda _: set_content(None),
         event_close=lambda _: set_notes([]),
     )
 
 
-def _try_making(make_file: Callable[[Saving], bytes], saving: Saving, made: list[bytes]) -> None:
+def _try_to_make_file(make_file: Callable[[Saving], bytes], saving: Saving, made: list[bytes]) -> None:
     try:
         made.append(make_file(saving))
     except Exception as error:  # a bug in the model must not break the page

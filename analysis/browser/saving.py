@@ -31,7 +31,7 @@ class Saving:
         """
         return f"step {self.step:,}" if self.last is None else f"step {self.step:,} of {self.last:,}"
 
-    def walk(self, run: Playback, last: int | None = None) -> Iterator[int]:
+    def walk_steps(self, run: Playback, last: int | None = None) -> Iterator[int]:
         """Yield the present step of a run, and then make and yield each further one, up to `last` or to the end."""
         self.last = last or self.last
         while True:

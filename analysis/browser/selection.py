@@ -271,7 +271,8 @@ def list_linked_factors(result: Result, selection: Selection) -> list[str]:
     """Return the factors that are on no axis, but change from cell to cell, as in a sample or with paired levels."""
     points = select_points(result, selection.kept)
     others = {*selection.axes, *_list_varying_factors(points, selection.axes)}
-    return [factor for factor in result.factors if factor not in others and points[factor].nunique() > 1]
+    candidates = [factor for factor in result.factors if factor not in others]
+    return [factor for factor in candidates if points[factor].nunique() > 1]
 
 
 def worst(result: Result, selection: Selection) -> tuple[str, ...]:
