@@ -236,7 +236,7 @@ def _draw_line(mark: Mark, points: list[Any]) -> dict[str, Any]:
     has_gaps = bool(np.isnan(mark.xy).any())
     return {
         "silent": mark.kind != "line" or has_gaps,
-        # chart.vue lists a silent line in its table of data only if it is a curve: over two points, with increasing x.
+        # chart_table.vue lists a silent line only if it is a curve: over two points, with increasing x.
         "isCurve": len(points) > 2 and bool((np.diff(mark.xy[:, 0]) > 0).all()),
         "type": "line",
         "symbol": "none",
