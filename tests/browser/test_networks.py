@@ -8,10 +8,12 @@ from .visitor import PHONE, Visitor
 
 FIRST_SCENE = str(named(FIRST[0]).side.address.at(3))
 KARATE = "/?model=averaging&traitors=2&seed=1&step=3"
-NETWORKS = {  # the address, and the least number of names that the main chart shows
-    "grid": (FIRST_SCENE, 36),
-    "karate": (KARATE, 12),
-    "ring": ("/?model=price-ledger&network=ring(n=24)&step=2", 24),
+# The address, the least number of names that the main chart shows, and the largest distance of a name to its node, as a
+# share of that to any other node. Dense networks leave less room.
+NETWORKS = {
+    "grid": (FIRST_SCENE, 36, 0.8),
+    "karate": (KARATE, 12, 1),
+    "ring": ("/?model=price-ledger&network=ring(n=24)&step=2", 24, 1),
 }
 # the middle, the width and the height of each name as it is drawn, by the number of its node
 READ_NAMES = """element => {
@@ -40,9 +42,9 @@ def tap_node(visitor: Visitor, node: int) -> None:
 
 @pytest.mark.heavy
 @pytest.mark.parametrize("size", [PHONE, (390, 664), (1366, 625), (1366, 768)], ids="{0[0]}x{0[1]}".format)
-@pytest.mark.parametrize(("path", "least"), NETWORKS.values(), ids=NETWORKS)
+@pytest.mark.parametrize(("path", "least", "share"), NETWORKS.values(), ids=NETWORKS)
 def test_each_name_is_nearest_to_its_own_node(
-    visitor: Visitor, path: str, least: int, size: tuple[int, int]
+    visitor: Visitor, path: str, least: int, share: float, size: tuple[int, int]
 ) -> None:
     with visitor.window(*size):
         visitor.switch_to(path)
@@ -55,7 +57,8 @@ def test_each_name_is_nearest_to_its_own_node(
     assert len(names) >= least
     for name, (x, y, width, height) in names.items():
         gaps = np.maximum(np.abs(nodes - (x, y)) - (width / 2, height / 2), 0)
-        assert np.hypot(*gaps.T).argmin() == int(name)
+        distances = np.hypot(*gaps.T)
+        assert distances[int(name)] < share * np.delete(distances, int(name)).min(), name
 
 
 @pytest.mark.heavy

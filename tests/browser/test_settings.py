@@ -58,6 +58,7 @@ def test_only_the_user_closes_more(visitor: Visitor) -> None:
         visitor.page.locator(f'input[data-control="{path}"]').fill(text)
         visitor.page.keyboard.press("Enter")
         visitor.wait_for(lambda: f"{path}={text}" in visitor.page.url)
+        visitor.press("Step")  # the settings of the new run have been drawn
 
     visitor.switch_to(SCENE)
     visitor.button("Settings").click()
