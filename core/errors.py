@@ -25,6 +25,7 @@ from .fields import BOUNDS
 from .hints import find_similar_names, find_terms
 from .notebook_errors import render_refusal
 from .shell import format_install_command, format_shell_command
+from .validation_reports import select_reports
 from .wrong_types import explain_wrong_type
 
 __all__ = [
@@ -60,8 +61,6 @@ EXTRAS = {
 }
 """The packages of the extras in pyproject.toml. Advice names them, because accord is not on PyPI."""
 
-_TYPE_NAME = re.compile(r"int|float|str|bool|none|constrained-\w+|[\w-]+\[.*\]")
-"""The names of types that pydantic adds to its errors if a field accepts several types, such as "list[float]"."""
 _MAX_LISTED_ERRORS = 5  # largest number of errors that a message lists
 _MAX_QUOTED_LENGTH = 80  # largest number of characters of a value that a message quotes
 _QUOTED_END_LENGTH = 24  # number of characters from the end of a longer value
@@ -243,8 +242,7 @@ class InputError(ValueError):
         """
         # if `known` maps the names to pydantic's fields, a message can also quote the description of a field
         fields = known if isinstance(known, Mapping) else dict.fromkeys(known)
-        reports = _select_likeliest_errors([dict(report) for report in error.errors()])
-        reports = _keep_one_report_per_value(reports)
+        reports = select_reports(error.errors())
 
         first, *others = (_convert_report(owner, fields, report) for report in reports[:_MAX_LISTED_ERRORS])
         if len(reports) > _MAX_LISTED_ERRORS:
@@ -396,54 +394,6 @@ def optional(package: str, need: str, extra: str) -> Iterator[None]:
         raise InputError(
             f"{need}, whose import fails ({type(error).__name__}: {error})", f"repair it with: {command}"
         ) from None
-
-
-def _select_likeliest_errors(errors: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Return only the errors for the type that the user probably meant.
-
-    If a field accepts several types, pydantic reports errors for each type. The user probably meant the type with the
-    fewest errors. If two types have equally many errors, the user probably meant the type whose error is nested more
-    deeply. For the value ``[0.1, "x"]`` of a field for a number or a list of numbers, pydantic says that the value is
-    not a number, and that its second entry is not a number. Only the second error is returned.
-    """
-    # The location "loc" of such an error is (field, name of the type, index or key, ...).
-    depths: dict[tuple[Any, Any], list[int]] = {}  # the depth of each error, by field and type
-    for error in errors:
-        location = error["loc"]
-        if len(location) > 1 and _TYPE_NAME.fullmatch(str(location[1])):
-            field, type_name = location[:2]
-            depths.setdefault((field, type_name), []).append(len(location))
-
-    def rank_type(field_and_type: tuple[Any, Any]) -> tuple[int, int]:
-        """Sort types with few errors first, and among them those with deep errors."""
-        error_depths = depths[field_and_type]
-        return len(error_depths), -max(error_depths)
-
-    meant_types: dict[Any, Any] = {}  # the name of the first type in this order, by field
-    for field, type_name in sorted(depths, key=rank_type):
-        meant_types.setdefault(field, type_name)
-
-    likeliest = []
-    for error in errors:
-        location = error["loc"]
-        has_several_types = location[:2] in depths
-        if not has_several_types or meant_types[location[0]] == location[1]:
-            without_types = [key for key in location if not _TYPE_NAME.fullmatch(str(key))]
-            likeliest.append({**error, "loc": without_types})
-    return likeliest
-
-
-def _keep_one_report_per_value(reports: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Return the last report for each value. A value that can have several types has a report for each of them.
-
-    If a number or a string would do, the report about the number is kept, because quotes would rarely help.
-    """
-    by_location: dict[tuple[str, ...], dict[str, Any]] = {}
-    for report in reports:
-        location = tuple(map(str, report["loc"]))
-        if location not in by_location or report["type"] != "string_type":
-            by_location[location] = report
-    return list(by_location.values())
 
 
 def _convert_report(owner: str, fields: Mapping[str, Any], report: dict[str, Any]) -> InputError:
