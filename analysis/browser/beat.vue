@@ -32,8 +32,7 @@ module.exports = {
       requestAnimationFrame(() => run.style.setProperty("--above", `${Math.ceil(top)}px`));
     },
     reveal({ target }) {
-      // A link opens another run at the top of the page, and a comparison opens below the main picture.
-      if (target.closest(".accord-run a")) target.closest(".accord-run").scrollTo(0, 0);
+      // A comparison opens below the main picture.
       const panel = target.closest(".accord-many:not([open])");
       if (panel) requestAnimationFrame(() => panel.scrollIntoView());
     },

@@ -43,3 +43,12 @@ window.addEventListener("DOMContentLoaded", () => {
     if (event.repeat && event.key === "Enter" && isGuarded(event, PRESSED)) ignore(event);
   }, true);
 }
+
+// A link opens its page at the top. Solara does this only for a new path, and all pages here have the same path.
+window.addEventListener("click", (event) => {
+  const link = event.target.closest?.("a[href]");
+  const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey || event.altKey;
+  if (!link || link.target || opensElsewhere) return;
+  // The part that scrolls depends on the width of the window.
+  for (let part = link; part; part = part.parentElement) part.scrollTop = 0;
+}, true);
