@@ -3,15 +3,30 @@
 The column `uncovered` has the same reason in the terms of the code.
 """
 
+from ...agents.messages.base import Faults
 from ...core.parameters import get_public_name
 from ...models.agreement import AgreementModel
 from ...models.messages.base import MessageModel
 from ...models.messages.guarantees import list_shortfalls
-from ...models.messages.shortfalls import ProtocolLimit, Shortfall, TooFewParties, TooFewRoutes
+from ...models.messages.shortfalls import (
+    ProtocolLimit,
+    Shortfall,
+    TooFewParties,
+    TooFewRoutes,
+    TooSevereFaults,
+)
 from ..labels import plural
 from ..vocabulary.text_forms import write_text_form
 
 __all__ = ["explain_bounds", "reword_bound"]
+
+_FAULT_NAMES = {
+    Faults.CRASH: "crashes",
+    Faults.OMISSION: "lost or late messages",
+    Faults.RECOVERY: "restarts with an intact disk",
+    Faults.LOSS: "the loss of a disk",
+    Faults.BYZANTINE: "lies or other breaches of its rules",
+}
 
 
 def explain_bounds(model: AgreementModel) -> str:
@@ -62,6 +77,9 @@ def _write_shortfall(model: MessageModel, shortfall: Shortfall) -> str:
         protocol = write_text_form(protocol, model.scenario.choices("protocol"))
     if isinstance(shortfall, ProtocolLimit):
         return f"{protocol} {shortfall.predicate}"
+    if isinstance(shortfall, TooSevereFaults):
+        tolerated, present = _FAULT_NAMES[shortfall.tolerated], _FAULT_NAMES[shortfall.faults]
+        return f"{protocol} tolerates {tolerated}, but not {present}"
     if isinstance(shortfall, TooFewParties):
         _, parties = model.party_nouns
         demand = f"{protocol} needs at least {shortfall.needed} {parties} {_write_aim(shortfall.f)}"

@@ -154,7 +154,10 @@ def _describe_act(conduct: Conduct, acts: dict[str, str]) -> str:
         return "break[s|] every deal that [it signs|they sign]"
     if type(conduct) is Crash:
         crash = "follow[s|] the rules until [it crashes|they crash]"
-        return crash if conduct.recover is None else f"{crash}, and later restart[s|]"
+        if conduct.recover is None:
+            return crash
+        loss = " with an empty disk" if conduct.loses == "disk" else ""
+        return f"{crash}, and later restart[s|]{loss}"
     if type(conduct) is Stubborn and acts is _IN_QUOTES and isinstance(conduct.value, float):
         return f"always quote[s|] {conduct.value:g}, whatever the others say"
 

@@ -26,7 +26,15 @@ from ..networks.built import check_enough_honest_parties
 from ..networks.network import Network
 from ..networks.routes import connectivity, is_complete
 from .channels import Row
-from .shortfalls import ProtocolLimit, Shortfall, TooFewParties, TooFewRoutes, TooManyTraitors, write_traitors
+from .shortfalls import (
+    ProtocolLimit,
+    Shortfall,
+    TooFewParties,
+    TooFewRoutes,
+    TooManyTraitors,
+    TooSevereFaults,
+    write_traitors,
+)
 from .simulation import DIGITS
 
 if TYPE_CHECKING:
@@ -340,7 +348,7 @@ def _find_broken_condition(
     if excess := _find_excess(scenario, network, _name(scenario)):
         return excess
     if traitors and scenario.conduct.faults > protocol.faults:
-        return ProtocolLimit(_name(scenario), f"tolerates only {protocol.faults.name.lower()} faults")
+        return TooSevereFaults(_name(scenario), protocol.faults, scenario.conduct.faults)
     if scenario.liars and scenario.client_conduct.faults > protocol.client_faults:
         faults = protocol.client_faults.name.lower()
         return ProtocolLimit(_name(scenario), f"tolerates only {faults} faults of clients")

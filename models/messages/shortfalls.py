@@ -5,7 +5,17 @@ Their texts are those of the column `uncovered`. The browser writes its own sent
 
 from dataclasses import dataclass
 
-__all__ = ["ProtocolLimit", "Shortfall", "TooFewParties", "TooFewRoutes", "TooManyTraitors", "write_traitors"]
+from ...agents.messages.base import Faults
+
+__all__ = [
+    "ProtocolLimit",
+    "Shortfall",
+    "TooFewParties",
+    "TooFewRoutes",
+    "TooManyTraitors",
+    "TooSevereFaults",
+    "write_traitors",
+]
 
 
 def write_traitors(count: int) -> str:
@@ -56,8 +66,20 @@ class TooManyTraitors:
 
 
 @dataclass(frozen=True)
+class TooSevereFaults:
+    """The traitors of a run have a worse kind of fault than their protocol tolerates."""
+
+    protocol: str
+    tolerated: Faults
+    faults: Faults
+
+    def __str__(self) -> str:
+        return f"{self.protocol} tolerates only {self.tolerated.name.lower()} faults"
+
+
+@dataclass(frozen=True)
 class ProtocolLimit:
-    """Any other limit of a protocol. The `predicate` follows its name, as in "tolerates only crash faults"."""
+    """Any other limit of a protocol. The `predicate` follows its name, as in "may block if a party fails"."""
 
     protocol: str
     predicate: str
@@ -67,4 +89,4 @@ class ProtocolLimit:
         return f"{self.protocol} {self.predicate}"
 
 
-Shortfall = TooFewParties | TooFewRoutes | TooManyTraitors | ProtocolLimit
+Shortfall = TooFewParties | TooFewRoutes | TooManyTraitors | TooSevereFaults | ProtocolLimit

@@ -49,8 +49,9 @@ Cell = tuple[str, str]
 
 @diagram("Logs", features=("store",), place=0, main=True)
 def server_logs(model: "StoreModel") -> Sketch:
-    """Each server has a row of log entries, and each client a row of commands. W3 writes 3, and R3 reads 3.
+    """Each server has a row of committed entries, and each client a row of commands. W3 writes 3, and R3 reads 3.
 
+    An entry that a server has stored is not shown until the server commits it.
     The row of a lying server shows the latest values that it told clients, if it told any.
     """
     run = ensure_trace(model)
@@ -78,7 +79,7 @@ def server_logs(model: "StoreModel") -> Sketch:
     y = 0.0
     selection = f" of {len(servers)} of the {n:,} servers" if len(servers) < n else ""
     for heading, rows in (
-        (f"Latest log entries{selection}", logs),
+        (f"Latest committed entries{selection}", logs),
         ("Latest commands, with the answers to reads", answers),
     ):
         sketch.texts.append(Text((_LEFT, y + 0.025), heading, "left"))
@@ -93,7 +94,7 @@ def server_logs(model: "StoreModel") -> Sketch:
             if not any(cells):
                 # A server may have committed entries, although it has none of those that are shown.
                 has_other_entries = node < n and len(run.simulation.ledgers[node]) > 0
-                remark = "none of these" if has_other_entries else "none"
+                remark = "none of these" if has_other_entries else "none committed"
                 sketch.texts.append(Text((_LEFT, middle), remark, "left", GREY))
             _draw_cells(sketch, cells, middle, height)
     if spans:

@@ -47,4 +47,4 @@ def test_a_lying_server_shows_its_answers_and_a_crashed_one_its_log() -> None:
 
 def test_omitted_servers_are_counted() -> None:
     (ax,) = picture(models["servers"](network="complete(n=9)", commands=1, rng=1).run()).axes
-    assert "Latest log entries of 7 of the 9 servers" in [each.get_text() for each in ax.texts]
+    assert "Latest committed entries of 7 of the 9 servers" in [each.get_text() for each in ax.texts]
