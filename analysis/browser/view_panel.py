@@ -7,6 +7,7 @@ from typing import Any
 import solara
 
 from ...models.mesa_model import MesaModel
+from ..subjects.model_types import has_mesa_model
 from .axes import share_axes
 from .drawing import Drawing
 from .earlier import with_earlier
@@ -14,11 +15,13 @@ from .error_messages import message_of
 from .markup import PlainText
 from .playback import Playback
 from .scenes import Scene, views_in
+from .shared_colours import have_same_colours, share_colours
 from .views import Chart, View, fitting
 
 __all__ = ["Seen", "SeenWithPinned", "use_views"]
 
 _OTHER_AXES = "Its axes differ from those of the present run."
+_OTHER_COLOURS = "Its colour scale differs from that of the present run."
 
 
 @solara.component
@@ -52,13 +55,25 @@ def SeenWithPinned(
     remark = ""
     if not isinstance(chart, str) and not isinstance(pinned_chart, str):
         chart, pinned_chart, are_axes_shared = share_axes(chart, pinned_chart)
-        remark = "" if are_axes_shared else _OTHER_AXES
+        if _can_share_colours(view, playback, pinned):
+            chart, pinned_chart = share_colours(chart, pinned_chart)
+        if not are_axes_shared:
+            remark = _OTHER_AXES
+        elif not have_same_colours(chart, pinned_chart):
+            remark = _OTHER_COLOURS
     with solara.Div(style="display: contents"):  # each chart is a cell of the page's grid
         _show_chart(view, playback, chart, to, turn)
         if isinstance(pinned_chart, str) and view not in fitting(pinned.model):
             PlainText("p", "The pinned run has no such chart.", classes=["accord-view", "is-pinned"])
         else:
             _show_chart(view, pinned, pinned_chart, to, None, is_pinned=True, remark=remark)
+
+
+def _can_share_colours(view: View, playback: Playback, pinned: Playback) -> bool:
+    """Return whether two runs show the same quantity of Mesa's agents. Other scales have ends with a meaning."""
+    if not has_mesa_model(playback.model):
+        return False
+    return view.write_caption(playback.model) == view.write_caption(pinned.model)
 
 
 def _draw_chart(view: View, playback: Playback) -> Chart | str:

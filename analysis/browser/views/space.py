@@ -9,7 +9,7 @@ from numpy.typing import NDArray
 from ....models.networks.network import Network
 from ...styles.node_link import layout
 from ...styles.style import GROUND
-from ...subjects.mesa_model import agents_in, find_ground, scaled, space_of, traits
+from ...subjects.mesa_model import agents_in, find_ground, scaled, space_of, trait_name, traits
 from ...subjects.model_types import has_mesa_model
 from ..diagram import SIDE, links, plane, size
 from ..playback import Playback
@@ -31,9 +31,16 @@ def _is_drawable(model: "AgreementModel") -> bool:
     return space_of(model.mesa_model) is not None and len(model.mesa_model.agents) <= _MOST
 
 
-@view("Space", fits=_is_drawable, place=1, height=480)
+def _explain_colours(shown: "AgreementModel") -> str:
+    assert has_mesa_model(shown)
+    model = shown.mesa_model
+    name = trait_name(model, [agent for agent, _ in agents_in(model)])
+    return f"Colours show “{name}”." if name else "Colours show the classes of the agents."
+
+
+@view("Space", fits=_is_drawable, place=1, height=480, colours=_explain_colours)
 def space(playback: Playback) -> Chart:
-    """Agents at their places. Colours show the first agent reporter, or else the state, the type or the class."""
+    """Each agent is drawn at its place."""
     shown = playback.model
     assert has_mesa_model(shown)
     model = shown.mesa_model

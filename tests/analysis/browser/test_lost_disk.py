@@ -3,6 +3,7 @@
 from accord.analysis.browser import Playback
 from accord.analysis.browser.bound_notes import explain_bounds
 from accord.analysis.browser.scenes import named
+from accord.analysis.browser.treachery import describe_traitors
 from accord.analysis.run_plots.diagrams.server_logs import server_logs
 from accord.models import Servers
 
@@ -27,4 +28,5 @@ def test_the_note_names_the_fault_that_raft_does_not_tolerate():
     model = run_scene()
     note = "Raft tolerates restarts with an intact disk, but not the loss of a disk."
     assert explain_bounds(model) == f"Outside the proven bounds: {note}"
+    assert describe_traitors(model).endswith("restarts with an empty disk.")
     assert model.outcome()["uncovered"] == "raft tolerates only recovery faults"
