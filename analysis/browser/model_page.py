@@ -19,7 +19,7 @@ from .allegiance import can_turn_nodes, turn_node
 from .differences import describe_pinned
 from .error_messages import message_of
 from .game import has_person
-from .length import last_step
+from .length import Length, find_length, join_lengths
 from .many_runs import ManyRuns
 from .markup import PlainText
 from .move_panel import MovePanel
@@ -141,9 +141,9 @@ def Run(
     deadlocks = use_deadlocks(playback)
 
     compared = [playback, *filter(None, [pinned])] if has_settings else []
-    last, set_last = use_state_of(playback, 0)
+    length, set_length = use_state_of(playback, Length())
     solara.use_thread(
-        lambda cancelled: set_last(max((last_step(run, cancelled) for run in compared), default=0)),
+        lambda cancelled: set_length(join_lengths([find_length(run, cancelled) for run in compared])),
         dependencies=[has_settings, playback, pinned, playback.last],
         intrusive_cancel=False,
     )
@@ -213,7 +213,7 @@ def Run(
                 solara.Text(playback.model.scenario.describe_network(playback.model.network))
             stop = player.pause if player.is_playing else None
             Transport(
-                playback, player.runs, frame, stop, player.play, player.speed, player.choose_speed, to, last
+                playback, player.runs, frame, stop, player.play, player.speed, player.choose_speed, to, length
             ).key("transport")
             if has_words:
                 with solara.Div(classes=["accord-views"]):

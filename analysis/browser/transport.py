@@ -13,6 +13,7 @@ from ..runs.reached_limit import name_reached_limit
 from .choice import Choice
 from .download import frames_of
 from .film import film
+from .length import Length
 from .playback import Playback
 from .python_line import write_python
 from .save_button import SaveButton
@@ -34,11 +35,11 @@ def Transport(
     speed: int,
     set_speed: Callable[[int], None],
     to: Callable[[int], None],
-    last: int = 0,
+    length: Length,
 ) -> None:
     """Show the present step and the controls that change it.
 
-    `pause` stops a run; it is None if no run is playing. `last` is the end of the slider, or 0 if it is not known.
+    `pause` stops a run; it is None if no run is playing. `length` gives the end of the slider.
     """
     step, running = runs.step, runs.running
     can_reset = step > 0 or playback.is_between or playback.is_watched
@@ -63,14 +64,18 @@ def Transport(
             v_model=step,
             on_v_model=lambda chosen: None if chosen == step else to(int(chosen)),
             min=0,
-            max=max(runs.seen, last if running else 0, 1),
+            max=max(runs.seen, length.last_step if running else 0, 1),
             dense=True,
             hide_details=True,
             style_="min-width: 90px",
             attributes={"aria-label": "step"},
         ).key(f"slider {id(playback)}")  # a late move on the slider of another run means nothing
-        ended = "" if running else f"<span class='ended'>, {_name_halt(playback)}</span>"
-        solara.HTML(tag="div", classes=["accord-step"], unsafe_innerHTML=f"step {step}{ended}")
+        remark = ""
+        if not running:
+            remark = f"<span class='ended'>, {_name_halt(playback)}</span>"
+        elif length.is_guess:
+            remark = "<span class='open-ended'>, end unknown</span>"
+        solara.HTML(tag="div", classes=["accord-step"], unsafe_innerHTML=f"step {step}{remark}")
         speeds = {f"{rate:,} {'steps' if rate > 1 else 'step'}/s": rate for rate in SPEEDS}
         now = next(text for text, rate in speeds.items() if rate == speed)
         Choice("speed", now, list(speeds), lambda text: set_speed(speeds[text]))

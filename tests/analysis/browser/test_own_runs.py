@@ -7,7 +7,7 @@ from threading import Event
 
 import accord
 from accord.analysis.browser import Address, Playback
-from accord.analysis.browser.length import last_step
+from accord.analysis.browser.length import Length, find_length
 from accord.experiments.user_code.loading import load_model
 from accord.models.seeds import GlobalNumbers, make_threads_take_turns
 
@@ -30,10 +30,10 @@ def open_lottery(seed):
 
 def test_the_end_is_unknown_until_the_run_reaches_it():
     playback = open_lottery(1)
-    assert last_step(playback, Event()) == 9
+    assert find_length(playback, Event()) == Length(9, is_guess=True)
     playback.go(9)
     playback.go(1)
-    assert last_step(playback, Event()) == 4
+    assert find_length(playback, Event()) == Length(4)
 
 
 def test_two_tabs_have_the_results_of_single_runs():

@@ -8,7 +8,7 @@ from zipfile import ZipFile
 import pytest
 from accord.analysis.browser import Address, Playback
 from accord.analysis.browser.download import frames_of
-from accord.analysis.browser.length import last_step
+from accord.analysis.browser.length import find_length
 from accord.analysis.browser.views import views
 from accord.models import Averaging
 
@@ -35,7 +35,7 @@ def test_the_download_names_the_missing_values(playback):
 
 
 def test_the_slider_ends_at_the_limit(playback):
-    assert last_step(playback, Event()) == 7
+    assert find_length(playback, Event()).last_step == 7
     assert Path("starts").read_text() == "start"
 
 

@@ -5,6 +5,7 @@ from typing import Any
 import ipyvuetify as vw
 import pytest
 from accord.analysis.browser.address import Address
+from accord.analysis.browser.length import Length
 from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.together import Together
 from accord.analysis.browser.transport import Tools, Transport
@@ -19,7 +20,9 @@ def buttons(rendered: Callable[..., Any]) -> Callable[..., tuple[dict[str, Any],
         pause, play = (lambda text=text: asked.append(text) for text in ("pause", "play"))
         runs = Together(playback)
         every = rendered(
-            Transport(playback, runs, 0, pause if playing else None, play, 5, asked.append, asked.append)
+            Transport(
+                playback, runs, 0, pause if playing else None, play, 5, asked.append, asked.append, Length()
+            )
         )()
         named = {each.attributes["aria-label"]: each for each in every if isinstance(each, vw.Btn)}
         return named, asked, playback
