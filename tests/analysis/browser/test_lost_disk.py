@@ -19,7 +19,7 @@ def test_server_1_has_stored_the_write_but_not_committed_it():
     log = model.simulation.states[1].kept.log
     assert [entry.command.value for entry in log if entry.command] == [1]
     assert not model.ledger(1)
-    assert "before it heard that the write is committed" in SCENE.explains
+    assert "has stored it, but was cut off before it could commit it" in SCENE.explains
     texts = {text.text for text in server_logs(model).texts}
     assert {"Latest committed entries", "none committed"} <= texts
 
