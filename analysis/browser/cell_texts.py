@@ -9,7 +9,7 @@ import pandas as pd
 
 from ...experiments.frames.bounds import has_declared_share
 from ...experiments.frames.outcomes import find_quantity, is_property
-from ..labels import number, share
+from ..labels import number, plural, share
 from ..questions.tally import describe_tally, list_tally_sentences
 from ..runs.quantities import quantities
 from ..statistics.cells import count_decimals, count_row_decimals
@@ -26,6 +26,7 @@ __all__ = [
     "describe_tally_of_cells",
     "is_fraction",
     "is_share",
+    "list_absence_lines",
     "list_tally_lines",
     "name_result_of_run",
     "run_texts",
@@ -62,7 +63,8 @@ def cell_label(value: str, valued: int, counts: Mapping[str, int]) -> str:
     """
     if not valued:
         reasons = sorted((gap for gap in _REASONS if counts.get(gap)), key=lambda gap: -counts[gap])
-        return "\n".join(_REASONS[gap] for gap in reasons[:2]) or _REASONS["missing"]
+        text = "\n".join(_REASONS[gap] for gap in reasons[:2]) or _REASONS["missing"]
+        return f"{text}\nso far" if counts.get("absent") else text
     total = sum(counts.get(status, 0) for status in ("ok", "failed", "absent"))
     if counts.get("unfinished"):
         value = AT_LEAST + value
@@ -125,6 +127,11 @@ def describe_tally_of_cells(counts: Mapping[str, int]) -> str:
 def list_tally_lines(counts: Mapping[str, int]) -> list[str]:
     """Return the same sentences for a tooltip, without the advice."""
     return list_tally_sentences({**counts, "value_upper": 0})
+
+
+def list_absence_lines(counts: Mapping[str, int]) -> list[str]:
+    """Return a line about the runs that a cell of an unfinished sweep still lacks, if there are any."""
+    return [f"{plural(counts['absent'], 'run')} not yet computed"] if counts.get("absent") else []
 
 
 def is_fraction(runs: pd.DataFrame, name: str) -> bool:

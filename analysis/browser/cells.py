@@ -23,6 +23,7 @@ from .cell_texts import (
     choose_format,
     describe_tally_of_cells,
     is_share,
+    list_absence_lines,
     list_tally_lines,
 )
 from .mean_notes import list_mean_notes
@@ -179,8 +180,7 @@ class Cells:
         lines = []
         if levels := self._absent_levels.get((cell.row, cell.column)):
             lines.append(f"no runs with {levels}")
-        if cell.counts["absent"]:
-            lines.append(f"{plural(cell.counts['absent'], 'run')} not yet computed")
+        lines += list_absence_lines(cell.counts)
         if cell.unanswered:
             lines.append(f"{share(cell.unanswered)} of the commands got no answer")
         if cell.harm and cell.value != 1:

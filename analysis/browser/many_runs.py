@@ -34,6 +34,9 @@ _NO_ROWS = "nothing"  # the choice for the rows if only one setting varies
 _INTERVALS_NOTE = (
     "Bars are 95 % confidence intervals. Those of a share can be padded to allow for a rare collapse."
 )
+_UNFINISHED_NOTE = (
+    "The comparison is unfinished, so its values can still change. n is the number of runs that count."
+)
 _COMMAND_NOTE = (
     "The page saves nothing. Run this command where you started accord watch to compute the same runs. "
     "It saves them in the folder after --out. If that folder has results of other code, it is renamed first."
@@ -231,7 +234,8 @@ def _SweepChart(
     PlainText("h3", title)
     for caution in cautions:
         solara.Warning(format_caution(caution.plain), dense=True)
-    if caption := " ".join(filter(None, [endings, *notes])):
+    unfinished_note = _UNFINISHED_NOTE if finished < sweep.total else ""
+    if caption := " ".join(filter(None, [unfinished_note, endings, *notes])):
         PlainText("p", caption)
     is_heat_map = len(sweep.levels) > 1
     hint = f"{_INTERVALS_NOTE} Click a point to list its runs, or use the arrow keys and Enter."

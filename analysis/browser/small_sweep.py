@@ -372,7 +372,7 @@ class SmallSweep:
         """
         runs, rows_by_cell = self._tabulate_runs()
         axes = [(str(title), words) for title, words in self._axes]
-        return draw_sweep(runs, rows_by_cell, judged, axes, self.where)
+        return draw_sweep(runs, rows_by_cell, judged, axes, self.where, self._plan.replicates)
 
     def _tabulate_runs(self) -> tuple[pd.DataFrame, dict[Cell, list[int]]]:
         """Return the frame of the finished runs, and the numbers of the rows of each cell."""

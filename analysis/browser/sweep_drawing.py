@@ -20,6 +20,7 @@ from .cell_texts import (
     choose_format,
     is_fraction,
     is_share,
+    list_absence_lines,
     list_tally_lines,
 )
 from .scale import gradient
@@ -46,10 +47,14 @@ def draw_sweep(
     judged: str,
     axes: Sequence[tuple[str, list[str]]],
     where: Callable[[Cell], str],
+    replicates: int,
 ) -> dict[str, Any]:
-    """Return the chart of a result. `axes` has the title and the levels of each setting; `where` names a cell."""
+    """Return the chart of a result. `axes` has the title and the levels of each setting; `where` names a cell.
+
+    A finished cell has `replicates` runs.
+    """
     are_shares = bool(len(runs)) and is_share(runs, judged)
-    summaries = _summarise_cells(runs, rows_by_cell, judged) if len(runs) else {}
+    summaries = _summarise_cells(runs, rows_by_cell, judged, replicates) if len(runs) else {}
     valued = [summary for summary in summaries.values() if summary.run_count]
     estimates = [(summary.mean_range[0], summary.interval) for summary in valued]
     format_value = choose_format(estimates, are_shares=are_shares)
@@ -73,7 +78,7 @@ def draw_sweep(
 
 
 def _summarise_cells(
-    runs: pd.DataFrame, rows_by_cell: Mapping[Cell, list[int]], shown: str
+    runs: pd.DataFrame, rows_by_cell: Mapping[Cell, list[int]], shown: str, replicates: int
 ) -> dict[Cell, _Summary]:
     """Return the summary of a result in each cell."""
     outcome = read_outcome(runs, shown)
@@ -87,7 +92,8 @@ def _summarise_cells(
     for cell, rows in sorted(rows_by_cell.items()):
         known = lower.loc[rows].dropna()
         mean_range = (float(known.mean()), float(upper.loc[rows].mean())) if len(known) else (0.0, 0.0)
-        summaries[cell] = _Summary(mean_range, len(known), tally_of(endings.loc[rows]), intervals.get(cell))
+        tally = tally_of(endings.loc[rows]) + Counter(absent=replicates - len(rows))
+        summaries[cell] = _Summary(mean_range, len(known), tally, intervals.get(cell))
     return summaries
 
 
@@ -116,11 +122,12 @@ def _draw_cell(
     runs_text = plural(run_count, "run")
     finding = f"{value_text} of {runs_text}" if is_a_share else f"{value_text}, the mean of {runs_text}"
     first_line = f"{name}: {prefix}{finding}" if run_count else f"{name}: no result"
-    tally_lines = list_tally_lines(tally)
+    tally_lines = [*list_tally_lines(tally), *list_absence_lines(tally)]
 
     column, row = cell if len(cell) > 1 else (cell[0], 0)
     lowest_mean, _ = mean_range
-    table_text = f"{first_line}. {' '.join(tally_lines)}" if has_gaps(tally) and tally_lines else first_line
+    is_incomplete = has_gaps(tally) or tally["absent"]
+    table_text = f"{first_line}. {' '.join(tally_lines)}" if is_incomplete and tally_lines else first_line
     label = cell_label(value_text, run_count, tally)
     interval_text = " to ".join(map(format_value, interval or ()))
     item: dict[str, Any] = {

@@ -73,3 +73,16 @@ def test_another_mechanism_drops_the_chart_and_keeps_the_form(visitor: Visitor) 
     visitor.button("Run").click()
     page.locator(".accord-many code", has_text="mechanism=merkle").wait_for()
     assert "traitors=3,9 --replicates 2" in visitor.text
+
+
+@pytest.mark.heavy
+def test_an_unfinished_comparison_does_not_look_final(visitor: Visitor) -> None:
+    visitor.switch_to("/?model=market&step=0")
+    page = visitor.page
+    page.get_by_text("Compare many runs").click()
+    for label, text in {"Levels of the columns": "0,1", "runs for each cell": "1000"}.items():
+        page.get_by_label(label).fill(text)
+        page.get_by_label(label).press("Enter")
+    visitor.button("Run").click()
+    page.get_by_text("The comparison is unfinished").wait_for()
+    visitor.wait_for(lambda: any(" of 1,000" in option for option in visitor.charts.values()))

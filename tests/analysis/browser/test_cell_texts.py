@@ -69,3 +69,7 @@ def test_the_means_of_a_chart_are_rounded_alike(means_and_margins: list, texts: 
 def test_rounding_hides_no_rare_failure() -> None:
     format_mean = choose_format([(0.9983, (0.7, 1)), (0.5, (0.3, 0.7))], are_shares=False)
     assert [format_mean(0.9983), format_mean(0.5)] == ["0.998", "0.500"]
+
+
+def test_a_cell_without_a_value_is_not_final_while_it_lacks_runs() -> None:
+    assert cell_label("", 0, {"ok": 1, "untested": 1, "absent": 9}) == "not tested\nso far"

@@ -354,3 +354,16 @@ def test_a_caution_can_depend_on_a_derived_result() -> None:
     sweep = SmallSweep(Playback(models["servers"], Address("servers", settings)), {"traitors": "3"}, 1)
     list(sweep.compute())
     assert any("lost a quorum for good" in warning for warning in sweep.warnings)
+
+
+@pytest.mark.parametrize("rows", [{}, {"rule": "linear"}], ids=["curve", "map"])
+def test_an_unfinished_cell_says_how_many_runs_it_has(playback: Playback, rows: dict[str, str]) -> None:
+    sweep = SmallSweep(playback, {"traitors": "0,1", **rows}, 2)
+    computing = sweep.compute()
+    for _ in range(3):
+        next(computing)
+    finished, unfinished = sweep.option("final_error")["series"][0]["data"]
+    assert "n =" not in finished["label"]["formatter"]
+    assert unfinished["label"]["formatter"].endswith("\nn = 1 of 2")
+    for text in (unfinished["name"], unfinished["row"]["Runs"], unfinished["tooltip"]["formatter"]):
+        assert "1 run not yet computed" in text
