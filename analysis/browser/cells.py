@@ -22,6 +22,7 @@ from .cell_texts import (
     cell_label,
     choose_format,
     describe_tally_of_cells,
+    is_fraction,
     is_share,
     list_absence_lines,
     list_tally_lines,
@@ -46,6 +47,7 @@ class Cells:
         self._selection = selection
         self.title = outcomes(result)[selection.shown]
         self.shares = is_share(result.runs, strip_verdict(result, selection.shown))
+        self._is_fraction = self.shares or is_fraction(result.runs, selection.shown)
         self._titles = {factor: str(name_factor(result.runs, factor)) for factor in selection.axes}
         self._rows = _label_levels(result, selection.rows)
         self._columns = _label_levels(result, selection.columns)
@@ -101,8 +103,7 @@ class Cells:
     @property
     def option(self) -> Chart:
         """The chart. A click on a cell reports its row and column."""
-        values = [cell.value for cell in self.cells if cell.value is not None]
-        least, most = (0.0, 1.0) if self.shares else (min(values, default=0.0), max(values, default=0.0))
+        least, most = self._choose_scale_ends()
         ends = self._format_number(least), self._format_number(most)
         axes = [
             (self._titles.get(self._selection.columns, ""), self._columns),
@@ -111,6 +112,15 @@ class Cells:
         # the chosen cell is drawn last, so that its border is above the others
         items = [self._draw_cell(cell, least) for cell in sorted(self.cells, key=self._is_chosen)]
         return draw_heat_map(axes, items, gradient(least, most, dimension=2, ends=ends))
+
+    def _choose_scale_ends(self) -> tuple[float, float]:
+        """Return the range of the means. Shares of runs, and fractions that all look equal, get the range 0 to 1."""
+        values = [cell.value for cell in self.cells if cell.value is not None]
+        least, most = min(values, default=0.0), max(values, default=0.0)
+        look_equal = self._format_number(least) == self._format_number(most)
+        if self.shares or (self._is_fraction and look_equal):
+            return 0.0, 1.0
+        return least, most
 
     def _draw_cell(self, cell: Cell, least: float) -> dict[str, Any]:
         label = self._label_cell(cell)

@@ -18,6 +18,7 @@ KINDS = (BLUE, ORANGE, GREEN, "#56B4E9", "#F0E442", PURPLE, BLACK)
 """The colours of categories. Vermilion is reserved for traitors."""
 # Nine evenly spaced colours of the colour map for values. ECharts interpolates between them.
 _SHADES = [to_hex(colormaps[VALUES](share)) for share in np.linspace(0, 1, 9)]
+_MIDDLE_SHADE = _SHADES[len(_SHADES) // 2]
 
 
 def gradient(
@@ -27,18 +28,22 @@ def gradient(
 
     The column `dimension` of the data determines the colour. `ends` has the labels at `low` and `high`. The scale is
     longer by `slack` at each end, to allow for rounding errors.
+
+    If the two labels are equal, no value is high or low. The scale then has only the middle colour, and one label.
     """
+    low_label, high_label = ends
+    is_single = low_label == high_label
     return {
         "type": "continuous",
         "dimension": dimension,
         "min": low - slack,
         "max": max(high, low + 1e-9) + slack,  # the two ends differ even if all values are equal
-        "text": list(reversed(ends)),  # ECharts expects the upper label first
+        "text": [high_label, "" if is_single else low_label],  # ECharts expects the upper label first
         "calculable": False,
         "hoverLink": False,  # ECharts would write the value under the mouse in its own format, so that 0.74 becomes "1"
         "right": 0,
         "top": "middle",
-        "inRange": {"color": _SHADES},
+        "inRange": {"color": [_MIDDLE_SHADE] * 2 if is_single else _SHADES},
     }
 
 
@@ -50,7 +55,9 @@ def label_ends(low: float, high: float) -> tuple[str, str]:
     """
     extent = high - low
     decimals = max(0, 1 - floor(log10(extent))) if extent > 0 and isfinite(extent) else 4
-    return f"{round(low, decimals) + 0:g}", f"{round(high, decimals) + 0:g}"  # adding 0 turns -0 into 0
+    low, high = round(low, decimals) + 0, round(high, decimals) + 0  # adding 0 turns -0 into 0
+    form = ".12g" if f"{low:g}" == f"{high:g}" and low != high else "g"  # close ends need more digits
+    return format(low, form), format(high, form)
 
 
 def categories(colours: Mapping[str, str], *, dimension: int) -> dict[str, Any]:

@@ -12,9 +12,9 @@ from typing import Any
 
 import numpy as np
 import pandas as pd
-from matplotlib import colormaps
+from matplotlib.colors import Colormap, LinearSegmentedColormap
 
-from ..styles.style import BLUE, VALUES, VERMILION, ink
+from ..styles.style import BLUE, VERMILION, ink
 from .cell_texts import NO_VALUE
 from .curves import named_axis
 from .curves import span as axis_around
@@ -54,12 +54,13 @@ def draw_heat_map(
     texts = [item["label"]["formatter"] for item in items] if has_texts else []
     y_axis = draw_level_axis(row_title, rows)
     y_axis |= {"inverse": True, "nameLocation": "start", "nameTextStyle": {"align": "left"}}
+    colours = LinearSegmentedColormap.from_list("scale", scale["inRange"]["color"])
     heat_map = {
         "type": "heatmap",
         "label": {"show": has_texts, "fontSize": 12, "lineHeight": LINE_HEIGHT},
         "itemStyle": {"borderWidth": 1, "borderColor": "rgba(128, 128, 128, 0.35)"},
         "emphasis": {"itemStyle": {"borderColor": VERMILION, "borderWidth": 2}},
-        "data": [_colour_label(item, scale) for item in items],
+        "data": [_colour_label(item, scale, colours) for item in items],
     }
     return {
         "animation": False,
@@ -138,10 +139,10 @@ def _measure_overhang(texts: list[str]) -> int:
     return measure_lines(texts) + 2 * PADDING
 
 
-def _colour_label(item: dict[str, Any], scale: Mapping[str, Any]) -> dict[str, Any]:
+def _colour_label(item: dict[str, Any], scale: Mapping[str, Any], colours: Colormap) -> dict[str, Any]:
     """Return a cell with a black or a white label, whichever is easier to read on its colour."""
     position = np.interp(item["value"][2], (scale["min"], scale["max"]), (0.0, 1.0))
-    background = NO_VALUE if "visualMap" in item else colormaps[VALUES](float(position))
+    background = NO_VALUE if "visualMap" in item else colours(float(position))
     return {**item, "label": {**item["label"], "color": ink(background)}}
 
 

@@ -245,3 +245,13 @@ def test_the_keyboard_opens_a_point(visitor: Visitor) -> None:
         visitor.page.keyboard.press(key)
     visitor.page.get_by_text("Runs with number of traitors = 9").wait_for()
     assert visitor.step == 0  # the arrow key belonged to the chart
+
+
+def test_equal_cells_do_not_get_the_lowest_colour(reader: Visitor, folder: Path) -> None:
+    accord.sweep("price-ledger", {"mechanism": ["merkle", "quorum"]}, traitors=0, replicates=2, out=folder)
+    read_fill = """({ __vue__: { chart } }) =>
+      chart.getModel().getSeriesByIndex(0).getData().getItemVisual(0, "style").fill"""
+    yellow, teal = "rgba(253,231,37,1)", "rgba(33,145,140,1)"
+    for shown, colour in {"true_share": yellow, "steps": teal}.items():
+        open_results(reader, f"&shown={shown}&keep.mechanism=merkle")
+        assert reader.page.locator(CHART).evaluate(read_fill) == colour

@@ -20,3 +20,12 @@ def test_the_ends_have_no_more_digits_than_the_range_needs() -> None:
     assert (scale["min"], scale["text"]) == (0.000834, ["0.99", "0"])
     assert label_ends(-0.001, 7.26) == ("0", "7.3")
     assert label_ends(2.5, 2.5) == ("2.5", "2.5")
+
+
+def test_a_single_value_is_neither_high_nor_low() -> None:
+    _, scale = build_colour_scale([3, 3], dimension=0)
+    assert (scale["text"], set(scale["inRange"]["color"])) == (["3", ""], {"#21918c"})
+
+
+def test_close_ends_keep_different_labels() -> None:
+    assert label_ends(100.00011, 100.00042) == ("100.00011", "100.00042")
