@@ -12,7 +12,7 @@ from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
 from ...models.society.state import SpreadLedger
 from ..labels import axis_label
-from ..run_plots.diagrams import HEIGHT, is_model
+from ..run_plots.diagrams import is_model
 from ..run_plots.diagrams.incidents import find_crashed_parties
 from ..run_plots.diagrams.plane import first_opinions
 from ..styles.style import BLUE, GREY, ORANGE, VERMILION
@@ -30,7 +30,6 @@ if TYPE_CHECKING:
 __all__ = ["HELD", "Holdings", "colour_holdings", "explain_colours", "get_ledger", "name_grey", "name_scale"]
 
 _NAME = 16  # letters in each line of the name above the colour scale
-_ABOVE, _LINE = HEIGHT // 2 - 100, 13  # pixels from the top to the end of this name, and the height of a line
 HELD = 3  # the column of the data that determines the colour
 _ENTRY_COLOURS = {
     "witness": "#56B4E9",
@@ -155,10 +154,13 @@ def _gradient(low: float, high: float, slack: float = 0.0) -> dict[str, Any]:
     return gradient(low, high, dimension=HELD, ends=label_ends(low, high), slack=slack)
 
 
-def name_scale(model: AgreementModel, scale: dict[str, Any]) -> list[dict[str, Any]]:
-    """Return the name of the values above a continuous colour scale."""
+def name_scale(model: AgreementModel, scale: dict[str, Any]) -> dict[str, Any]:
+    """Return a colour scale with the name of its values, if it is continuous.
+
+    The name is part of the upper label, so that it stays above the bar in a chart of any height.
+    """
     if "min" not in scale:
-        return []
+        return scale
     if get_ledger(model):
         name = "recorded price"
     elif is_society(model):
@@ -168,10 +170,11 @@ def name_scale(model: AgreementModel, scale: dict[str, Any]) -> list[dict[str, A
     elif has_opinions(model):
         name = axis_label(*quantity(model)) if held(model) is not None else "first coordinate of the opinions"
     else:
-        return []
+        return scale
     lines = wrap(name if is_society(model) else name[:1].upper() + name[1:], _NAME)
-    style = {"fontSize": 11, "fontWeight": "normal", "lineHeight": _LINE}
-    return [{"text": "\n".join(lines), "right": 0, "top": _ABOVE - _LINE * len(lines), "textStyle": style}]
+    high_label, low_label = scale["text"]
+    style = {"fontSize": 11, "lineHeight": 14}
+    return {**scale, "text": ["\n".join([*lines, high_label]), low_label], "textStyle": style}
 
 
 def _count(holding: str) -> float | None:

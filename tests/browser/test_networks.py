@@ -25,6 +25,17 @@ READ_NAMES = """element => {
     return [name.style.text, [box.x + box.width / 2, box.y + box.height / 2, box.width, box.height]];
   }));
 }"""
+# the rectangles of the text that begins with a name, and of the colour bar
+MEASURE_SCALE = """({ __vue__: { chart } }, name) => {
+  const shapes = chart.getZr().storage.getDisplayList(true);
+  const text = shapes.find((shape) => shape.style.text === name).parent;
+  const bar = shapes.find((shape) => shape.style.fill?.colorStops);
+  return [text, bar].map((shape) => {
+    const box = shape.getBoundingRect().clone();
+    box.applyTransform(shape.getComputedTransform());
+    return box.plain();
+  });
+}"""
 IS_FITTED = """() => {
   const { chart, $refs } = document.querySelector(".is-main .accord-chart").__vue__;
   const isMeasured = document.querySelector(".accord-run").style.getPropertyValue("--above");
@@ -106,3 +117,16 @@ def test_a_tap_explains_a_party_of_other_networks(phone_visitor: Visitor, path: 
     tap_node(phone_visitor, 16)
     phone_visitor.page.locator(".is-main .accord-chart").get_by_text("neighbours").wait_for()
     phone_visitor.page.locator(".is-raised").wait_for()
+
+
+@pytest.mark.heavy
+@pytest.mark.parametrize("size", [PHONE, (1366, 625)], ids="{0[0]}x{0[1]}".format)
+@pytest.mark.parametrize(("model", "name"), [("averaging", "Opinions"), ("servers", "Entries of a")])
+def test_the_name_of_a_colour_bar_is_above_it(
+    visitor: Visitor, model: str, name: str, size: tuple[int, int]
+) -> None:
+    with visitor.window(*size):
+        visitor.switch_to(f"/?model={model}&step=3")
+        visitor.wait(IS_FITTED)
+        text, bar = visitor.page.locator(".is-main .accord-chart").evaluate(MEASURE_SCALE, name)
+    assert 0 <= text["y"] < text["y"] + text["height"] <= bar["y"]

@@ -67,11 +67,9 @@ def messages(playback: Playback) -> Chart:
         if arrows
     ]
     legend = [*network_chart["legend"]["data"], *({"name": lines["name"]} for lines in series)]
-    # The first title of the network's chart is the line of text below it, which the summary replaces.
-    _, *other_titles = network_chart["title"]
     return {
         **network_chart,
-        "title": [foot(", ".join(summary)), *other_titles],
+        "title": [foot(", ".join(summary))],
         "legend": {**network_chart["legend"], "type": "scroll", "data": legend},
         "series": [*network_chart["series"], *series],
     }

@@ -119,8 +119,8 @@ def network(playback: Playback) -> Chart:
         "nodes": positions[: model.network.n].tolist(),
         "tooltip": {"confine": True},
         "legend": {"top": 0, "left": 0, "itemWidth": 14, "data": legend},
-        "visualMap": _drop_unmade_decisions(model, holdings, scale),
-        "title": [diagram.foot(omission), *name_scale(model, scale)],
+        "visualMap": name_scale(model, _drop_unmade_decisions(model, holdings, scale)),
+        "title": [diagram.foot(omission)],
         "series": series,
     }
 

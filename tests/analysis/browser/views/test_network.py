@@ -211,7 +211,7 @@ def test_parties_outside_the_initial_range_have_a_colour_and_a_legend() -> None:
 
 def test_the_scale_for_entries_of_servers_grows_in_jumps() -> None:
     chart = _chart("servers", 15)
-    assert chart["visualMap"]["text"] == ["10", "0"]
+    assert chart["visualMap"]["text"] == ["Entries of a\nserver, answers\nof a client\n10", "0"]
     told = _told(chart, "0")
     assert told["held"] == float(told["entries"]) > 0
 
@@ -224,8 +224,8 @@ def test_the_number_of_links_replaces_too_many_links() -> None:
 
 
 def test_the_colour_scale_names_the_quantity_and_its_unit() -> None:
-    assert [each["text"] for each in _chart("averaging")["title"]] == ["", "Opinions"]
-    assert _chart("dispatch")["title"][1]["text"] == "Prices\n(money/MWh)"
+    assert _chart("averaging")["visualMap"]["text"][0].startswith("Opinions\n")
+    assert _chart("dispatch")["visualMap"]["text"][0].startswith("Prices\n(money/MWh)\n")
 
 
 @pytest.mark.parametrize(("name", "kind"), [("generals", "ordinal"), ("averaging", "number")])
