@@ -17,6 +17,7 @@ from .drawing import Drawing
 from .error_messages import message_of
 from .held_settings import varies_parameter_of
 from .inputs import use_input
+from .list_heading import ListHeading
 from .markup import ListedLink, PlainText
 from .menus import name_controls, order_settings
 from .playback import Playback
@@ -252,7 +253,7 @@ def _SweepChart(
 @solara.component
 def _CellRuns(sweep: SmallSweep, cell: tuple[int, ...], shown_result: str) -> None:
     """List the runs of a cell. A click opens a run."""
-    PlainText("h3", f"Runs with {sweep.where(cell)}")
+    ListHeading(text=f"Runs with {sweep.where(cell)}", cell=str(cell))
     PlainText("div", f"{sweep.name_result_of_run(shown_result)}:")
     with rv.Html(tag="ul", class_="accord-links"):
         texts = sweep.texts(cell, shown_result)

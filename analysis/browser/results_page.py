@@ -25,6 +25,7 @@ from .cell_runs import MOST, listed, table
 from .cells import Cells
 from .choice import Boxes, Choice
 from .drawing import Drawing
+from .list_heading import ListHeading
 from .markup import PlainText
 from .menus import order_settings
 from .picture import offered, picture
@@ -223,7 +224,7 @@ def Behind(result: Result, chosen: Selection, fitted: Selection, go_to: Callable
         if cell_description:
             cell_title += f" with {cell_description}"
         with solara.Div(classes=["accord-view"]):
-            PlainText("h3", cell_title)
+            ListHeading(text=cell_title, cell=str(fitted.cell))
             PlainText("p", "Click the number of a run to watch it step by step.")
             solara.HTML(tag="div", unsafe_innerHTML=table(listed(result, runs, page, SITE.models)))
             if page_count > 1:

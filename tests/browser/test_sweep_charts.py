@@ -255,3 +255,23 @@ def test_equal_cells_do_not_get_the_lowest_colour(reader: Visitor, folder: Path)
     for shown, colour in {"true_share": yellow, "steps": teal}.items():
         open_results(reader, f"&shown={shown}&keep.mechanism=merkle")
         assert reader.page.locator(CHART).evaluate(read_fill) == colour
+
+
+@pytest.mark.parametrize("reader", [(1366, 625)], indirect=True)
+def test_the_runs_of_a_chosen_cell_come_into_view(reader: Visitor, folder: Path) -> None:
+    accord.sweep("price-ledger", LEDGERS, out=folder)
+    open_results(reader, "&rows=traitors&columns=mechanism")
+    reader.button("Reload").focus()
+    for key in ("Tab", "Enter"):
+        reader.page.keyboard.press(key)
+    reader.page.locator(".accord-table a").wait_for()
+    reader.wait_until_inside(".accord-table a", 1366, 625)
+
+
+def test_the_runs_of_a_chosen_point_come_into_view(visitor: Visitor) -> None:
+    with visitor.window(1366, 625):
+        visitor.switch_to("/?scene=true-and-false-price&step=0")
+        compare(visitor, "9,3", runs=2)
+        visitor.page.locator(CHART).get_by_role("img").press("Enter")
+        visitor.page.get_by_role("link", name="Replicate 1:").wait_for()
+        visitor.wait_until_inside(".accord-many .accord-links a", 1366, 625)
