@@ -126,7 +126,7 @@ def test_the_name_of_a_colour_bar_is_above_it(
     visitor: Visitor, model: str, name: str, size: tuple[int, int]
 ) -> None:
     with visitor.window(*size):
-        visitor.switch_to(f"/?model={model}&step=3")
+        visitor.switch_to(f"/?model={model}")
         visitor.wait(IS_FITTED)
         text, bar = visitor.page.locator(".is-main .accord-chart").evaluate(MEASURE_SCALE, name)
     assert 0 <= text["y"] < text["y"] + text["height"] <= bar["y"]
