@@ -55,7 +55,7 @@ def test_colours_cover_the_initial_honest_opinions_at_every_step() -> None:
         scale = _chart("averaging", step)["visualMap"]
         assert scale["min"] == pytest.approx(first.min())
         assert scale["max"] == pytest.approx(first.max())
-        assert scale["text"] == ["0.99", "0.02"]
+        assert scale["text"] == ["Opinions\n0.99", "0.02"]
     assert _told(_chart("averaging"), "3")["held"] == pytest.approx(first[3])
 
 
