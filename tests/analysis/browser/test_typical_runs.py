@@ -46,7 +46,7 @@ def test_a_scene_with_an_unusual_seed_states_the_usual_result(name: str) -> None
 def press_buttons(model: str, traitors: int) -> pd.DataFrame:
     """Return the results of the opening scene with each mechanism on each topology."""
     playback = play_scene(scenes_of(model)[0].name)
-    mechanisms, topologies, counts = list_switches(playback)
+    mechanisms, topologies, counts, *_ = list_switches(playback)  # escrow stays as in the scene
     outcomes = []
     for mechanism, network in product(mechanisms.values.values(), topologies.values.values()):
         changes = {mechanisms.field: mechanism, "network": network, "traitors": counts.values[str(traitors)]}
