@@ -37,7 +37,10 @@ def _join_gradients(first: _Scale, second: _Scale) -> _Scale:
     low, high = min(first["min"], second["min"]), max(first["max"], second["max"])
     if (low, high) == (first["min"], first["max"]):
         return first
-    return gradient(low, high, dimension=first["dimension"], ends=label_ends(low, high))
+    joined = gradient(low, high, dimension=first["dimension"], ends=label_ends(low, high))
+    *name_lines, _ = first["text"][0].split("\n")  # the upper label can begin with the name of the scale
+    high_label, low_label = joined["text"]
+    return joined | {"text": ["\n".join([*name_lines, high_label]), low_label]}
 
 
 def _join_categories(first: _Scale, second: _Scale) -> _Scale:

@@ -27,3 +27,9 @@ def test_a_category_has_one_colour_in_both_runs():
 
 def test_numbers_and_categories_share_no_scale():
     assert not have_same_colours(*share_colours(draw_values(1, 2), draw_values("ill")))
+
+
+def test_a_longer_gradient_keeps_its_name():
+    named = {"visualMap": draw_values(1, 6)["visualMap"] | {"text": ["wealth\n6", "1"]}}
+    first, _ = share_colours(named, draw_values(3, 25))
+    assert first["visualMap"]["text"] == ["wealth\n25", "1"]
