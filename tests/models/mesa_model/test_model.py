@@ -123,7 +123,7 @@ def test_a_sweep_leaves_no_model_in_memory() -> None:
     [
         ({}, "start is missing; give start="),
         ({"start": 0, "tip": 1}, "unknown factor of walk 'tip'; did you mean 'top'"),
-        ({"start": [0, "low"]}, "start='low'.*integer"),
+        ({"start": [0, "low"]}, "start='low' is not a whole number; give one in digits"),
         ({"start": 0, "top": "high"}, "top='high'.*number"),
     ],
 )
