@@ -112,6 +112,7 @@ def summarise_cells(result: Result, selection: Selection, shares: bool) -> Itera
         counts = {str(name): int(count) for name, count in ending_counts[place].items()}
         harm = part["harm"].iloc[0]
         counts["absent"] = absent_counts[row, column, harm]
+        open_count = open_runs.get(place, 0) if value else 0  # no other settings can be worse than 0
         yield Cell(
             row=int(row),
             column=int(column),
@@ -125,7 +126,7 @@ def summarise_cells(result: Result, selection: Selection, shares: bool) -> Itera
             harm=harm,
             unanswered=float(part["unanswered"].mean()),
             counts=counts,
-            open=open_runs.get(place, 0) if value else 0,  # no other settings can be worse than 0
+            open=open_count,
             upper=float(upper_values[place]) if counts["inconclusive"] and value is not None else None,
             interval=intervals.get(place),
         )
