@@ -102,10 +102,14 @@ class Links:
         return float(self.worths.max(initial=0.0))
 
     def worst(self, faults: Values, slack: float) -> tuple[int, ...]:
-        """Return the two ends of the link with the greatest fault, (2m,); empty if no fault exceeds the slack."""
-        if faults.max(initial=0.0) <= slack:
+        """Return the two ends of the link with the greatest fault, (2m,); empty if no fault exceeds the slack.
+
+        Of faults that differ only by rounding errors, which depend on the processor, the first one counts.
+        """
+        greatest = faults.max(initial=0.0)
+        if greatest <= slack:
             return ()
-        link = int(np.argmax(faults))
+        link = int(np.argmax(np.isclose(faults, greatest, rtol=1e-9, atol=0)))
         return int(self.sources[link]), int(self.targets[link])
 
     def greatest(self, values: Values) -> Values:

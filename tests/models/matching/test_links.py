@@ -49,3 +49,11 @@ def test_a_worth_is_a_number_from_zero_up(wrong: float) -> None:
 def test_a_worth_is_the_same_for_both_ends() -> None:
     with pytest.raises(InputError, match="in the other direction"):
         Links.of(network("path(n=3)")).but([1, 2, 1, 1])
+
+
+def test_rounding_errors_do_not_choose_the_worst_link() -> None:
+    links = Links.of(network([(0, 1), (1, 2)]))
+    almost = np.nextafter(0.3, 0)
+    assert links.worst(np.array([almost, 0.3, 0.3, almost]), slack=0.1) == (0, 1)
+    assert links.worst(np.array([0.3, 0.3, 0.3001, 0.3001]), slack=0.1) == (1, 2)
+    assert links.worst(np.array([0.3, 0.3, 0.3, 0.3]), slack=0.3) == ()
