@@ -1,7 +1,7 @@
 """A ranking of accord's tactics against guests from NegMAS, and the results of the guests against a liar.
 
 Each entry meets each guest in both seats. All entries get the same random domains. A domain is one observation for the
-intervals, and differences are paired. docs/league.md has the results.
+intervals, and differences are paired. docs/tournaments.md has the results.
 """
 
 from collections.abc import Iterator

@@ -2,7 +2,7 @@
 
 A history is a list of events in the order in which they happened, as JSON or as EDN. The file can also have one event
 in each line. The lines of Jepsen's log are a history as well. Each operation has two events: it is invoked, and later
-it completes. The keys of an event are described in docs/histories.md.
+it completes. The keys of an event are described in docs/exploration.md.
 
 References
 ----------

@@ -15,7 +15,7 @@ from accord.analysis.browser.views import fitting
 from accord.experiments.user_code.loading import load_model
 
 HERE = Path(__file__).parent / "own_models"
-PAGE = Path(accord.__file__).resolve().parent / "docs" / "own-model.md"
+PAGE = Path(accord.__file__).resolve().parent / "docs" / "own-parts.md"
 
 
 @pytest.fixture(scope="module")

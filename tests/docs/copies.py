@@ -1,4 +1,4 @@
-"""Copy the examples of the recipes into their pages, docs/extending*.md: python -m tests.docs.copies.
+"""Copy the examples of the recipes into their page, docs/extending.md: python -m tests.docs.copies.
 
 The `py` block after the comment <!-- copy: PATH --> shows this file without its module docstring. For a new recipe,
 write only the comment.
@@ -9,7 +9,7 @@ import re
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-RECIPE_PAGES = sorted(ROOT.glob("docs/extending*.md"))
+RECIPE_PAGE = ROOT / "docs" / "extending.md"
 COPY = re.compile(r"^<!-- copy: (?P<path>\S+) -->\n(?:\s*^```py\n(?s:.*?)^```\n)?", re.MULTILINE)
 
 
@@ -29,5 +29,5 @@ def with_copies(text: str, root: Path = ROOT) -> str:
 
 
 if __name__ == "__main__":
-    for page in RECIPE_PAGES:
-        page.write_text(with_copies(page.read_text(encoding="utf-8")), encoding="utf-8", newline="\n")
+    text = with_copies(RECIPE_PAGE.read_text(encoding="utf-8"))
+    RECIPE_PAGE.write_text(text, encoding="utf-8", newline="\n")

@@ -5,31 +5,31 @@ from pathlib import Path
 
 import pytest
 
-from .copies import COPY, RECIPE_PAGES, ROOT, with_copies
+from .copies import COPY, RECIPE_PAGE, ROOT, with_copies
 
 RECIPES = ROOT / "tests" / "recipes"
-IN_GUIDES = {
-    "agents/bargaining/tactics/nice.py": "own-tactic.md",
-    "agents/conducts/stuttering.py": "own-faults.md",
-    "agents/messages/protocols/echo.py": "own-protocol.md",
-    "agents/opinions/rules/imitation.py": "own-rule.md",
-    "agents/reputation/rules/strikes.py": "reputation-rule.md",
-    "models/catalogue/gossip.py": "own-model.md",
-    "models/messages/channels/jitter.py": "own-faults.md",
-    "models/messages/schedulers/latest.py": "own-faults.md",
-}
-"""Entries that no page shows, and the guide that teaches their kind with its own example.
+IN_GUIDE = (
+    "agents/bargaining/tactics/nice.py",
+    "agents/conducts/stuttering.py",
+    "agents/messages/protocols/echo.py",
+    "agents/opinions/rules/imitation.py",
+    "agents/reputation/rules/strikes.py",
+    "models/catalogue/gossip.py",
+    "models/messages/channels/jitter.py",
+    "models/messages/schedulers/latest.py",
+)
+"""Entries that no page shows, because the guide to your own parts teaches their kind with another example.
 
 They check that a new file in these catalogues is found and passes the contract tests.
 """
 SHOWN = [
     path
     for path in sorted(RECIPES.rglob("*.py"))
-    if path.parent != RECIPES and path.relative_to(RECIPES).as_posix() not in IN_GUIDES
+    if path.parent != RECIPES and path.relative_to(RECIPES).as_posix() not in IN_GUIDE
 ]
-GUIDES = sorted({ROOT / "docs" / name for name in IN_GUIDES.values()})
+GUIDE = ROOT / "docs" / "own-parts.md"
 READMES = [ROOT / layer / "README.md" for layer in ("agents", "models", "experiments", "analysis")]
-PAGES = [ROOT / "CONTRIBUTING.md", *RECIPE_PAGES, *GUIDES, *READMES]
+PAGES = [ROOT / "CONTRIBUTING.md", RECIPE_PAGE, GUIDE, *READMES]
 
 
 def text_of(*pages: Path) -> str:
@@ -74,14 +74,14 @@ def test_the_readme_of_the_models_names_each_model_beside_its_folder() -> None:
 
 
 def test_every_recipe_has_an_example_and_every_example_a_recipe() -> None:
-    named = re.findall(r"`([\w/]+\.py)`", text_of(ROOT / "CONTRIBUTING.md", *RECIPE_PAGES))
+    named = re.findall(r"`([\w/]+\.py)`", text_of(ROOT / "CONTRIBUTING.md", RECIPE_PAGE))
     assert {RECIPES / path for path in named if "/" in path and not (ROOT / path).exists()} == {*SHOWN}
 
 
-@pytest.mark.parametrize(("path", "guide"), IN_GUIDES.items())
-def test_the_recipes_name_the_guide_and_the_folder_of_each_other_entry(path: str, guide: str) -> None:
+@pytest.mark.parametrize("path", IN_GUIDE)
+def test_the_recipes_name_the_guide_and_the_folder_of_each_other_entry(path: str) -> None:
     assert (RECIPES / path).exists()
-    assert re.search(rf"\]\({guide}\).*`{path.rpartition('/')[0]}/`", text_of(*RECIPE_PAGES))
+    assert re.search(rf"\]\({GUIDE.name}#.*`{path.rpartition('/')[0]}/`", text_of(RECIPE_PAGE))
 
 
 def test_names_in_the_recipes_are_public() -> None:
@@ -94,14 +94,13 @@ def test_names_in_the_recipes_are_public() -> None:
     assert [name for name in names if not any(hasattr(package, name) for package in packages)] == []
 
 
-@pytest.mark.parametrize("page", RECIPE_PAGES, ids=lambda page: page.name)
-def test_the_copies_equal_their_files(page: Path) -> None:
-    text = text_of(page)
+def test_the_copies_equal_their_files() -> None:
+    text = text_of(RECIPE_PAGE)
     assert text == with_copies(text), "run python -m tests.docs.copies"
 
 
 def test_each_example_is_shown_once_and_only_long_ones_are_folded() -> None:
-    text = text_of(*RECIPE_PAGES)
+    text = text_of(RECIPE_PAGE)
     folded = "".join(re.findall(r"<details>.*?</details>", text, re.DOTALL))
     long = [path for path in SHOWN if len(text_of(path).splitlines()) > 100]
     assert sorted(ROOT / path for path in COPY.findall(text)) == SHOWN

@@ -53,7 +53,7 @@ SHARED = ("deals", "files", "networks", "openings", "parties", "placements", "sp
 # page, header of the table, names in its first column
 TABLES: list[tuple[str, str, Callable[[], Iterable[str]]]] = [
     ("install.md", "Extra", lambda: EXTRAS),
-    ("biased-averaging.md", "`controller`", kind("controller")),
+    ("control.md", "`controller`", kind("controller")),
     ("cautions.md", "Kind", lambda: map(str, CautionKind)),
     ("designs.md", "Design", lambda: ["grid", "paired", *METHODS]),
     ("../agents/README.md", "Folder", folders("agents")),
@@ -89,7 +89,7 @@ PASSAGES: list[tuple[str, str, str, Callable[[], Iterable[str]]]] = [
         lambda: [name for name, each in load_catalogue("institution").items() if each.respects_refusals],
     ),
     ("../models/README.md", r"(?s)All subjects may use.*?\.", NAME, lambda: SHARED),
-    ("own-model.md", r"(?s)`has` lists(.*?)\.", NAME, lambda: map(str, Feature)),
+    ("own-parts.md", r"(?s)`has` lists(.*?)\.", NAME, lambda: map(str, Feature)),
 ]
 
 # the word before a name in the text of any page, and the names that can follow it

@@ -64,7 +64,7 @@ def test_the_study_on_a_page_can_be_read(tmp_path: Path) -> None:
 
 
 def test_the_history_on_a_page_is_not_linearizable(tmp_path: Path) -> None:
-    (history,) = blocks("docs/histories.md", "json")
+    (history,) = blocks("docs/exploration.md", "json")
     (tmp_path / "history.json").write_text(history)
     assert linearizable(read_history(tmp_path / "history.json")).status == "violated"
 

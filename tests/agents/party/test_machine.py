@@ -56,7 +56,7 @@ class MajorityMachine(Machine):
 
 
 class Voter(accord.General):
-    """The protocol Majority of docs/own-protocol.md, as an agent."""
+    """The protocol Majority of docs/own-parts.md, as an agent."""
 
     def __init__(self, model):
         super().__init__(model)
