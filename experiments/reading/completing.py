@@ -9,7 +9,9 @@ from ..frames.outcomes import fill_idle_runs
 from ..frames.proven_zeros import LEDGER_MODEL, note_ledger_code
 from ..frames.quantities import UNRESERVED
 from ..frames.rivals import fill_played_rivals
+from ..migration.derived_columns import restore_derived_columns
 from ..storage.manifest import has_means
+from ..storage.revisions import get_revision
 from ..user_code.loading import find_known_model
 
 if TYPE_CHECKING:
@@ -28,6 +30,7 @@ def complete_runs_frame(runs: "pd.DataFrame", manifest: Manifest, layout: Layout
     reported = UNRESERVED.intersection(layout.columns.get("parties", ()))
     headlines = [name for name in headlines if name not in reported]
     runs = add_derived_columns(runs, list_derived_quantities(layout.columns["runs"], headlines))
+    runs = restore_derived_columns(runs, get_revision(manifest))
 
     if needs_legacy_witnesses_column(layout) and "affected" in runs and "witnesses" not in runs:
         runs["witnesses"] = runs["affected"]
