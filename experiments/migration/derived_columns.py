@@ -15,8 +15,8 @@ _LAST_REVISION_WITH_OPEN_ANSWERS = 2
 def restore_derived_columns(runs: "pd.DataFrame", revision: int) -> "pd.DataFrame":
     """Return the runs, with `all_answered` missing where the folder's version left it open.
 
-    That version did so in every cut run with open commands. Summaries and figures derive the column again, so they count
-    a run that has lost its quorum as a failure.
+    That version did so in every cut run with open commands. Summaries and figures derive the column again, so they
+    count a run that has lost its quorum as a failure.
     """
     if revision > _LAST_REVISION_WITH_OPEN_ANSWERS or not {"all_answered", "quorum_lost"} <= {*runs.columns}:
         return runs

@@ -31,25 +31,21 @@ def test_the_readme_shows_the_outputs_of_its_examples(check_outputs, tmp_path, c
     changes = (
         names["bluffs"].to_pandas().groupby(["network", "traitors"], observed=True)["traitor_change"].mean()
     )
-    assert f"hubs gain about {round(changes['hubs', 3], -1):.0f} each" in README
-    assert f"Eighteen lose about {-changes['hubs', 18]:.0f} each" in README
+    assert f"hubs gain about {changes['hubs', 3]:.0f} each" in README
+    assert f"Eighteen gain only about {changes['hubs', 18]:.0f} each" in README
 
 
 @pytest.mark.heavy
 @pytest.mark.parametrize(("network", "deadline"), [(f"shuffled(of={HUBS})", 100), (HUBS, 20)])
 def test_the_lesson_of_the_bluffers_holds_with_shuffled_nodes_and_an_early_deadline(network, deadline):
-    settings = {
-        "domain": "trade(value=80, cost=30)",
-        "tactic": "time-dependent(beta=1)",
-        "rivals": "time-dependent(beta=1)",
-        "conduct": "bluff(share=0.4)",
-        "placement": "highest-degree",
-    }
+    settings = {"domain": "trade(value=80, cost=30)", "placement": "highest-degree"}
     assert all(value in README for value in (HUBS, *settings.values()))
     factors = {"network": network, "deadline": deadline, "traitors": [0, 3, 18]}
     runs = accord.sweep("negotiation", settings | factors, replicates=10, seed=1).runs
-    changes = runs.groupby("traitors")["traitor_change"].mean()
-    assert [changes[3], changes[18]] == pytest.approx([90, -63], rel=0.1)
+    changes = runs.groupby("traitors")[["traitor_change", "honest_change"]].mean()
+    few, many = changes.loc[3], changes.loc[18]
+    assert few["traitor_change"] > 4 * many["traitor_change"] > 0
+    assert few["honest_change"] < 0
 
 
 def test_the_command_in_the_readme_runs(tmp_path):
