@@ -90,7 +90,8 @@ class GuestSession:
         self._name, self._space, self._luck = kind.__name__, view.space, view.luck
         self._opening, self._seat = (kind, view._replace(mine=(), heard=(), transcript=None)), view.seat
         self._moves: list[tuple[tuple[float, float, int | None], Act]] = []
-        self._steps = (view.deadline + 1) // 2
+        # The guest moves once in each step. If its rival makes the last offer, the answer needs a step of its own.
+        self._steps = (view.deadline - view.seat) // 2 + 1
         with _seed_global_generators(1 - view.luck):
             space = negmas.make_os(list(map(_issue, view.space.issues)))
             self._own = _utility(

@@ -59,10 +59,11 @@ def test_guests_reach_their_native_deals_in_56_of_56_sessions(sao: Any) -> None:
     outcomes, deals = list(product(range(1, 5), repeat=2)), []
     guests = [guest(seeded(guest(each).negotiator())) for each in AGENTS]
     for seed, (first, second) in enumerate(permutations(guests, 2)):
-        model = Negotiation(domain=DOMAIN, tactic=first, rivals=second, deadline=15 + seed % 2, rng=seed)
+        steps = 8 + seed % 2
+        model = Negotiation(domain=DOMAIN, tactic=first, rivals=second, deadline=2 * steps - 1, rng=seed)
         (table,) = model.run().tables
         space = make_os([make_issue([1, 2, 3, 4], name) for name in "ab"])
-        native = sao.SAOMechanism(outcome_space=space, n_steps=8)
+        native = sao.SAOMechanism(outcome_space=space, n_steps=steps)
         for each, profile in zip((first, second), table.profiles, strict=True):
             values = dict(zip(outcomes, profile.utilities.tolist(), strict=True))
             ufun = MappingUtilityFunction(values, outcome_space=space, reserved_value=profile.reservation)
@@ -74,6 +75,19 @@ def test_guests_reach_their_native_deals_in_56_of_56_sessions(sao: Any) -> None:
     assert len(deals) == 56
     assert None in deals
     assert len(set(deals)) > 8
+
+
+@pytest.mark.parametrize(("seat", "deadline"), [("tactic", 6), ("rivals", 7)])
+def test_a_guest_can_accept_the_last_offer(sao: Any, seat: str, deadline: int) -> None:
+    class Late(sao.SAOCallNegotiator):
+        def __call__(self, state: Any, dest: Any = None) -> Any:
+            if state.step == self.nmi.n_steps - 1:
+                return sao.SAOResponse(sao.ResponseType.ACCEPT_OFFER, state.current_offer)
+            return sao.SAOResponse(sao.ResponseType.REJECT_OFFER, self.ufun.best())
+
+    tactics = {"tactic": "stubborn", "rivals": "stubborn", seat: guest(Late)}
+    row = Negotiation(domain="pie(steps=10)", deadline=deadline, **tactics, rng=1).run().outcome()
+    assert (row["deals"], row["round"]) == (1, deadline - 1)
 
 
 def test_global_random_numbers_are_repeatable_and_those_of_the_caller_continue(sao: Any) -> None:
@@ -229,7 +243,7 @@ def test_a_guest_sees_the_offers_the_clock_and_the_end_of_its_session(
     assert tactic.respond(view, 1 if seat else None) == 3
     assert tactic.respond(view._replace(outside=2), 2) == 4
     tactic.end_session(SessionResult((), ending, outcome, 3, 0))
-    steps = 4 if deadline == 7 else 3  # one step is two rounds
+    steps = 4 if (seat, deadline) in ((0, 6), (1, 7)) else 3  # one step is two rounds
     assert seen == [(steps, 0, 0, (1, 2) if seat else None, 1.75), (steps, 1, 0.002, (1, 3), 3.5)]
     assert ends == [1.75, (outcome and (2, 3), ending == "deadline", ending == "left", False, False)]
 
@@ -246,6 +260,8 @@ def test_a_guest_can_accept_or_leave_until_its_last_step(sao: Any) -> None:
         Answer.ACCEPT,
     ]
     tactic = guest(Moody)
+    assert [tactic.respond(view, offer) for offer in (None, 1)] == [1, Answer.ACCEPT]
+    tactic, view = guest(Moody), view._replace(deadline=1)
     assert [tactic.respond(view, offer) for offer in (None, 1)] == [1, 2]  # then it repeats its last offer
 
 
