@@ -402,6 +402,9 @@ class Scenario(Parameters):
         """
         return {}
 
+    def _check_comparable_with(self, other: Self) -> None:
+        """Raise InputError if a default differs at another point of a sweep, and would decide their comparison."""
+
     def list_all_cautions(self) -> list[Caution]:
         """Return the cautions for a single run: those of `idle_settings` and those of `cautions`."""
         idle = self._list_idle_cautions()

@@ -82,6 +82,7 @@ def check_points(
 
     checked = CheckedPoints(settings=ResolvedSettings(design.levels))
     is_built_in = is_of_accord(model)
+    previous: Scenario | None = None
     for point in range(size):
         try:
             if point == _PROBED_POINTS and size > 50 * _PROBED_POINTS:
@@ -91,6 +92,10 @@ def check_points(
             if point > 0 or has_other_valid_point(size, point, is_valid):
                 raise SomePointsError.of(error) from None
             raise
+
+        if previous is not None:
+            scenario._check_comparable_with(previous)
+        previous = scenario
 
         if point < MAX_KEPT_SCENARIOS and is_built_in and not has_own_code(scenario):
             checked.scenarios[point] = scenario

@@ -55,14 +55,6 @@ from .valuations._table import Tabulated
 
 __all__ = ["MarketScenario"]
 
-_FEWER_PERIODS = Caution.decisive(
-    "periods",
-    "only some settings have equilibrium bids and therefore a single period",
-    consequence="totals such as revenue and gains are not comparable",
-    fix="set periods, as in periods=1",
-    plain="the settings differ in their number of periods, so totals such as revenue are not comparable",
-)
-
 
 class MarketScenario(TradingScenario, ValuationScenario):
     """Parameters of `Market`."""
@@ -398,12 +390,18 @@ class MarketScenario(TradingScenario, ValuationScenario):
             *self._generate_table_cautions(),
         ]
 
-    def switched_rules(self) -> dict[str, bool]:
-        """Return whether equilibrium bids shorten the run, unless the user has chosen the periods."""
-        rules = super().switched_rules()
-        if "periods" not in self.model_fields_set:
-            rules[_FEWER_PERIODS] = self.periods == 1
-        return rules
+    def _check_comparable_with(self, other: Self) -> None:
+        """Ask for `periods` if equilibrium bids shorten only one of the two markets."""
+        is_chosen = "periods" in self.model_fields_set | other.model_fields_set
+        if not is_chosen and self.periods != other.periods:
+            fewer, more = sorted([self.periods, other.periods])
+            raise InputError(
+                f"the default of periods is {fewer} where equilibrium bids would repeat, and {more} in the other "
+                "settings, so totals such as revenue could not be compared",
+                f"set periods, as in periods={fewer}",
+                setting="periods",
+                changes=[("periods", fewer)],
+            )
 
     def _generate_table_cautions(self) -> Iterator[Caution]:
         if self.table is not None and "valuation" not in self.model_fields_set:

@@ -4,7 +4,7 @@ import pickle
 
 import pytest
 from accord import sweep
-from accord.agents import InputError, SettingWarning
+from accord.agents import InputError
 from accord.analysis.subjects.market import auction_revenue
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
@@ -121,10 +121,12 @@ def test_the_upgrade_steps_restore_the_runs_of_0_14_0(settings, step, revenue):
     assert Market(**settings, rng=7).run().outcome()["revenue"] != pytest.approx(revenue)
 
 
-def test_a_sweep_warns_if_only_some_traders_have_one_period():
+def test_a_sweep_asks_for_the_periods_if_only_some_settings_would_have_one():
     auction = {"valuation": "private-values(buyers=4)", "institution": "second-price"}
     traders = ["equilibrium", "truthful"]
-    with pytest.warns(SettingWarning, match="totals such as revenue and gains are not comparable"):
-        sweep("market", auction, trader=traders)
+    for factor in ({"trader": traders}, {"trader": traders[::-1]}, {"valuation.redraw": [False, True]}):
+        with pytest.raises(InputError, match="set periods, as in periods=1"):
+            sweep("market", auction | factor)
+    assert sweep("market", auction, periods=[1, 3]).runs["steps"].tolist() == [1, 3]
     revenues = sweep("market", auction, trader=traders, periods=1).runs["revenue"]
     assert revenues[0] == revenues[1]
