@@ -46,9 +46,11 @@ from ...agents.messages.machine import (
     Timer,
     Value,
 )
+from ...core.parameters import has_own_code
 from .channels import Channel, Row
 from .channels.constant import Constant
 from .channels.uniform import Uniform
+from .promise_check import PromiseCheck
 from .schedulers import Event, Queue, Scheduler
 
 __all__ = [
@@ -277,6 +279,8 @@ class Simulation:
         self._links = links
         self.channel = channel = channel.following(self.led)
         self._route = channel.route if channel.delays else Row.of(channel).route
+        if has_own_code(channel):
+            self._route = PromiseCheck(channel).route
         # messages of these two channels need no call of `route`, which saves much time
         self._constant_delay = channel.delay if type(channel) is Constant else None
         self._uniform = channel if type(channel) is Uniform else None
