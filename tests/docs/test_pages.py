@@ -108,5 +108,5 @@ def test_the_page_on_upgrades_is_short():
 
 def test_the_changelog_says_which_runs_the_present_revision_changed():
     """The line that a folder of an older revision prints sends its reader there."""
-    revisions = re.findall(r"(?m)^### Changed runs: revision (\d+)$", (ROOT / "CHANGELOG.md").read_text())
+    revisions = re.findall(r"This release has \*\*revision (\d+)\*\*", (ROOT / "CHANGELOG.md").read_text())
     assert revisions[:1] == [str(REVISION)]

@@ -1,4 +1,8 @@
-"""Each upgrade step of revision 2 restores the runs of 0.14.0, and the folders of 0.14.0 replay without it."""
+"""Each upgrade step for a default in the changelog restores the runs of 0.14.0, and the folders of 0.14.0 replay without it."""
+
+import re
+from ast import literal_eval
+from pathlib import Path
 
 import accord
 import pandas as pd
@@ -19,6 +23,12 @@ HAGGLERS = {"tactic": "time-dependent", "rivals": "time-dependent"}
 PEOPLE = pd.DataFrame({"name": ["A", "B", "C"], "side": ["buyer", "buyer", "seller"], "limit": [8, 7, 3]})
 BY_PARTY = "trade(value=attribute(name=limit), cost=attribute(name=limit), low={})"
 ENDS = (0, 1)
+WITH_ROLES = pd.DataFrame({"name": ["A", "B", "C"], "role": ["seller", "buyer", "buyer"]})
+TRADERS = pd.DataFrame(
+    {"trader": range(6), "side": ["buyer"] * 3 + ["seller"] * 3, "value": [9, 8, 7, 1, 2, 3]}
+)
+LINKS = pd.DataFrame([(0, 3), (1, 4), (2, 5), (0, 4), (1, 5)], columns=["source", "target"])
+CYCLE = {"name": "file", "path": str(Path(__file__).with_name("cycle.dl"))}
 
 # the model, the factors of the old program, and the upgrade step
 STEPS = {
@@ -131,6 +141,17 @@ STEPS = {
         {"protocol": "raft(initial_election=true)", "conduct": "silent"},
     ),
     "silent-disks": ("disks", {"traitors": [0, 4]}, {"conduct": "silent"}),
+    "column-role": (
+        "negotiation",
+        {"parties": WITH_ROLES, "network": "complete(n=3)", "domain": "trade(value=80, cost=30)"},
+        {"roles": None},
+    ),
+    "ids-from-0": (
+        "market",
+        {"valuation": TRADERS, "valuation.low": 0, "network": LINKS, "periods": 1},
+        OLD_MARKET | {"node_ids": False},
+    ),
+    "ucinet-list": ("averaging", {"network": CYCLE}, {"network.directed": False}),
 }
 RESULTS = [
     "true_share",
@@ -179,6 +200,55 @@ def test_the_folder_replays_as_stored(old_folders, name):
     replayed = pd.DataFrame([{**model.outcome(), "steps": model.clock} for model in models])
     pd.testing.assert_frame_equal(read_results(replayed), read_results(result.runs))
     assert str(result.summary())
+
+
+def test_each_step_in_the_table_of_the_changelog_is_tried():
+    changelog = (Path(accord.__file__).parent / "CHANGELOG.md").read_text(encoding="utf-8")
+    table = changelog.partition("## 0.15.0")[2].partition("\n#")[0]
+    cells = [row.split("|")[3] for row in table.splitlines() if row.startswith("|")]
+    settings = re.findall(r"`([\w.]+)=([^`]+)`", " ".join(cells))
+    listed = {(name, literal_eval(value)) for name, value in settings}
+    tried = {setting for _, _, step in STEPS.values() for setting in step.items()}
+    assert len(listed) > 15
+    assert listed - tried == {("replicates", 1), ("max_steps", 10_000)}  # which the tests below type
+
+
+@pytest.mark.heavy
+def test_typed_attacks_restore_the_table_of_tolerance(tmp_path):
+    program = """
+import pickle, sys
+result = accord.sweep("generals", pickle.load(sys.stdin.buffer), replicates=2, seed=1, progress=False)
+pickle.dump(result.tolerance().to_pandas()[["tolerated", "safe"]].to_dict("list"), sys.stdout.buffer)
+"""
+    factors = {"protocol": "phase-king", "network": "complete(n=5)", "f": 1, "traitors": [0, 1, 2, 3]}
+    expected = run_in_release("0.14.0", program, tmp_path, factors)
+    step = {"conduct": "silent", "placement": "random", "initial": "bits"}
+    restored = accord.sweep("generals", factors | step, replicates=2, seed=1).tolerance().to_pandas()
+    assert restored[[*expected]].to_dict("list") == expected
+    searched = accord.sweep("generals", factors, replicates=2, seed=1).tolerance().to_pandas()
+    assert searched[[*expected]].to_dict("list") != expected
+
+
+@pytest.mark.heavy
+def test_the_former_step_limit_restores_a_long_matching(tmp_path):
+    factors = {"matching.rounds": 10_001, "network": "path(n=3)"}
+    run_in_release("0.14.0", PROGRAM, tmp_path, {"long": ("matching", factors, {})})
+    stored = accord.Result.open(tmp_path / "long").runs
+    restored = accord.sweep("matching", factors, max_steps=10_000, **COMMON).runs
+    pd.testing.assert_frame_equal(read_results(restored), read_results(stored))
+
+
+@pytest.mark.heavy
+def test_one_replicate_restores_a_sensitivity_analysis(tmp_path):
+    program = """
+import pickle, sys
+found = accord.sensitivity(*pickle.load(sys.stdin.buffer), samples=8, seed=1)
+pickle.dump(found.table["ST"].tolist(), sys.stdout.buffer)
+"""
+    question = ("legislature", {"discount": "0.5..1", "network.n": [3, 5, 7]}, "proposer_share")
+    expected = run_in_release("0.14.0", program, tmp_path, question)
+    found = accord.sensitivity(*question, samples=8, seed=1, replicates=1, out=tmp_path / "today")
+    assert found.table["ST"].tolist() == pytest.approx(expected)
 
 
 def test_old_averaging_without_traitors_still_goes_on(tmp_path):
