@@ -11,10 +11,9 @@ from collections.abc import Iterator
 from pathlib import Path
 from statistics import median
 
-from ._releases import check_out_both_versions
+from ._releases import RELEASE, check_out_both_versions
 from ._turns import TURNS
 
-RELEASE, COMMIT = "0.13.0", "ef78739a"
 SWEEP = "sweep price-ledger traitors=0,3,6,9 mechanism=averaging,quorum,merkle --replicates 10 --seed 1 --out ledgers"
 PLOTTING = """
 import accord
@@ -43,7 +42,7 @@ def _time_python(folder: Path, arguments: list[str]) -> float:
 
 
 def measure() -> Iterator[str]:
-    with check_out_both_versions(COMMIT) as (present, earlier):
+    with check_out_both_versions() as (present, earlier):
         for folder in (present, earlier):
             _time_python(folder, ["-m", "accord", *SWEEP.split()])
 

@@ -1,4 +1,4 @@
-"""Eight sweeps of traitors by topology, compared with version 0.14.0. This needs Git, and Linux or macOS.
+"""Eight sweeps of traitors by topology, compared with the previous release. This needs Git, and Linux or macOS.
 
 For each job in `_sweep_jobs.py`, each version has a process of its own, and the two take turns. The first turn imports
 and compiles, and is not measured. Each turn has a new seed, so that no version gains from the networks of an
@@ -13,10 +13,8 @@ from statistics import geometric_mean, median
 from subprocess import PIPE, Popen
 
 from . import _sweep_jobs
-from ._releases import check_out_both_versions
+from ._releases import RELEASE, check_out_both_versions
 from ._turns import TURNS
-
-RELEASE, COMMIT = "0.14.0", "3814923e"
 
 
 def _start_version(folder: Path, job: str) -> Popen[str]:
@@ -32,7 +30,7 @@ def _time_turn(version: Popen[str], seed: int) -> float:
 
 def measure() -> Iterator[str]:
     medians = []
-    with check_out_both_versions(COMMIT) as (present, earlier):
+    with check_out_both_versions() as (present, earlier):
         for job in _sweep_jobs.JOBS:
             with _start_version(present, job) as ours, _start_version(earlier, job) as baseline:
                 turns = [(_time_turn(ours, seed), _time_turn(baseline, seed)) for seed in range(1 + TURNS)]

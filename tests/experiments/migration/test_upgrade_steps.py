@@ -1,4 +1,4 @@
-"""Each upgrade step for a default in the changelog restores the runs of 0.14.0, and the folders of 0.14.0 replay without it."""
+"""The upgrade steps for defaults restore the runs of 0.14.0, and the folders of 0.14.0 replay without them."""
 
 import re
 from ast import literal_eval
