@@ -65,11 +65,14 @@ def select_main_settings(result: Result, name: str, levels: pd.DataFrame, number
 def _keep_worst_attacks(
     result: Result, name: str, levels: pd.DataFrame, numbers: pd.DataFrame
 ) -> tuple[pd.DataFrame, str]:
-    """Merge the standard attacks, unless they are all that the sweep compares, apart from the number of traitors."""
+    """Merge the standard attacks, unless they are all that the sweep compares, and one sentence can list them all."""
     attacks = list_mergeable_attacks(result.runs, list(levels.columns), numbers)
     others = levels.drop(columns=attacks)
     end = find_worst_end(result.runs, name)
-    if not (attacks and end) or set(others.columns) <= {"traitors", SHARE}:
+    if not (attacks and end):
+        return levels, ""
+    fit_one_sentence = len(attacks) == 1 and levels[attacks[0]].nunique() <= _MAX_LISTED_LEVELS
+    if fit_one_sentence and set(others.columns) <= {"traitors", SHARE}:
         return levels, ""
     groups = number_groups(others, others.columns)
     condition = " that gave a value" if describe_valueless_attacks(numbers, ["mean"], groups) else ""

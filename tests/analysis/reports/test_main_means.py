@@ -122,6 +122,15 @@ def test_the_standard_attacks_give_the_worst_mean_of_each_mechanism():
     )
 
 
+@pytest.mark.parametrize("traitors", [1, [0, 1]])
+def test_the_sentences_cover_the_worst_placement_if_only_the_attacks_vary(traitors):
+    factors = {"mechanism": "quorum(size=1)", "network": "star(n=9)", "pairs": 1, "traitors": traitors}
+    result = accord.sweep("price-ledger", factors, conduct="byzantine", placement="weak-spots", seed=1)
+    text = state_main_means(result, "true_share")
+    assert "under the worst attack" in text.lower()
+    assert " 0 %" in text  # a traitor at the hub separates all servers from the witnesses
+
+
 def test_graphs_without_names_are_numbered():
     result = accord.sweep("averaging", network=[nx.cycle_graph(5), nx.complete_graph(5)], max_steps=2, seed=1)
     assert "on the network “Graph 2”" in state_main_means(result, "final_error")
