@@ -11,6 +11,7 @@ from ...core.frame_copies import ReturnsFrameCopies
 from ...core.printing import escape_unprintable_text
 from ...experiments.folders.kept_path import KeptPath
 from ...experiments.result import Result
+from ..runs.cautions import format_caution
 from ..runs.quantities import quantities
 from ..vocabulary.factors import name_factor
 from ..vocabulary.levels import name_levels_in_words
@@ -48,7 +49,7 @@ class Words(NamedTuple):
 @escape_unprintable_text
 @dataclass(frozen=True)
 class Threshold(ReturnsFrameCopies):
-    """The result of a search.
+    """The result of a search. `print` shows its table, with any notes and cautions.
 
     Parameters
     ----------
@@ -90,6 +91,10 @@ class Threshold(ReturnsFrameCopies):
     has_clients: bool = False
     _notes: tuple[str, ...] = ()  # sentences for the report and the figure
     _words: Words = field(default=Words({}, {}), repr=False)
+
+    def __str__(self) -> str:
+        cautions = [format_caution(caution) for caution in (*self.setting_cautions, self.caution) if caution]
+        return "\n".join([self.table.to_string(index=False), *self._notes, *cautions])
 
     @property
     def runs(self) -> int:

@@ -40,6 +40,12 @@ def test_a_tenth_of_the_runs_gives_the_threshold_of_the_full_grid(found: Thresho
     assert found.runs <= 60
 
 
+def test_print_shows_the_table(found: Threshold) -> None:
+    names, values = (line.split() for line in str(found).splitlines()[:2])
+    row = dict(zip(names, values, strict=True))
+    assert (row["threshold"], row["trend"], row["theory"]) == ("4.0", "falls", "4.0")
+
+
 def test_all_runs_of_a_search_have_different_random_numbers(found: Threshold) -> None:
     assert found.folder is not None
     seeds = [Result.open(each).runs["seed"] for each in sorted((found.folder / "rounds").iterdir())]
