@@ -131,7 +131,8 @@ def _run_script(blocks: list[str], page: str) -> tuple[list[str], dict[str, Save
         if content.startswith(r"\documentclass"):
             texts = [file.read_text(encoding="utf-8") for file in sorted(Path().glob("*.tex"))]
             checksum = sha256(repr((texts, pdf_checksums)).encode()).hexdigest()[:16]
-            figures[f"{Path(name).stem}.png"] = Saved(len(blocks) - 1, checksum, Path(name).resolve())
+            blocks_above = [code for code in blocks if page.index(code) < page.index(content)]
+            figures[f"{Path(name).stem}.png"] = Saved(len(blocks_above) - 1, checksum, Path(name).resolve())
     return printed.getvalue().split(NEXT), figures, names
 
 
