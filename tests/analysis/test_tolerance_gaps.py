@@ -117,3 +117,9 @@ def test_local_is_a_choice_of_its_own():
         "neighbourhood."
     )
     assert caption in list_paper_cautions(result, ["true_share"])
+
+
+def test_the_table_says_if_runs_fail_without_traitors(clocks):
+    note = "none: runs already fail without traitors."
+    assert note in read_text(clocks.tolerance("not synced"))
+    assert note not in read_text(clocks.tolerance("synced"))
