@@ -1,11 +1,13 @@
-"""The conducts that must know the final recipients of relayed messages.
+"""The conducts whose messages become packets only after the conduct has acted.
 
 A conduct that treats all messages alike has the same effect on a message as on its packets. It acts on the packets,
-because run files record these events. All other conducts, including those of users, need `Routing`.
+because run files record these events. All other conducts, including those of users, need `Routing`. So does a conduct
+that loses the disk, on which a relay would keep the numbers of its packets.
 """
 
 from itertools import dropwhile
 
+from ..messages.outage import Outage
 from . import Conduct
 from .adaptive import Adaptive
 from .corrupting import Corrupting
@@ -17,12 +19,18 @@ from .silent import Silent
 from .stale import Stale
 from .stubborn import Stubborn
 
-__all__ = ["may_distinguish_recipients"]
+__all__ = ["needs_routing"]
 
 _UNIFORM = Adaptive, Corrupting, Crash, Delaying, Honest, Hunting, Silent, Stale, Stubborn
 
 
-def may_distinguish_recipients(conduct: Conduct) -> bool:
+def needs_routing(conduct: Conduct) -> bool:
+    """Return whether a conduct must act on the party's messages instead of their packets."""
+    loses_disk = any(isinstance(single, Outage) and single.loses == "disk" for single in conduct.singles)
+    return loses_disk or _may_distinguish_recipients(conduct)
+
+
+def _may_distinguish_recipients(conduct: Conduct) -> bool:
     """Return whether some part of a conduct may treat the recipients of a message differently."""
     return _interrupts_delayed_message(conduct) or not all(map(_treats_recipients_alike, conduct.singles))
 

@@ -15,7 +15,7 @@ from dataclasses import replace
 from typing import Any
 
 from .faulty_machine import FaultyState, Puppet, Role, taken_over
-from .machine import Effect, Machine, Send, State, Step, Stop
+from .machine import Effect, Machine, Send, State, Step
 from .queueing_server import QueueingServer, QueueingState
 from .relay import Relay
 
@@ -23,7 +23,11 @@ __all__ = ["Routing", "defer_routing"]
 
 
 class Routing(Puppet):
-    """Sends the messages of a faulty machine over the routes. Its memory counts the messages to each distant party."""
+    """Sends the messages of a faulty machine over the routes.
+
+    Its memory counts the messages to each distant party. It survives the loss of the disk, because recipients ignore a
+    number that they have already accepted.
+    """
 
     def __init__(self, role: Role, relay: Relay) -> None:
         super().__init__(role)
@@ -45,10 +49,8 @@ class Routing(Puppet):
         for effect in effects:
             if isinstance(effect, Send):
                 routed += self._relay.pack_message(effect, sent)
-                continue
-            if isinstance(effect, Stop) and effect.loses == "disk":  # a relay has its counters on the disk
-                sent = [0] * self.seat.n
-            routed.append(effect)
+            else:
+                routed.append(effect)
         return tuple(sent), routed
 
     def take_over(self, state: State, effects: Sequence[Effect], kept: Any = None) -> Step:

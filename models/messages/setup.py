@@ -8,7 +8,7 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING, Self
 
 from ...agents.conducts import Conduct
-from ...agents.conducts._recipients import may_distinguish_recipients
+from ...agents.conducts._recipients import needs_routing
 from ...agents.conducts.forging import Forging
 from ...agents.messages.faulty_machine import HonestCopy, Puppet, Role
 from ...agents.messages.keys import Keys
@@ -187,7 +187,7 @@ class MessageSetup:
 
     def _build_puppet(self, conduct: Conduct, role: Role) -> Puppet:
         """Return a faulty machine that tells each party the same, whether its messages are relayed or not."""
-        if self.routes is None or not may_distinguish_recipients(conduct):
+        if self.routes is None or not needs_routing(conduct):
             return conduct.puppet(role)
 
         relay = self._build_relay(self.unrelayed(role.seat))

@@ -143,6 +143,18 @@ def test_routing_after_the_conduct_changes_nothing_by_itself(conduct, service):
     assert routed.simulation.trace == plain.simulation.trace
 
 
+@pytest.mark.parametrize("more", ["", " + selective(share=0)"])
+def test_a_distant_leader_hears_servers_that_have_lost_their_disks(more):
+    """The leader needs one of the four distant servers, which lose their disks in turn.
+
+    The nearest is two links away, so a command takes four rounds for the vote, and two for the client.
+    """
+    settings = {"network": "ring(n=7)", "protocol": "raft", "clients": 1, "commands": 30, "traitors": 4}
+    conduct = f"crash(at=100, recover=5, stagger=20, loses=disk){more}"
+    model = Servers(conduct=conduct, placement="given(nodes=[2, 3, 4, 5])", rng=1, **settings).run()
+    assert model.outcome()["latency"] == 6
+
+
 def test_a_pickled_traitor_continues_its_lies():
     model = Generals(network="torus(n=9)", traitors=1, placement="first", conduct="forging", rng=1)
     model.step()
