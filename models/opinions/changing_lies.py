@@ -2,7 +2,7 @@
 
 A rule may ignore a lie below the common opinion, and yet heed it above, where it joins another lie. The run must
 therefore wait while a lie can still cross the common opinion, or enter a bound of confidence. It need not wait if the
-rule ignores all traitors together, which a trial with a small lie shows. A user's rule may count its calls, so it is
+rule ignores all traitors together, which a trial with a small lie shows. Agents cannot take back a step, so they are
 never tried.
 """
 
@@ -15,6 +15,7 @@ from ...agents.conducts.drift import Drift
 from ...agents.conducts.random import Random
 from ...agents.opinions.confidence import BoundedConfidence
 from ...agents.opinions.rules import Rule
+from ...agents.party.parts import Agents
 from ...core.array_types import Flags, Indices, Values
 from ...core.parameters import has_own_code
 from .columns import HIGH, LOW
@@ -30,10 +31,13 @@ _SMALL_LIE = 1e-6  # within every usual bound of confidence
 class ChangingLies:
     """The changing lies of some runs. They must be created before the engine's first step."""
 
+    _is_rule_built_in = True  # for pickles that lack the attribute
+
     def __init__(self, engine: Opinions, rule: Rule, conducts: list[Drift | Random]) -> None:
         self._engine = engine
         self._reach = _find_reach(rule, len(engine.honest))
         self._conducts = conducts
+        self._is_rule_built_in = not has_own_code(rule)
         self._openings = np.where(engine.honest, np.nan, engine.now)  # of the traitors, (n, runs)
         self._initial_low = engine.low.copy()
         self._initial_high = engine.high.copy()
@@ -54,11 +58,17 @@ class ChangingLies:
             for lie, can_pass in ((-_SMALL_LIE, lowest < honest_low), (_SMALL_LIE, highest > honest_high)):
                 can_cross = (can_arrive & can_pass).any(axis=0)
                 if can_cross.any():
-                    is_threatened |= can_cross & self._engine.mark_runs_moved_by(lie)[stretch.columns[places]]
+                    is_threatened |= can_cross & self._try_lie(lie)[stretch.columns[places]]
 
         threatened_runs = stretch.runs[places[is_threatened]]
         np.maximum.at(self.last_threatened_steps, threatened_runs, stretch.first_step + steps[is_threatened])
         return is_threatened
+
+    def _try_lie(self, lie: float) -> Flags:
+        """Mark the runs in which the rule heeds a small lie of all traitors. Built-in rules treat all levels alike."""
+        if self._is_rule_built_in:
+            return self._engine.mark_runs_moved_by(lie)
+        return self._engine.mark_runs_sensitive_to(lie)
 
     def _bound_later_quotes(
         self, conduct: Drift | Random, steps: Indices, runs: Indices
@@ -85,7 +95,7 @@ def _find_reach(rule: Rule, nodes: int) -> float:
 
 def find_changing_lies(engine: Opinions, rule: Rule, conduct: Conduct) -> ChangingLies | None:
     """Return the changing lies for which runs wait; None if there are none."""
-    if has_own_code(rule):
+    if isinstance(rule, Agents):
         return None
     changing = [single for single in conduct.singles if isinstance(single, Drift | Random)]
     built_in = [single for single in changing if not has_own_code(single)]

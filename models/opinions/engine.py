@@ -531,6 +531,22 @@ class Opinions:
         is_moved: Flags = ((after != 0) & self.honest).any(axis=0)
         return is_moved
 
+    def mark_runs_sensitive_to(self, lie: float) -> Flags:
+        """Return for each run whether the size of a lie just beyond the honest opinions matters now, (R,).
+
+        Unlike `mark_runs_moved_by`, this also suits a rule that depends on the level of the opinions.
+        """
+        edges = (self.high if lie > 0 else self.low)[self.runs]
+        outcomes = []
+        for distance in (lie, 2 * lie):
+            said = self._list_said_opinions().copy()
+            said[: len(self.quotes)] = edges + distance
+            outcomes.append(
+                self._layout.by_run(self._compute_next_state(self._state, said, self._state)).copy()
+            )
+        is_sensitive: Flags = ((outcomes[0] != outcomes[1]) & self.honest).any(axis=0)
+        return is_sensitive
+
     def get_opinions_after(self, step: int, run: int) -> Values:
         """Return the opinions in a run after one of the last steps, (n,)."""
         if self._states is None:

@@ -53,14 +53,30 @@ def test_a_swing_waits_only_if_it_reaches_the_common_opinion():
     assert far.verdict["validity"].step == np.argmax(0.97 * np.sin(np.arange(40)) > 0.95)
 
 
-def test_a_users_rule_keeps_its_ending():
+@pytest.mark.parametrize(("f", "validity"), [(1, "violated"), (2, "held")])
+def test_a_users_rule_waits_like_a_built_in_one(f, validity):
     class Own(TrimmedMean):
         def __call__(self, own, heard, weights):
             return super().__call__(own, heard, weights)
 
-    model = Averaging(**OUTNUMBERED | {"rule": Own(f=1)}, rng=0).run()
-    assert (model.verdict.termination, model.verdict.validity) == ("held", "held")
-    assert Averaging(**OUTNUMBERED, max_steps=250, rng=0).run().verdict.validity == "violated"
+    own, built_in = (
+        Averaging(**OUTNUMBERED | {"rule": kind(f=f)}, max_steps=250, rng=0).run()
+        for kind in (Own, TrimmedMean)
+    )
+    assert own.verdict.validity == built_in.verdict.validity == validity
+    assert own.clock == built_in.clock
+
+
+@pytest.mark.parametrize("model", ["averaging", "vectors"])
+@pytest.mark.parametrize("network", ["complete(n=10)", "delayed(of=complete(n=10))"])
+def test_a_users_rule_with_an_anchor_does_not_wait_for_lies_that_it_trims(model, network):
+    class Anchored(TrimmedMean):
+        def __call__(self, own, heard, weights):
+            return (super().__call__(own, heard, weights) + 0.4) / 2
+
+    settings = OUTNUMBERED | {"rule": Anchored(f=2), "network": network, "conduct": "random"}
+    runs = sweep(model, settings, replicates=4, seed=1, workers=1, record=()).runs
+    assert runs["agreement"].eq("held").all()
 
 
 @pytest.mark.parametrize(("swing", "validity"), [(0.405, "violated"), (0.39, "held")])
