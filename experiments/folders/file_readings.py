@@ -12,6 +12,7 @@ from typing import Final, NamedTuple
 
 from ...core.whole_files import write_file_atomically
 from ..user_code.file_accesses import make_absolute
+from ..user_code.file_listings import is_present
 from ..user_code.file_paths import HERE
 from .file_names import OPENED_FILES
 
@@ -57,13 +58,13 @@ class Reading(NamedTuple):
 
     def locate(self) -> Path:
         """Return the absolute path of the file."""
-        return make_absolute(next(filter(os.path.isfile, self.paths), self.paths[0]))
+        return make_absolute(next(filter(is_present, self.paths), self.paths[0]))
 
     def list_candidates(self, code_files: Iterable[Path]) -> list[Path]:
         """Return the files that the present code may read in place of this one. If none exists, return its old path."""
         code_name, way = self.beside or ("", "")
         beside_code = [make_absolute(code.parent / way) for code in code_files if code.name == code_name]
-        existing = [place for place in (self.locate(), *beside_code) if os.path.isfile(place)]  # noqa: PTH113
+        existing = [place for place in (self.locate(), *beside_code) if is_present(place)]
         return list(dict.fromkeys(existing)) or [self.locate()]
 
 

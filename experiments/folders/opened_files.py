@@ -11,6 +11,7 @@ from logging import getLogger
 from pathlib import Path
 
 from ..user_code.file_accesses import Access, hash_data_file, make_absolute
+from ..user_code.file_listings import hash_listing, is_pattern, is_present, list_matches
 from .file_readings import (
     EDITED,
     MISSING,
@@ -48,7 +49,7 @@ class OpenedFiles:
         readings = []
         for path, access in accesses.items():
             place = make_absolute(path)
-            is_temporary = access is Access.WRITTEN and place not in self.places and not place.exists()
+            is_temporary = access is Access.WRITTEN and place not in self.places and not is_present(place)
             if place in self.outputs or is_temporary:
                 continue
 
@@ -95,7 +96,10 @@ class OpenedFiles:
                 checksum = compute_checksum(place)
                 if checksum != reading.checksum:
                     path = reading.shown_path if place == reading.locate() else place
-                    changes.append(f"the file {path} has {_name_change(reading.checksum, checksum)}")
+                    if is_pattern(place):
+                        changes.append(f"the list of the files {path} has changed")
+                    else:
+                        changes.append(f"the file {path} has {_name_change(reading.checksum, checksum)}")
         return list(dict.fromkeys(changes))
 
     def collect_checksums(self) -> dict[str, set[str]]:
@@ -153,4 +157,6 @@ def _compute_checksum(place: Path) -> str:
     with suppress(OSError, ValueError):
         if place.is_file():
             return hash_data_file(place)
+        if matches := list_matches(place):
+            return hash_listing(matches)
     return MISSING

@@ -1,7 +1,7 @@
 """File accesses: the files that the user's code reads and writes during runs, whatever it calls them.
 
 Python announces each file that it opens as an audit event. Compiled code that opens a file itself stays unseen, apart
-from SQLite and pyarrow. So do other processes.
+from SQLite and pyarrow. So do other processes. The listing of a folder counts as a file; see `file_listings.py`.
 """
 
 import os
@@ -26,6 +26,7 @@ from ...core.code_owners import find_installed_package, is_user_code
 from ...core.permissions import READ_EVENT
 from ...core.side_effects import PROGRAM_EVENTS, is_writable_database
 from ...models.files import line_end_digests
+from .file_listings import LISTING_EVENTS, find_listed_pattern, is_pattern, list_matches
 
 __all__ = ["Access", "clear_file_caches", "hash_data_file", "make_absolute", "watch_files"]
 
@@ -37,6 +38,7 @@ _EVENTS = {
     ARROW_OPEN,
     ARROW_READ,
     READ_EVENT,
+    *LISTING_EVENTS,
     *PROGRAM_EVENTS,
 }
 _WRITE_FLAGS = os.O_WRONLY | os.O_CREAT | os.O_TRUNC
@@ -80,6 +82,7 @@ class _Watch:
 
     working_folder: Path = field(default_factory=Path.cwd)
     files: dict[Path, _File] = field(default_factory=dict)
+    first_matches: dict[Path, list[Path]] = field(default_factory=dict)  # for the files that are listings
     program_start: float | None = None
     known_events: set[tuple[object, ...]] = field(default_factory=set)  # a run can open its log in every step
 
@@ -114,11 +117,28 @@ class _Watch:
         accesses = {}
         for place, file in self.files.items():
             has_changed = _read_version(place) != file.first_version
-            if file.is_written or (has_changed and file.may_be_written):
+            if place in self.first_matches:
+                accesses[file.path] = self._judge_listing(place)
+            elif file.is_written or (has_changed and file.may_be_written):
                 accesses[file.path] = Access.WRITTEN
             else:
                 accesses[file.path] = Access.EDITED if has_changed else Access.READ
         return accesses
+
+    def _judge_listing(self, pattern: Path) -> Access:
+        """Return what has happened to a listing. It is an output if the runs write what it lists."""
+        before, after = self.first_matches[pattern], list_matches(pattern)
+        written = [place for place, file in self.files.items() if file.is_written]
+        written_with_folders = {path for place in written for path in (place, *place.parents)}
+        if not written_with_folders.isdisjoint([*before, *after]):
+            return Access.WRITTEN
+        if before == after:
+            return Access.READ
+
+        has_unseen_writer = self.program_start is not None or any(
+            self.files[place].may_be_written for place in after if place in self.files
+        )
+        return Access.WRITTEN if has_unseen_writer else Access.EDITED
 
     def _add_file(self, given_path: str, flags: int) -> None:
         """Note that a file is about to be opened with the flags of `os.open`."""
@@ -128,6 +148,8 @@ class _Watch:
                 str(place) if Path(given_path).is_absolute() else os.path.relpath(place, self.working_folder)
             )
             self.files[place] = _File(path, _read_version(place))
+            if is_pattern(place):
+                self.first_matches[place] = list_matches(place)
 
         file = self.files[place]
         file.is_written |= bool(flags & _WRITE_FLAGS) or self._is_output_of_program(place)
@@ -198,6 +220,10 @@ def _note_event(event: str, arguments: tuple[Any, ...]) -> None:
 
 def _list_paths_and_flags(event: str, arguments: tuple[Any, ...]) -> list[tuple[Any, int]]:
     """Return the paths that an audit event concerns, each with the flags of `os.open` that would have its effect."""
+    if event in LISTING_EVENTS:
+        pattern = find_listed_pattern(event, arguments)
+        return [(pattern, os.O_RDONLY)] if pattern else []
+
     match event, arguments:
         case "open", (path, _, flags):
             return [(path, flags)]

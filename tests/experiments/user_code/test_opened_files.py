@@ -18,7 +18,7 @@ from accord.experiments.folders.opened_files import OpenedFiles
 
 # The code never states the name of a file, so only the runs can show it.
 SOURCE = """
-import contextlib, functools, os, pathlib, shutil, sqlite3, subprocess, sys, tempfile
+import contextlib, functools, glob, importlib.metadata, os, pathlib, shutil, sqlite3, subprocess, sys, tempfile
 import accord, mesa, numpy as np, pandas as pd, pyarrow.csv
 from concurrent.futures import ThreadPoolExecutor
 
@@ -152,6 +152,49 @@ def test_a_file_that_disappears_or_appears_is_a_change():
         sweep_shop(body, year=[2, 7])
 
 
+LISTINGS = {
+    "glob": ("glob.glob('data/year-?')", "data/year-*"),
+    "root_dir": ("glob.iglob('year-[0-9]', root_dir='data')", "data/year-*"),
+    "pathlib": ("pathlib.Path('data').glob('year-*')", "data/year-*"),
+    "absolute": ("pathlib.Path('data').absolute().glob('year-*')", "data/year-*"),
+    "rglob": ("pathlib.Path().rglob('year-*')", "year-*"),
+    "listdir": ("os.listdir('data')", "data/*"),
+    "iterdir": ("pathlib.Path('data').iterdir()", "data/*"),
+    "walk": ("next(os.walk('data'))[2]", "data/*"),
+}
+
+
+@pytest.mark.parametrize("listing", LISTINGS)
+def test_a_new_file_in_a_listing_is_a_change(listing):
+    call, pattern = LISTINGS[listing]
+    body = f"rate = len(list({call}))"
+    assert sweep_shop(body).runs["rate"].tolist() == [3, 3]
+    Path("figure.png").touch()
+    Path("data/.DS_Store" if "year" in pattern else "notes").touch()
+    assert not sweep_shop(body, replicates=2).cautions
+
+    write_text(Path("data/year-4"), 6)
+    with pytest.raises(InputError, match=r"^the list of the files ") as refusal:
+        sweep_shop(body, replicates=2)
+    assert f"{pattern} has changed" in str(refusal.value)
+    assert sweep_shop(body, overwrite=True).runs["rate"].tolist() == [4, 4]
+
+
+def test_a_listing_ignores_other_names_and_survives_a_move(tmp_path):
+    body = "rate = len(list(pathlib.Path('data').absolute().glob('year-*')))"
+    sweep_shop(body)
+    Path("data/summary.csv").touch()
+    os.chdir(tmp_path)
+    os.chdir(shutil.move("project", "survey [2024]"))
+    assert sweep_shop(body, replicates=2).counts == {"ok": 4}
+
+
+def test_the_listings_of_libraries_do_not_count(monkeypatch):
+    monkeypatch.syspath_prepend(Path.cwd())
+    sweep_shop("rate = len(importlib.metadata.version('mesa'))")
+    assert not Path("out/opened-files.jsonl").exists()
+
+
 def test_the_joined_file_of_an_added_level_counts():
     body = "rate = os.path.getsize(pathlib.Path('data') / file) if os.path.exists('data') else 0"
     sweep_shop(body, file=["year-1"])
@@ -221,6 +264,7 @@ COPY = "[sys.executable, '-I', '-S', '-c', 'import sys; print(sys.argv[1], file=
 WRITERS = {
     "log": "with open('log', 'a') as log: log.write('1')\n        rate = read('log')",
     "computed": "pathlib.Path(path + '.out').write_text('1'); rate = read(path + '.out')",
+    "numbered": "rate = len(os.listdir('data')); pathlib.Path(f'data/log-{rate}').write_text('1')",
     "update": "rate = read(path); pathlib.Path(path).write_text(str(rate + 1))",
     "replace": "rate = read(path); pathlib.Path('new').write_text(str(rate + 1)); os.replace('new', path)",
     "temporary": "with tempfile.TemporaryDirectory() as place: rate = read(shutil.copy('data/year-3', place))",
