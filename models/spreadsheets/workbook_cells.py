@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
-from xml.etree.ElementTree import fromstring, iterparse
+from xml.etree.ElementTree import Element, fromstring, iterparse
 from zipfile import BadZipFile, ZipFile
 
 __all__: list[str] = []
@@ -20,6 +20,7 @@ __all__: list[str] = []
 _Rows = list[list[Any]]
 
 _ODS = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"  # the namespace of tables in an .ods file
+_ODS_TYPE = "{urn:org:documentfoundation:names:experimental:calc:xmlns:calcext:1.0}value-type"
 _UNSAVED = "#UNSAVED!"  # our error for a formula whose result is not in the file
 
 
@@ -63,7 +64,7 @@ def _cells(path: str, wanted_sheet: str, max_cells: int) -> dict[str, Any]:
         sheet, merged_ranges = _load_sheet(book, path, name)
         if sheet.height * sheet.width > max_cells:
             return answer
-        errors = [*_find_errors(path, sheet_files[name])] if sheet_files else []
+        errors = _list_errors(path, sheet_files[name]) if sheet_files else [*_find_ods_errors(path, name)]
         if wanted_sheet or errors or sheet.start is not None:
             break
 
@@ -91,20 +92,44 @@ def _find_ods_merges(path: str, name: str) -> Iterator[tuple[tuple[int, int], tu
     """Yield the first and the last corner of each merged cell in a sheet of an .ods file."""
     if not _contains_pattern(path, "content.xml", rb"-spanned="):
         return
+    for rows, columns, cell in _walk_ods_cells(path, name):
+        top, left = rows.start, columns.start
+        height = int(cell.get(f"{_ODS}number-rows-spanned", 1))
+        width = int(cell.get(f"{_ODS}number-columns-spanned", 1))
+        if height > 1 or width > 1:
+            yield (top, left), (top + height - 1, left + width - 1)
+
+
+def _find_ods_errors(path: str, name: str) -> Iterator[tuple[int, int, str]]:
+    """Yield the row, the column and the error of each cell that has one; none unless the format is .ods."""
+    try:
+        has_errors = _contains_pattern(path, "content.xml", rb"""-type=["']error""")
+    except (BadZipFile, KeyError):
+        return
+    if not has_errors:
+        return
+    for rows, columns, cell in _walk_ods_cells(path, name):
+        if cell.get(_ODS_TYPE) == "error":
+            text = cell.findtext("{*}p", "")
+            error = text if text.startswith("#") else "#VALUE!"  # LibreOffice also has codes such as Err:502
+            yield from ((row, column, error) for row in rows for column in columns)
+
+
+def _walk_ods_cells(path: str, name: str) -> Iterator[tuple[range, range, Element]]:
+    """Yield each cell in a sheet of an .ods file, after the rows and the columns in which it is repeated."""
     with ZipFile(path) as archive:
         tables = fromstring(archive.read("content.xml")).iter(f"{_ODS}table")
     table = next(table for table in tables if table.get(f"{_ODS}name") == name)
 
     top = 0
     for row in table.iter(f"{_ODS}table-row"):
+        rows = range(top, top + int(row.get(f"{_ODS}number-rows-repeated", 1)))
         left = 0
         for cell in row:  # the cells that a merged cell covers are listed too
-            height = int(cell.get(f"{_ODS}number-rows-spanned", 1))
-            width = int(cell.get(f"{_ODS}number-columns-spanned", 1))
-            if height > 1 or width > 1:
-                yield (top, left), (top + height - 1, left + width - 1)
-            left += int(cell.get(f"{_ODS}number-columns-repeated", 1))
-        top += int(row.get(f"{_ODS}number-rows-repeated", 1))
+            columns = range(left, left + int(cell.get(f"{_ODS}number-columns-repeated", 1)))
+            yield rows, columns, cell
+            left = columns.stop
+        top = rows.stop
 
 
 def _is_empty(row: list[Any]) -> bool:
@@ -124,7 +149,7 @@ def _add_errors(rows: _Rows, top: int, left: int, errors: list[tuple[int, int, s
             rows[row - top][column - left] = error
 
     row, column, error = errors[0]
-    fix = "open and save the workbook in Excel or LibreOffice" if error == _UNSAVED else "correct it"
+    fix = "recalculate and save the workbook in Excel or LibreOffice" if error == _UNSAVED else "correct it"
     more = f", one of {len(errors):,} such cells" if len(errors) > 1 else ""
     return [f"row {row + 1}, column {column + 1} has {error} instead of the value of a formula{more}; {fix}"]
 
@@ -186,8 +211,18 @@ def _contains_pattern(path: str, sheet_file: str, pattern: bytes) -> bool:
     return False
 
 
-def _find_errors(path: str, sheet_file: str) -> Iterator[tuple[int, int, str]]:
-    """Yield the row, the column and the error of each cell that has one. calamine reports such cells as empty."""
+def _list_errors(path: str, sheet_file: str) -> list[tuple[int, int, str]]:
+    """Return the row, the column and the error of each cell that has one. calamine reports such cells as empty."""
+    results = [*_find_results(path, sheet_file)]
+    # XlsxWriter and other libraries save 0 for all formulas, and ask Excel to calculate them when it opens the file.
+    are_all_zero = {value for _, _, value, _ in results} == {"0"}
+    if are_all_zero and _contains_pattern(path, "xl/workbook.xml", rb"""CalcOnLoad=["'][1t]"""):
+        return [(row, column, _UNSAVED) for row, column, _, _ in results]
+    return [(row, column, value) for row, column, value, is_error in results if is_error]
+
+
+def _find_results(path: str, sheet_file: str) -> Iterator[tuple[int, int, str, bool]]:
+    """Yield the row, the column and the value of each formula or error, and whether this value is an error."""
     # Only a cell of the type "e" (error), or one with a formula <f>, can have an error.
     if not _contains_pattern(path, sheet_file, rb"""t=["']e["']|[<:]f[ >/]"""):
         return
@@ -206,9 +241,11 @@ def _find_errors(path: str, sheet_file: str) -> Iterator[tuple[int, int, str]]:
                 # A text can also be stored in the cell itself ("inlineStr"), or be the empty result of a formula.
                 is_empty_text = cell_type == "str" and value == ""
                 is_saved = value or cell_type == "inlineStr" or is_empty_text
-                is_unsaved_formula = not is_saved and cell.find(f"{namespace}f") is not None
-                if cell_type == "e" or is_unsaved_formula:
-                    yield row_number - 1, column - 1, value or _UNSAVED
+                is_formula = cell.find(f"{namespace}f") is not None
+                if cell_type == "e" or (is_formula and not is_saved):
+                    yield row_number - 1, column - 1, value or _UNSAVED, True
+                elif is_formula:
+                    yield row_number - 1, column - 1, value or "", False
             row.clear()  # frees its memory
 
 

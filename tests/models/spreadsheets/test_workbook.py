@@ -1,3 +1,4 @@
+import re
 from datetime import date
 from zipfile import ZIP_DEFLATED, ZipFile
 
@@ -19,6 +20,20 @@ def write(file, **sheets):
             sheet[place] = value
     book.save(file)
     return file
+
+
+def write_ods(file, tables):
+    spaces = " ".join(
+        f'xmlns:{name}="urn:oasis:names:tc:opendocument:xmlns:{name}:1.0"'
+        for name in ("office", "table", "text")
+    )
+    spaces += ' xmlns:calcext="urn:org:documentfoundation:names:experimental:calc:xmlns:calcext:1.0"'
+    with ZipFile(file, "w") as archive:
+        archive.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
+        archive.writestr("META-INF/manifest.xml", "<manifest/>")
+        archive.writestr(
+            "content.xml", f"<office:document-content {spaces}>{tables}</office:document-content>"
+        )
 
 
 def test_cells_keep_their_values_and_their_lines(tmp_path):
@@ -90,6 +105,41 @@ def test_an_error_is_no_missing_link(tmp_path, cell, error):
         network(str(write(tmp_path / "a.xlsx", A=grid(rows, 1))))
 
 
+def write_saved_formula(tmp_path, value, *, asks_to_calculate):
+    rows = [[None, "a", "b", "c"], ["a", 0, 1, "=2*2"], ["b", 1, 0, 2], ["c", 3, 2, 0]]
+    unsaved = write(tmp_path / "unsaved.xlsx", A=grid(rows))
+    with ZipFile(unsaved) as source, ZipFile(tmp_path / "a.xlsx", "w") as target:
+        for name in source.namelist():
+            content = re.sub("</f><v ?/>|</f><v></v>", f"</f><v>{value}</v>", source.read(name).decode())
+            target.writestr(name, content if asks_to_calculate else content.replace('fullCalcOnLoad="1"', ""))
+    return str(tmp_path / "a.xlsx")
+
+
+def test_the_zero_that_xlsxwriter_saves_for_a_formula_is_no_missing_link(tmp_path):
+    with pytest.raises(InputError, match="row 2, column 4 has #UNSAVED! instead of the value of a formula"):
+        network(write_saved_formula(tmp_path, 0, asks_to_calculate=True))
+
+
+@pytest.mark.parametrize(("value", "asks_to_calculate", "links"), [(0, False, 5), (4, True, 6)])
+def test_a_calculated_formula_has_its_value(tmp_path, value, asks_to_calculate, links):
+    assert network(write_saved_formula(tmp_path, value, asks_to_calculate=asks_to_calculate)).m == links
+
+
+@pytest.mark.parametrize(("text", "error"), [("#DIV/0!", "#DIV/0!"), ("Err:502", "#VALUE!")])
+def test_an_error_of_libreoffice_is_no_missing_link(tmp_path, text, error):
+    def make_cell(entry):
+        kind = 'office:string-value="" calcext:value-type="error"' if entry == text else ""
+        return (
+            f'<table:table-cell office:value-type="string" {kind}><text:p>{entry}</text:p></table:table-cell>'
+        )
+
+    lines = [["name", "a", "b", "c"], ["a", 0, 1, text], ["b", 1, 0, 2], ["c", 3, 2, 0]]
+    rows = "".join(f"<table:table-row>{''.join(map(make_cell, line))}</table:table-row>" for line in lines)
+    write_ods(tmp_path / "a.ods", f'<table:table table:name="A">{rows}</table:table>')
+    with pytest.raises(InputError, match=f"row 2, column 4 has {error} instead of the value of a formula"):
+        network(str(tmp_path / "a.ods"))
+
+
 def test_an_error_is_no_node_and_no_answer(tmp_path):
     file = write(tmp_path / "a.xlsx", A=grid([["#REF!", "b"], ["a", "b"], ["b", "c"]]))
     with pytest.raises(InputError, match="#REF! is not a node name; row 1, column 1"):
@@ -128,16 +178,7 @@ def test_a_merged_cell_of_libreoffice_counts_for_all_its_rows(tmp_path):
     rows = '<table:table-row table:number-rows-repeated="3"><table:table-cell/></table:table-row>'
     rows += "".join(f"<table:table-row>{margin}{line}</table:table-row>" for line in lines)
     tables = f'<table:table table:name="Empty"></table:table><table:table table:name="A">{rows}</table:table>'
-    spaces = " ".join(
-        f'xmlns:{name}="urn:oasis:names:tc:opendocument:xmlns:{name}:1.0"'
-        for name in ("office", "table", "text")
-    )
-    with ZipFile(tmp_path / "a.ods", "w") as archive:
-        archive.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
-        archive.writestr("META-INF/manifest.xml", "<manifest/>")
-        archive.writestr(
-            "content.xml", f"<office:document-content {spaces}>{tables}</office:document-content>"
-        )
+    write_ods(tmp_path / "a.ods", tables)
     assert Spreadsheet.of(tmp_path / "a.ods").rows == [["x", "b"], ["y", "b"], ["z", "s"]]
 
 
