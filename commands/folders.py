@@ -107,7 +107,9 @@ def bundle(
     ] = None,
     all_columns: Annotated[
         bool,
-        typer.Option("--all-columns", help="Also publish the columns of input tables that no run reads."),
+        typer.Option(
+            "--all-columns", help="Also publish the columns and rows of input tables that no run reads."
+        ),
     ] = False,
 ) -> None:
     """Write one archive with the results and everything that others need to repeat and extend them.

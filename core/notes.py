@@ -24,6 +24,7 @@ class NoteKind(StrEnum):
     WEIGHTS = "weights"  # where the weights of a network come from
     UNLINKED_PAIRS = "unlinked-pairs"  # a table of links lists pairs that are not linked
     UNUSED_COLUMNS = "unused-columns"
+    CHOSEN_ROWS = "chosen-rows"  # the value "excluded" has one bit for each row, set if `where` leaves it out
     FORMULA_ERROR = "formula-error"  # a cell of a workbook has an error such as #REF!
     OTHER_SHEETS = "other-sheets"  # a workbook has further sheets
     COLUMN_SOURCE = "column-source"  # the values are the "column", and the user's columns as its "source"

@@ -54,7 +54,7 @@ def bundle(folder: Path | str, out: Path | str | None = None, *, all_columns: bo
     out
         The archive, a new file that ends in ``.zip``. The default is next to the folder, with the name of the folder.
     all_columns
-        Whether to publish input tables although they have columns, attributes or sheets that no run reads.
+        Whether to publish input tables although they have columns, rows, attributes or sheets that no run reads.
 
     Returns
     -------
@@ -66,7 +66,7 @@ def bundle(folder: Path | str, out: Path | str | None = None, *, all_columns: bo
     InputError
         If the folder contains no sweep, or links. If some of its files are damaged, if a file of the user has changed
         and the folder has no copy, or if the archive exists. Without `all_columns`, also if an input table has a
-        column that no run reads. No archive is written then.
+        column or a row that no run reads. No archive is written then.
     """
     folder = Path(folder)
     name = folder.resolve().name or "results"

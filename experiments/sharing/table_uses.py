@@ -1,7 +1,7 @@
 """Table uses: which columns of the user's files, graphs and data frames the parts of one scenario read."""
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from ...core.parameters import Parameters
@@ -12,7 +12,7 @@ from ...models.networks.topologies.given import Given
 from ...models.parties.scenario import PartyScenario
 from ...models.parties.table_parts import FromFile, FromFrame, FromTable
 from ...models.parties.tables import Table
-from ...models.spreadsheets.choice import names_in
+from ...models.spreadsheets.choice import find_excluded_rows, names_in
 from ...models.spreadsheets.column_use import ColumnUse
 from ...models.spreadsheets.workbook import find_sheet_name, is_workbook, list_sheets_with_content
 
@@ -37,12 +37,15 @@ class TableUse:
     columns
     is_party_data
         Whether the parties get these columns as their `data`, where the user's code can read them.
+    excluded_rows
+        The rows that a condition `where` leaves out, with one bit for each row.
     """
 
     source: str
     section: str
     columns: ColumnUse
     is_party_data: bool = False
+    excluded_rows: int = 0
 
 
 @dataclass(frozen=True)
@@ -67,20 +70,26 @@ def list_table_uses(part: Parameters, reading: PartyReading) -> Iterator[TableUs
             yield TableUse(network.digest, NODES, attributes, is_party_data=True)
     elif isinstance(part, File):
         network = part.read_network()
-        yield from _list_file_uses(part.path, part.sheet, _add_tested_columns(network.column_use, part.where))
+        columns = _add_tested_columns(network.column_use, part.where)
+        use = TableUse(part.path, "", columns, excluded_rows=find_excluded_rows(network.notes))
+        yield from _list_file_uses(use, part.sheet)
         attributes = describe_node_attributes(network).add_read(reading.node_attributes)
         yield TableUse(part.path, NODES, attributes, is_party_data=True)
-    elif isinstance(part, Trust) and part.path is not None:
-        yield from _list_file_uses(part.path, part.sheet, ColumnUse())  # a matrix has no further columns
+    elif isinstance(part, Trust) and part.path is not None and part.given is not None:
+        columns = ColumnUse()  # a matrix has no further columns
+        use = TableUse(part.path, "", columns, excluded_rows=find_excluded_rows(part.given.notes))
+        yield from _list_file_uses(use, part.sheet)
     elif isinstance(part, FromTable):
         is_party_data = isinstance(part, Table)
         columns = _add_tested_columns(part.describe_column_use(), part.where)
         if is_party_data:
             columns = columns.add_read(reading.columns)
+        excluded_rows = find_excluded_rows(part.notes)
         if isinstance(part, FromFrame):
-            yield TableUse(part.frame.digest, "", columns, is_party_data)
+            yield TableUse(part.frame.digest, "", columns, is_party_data, excluded_rows)
         elif isinstance(part, FromFile):
-            yield from _list_file_uses(part.path, part.sheet, columns, is_party_data=is_party_data)
+            use = TableUse(part.path, "", columns, is_party_data, excluded_rows)
+            yield from _list_file_uses(use, part.sheet)
 
 
 def describe_node_attributes(network: Network) -> ColumnUse:
@@ -92,17 +101,16 @@ def describe_node_attributes(network: Network) -> ColumnUse:
     return ColumnUse(unread=tuple(names))
 
 
-def _list_file_uses(
-    path: str, sheet: str | None, columns: ColumnUse, *, is_party_data: bool = False
-) -> Iterator[TableUse]:
+def _list_file_uses(use: TableUse, sheet: str | None) -> Iterator[TableUse]:
     """Yield the use of the table in a file. A workbook also has a list of its sheets, of which one is read."""
-    file = Path(path).expanduser()
+    file = Path(use.source).expanduser()
     if not is_workbook(file):
-        yield TableUse(path, "", columns, is_party_data)
+        yield use
         return
     sheet_name = find_sheet_name(file, sheet)
-    yield TableUse(path, f"sheet {sheet_name}", columns, is_party_data)
-    yield TableUse(path, _SHEETS, ColumnUse(read=(sheet_name,)).add_unread(list_sheets_with_content(file)))
+    yield replace(use, section=f"sheet {sheet_name}")
+    sheets = ColumnUse(read=(sheet_name,)).add_unread(list_sheets_with_content(file))
+    yield TableUse(use.source, _SHEETS, sheets)
 
 
 def _add_tested_columns(columns: ColumnUse, where: str | None) -> ColumnUse:

@@ -25,7 +25,8 @@ _Table = tuple[str, str]  # the source and the section of a `TableUse`
 class UnreadColumns:
     """Texts that name tables with some of their columns, such as "survey.csv: email, phone"; empty if there are none.
 
-    `unread` has the columns that no run reads, and `open_to_own_code` all those that the user's code can read.
+    `unread` has the columns and the number of rows that no run reads, and `open_to_own_code` all columns that the
+    user's code can read.
     """
 
     unread: str
@@ -33,10 +34,11 @@ class UnreadColumns:
 
     @classmethod
     def find_in(cls, folders: Iterable[Path]) -> Self:
-        """Examine the sweeps of one archive. A column is read if any of them reads it."""
+        """Examine the sweeps of one archive. A column or a row is read if any of them reads it."""
         titles: dict[str, str] = {}
         uses: dict[_Table, ColumnUse] = defaultdict(ColumnUse)
         open_columns: dict[_Table, tuple[str, ...]] = {}
+        excluded_rows: dict[_Table, int] = {}
         for folder in folders:
             inputs = StoredInputs(folder)
             titles |= inputs.titles
@@ -47,7 +49,11 @@ class UnreadColumns:
                     columns = columns.add_read(columns.unread)
                     open_columns[table] = columns.read
                 uses[table] = uses[table].add_read(columns.read).add_unread(columns.unread)
-        unread_columns = {table: use.unread for table, use in uses.items()}
+                excluded_rows[table] = excluded_rows.get(table, use.excluded_rows) & use.excluded_rows
+
+        unread_columns = {
+            table: (*use.unread, *_name_rows(excluded_rows[table])) for table, use in uses.items()
+        }
         return cls(_format_columns(unread_columns, titles), _format_columns(open_columns, titles))
 
     def refuse(self) -> None:
@@ -68,6 +74,13 @@ class UnreadColumns:
                 "the archive publishes all columns that your code can read (%s); check them before you share it",
                 self.open_to_own_code,
             )
+
+
+def _name_rows(excluded_rows: int) -> list[str]:
+    """Return a phrase with the number of rows that all conditions leave out; none if there is no such row."""
+    count = excluded_rows.bit_count()
+    noun = "row" if count == 1 else "rows"
+    return [f"{count:,} {noun} left out by where"] if count else []
 
 
 def _format_columns(columns_by_table: Mapping[_Table, tuple[str, ...]], titles: Mapping[str, str]) -> str:

@@ -1,17 +1,18 @@
 """The parameter `where` of all tables: a condition that chooses rows. `conditions.py` has its syntax."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import Annotated, Any, Final, NamedTuple
 
 import numpy as np
 from pydantic import Field
 
 from ...core.errors import InputError, quote_value, shorten_text
+from ...core.notes import Note, NoteKind, find_note
 from .decimals import has_two_readings, is_amount, is_error, is_missing, reason_against_comma, with_points
 from .header import Rows
 
-__all__ = ["Choice", "NoRowsError", "Where", "choose", "in_condition", "names_in"]
+__all__ = ["Choice", "NoRowsError", "Where", "choose", "find_excluded_rows", "in_condition", "names_in"]
 
 Where = Annotated[
     str | None,
@@ -86,7 +87,15 @@ def choose(
             for place, number in enumerate(with_points(column)):
                 if place in kept and number != column[place] and has_two_readings(column[place]):
                     kept[place][at] = f"{number}0" if has_two_readings(number) else number
-    return Choice(kept, named, f"{len(kept):,} of {len(rows):,} {row_noun} chosen by {shorten_text(where)}")
+    sentence = f"{len(kept):,} of {len(rows):,} {row_noun} chosen by {shorten_text(where)}"
+    excluded = int.from_bytes(np.packbits(~is_kept.to_numpy(dtype=bool, na_value=False)).tobytes())
+    return Choice(kept, named, Note(sentence, NoteKind.CHOSEN_ROWS, values={"excluded": excluded}))
+
+
+def find_excluded_rows(notes: Iterable[str]) -> int:
+    """Return the rows that a condition has left out, according to the notes on a table. Each row is one bit."""
+    note = find_note(notes, NoteKind.CHOSEN_ROWS)
+    return 0 if note is None else int(note.values["excluded"])
 
 
 def in_condition(name: str) -> str:

@@ -146,6 +146,48 @@ def test_attributes_in_files(suffix: str) -> None:
     assert refused == f"n.{suffix}: story; n.{suffix}, attributes of nodes: email"
 
 
+WAVES = "source,target,wave\nA,B,1\nB,C,1\nA,C,2\nA,B,2\nB,C,3\n"
+STACK = "wave,A,B,C\n1,0.5,0.5,0\n1,0.2,0.3,0.5\n1,0,0.5,0.5\n2,0.4,0.6,0\n2,0.1,0.4,0.5\n2,0,0.5,0.5\n"
+NAMED_STACK = "wave,name,A,B,C\n" + "".join(
+    f"{wave},A,0,0.5,0.5\n{wave},B,0.2,0,0.8\n{wave},C,0.4,0.6,0\n" for wave in (1, 2)
+)
+
+
+@pytest.mark.parametrize(
+    ("content", "setting", "conditions", "expected"),
+    [
+        ("name,consent\nA,yes\nB,no\nC,yes\n", "parties", "consent == 'yes'", "1 row"),
+        (WAVES, "network", "wave == 1", "3 rows"),
+        (WAVES, "network", ["wave == 1", "wave == 2"], "1 row"),
+        (WAVES, "network", ["wave == 1", "wave > 1"], ""),
+        (WAVES, "network", ["wave == 1", None], ""),
+        (NAMED_STACK, "network", "wave == 1", "3 rows"),
+        (STACK, "weights", "wave == 1", "3 rows"),
+        (NAMED_STACK, "weights", "wave == 1", "3 rows"),
+        (NAMED_STACK, "weights", ["wave == 1", "wave == 2"], ""),
+        (",A,B,C\nA,0,3,1\nB,3,0,2\nC,1,2,0\n", "network", "weight > 1", "2 rows"),
+        ("name,friend1,friend2\nA,B,C\nB,A,C\nC,A,B\n", "network", "name != 'C'", "1 row"),
+        ("trader,side,value\nA,buyer,5\nB,seller,2\nC,seller,9\n", "valuation", "value < 9", "1 row"),
+        ("x,target\n1,2\n2,5\n4,6\n9,9\n", "data", "x < 9", "1 row"),
+    ],
+)
+def test_rows_that_every_condition_leaves_out(
+    content: str, setting: str, conditions: Any, expected: str
+) -> None:
+    Path("t.csv").write_text(content)
+    part = "trust(path=t.csv)" if setting == "weights" else "file(path=t.csv)"
+    factors = {setting: part, f"{setting}.where": conditions}
+    if setting == "data":
+        factors |= {"network": "links.csv", "max_steps": 2}
+    model = {"valuation": "market", "data": "optimisation"}.get(setting, "averaging")
+    assert find_refused(factors, model) == (f"t.csv: {expected} left out by where" if expected else "")
+
+
+def test_the_excluded_rows_of_a_data_frame_are_stored_and_therefore_refused() -> None:
+    people = pd.DataFrame({"name": [*"ABC"], "consent": [True, False, True]})
+    assert find_refused({"parties": people, "parties.where": "consent"}).endswith(": 1 row left out by where")
+
+
 def test_a_column_of_the_table_hides_an_attribute_of_the_network() -> None:
     nx.write_graphml(build_graph(), "n.graphml")
     refused = find_refused({"network": "n.graphml", "parties": "survey.csv", "initial": OPINION})
