@@ -87,7 +87,7 @@ def bundle(folder: Path | str, out: Path | str | None = None, *, all_columns: bo
         check_runs(result.folder, *read_manifest_and_layout(result.folder))
 
     contents = [BundleContent(result, folder) for result in results]
-    columns = UnreadColumns.find_in(result.folder for result in results)
+    columns = UnreadColumns.find_in(contents)
     if not all_columns:
         columns.refuse()
     files = _generate_question_files(folder, contents) if has_question else _generate_sweep_files(*contents)

@@ -19,7 +19,9 @@ from ...core.parameters import Parameters, has_own_code
 from ...models.catalogue import models
 from ...models.networks.roster import Roster
 from ...models.networks.stored import read_network_file
+from ...models.parties.keys import name_columns
 from ...models.parties.scenario import PartyScenario
+from ...models.parties.tables import Table
 from ...models.scenario import Scenario
 from ...models.society.scenario import SocietyScenario
 from ...models.spreadsheets import SUFFIXES, Spreadsheet
@@ -90,6 +92,12 @@ class StoredInputs:
         unknown = [self._describe_whole_input(source) for source in self.titles if source not in used_sources]
         return [*uses, *unknown]
 
+    def format_levels(self) -> str:
+        """Return all levels as one text. It has the names of the columns in settings such as `attribute(name=age)`."""
+        return "\n".join(
+            str(level) for levels in restore_factors(self._manifest).values() for level in levels
+        )
+
     def _list_distinct_settings(self) -> Iterator[dict[str, Any]]:
         """Yield the settings of one point for each combination of the levels that can choose a table or a column."""
         fields = self._scenario_class.model_fields
@@ -110,7 +118,7 @@ class StoredInputs:
             yield settings | read_former_settings(self._manifest, point)
 
     def _find_party_reading(self, settings: Mapping[str, Any]) -> PartyReading:
-        """Return what the parameters read. This is not needed with the user's code, which can read all."""
+        """Return what the parameters read. With the user's code, the settings cannot be rebuilt."""
         if self.has_own_code or not issubclass(self._scenario_class, PartyScenario):
             return PartyReading()
         try:
@@ -134,6 +142,8 @@ class StoredInputs:
     def _list_part_uses(self, part: Parameters, reading: PartyReading) -> list[TableUse]:
         """Return the uses of the stored inputs by a part; none if it cannot read them."""
         try:
+            if self.has_own_code:
+                reading = _guess_party_reading(part)
             uses = list(list_table_uses(part, reading))
         except InputError:
             return []
@@ -163,6 +173,13 @@ class StoredInputs:
                 if is_workbook(file):
                     columns += [f"sheet {name}" for name in list_sheets_with_content(file)]
         return TableUse(source, "", ColumnUse(unread=tuple(columns)), is_party_data=True)
+
+
+def _guess_party_reading(part: Parameters) -> PartyReading:
+    """Return the column that usually has the names of the parties, if the part is their table."""
+    if not isinstance(part, Table):
+        return PartyReading()
+    return PartyReading(columns=tuple(name_columns(part.roster, part)[:1]))
 
 
 def _list_own_paths(part: Parameters) -> set[str]:

@@ -311,8 +311,22 @@ def test_own_code_can_read_the_parties_but_not_the_columns_of_links(
     assert find_refused({**factors, "network": "n.csv"}, model) == "n.csv: story"
 
     shutil.rmtree("results")
-    assert find_refused({**factors, "network": "links.csv"}, model) == ""
+    sweep(model, {**factors, "network": "links.csv"}, seed=1, out="results")
+    with pytest.raises(InputError, match=r"data that your code may not need \(survey.csv: email, "):
+        bundle("results")
+    bundle("results", all_columns=True)
     assert "all columns that your code can read (survey.csv: name, email, opinion, age)" in caplog.text
+
+
+def test_own_code_needs_the_columns_that_it_or_a_setting_names() -> None:
+    Path("survey.csv").write_text("person,age,spy\nA,30,no\nB,41,yes\nC,52,no\n")
+    Path("mine.py").write_text(f"{SOCIETY}        self.age = self.at[0].data['age']\n")
+    factors = {"parties": "survey.csv", "max_steps": 1}
+    sweep("mine.py:Town", factors, seed=1, out="without")
+    with pytest.raises(InputError, match=r"data that your code may not need \(survey.csv: spy\);"):
+        bundle("without")
+    sweep("mine.py:Town", factors, placement="attribute(name=spy)", conduct="honest", seed=1, out="with")
+    assert bundle("with").is_file()
 
 
 def test_a_run_file_with_other_inputs_is_refused() -> None:
