@@ -116,10 +116,10 @@ def bundle(
 
     The archive has the runs, the report, the study, your own models, rules and input files, and the exact versions. Its
     README.md explains how to install them and how to continue. To use the archive, unpack it. Paths of your machine are
-    left out. If an input table has columns that no run reads, the command names them and writes no archive. Read the
-    archive before you publish it, because your own code and files can contain private details. For runs with language
-    models, the archive publishes all prompts, roles and answers. The archive of accord attack, fit or threshold has the
-    question, its report and all its sweeps.
+    left out. If an input table has columns or rows that no run reads, the command says so and writes no archive. Read
+    the archive before you publish it, because your own code and files can contain private details. For runs with
+    language models, the archive publishes all prompts, roles and answers. The archive of accord attack, fit or
+    threshold has the question, its report and all its sweeps.
 
     \b
     accord bundle results/traitors
