@@ -22,7 +22,7 @@ from .fingerprints import take_fingerprint
 from .named_objects import named_in
 from .signatures import read_members
 
-__all__ = ["SharedEntryError", "construct_settings", "copy_written_entries", "rebuild_settings"]
+__all__ = ["SharedEntryError", "copy_written_entries", "rebuild_settings"]
 
 
 class SharedEntryError(Exception):
@@ -35,17 +35,17 @@ def rebuild_settings(
     """Return an object of the same class in which some of its entries are replaced."""
     wanted = {**entries, **replaced}
     if _only_stores_entries(type(settings)):
-        return construct_settings(settings, wanted)
+        return _construct_settings(settings, wanted)
 
     before = _fingerprint_mutable_values(wanted)
     copies = copy_written_entries(settings, wanted, model)
-    rebuilt = construct_settings(settings, wanted | copies)
+    rebuilt = _construct_settings(settings, wanted | copies)
 
     shared = [key for key in before if take_fingerprint(wanted[key]) != before[key]]
     if shared:
         # The original entries undo a stored level, but not a line in a log, which the levels may share.
         with suppress(Exception):  # a default can be invalid until a factor replaces it
-            construct_settings(settings, {**entries, **copy_written_entries(settings, entries, model)})
+            _construct_settings(settings, {**entries, **copy_written_entries(settings, entries, model)})
         for key in shared:
             if take_fingerprint(wanted[key]) == before[key]:
                 raise SharedEntryError(key)
@@ -86,7 +86,7 @@ def _find_written_values(
     copies = _copy_values({**entries, **watched}, named)
     before = _fingerprint_mutable_values({key: copies[key] for key in watched})
     with suppress(Exception):  # a validator may accept only the originals
-        construct_settings(settings, {key: copies[key] for key in entries})
+        _construct_settings(settings, {key: copies[key] for key in entries})
     return {key: watched[key] for key in before if take_fingerprint(copies[key]) != before[key]}
 
 
@@ -123,7 +123,7 @@ def _is_handwritten(member: Any) -> bool:
     return code is None or not code.co_qualname.startswith("__create_fn__")
 
 
-def construct_settings(settings: Any, entries: Mapping[str, Any]) -> Any:
+def _construct_settings(settings: Any, entries: Mapping[str, Any]) -> Any:
     """Return an object of the same class with these entries, which the class may change in place."""
     if isinstance(settings, BaseModel):
         return settings.model_validate(dict(entries), by_alias=False, by_name=True)

@@ -26,7 +26,6 @@ __all__ = [
     "find_annotation",
     "find_entry",
     "flatten_entries",
-    "group_changes",
     "is_named_tuple",
     "is_settings_object",
     "read_entries",
@@ -64,7 +63,7 @@ def replace_entries(name: str, settings: Any, changes: Mapping[str, Any], model:
     _check_has_entries(name, settings, factor=f"{name}.{min(changes)}")
 
     entries = read_entries(settings)
-    replaced, inner_changes = group_changes(name, settings, changes)
+    replaced, inner_changes = _group_changes(name, settings, changes)
     for key, inner in inner_changes.items():
         replaced[key] = replace_entries(f"{name}.{key}", replaced.get(key, entries[key]), inner, model)
     try:
@@ -86,7 +85,7 @@ def replace_entries(name: str, settings: Any, changes: Mapping[str, Any], model:
     return changed
 
 
-def group_changes(
+def _group_changes(
     name: str, settings: Any, changes: Mapping[str, Any]
 ) -> tuple[dict[Any, Any], dict[Any, dict[str, Any]]]:
     """Return the new values of an object's own entries, and the changes inside each of its inner objects."""

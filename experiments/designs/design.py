@@ -24,19 +24,9 @@ from ...models.networks.topologies import topologies
 from ...models.seeds import derive_seeds
 from .labelled_levels import Level, adopt_label, join_levels, list_levels, parse_levels
 from .level_forms import PLAIN, are_equivalent_levels, level_to_key, level_to_label, levels_to_cells
-from .levels import check_levels_are_distinct, expand_levels, read_levels
 from .named_levels import NamedLevels, select_factors_with_named_levels
 
-__all__ = [
-    "Design",
-    "check_levels_are_distinct",
-    "expand_levels",
-    "grid",
-    "level_to_label",
-    "paired",
-    "read_levels",
-    "replace_network_synonyms",
-]
+__all__ = ["Design", "grid", "paired", "replace_network_synonyms"]
 
 _MAX_POINTS_FOR_WHERE = 10_000_000  # largest number of points for which `where` can be evaluated
 _MAX_WORK_FOR_WHERE = 10_000_000_000  # largest product of this number and the length of `where`

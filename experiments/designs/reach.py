@@ -18,9 +18,9 @@ from .factors import build_part
 from .level_forms import level_to_label
 from .levels import expand_levels
 
-__all__ = ["SIZE", "Reach"]
+__all__ = ["Reach"]
 
-SIZE = "network.n"
+_SIZE = "network.n"
 _INNER = "network.of"
 _CONNECTED = "network.connected"
 
@@ -60,10 +60,10 @@ class Reach:
                 else []
                 for given in (factors, control)
             )
-            if SIZE in dotted and any(isinstance(level, Topology) for level in treated):
+            if _SIZE in dotted and any(isinstance(level, Topology) for level in treated):
                 reach._networks = treated
                 reach._add_size(dotted, controls)
-                del dotted[SIZE]
+                del dotted[_SIZE]
             if _INNER in dotted and _CONNECTED in dotted:
                 reach._add_inner_networks(dotted.pop(_INNER), dotted.pop(_CONNECTED), treated, controls)
             for factor, values in dotted.items():
@@ -100,8 +100,8 @@ class Reach:
         networks = [*self._networks, *controls]
         free = [network for network in networks if _is_free(network)]
         refused = [
-            [not _fits(network, {**dotted, SIZE: (size,)}) for network in free]
-            for size in (dotted[SIZE] if len(networks) > 1 else ())
+            [not _fits(network, {**dotted, _SIZE: (size,)}) for network in free]
+            for size in (dotted[_SIZE] if len(networks) > 1 else ())
         ]
         if not free or (len(free) == len(networks) and any(map(all, refused))):
             return  # the error of the scenario explains the size, and names the point
@@ -110,17 +110,17 @@ class Reach:
             own = {f"network.{name}" for network in free for name in network.size_parameters}
             is_plain = all("n" in getattr(type(network), "model_fields", ()) for network in networks)
             self.factors |= {
-                name: values for name, values in dotted.items() if name in {SIZE, *own} or is_plain
+                name: values for name, values in dotted.items() if name in {_SIZE, *own} or is_plain
             }
             for network in controls:
-                self._warn(network, dotted[SIZE], "it is the control", "write its size into its level")
+                self._warn(network, dotted[_SIZE], "it is the control", "write its size into its level")
 
     def at(self, point: Mapping[str, Any]) -> list[dict[str, Any]]:
         """Return the combinations of levels of `factors` that apply to a point of the other factors."""
         taken = {
             factor: values
             for factor, values in self.factors.items()
-            if factor == SIZE or not _obstacle(point[factor.partition(".")[0]], factor.partition(".")[2])
+            if factor == _SIZE or not _obstacle(point[factor.partition(".")[0]], factor.partition(".")[2])
         }
         is_inner_replaced = _INNER in taken and _CONNECTED in self.factors
         if is_inner_replaced:
@@ -128,18 +128,18 @@ class Reach:
         combinations = [dict(zip(taken, values, strict=True)) for values in product(*taken.values())]
         if is_inner_replaced:
             combinations = _drop_inapplicable_connected(combinations)
-        if SIZE not in taken or not self._networks:
+        if _SIZE not in taken or not self._networks:
             return combinations
         kept: dict[str, dict[str, Any]] = {}
         for combination in combinations:
             if not self._resizes(point["network"], combination):
-                del combination[SIZE]
+                del combination[_SIZE]
             kept.setdefault(repr(combination), combination)
         return [*kept.values()]
 
     def _resizes(self, network: Any, combination: Mapping[str, Any]) -> bool:
         """Return whether a network takes a size. If not, warn, or raise InputError if no other network takes it."""
-        size = combination[SIZE]
+        size = combination[_SIZE]
         if not _is_free(network):
             source = find_innermost_topology(network)
             is_stated = isinstance(source, Topology) and source.size_parameters
@@ -148,7 +148,7 @@ class Reach:
                 if is_stated
                 else f"{shorten_text(level_to_label(source))} has a fixed size"
             )
-            self._warn(network, self.factors[SIZE], reason, "compare it only with networks of its size")
+            self._warn(network, self.factors[_SIZE], reason, "compare it only with networks of its size")
             return False
         given = {factor: (value,) for factor, value in combination.items()}
         try:
@@ -167,10 +167,10 @@ class Reach:
         kept = "its size" if size is None else f"its {size[0]:.0f} nodes"
         name = shorten_text(level_to_label(network))
         caution = Caution.decisive(
-            SIZE,
-            f"{SIZE} does not apply to {name}, which keeps {kept}: {reason}",
+            _SIZE,
+            f"{_SIZE} does not apply to {name}, which keeps {kept}: {reason}",
             fix=fix,
-            caption=f"{SIZE} does not apply to {name}",
+            caption=f"{_SIZE} does not apply to {name}",
             plain="one of the networks keeps its own size, whatever number of nodes is stated",
         )
         if caution not in self.warnings:
@@ -209,7 +209,7 @@ def _changes(network: Topology, factors: Mapping[str, Sequence[Any]]) -> list[di
     taken = {
         factor.removeprefix("network."): values
         for factor, values in factors.items()
-        if factor == SIZE
+        if factor == _SIZE
         or (factor.startswith("network.") and not _obstacle(network, factor.partition(".")[2]))
     }
     return [dict(zip(taken, values, strict=True)) for values in product(*taken.values())]

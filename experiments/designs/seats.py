@@ -19,9 +19,9 @@ from .design import Design, paired
 from .labelled_levels import pick_levels
 from .level_forms import level_to_key
 
-__all__ = ["SEATS", "add_traitor_seats_to_controls", "list_seating_notes"]
+__all__ = ["add_traitor_seats_to_controls", "list_seating_notes"]
 
-SEATS = ("traitors", "placement")
+_SEATS = ("traitors", "placement")
 
 
 def add_traitor_seats_to_controls(design: Design, scenario_at: Callable[[int], Scenario]) -> Design:
@@ -29,7 +29,7 @@ def add_traitor_seats_to_controls(design: Design, scenario_at: Callable[[int], S
 
     Conducts that choose different traitors get different control points.
     """
-    missing = [name for name in SEATS if name not in _list_stated(design)]
+    missing = [name for name in _SEATS if name not in _list_stated(design)]
     if not (missing and _controls_conducts(design) and _seating(design)):
         return design
     numbers = np.arange(len(design))
@@ -60,7 +60,7 @@ def _find_seats(scenario: Scenario) -> dict[str, Any]:
 def list_seating_notes(design: Design) -> list[str]:
     """Return a note if honest runs are no control for a conduct that chooses its traitors."""
     seating = _seating(design)
-    is_stated = {*SEATS} <= _list_stated(design)
+    is_stated = {*_SEATS} <= _list_stated(design)
     has_baseline = any(not getattr(level, "lies", True) for level in design.levels.get("conduct", ()))
     if not seating or is_stated or not (has_baseline or "conduct" in design.control):
         return []
@@ -89,6 +89,6 @@ def _seating(design: Design) -> list[Several]:
 
 def _controls_conducts(design: Design) -> bool:
     """Return whether the control replaces the conduct, and leaves the choice of the traitors to the other runs."""
-    if "conduct" not in design.control or {*SEATS, SHARE} & {*design.control}:
+    if "conduct" not in design.control or {*_SEATS, SHARE} & {*design.control}:
         return False
     return not isinstance(design.point(int(design.find_control_points([0])[0]))["conduct"], Several)

@@ -26,7 +26,7 @@ from .seating import Seating
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["NegotiationAssumptions", "can_capacity_bind", "describe_earlier_node"]
+__all__ = ["NegotiationAssumptions", "describe_earlier_node"]
 
 _BUYS = "the earlier node buys"
 _OPENS = "the earlier node opens"
@@ -105,7 +105,7 @@ class NegotiationAssumptions(DealingAssumptions[NegotiationScenario]):
 def describe_earlier_node(scenario: NegotiationScenario) -> str:
     """Return the role of the earlier node of each link; empty if roles, names or lots decide the seats."""
     can_names_be_roles = 0 < count_nodes_and_edges(scenario.network)[0] <= len(scenario.domain.role_names)
-    if scenario.roles is not None or can_names_be_roles or can_capacity_bind(scenario):
+    if scenario.roles is not None or can_names_be_roles or _can_capacity_bind(scenario):
         return ""
     if isinstance(scenario.domain, Trade):
         return _BUYS
@@ -114,7 +114,7 @@ def describe_earlier_node(scenario: NegotiationScenario) -> str:
     return _IS_FIRST
 
 
-def can_capacity_bind(scenario: NegotiationScenario) -> bool:
+def _can_capacity_bind(scenario: NegotiationScenario) -> bool:
     """Return whether a capacity binds, so that lots decide the seats. One draw stands for a random network."""
     if scenario.capacity is None:
         return False

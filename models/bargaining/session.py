@@ -32,10 +32,10 @@ from ...agents.language.speaker import InvalidAnswers, Refused
 from ...core.errors import InputError, quote_value
 from ..deals.deal import UNANSWERED, Deal, Ending
 from .bargain import Bargain
-from .history import HISTORY, Discounting, RecordedSession
+from .history import Discounting, RecordedSession
 from .liars import Lying
 
-__all__ = ["HISTORY", "Discounting", "OpenMove", "Table", "Waiting"]
+__all__ = ["Discounting", "OpenMove", "Table", "Waiting"]
 
 _MIN_DISCOUNT = 1e-200  # keeps quotients finite
 

@@ -22,9 +22,9 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ..deals.clarke import clarke
-from .units import Curve, Units
+from .units import Units
 
-__all__ = ["Curve", "Optimum", "Payment", "Units", "misallocation", "optimal_prices", "optimum", "payments"]
+__all__ = ["Optimum", "Payment", "Units", "misallocation", "optimal_prices", "optimum", "payments"]
 
 Values = NDArray[np.float64]
 

@@ -35,12 +35,12 @@ from . import conversions, standstill
 from .graph_data import GraphData
 from .merging import extremes, merged_links, simple_links
 from .phrases import MATRIX_WEIGHTS, arcs_as_edges, count, reason_against
-from .room import MAX_EDGES, MAX_NODES, require_room
+from .room import require_room
 
 if TYPE_CHECKING:
     import networkx as nx
 
-__all__ = ["MAX_EDGES", "MAX_NODES", "Network", "describe_size_and_notes", "require_room", "select_nodes"]
+__all__ = ["Network", "describe_size_and_notes", "require_room", "select_nodes"]
 
 
 SELF_WEIGHT: Final = "self_weight"

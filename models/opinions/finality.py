@@ -32,13 +32,13 @@ from ..networks.laplacian import strengths
 from ..networks.network import Network
 from .engine import Opinions
 
-__all__ = ["Finality", "can_become_final", "has_own_steps"]
+__all__ = ["Finality", "has_own_steps"]
 
 
 _SAME_CLUSTER = 1e-3  # opinions that differ by at most this share of the tolerance belong to one cluster
 
 
-def can_become_final(rule: Rule, traitors: int) -> bool:
+def _can_become_final(rule: Rule, traitors: int) -> bool:
     """Return whether one of the three arguments can apply to a rule with this number of traitors."""
     if rule.promises_convexity():
         return traitors <= rule.trimmed_per_side
@@ -75,7 +75,7 @@ class Finality:
     def is_final(self, column: int, still_steps: int) -> bool:
         """Return whether the result of a run is certain. Its opinions have not moved in the last `still_steps`."""
         traitors = len(self._engine.get_setting(column).traitors)
-        if not can_become_final(self._rule, traitors):
+        if not _can_become_final(self._rule, traitors):
             return False
         if traitors:
             if not self._is_agreement_protected(column):

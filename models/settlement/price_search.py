@@ -32,10 +32,10 @@ from ..deals.quotes import average_quotes
 from ..opinions.neighbour_table import NeighbourTable
 from .forwarding import Forwarding
 
-__all__ = ["ROUNDS", "PriceSearch", "ignored", "tolerated"]
+__all__ = ["PriceSearch", "ignored", "tolerated"]
 
 
-ROUNDS = 4  # rounds of averaging in a period
+_ROUNDS = 4  # rounds of averaging in a period
 
 
 def tolerated(n: int) -> int:
@@ -194,7 +194,7 @@ class PriceSearch:
             self.prices = self._compute_clearing_prices(excluded)
 
         self.misquoting = set()
-        for _ in range(ROUNDS):
+        for _ in range(_ROUNDS):
             self.rounds += 1
             heard = self._forwarding.heard(self.rounds, self.prices, self._opening)  # (speaker, listener)
             liars = self._forwarding.liars

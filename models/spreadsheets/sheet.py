@@ -23,7 +23,6 @@ from ...core.notes import NoteKind, find_note
 from .. import files
 from .choice import choose
 from .decimals import is_error
-from .decimals import is_number as is_number
 from .footnotes import LAST_ROWS, footnotes
 from .separators import (
     COMMAS_IN_NAMES,
@@ -41,7 +40,7 @@ from .workbook import is_workbook, workbook_text
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["BLOCK", "LINE", "SAMPLE", "Sheet", "count_line_breaks", "is_number"]
+__all__ = ["BLOCK", "LINE", "SAMPLE", "Sheet", "count_line_breaks"]
 
 SAMPLE: Final = 50  # number of lines that show the form of a file
 # A large text is examined in pieces of this size, which fit into the processor's cache.

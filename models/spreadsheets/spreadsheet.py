@@ -17,7 +17,6 @@ from .decimals import currency_of, has_two_readings, is_amount, reason_against_c
 from .footnotes import LAST_ROWS, footnotes
 from .header import format_row, further_headers, has_words_above_numbers, is_data, note_unused_columns
 from .sheet import Sheet
-from .sources import SUFFIXES
 from .spelling import notes_on_spelling
 from .tidying import tidy_sheet
 from .totals import totals
@@ -25,7 +24,7 @@ from .totals import totals
 if TYPE_CHECKING:
     import pandas as pd
 
-__all__ = ["ROW_NAMES", "SUFFIXES", "Spreadsheet"]
+__all__ = ["ROW_NAMES", "Spreadsheet"]
 
 ROW_NAMES: Final = "index"
 """The name of a first column without a name, in which R and pandas write the names of the rows."""

@@ -5,14 +5,10 @@ to its target.
 """
 
 from collections.abc import Mapping
-from typing import Final
 
 from ..phrases import count
 
-__all__ = ["AS_DRAWN", "Arrowheads", "find_heads_in_gml"]
-
-AS_DRAWN: Final = "directions from the arrowheads of yEd"
-"""The beginning of the note on a drawing whose arrowheads differ from its stored directions."""
+__all__ = ["Arrowheads", "find_heads_in_gml"]
 
 
 class Arrowheads:
@@ -43,7 +39,8 @@ class Arrowheads:
             changes.append(f"{count(self._reversed, 'line')} reversed")
         if not changes:
             return []
-        return [f"{AS_DRAWN} ({' and '.join(changes)}; directed=true ignores arrowheads)"]
+        details = f"{' and '.join(changes)}; directed=true ignores arrowheads"
+        return [f"directions from the arrowheads of yEd ({details})"]
 
 
 def find_heads_in_gml(graphics: Mapping[str, str]) -> tuple[bool, bool]:

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 __all__ = ["CODES", "names_in", "nominations", "seems_plain"]
 
-OF_PROGRAMS: Final = frozenset(("NA", "N/A", "n/a", "#N/A", "NaN", "nan", "<NA>", "NULL"))
+_OF_PROGRAMS: Final = frozenset(("NA", "N/A", "n/a", "#N/A", "NaN", "nan", "<NA>", "NULL"))
 """The codes that programs write for a missing entry."""
 
 _WORDS_FOR_NOBODY: Final = ("none", "null", "nobody", "no one", "no-one", "missing", "niemand", "keine")
@@ -34,7 +34,7 @@ _SPELLINGS: Final = (str, str.capitalize, str.upper)
 _TYPED_CODES: Final = frozenset(
     ("-", "--", ".", "?", "na", *(spell(word) for word in _WORDS_FOR_NOBODY for spell in _SPELLINGS))
 )
-CODES: Final = frozenset(("", *OF_PROGRAMS, *_TYPED_CODES, *_NEGATIVE_CODES))
+CODES: Final = frozenset(("", *_OF_PROGRAMS, *_TYPED_CODES, *_NEGATIVE_CODES))
 """The entries that usually name nobody."""
 
 # These numbers stand for nobody in some tables, and are nodes in others.
@@ -92,7 +92,7 @@ def names_in(
     a header can be a network of words, such as "none".
     """
     words_can_be_nodes = not has_header and not is_survey
-    usual_codes = (OF_PROGRAMS | _NEGATIVE_CODES) if words_can_be_nodes else (CODES - {""})
+    usual_codes = (_OF_PROGRAMS | _NEGATIVE_CODES) if words_can_be_nodes else (CODES - {""})
     if nobody is None:
         codes, notes = _find_codes(sources, cells, usual_codes, is_survey=is_survey)
     else:
@@ -166,7 +166,7 @@ def _find_codes(
         elif meaning == "doubtful":
             doubtful_names.append(code)
 
-    notes = [f"{code} read as the name of a node" for code in codes_in_sources if code in OF_PROGRAMS]
+    notes = [f"{code} read as the name of a node" for code in codes_in_sources if code in _OF_PROGRAMS]
     notes += [f"{code} read as the name of a node; nobody={code} leaves it out" for code in doubtful_names]
     return codes, notes
 

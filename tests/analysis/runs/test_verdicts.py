@@ -2,7 +2,8 @@
 
 import pandas as pd
 import pytest
-from accord.analysis.runs.verdicts import JUDGED, is_solved, is_unsafe
+from accord.analysis.runs.verdicts import JUDGED, is_unsafe
+from accord.experiments.frames.quantities import is_solved
 
 HELD = dict.fromkeys(JUDGED, "held")
 

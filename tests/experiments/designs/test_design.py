@@ -8,7 +8,8 @@ import pytest
 from accord import Result, sweep
 from accord.agents.opinions.rules.w_msr import WMSR
 from accord.core.errors import InputError
-from accord.experiments.designs.design import Design, grid, level_to_label, paired
+from accord.experiments.designs.design import Design, grid, paired
+from accord.experiments.designs.level_forms import level_to_label
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -4,7 +4,8 @@ import numpy as np
 import pytest
 from accord.core.errors import InputError
 from accord.models.dispatch.cases import cases
-from accord.models.dispatch.economic_dispatch import Curve, Units, optimal_prices, optimum, payments
+from accord.models.dispatch.economic_dispatch import Units, optimal_prices, optimum, payments
+from accord.models.dispatch.units import Curve
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

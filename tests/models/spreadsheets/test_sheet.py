@@ -2,7 +2,8 @@ from pathlib import Path
 
 import pytest
 from accord.core.errors import InputError
-from accord.models.spreadsheets.sheet import BLOCK, Sheet, _has_signs, is_number
+from accord.models.spreadsheets.decimals import is_number
+from accord.models.spreadsheets.sheet import BLOCK, Sheet, _has_signs
 
 
 def sheet(folder: Path, text: str) -> Sheet:
