@@ -9,8 +9,6 @@ import pytest
 import typer
 from accord.__main__ import app, main
 
-QUICK = ["network=petersen", "max_steps=20"]
-
 
 def called(*arguments: str) -> int:
     with pytest.raises(SystemExit) as end:

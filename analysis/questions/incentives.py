@@ -171,7 +171,7 @@ def incentives(
     kind, factors = _with_deals(load_model(model), factors), import_classes_and_rename_levels(factors)
     folder = None if out is None else Path(out)
     if menu is not None:
-        settings, conducts = _settings(kind, factors)
+        settings, conducts = _settings(factors)
         stages = Stages(Strategies(kind, settings), seed, folder, workers, time_limit, record=("parties",))
         choices = read_menu(menu, kind.Scenario)
         check_population(kind.Scenario(**settings), choices)
@@ -245,9 +245,7 @@ def _with_deals(model: type[AgreementModel], factors: Mapping[str, Any]) -> type
     return add_open_parameters(model, factors)
 
 
-def _settings(
-    model: type[AgreementModel], factors: Mapping[str, Any]
-) -> tuple[dict[str, Any], dict[str, Any]]:
+def _settings(factors: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
     """Return the settings of a menu's runs, and the factors with the conducts of the search."""
     lies = {name: given for name, given in factors.items() if name.partition(".")[0] == "conduct"}
     settings = {name: expand_levels(given, name) for name, given in factors.items() if name not in lies}

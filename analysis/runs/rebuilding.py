@@ -7,7 +7,7 @@ many. `repeat_run` also guards against side effects while the caller steps the m
 `rebuild_models` and `repeat_run` yield `Any`, because only the frame says which class a model has.
 """
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
 from typing import Any
 
@@ -35,7 +35,7 @@ __all__ = ["rebuild_model", "rebuild_models", "repeat_run", "warn_of_changed_par
 
 
 @count_as_one_call
-def rebuild_model(row: Row, record: Iterable[str] = ()) -> AgreementModel:
+def rebuild_model(row: Row) -> AgreementModel:
     """Return the model of a run before its first step.
 
     If a file that the run read has changed since, the model reads the copy in the results folder.
@@ -45,8 +45,6 @@ def rebuild_model(row: Row, record: Iterable[str] = ()) -> AgreementModel:
     row
         A row of the frame of runs: `model`, `seed`, `replicate` and the factors. If the frame has the column
         `results_folder`, the row also needs it.
-    record
-        The data that the model records when it runs, for example "steps" or "parties".
 
     Raises
     ------
@@ -57,7 +55,7 @@ def rebuild_model(row: Row, record: Iterable[str] = ()) -> AgreementModel:
     model_class = _require_model_class(row)
     scenario = read_scenario(model_class, row)
     warn_of_uncertain_attributes(row)
-    return _start_model(model_class, scenario, read_seed_of_row(row), record, row)
+    return _start_model(model_class, scenario, read_seed_of_row(row), row)
 
 
 @contextmanager
@@ -99,7 +97,7 @@ def rebuild_models(
         with guard_repeat(model_class, scenario), enter_call(call_id):
             model = None if build_substitute is None else build_substitute(model_class, scenario, seed)
             if model is None:
-                model = _start_model(model_class, scenario, seed, record=(), row=points.rows[point])
+                model = _start_model(model_class, scenario, seed, points.rows[point])
         yield model
 
 
@@ -120,13 +118,13 @@ def _compare_builders(result: Result) -> None:
 
 
 def _start_model(
-    model_class: type[AgreementModel], scenario: Scenario, seed: Seed, record: Iterable[str], row: Row
+    model_class: type[AgreementModel], scenario: Scenario, seed: Seed, row: Row
 ) -> AgreementModel:
     """Return a new model. If the run asked a language model, the answers come from the row's results folder."""
     warn_of_lost_types(row)
     folder = row.get("results_folder")
     with recorded_in(folder) if isinstance(folder, str) else nullcontext():
-        return model_class(scenario, rng=seed, record=record)
+        return model_class(scenario, rng=seed, record=())
 
 
 def _require_model_class(row: Row) -> type[AgreementModel]:

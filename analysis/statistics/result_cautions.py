@@ -68,11 +68,8 @@ def list_distortion_cautions(
 
 
 def list_result_captions(
-    result: Result,
-    names: Iterable[str],
-    against: Mapping[str, Any] | None = None,
-    versus: Mapping[str, Any] | None = None,
+    result: Result, names: Iterable[str], against: Mapping[str, Any] | None = None
 ) -> list[str]:
     """Return the same cautions as lines for a figure or a table."""
-    cautions = list_result_cautions(result, names, against, versus)
+    cautions = list_result_cautions(result, names, against)
     return [format_caution(caution.plain) for caution in cautions]

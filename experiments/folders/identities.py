@@ -83,8 +83,6 @@ def difference(recorded: Any, current: Any, name: str = "", *, is_level: bool = 
         return _describe_differing_key(recorded, current, name, is_level=is_level)
     if level_text(recorded) == level_text(current):
         return ""
-    if name.startswith("code."):
-        return f"the code of {'accord' if name == 'code.accord' else 'the model'} has changed"
     return _describe_differing_values(recorded, current, name, is_level=is_level)
 
 

@@ -10,7 +10,7 @@ ANOTHER_FOLDER = "give another folder for the argument `out`"
 
 
 class CannotContinueError(InputError):
-    """New runs do not fit the contents of a folder. `overwriting.continued_or_afresh` handles this error.
+    """New runs do not fit the contents of a folder. `continue_or_restart_folder` handles this error.
 
     `sentence` says what has changed, and `fix` what the user can do. Neither names the option `overwrite`, because
     some callers, such as `resume`, do not have it. `path` is the folder, or a file in it. If the fix already

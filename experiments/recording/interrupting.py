@@ -2,10 +2,8 @@
 
 import signal
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from threading import current_thread, main_thread
-
-from ...core.errors import InputError
 
 __all__ = ["interrupted_after"]
 
@@ -15,8 +13,8 @@ class _TooSlow(BaseException):
 
 
 @contextmanager
-def interrupted_after(seconds: float, message: str) -> Iterator[None]:
-    """End the block with an InputError after some time. This needs the main thread, and is impossible on Windows."""
+def interrupted_after(seconds: float) -> Iterator[None]:
+    """End the block quietly after some time. This needs the main thread, and is impossible on Windows."""
 
     def stop(*_: object) -> None:
         raise _TooSlow
@@ -26,9 +24,8 @@ def interrupted_after(seconds: float, message: str) -> Iterator[None]:
         return
     handler, timer = signal.signal(signal.SIGALRM, stop), signal.setitimer(signal.ITIMER_REAL, seconds)
     try:
-        yield
-    except _TooSlow:
-        raise InputError(message) from None
+        with suppress(_TooSlow):
+            yield
     finally:
         signal.setitimer(signal.ITIMER_REAL, *timer)
         signal.signal(signal.SIGALRM, handler or signal.SIG_DFL)

@@ -41,8 +41,5 @@ def list_changed_builds(manifest: Manifest, plan: Plan, time_limit: float | None
 @contextmanager
 def _stop_at_limit(time_limit: float | None) -> Iterator[None]:
     """End the block quietly after the time that a run may take. The runs then report the slow part."""
-    with (
-        suppress(InputError),
-        interrupted_after(time_limit, "too slow") if time_limit else nullcontext(),
-    ):
+    with suppress(InputError), interrupted_after(time_limit) if time_limit else nullcontext():
         yield

@@ -86,7 +86,6 @@ def observed(
             if collector is None:
                 collector = self.datacollector = mesa.DataCollector()
             collected = _count_collections(collector)
-            self._collects_itself = bool(collected)
             # `self` has the reporters of the outer class if an observed model is observed again
             for name, report in Observed.reporters_from_outside.items():
                 collector.model_reporters[name] = report

@@ -21,12 +21,6 @@ CHICKEN = {
     ("random", "micro"): 1.0,
     ("random", "random"): 2.0,
 }
-DILEMMA = {
-    ("micro", "micro"): 1.0,
-    ("micro", "random"): 5.0,
-    ("random", "micro"): 0.0,
-    ("random", "random"): 3.0,
-}
 
 
 def test_pairs() -> None:

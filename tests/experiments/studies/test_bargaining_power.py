@@ -1,9 +1,6 @@
 """The study of bargaining power: the shares on a network depend on the institution."""
 
 from accord.analysis.measures.bargaining_power import bargaining_power
-from accord.experiments.studies import studies
-
-STUDY = studies["bargaining-power"]
 
 
 def test_its_small_size_shows_the_expected_shares(small) -> None:
