@@ -5,12 +5,13 @@ from typing import Any, TypedDict
 
 import pandas as pd
 
+from ..core.columns import choose_unused_column_names
 from ..core.errors import InputError, UnknownNameError
 from ..experiments.folders.file_names import FRAMES
 from ..experiments.frames.trade_names import add_trade_names
 from ..experiments.result import Result
 from ..models.catalogue import models
-from ..models.records import Detail, choose_unused_column_names, has_traitors
+from ..models.records import Detail, has_traitors
 from .runs.final_parties import has_trajectories, select_final_parties
 from .runs.flags import is_flag
 from .runs.frames import select_last_steps

@@ -8,7 +8,7 @@ from typing import Any, ClassVar
 
 __all__ = ["MOVED_AFTER_0_11", "RecordingPickler", "recorded_module", "restore_recorded_import_paths"]
 
-MOVED_AFTER_0_11 = ("accord.models.society.", "accord.models.opinions.scenario")
+MOVED_AFTER_0_11 = ("accord.models.society.", "accord.models.opinions.scenario", "accord.core.columns")
 """The beginnings of the modules whose classes were still at their recorded paths in version 0.11.0."""
 
 _BASE: Any = pickle._Pickler
@@ -29,6 +29,7 @@ def restore_recorded_import_paths(text: str) -> str:
     """
     text = text.replace("accord.agents.quorum", "accord.agents.party.votes")
     text = text.replace("accord.models.opinions.scenario", "accord.models.catalogue.averaging")
+    text = text.replace("accord.core.columns", "accord.models.records")
     text = _SOCIETY_FILES_WITH_PREFIX.sub(r"accord.models.mesa_model.society_\1", text)
     text = text.replace("accord.models.society.", "accord.models.mesa_model.")
     return _BASE_FILES.sub(r"\1", _AGENT_FILES.sub("accord.agents.party", text))

@@ -24,6 +24,7 @@ from ..agents.language.records import Answer, Usage
 from ..agents.language.speaker import find_language_model_parts
 from ..core.calls import count_as_one_call, enter_call, identify_call
 from ..core.cautions import Caution
+from ..core.columns import Column, choose_unused_column_names
 from ..core.copies import copy_mutable_parameters
 from ..core.display import Displayed
 from ..core.errors import InputError, quote_value
@@ -40,15 +41,7 @@ from .declarations import (
 )
 from .mesa_bridge import MesaBridge
 from .mesa_bridge.batches import run_one_by_one
-from .records import (
-    Column,
-    Detail,
-    Record,
-    RunColumns,
-    choose_unused_column_names,
-    format_party_names,
-    parse_details,
-)
+from .records import Detail, Record, RunColumns, format_party_names, parse_details
 from .scenario import Scenario
 from .seeds import NO_NUMBERS, GlobalNumbers, Purpose, Seed
 from .verdict import DealCounts, Property, Verdict, judgements_to_columns

@@ -10,7 +10,7 @@ from math import ceil, floor, isfinite, log10
 from textwrap import wrap
 from typing import Any, NamedTuple
 
-from ...models.records import Column
+from ...core.columns import Column
 from ..styles.style import GREY
 from ..vocabulary.results import name_column
 

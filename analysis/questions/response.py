@@ -15,6 +15,7 @@ import pandas as pd
 from numpy.typing import ArrayLike, NDArray
 from pandas.api.types import is_bool_dtype, is_integer_dtype, is_numeric_dtype
 
+from ...core.columns import Column
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...experiments.frames.bounds import has_declared_share, is_declared_share
 from ...experiments.frames.columns import schema
@@ -31,7 +32,6 @@ from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.trade_names import TRADE_NAMES, add_needed_trade_names, depends_on_domain
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import MesaModel
-from ...models.records import Column
 from ..runs.collection_times import find_event_clock, index_by_time
 from ..runs.quantities import quantities
 from ..statistics.endings import Outcome, judge_properties, read_outcome

@@ -23,6 +23,7 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
+from ...core.columns import Column
 from ...core.errors import InputError
 from ...core.fields import explained
 from ...core.parameters import get_public_name
@@ -43,7 +44,6 @@ from ...experiments.user_code.loading import find_known_model, get_model_address
 from ...experiments.user_code.provenance import read_package_versions
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, parse_enum_members
-from ...models.records import Column
 from ..labels import heading, range_of
 from ..runs.moves import are_all_conducts_changed, describe_moves
 from ..runs.stored_fields import UNKNOWN

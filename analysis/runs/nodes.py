@@ -12,6 +12,7 @@ from numpy.typing import NDArray
 from scipy.sparse.csgraph import dijkstra
 
 from ...agents.language.records import recorded_in
+from ...core.columns import choose_unused_column_names
 from ...core.errors import InputError
 from ...core.side_effects import guard_repeat
 from ...experiments.frames.declarations import find_result_rules
@@ -27,7 +28,6 @@ from ...models.deals.party_gains import drop_rounding_errors
 from ...models.networks.built import build
 from ...models.networks.everybody import Everybody
 from ...models.networks.network import Network
-from ...models.records import choose_unused_column_names
 from ...models.scenario import Scenario
 from ...models.seeds import Purpose
 from ...models.society.run import SocietyRun

@@ -10,10 +10,10 @@ tells these two cases apart.
 
 from collections.abc import Mapping
 
+from ...core.columns import Column, choose_unused_column_names
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.result import Result
 from ...experiments.storage.manifest import has_means
-from ...models.records import Column, choose_unused_column_names
 from .quantities import quantities
 
 __all__ = [

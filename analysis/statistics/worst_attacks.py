@@ -10,6 +10,7 @@ from typing import Literal
 import numpy as np
 import pandas as pd
 
+from ...core.columns import Worse
 from ...core.standard_attacks import SHORTHANDS
 from ...experiments.frames.declarations import find_declared_column
 from ...experiments.frames.outcomes import (
@@ -18,7 +19,6 @@ from ...experiments.frames.outcomes import (
     is_property,
     marks,
 )
-from ...models.records import Worse
 from ...models.shares import SHARE
 from ...models.society.class_gains import list_class_gains
 from ..runs.frames import number_groups

@@ -7,6 +7,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from ...core.columns import Column
 from ...core.errors import InputError
 from ...experiments.frames.bounds import find_bounds, find_declaration, is_declared_share
 from ...experiments.frames.gain_changes import list_changes, mark_unchanged_runs
@@ -19,7 +20,6 @@ from ...experiments.frames.padding import SHARE, mark_within
 from ...experiments.frames.populations import list_gains
 from ...experiments.frames.trade_names import ROLE_GAINS
 from ...experiments.result import Result
-from ...models.records import Column
 from ..runs.collection_times import find_event_clock, has_time_in_steps
 from ..runs.frames import number_groups
 from ..runs.reporter_names import find_reporters

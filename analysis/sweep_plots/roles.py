@@ -7,9 +7,9 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
+from ...core.columns import choose_unused_column_names
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...experiments.result import Result
-from ...models.records import choose_unused_column_names
 from ..statistics.by_factor import has_sampled_design
 from ..statistics.pairs import Pairs, list_varied_factors
 from ..statistics.worst_attacks import list_attack_factors

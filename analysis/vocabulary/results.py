@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 import pandas as pd
 
+from ...core.columns import Column
 from ...experiments.frames.column_owners import is_column_of_accord, is_issue_column
 from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.honest_means import is_honest_mean
@@ -13,7 +14,6 @@ from ...experiments.frames.trade_names import ROLE_GAINS, find_trade_side
 from ...models.agreement import USAGE
 from ...models.deals.party_gains import CHANGES
 from ...models.mesa_model.deal_records import TOTALS
-from ...models.records import Column
 from ...models.society.class_gains import list_class_gains
 from ...models.verdict import Property
 from ..labels import heading

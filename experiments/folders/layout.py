@@ -9,7 +9,7 @@ import numpy as np
 import pyarrow as pa
 from numpy.typing import NDArray
 
-from ...models.records import Column
+from ...core.columns import Column
 from ...models.seeds import ListedSeed, Seed
 from ..designs.design import Design
 from ..designs.level_forms import level_to_label

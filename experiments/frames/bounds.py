@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 from numpy.typing import NDArray
 
-from ...models.records import Column
+from ...core.columns import Column
 from .column_owners import is_column_of_accord, is_issue_column
 from .outcomes import find_model_of_runs, find_quantity, is_count
 from .padding import is_within, mark_within

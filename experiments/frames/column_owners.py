@@ -7,10 +7,10 @@ values in all runs, because a reporter cannot say that its 0 and 1 stand for no 
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+from ...core.columns import Column
 from ...core.parameters import is_of_accord
 from ...models.agreement import USAGE, AgreementModel
 from ...models.catalogue import models
-from ...models.records import Column
 from ...models.shares import SHARE
 from .gain_changes import list_changes
 from .outcomes import find_deal_counts, find_model_of_runs, is_property

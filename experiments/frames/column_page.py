@@ -10,8 +10,8 @@ import sys
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
+from ...core.columns import Column
 from ...models.catalogue import models
-from ...models.records import Column
 from .columns import listed
 
 __all__ = ["pages"]

@@ -9,11 +9,11 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from typing import Any, TypeVar
 
+from ...core.columns import Column, choose_unused_column_names
 from ...core.parameters import Parameters
 from ...models.agreement import USAGE, AgreementModel
 from ...models.deals.base import DealingModel
 from ...models.deals.party_gains import CHANGES, GROUP_CHANGES
-from ...models.records import Column, choose_unused_column_names
 from ...models.shares import SHARE, has_traitor_share
 from ...models.verdict import Property
 from ..designs.level_forms import convert_levels, level_to_label

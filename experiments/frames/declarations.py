@@ -7,10 +7,10 @@ from which it has its columns.
 from collections.abc import Collection
 from typing import TYPE_CHECKING
 
+from ...core.columns import Column, Duration, Endings
 from ...models.agreement import AgreementModel
 from ...models.catalogue import models
 from ...models.declarations import ResultRules
-from ...models.records import Column, Duration, Endings
 from ..user_code.loading import find_known_model
 
 if TYPE_CHECKING:

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from ...core.array_types import Flags, Indices
+from ...core.columns import Column
 from ...core.errors import InputError
 from ...models.agreement import AgreementModel
 from ...models.deals.base import DealingModel
@@ -24,7 +25,6 @@ from ...models.deals.party_gains import (
     read_checksum,
     sum_gains_by_group,
 )
-from ...models.records import Column
 from ...models.shares import SHARE
 from .outcomes import is_ok, marks
 

@@ -4,7 +4,7 @@ import json
 from collections import defaultdict
 from typing import TYPE_CHECKING, Any
 
-from ...models.records import choose_unused_column_names
+from ...core.columns import choose_unused_column_names
 
 if TYPE_CHECKING:
     import pandas as pd

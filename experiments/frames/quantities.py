@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from ... import models
+from ...core.columns import Quantity, combine_properties
 from ...models.messages.quantities import JUDGED, SOLVED, is_solved
-from ...models.records import Quantity, combine_properties
 from .declarations import find_endings
 
 if TYPE_CHECKING:

@@ -7,7 +7,7 @@ A result named like `runs` or `x_low` gets the ending `_mean`, and such a factor
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
-from ...models.records import choose_unused_column_names
+from ...core.columns import choose_unused_column_names
 
 __all__ = ["ENDS", "GAPS", "SummaryNames", "summary_names"]
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
-from ...models.records import choose_unused_column_names
+from ...core.columns import choose_unused_column_names
 from ...models.verdict import Status
 from ..designs.level_forms import level_to_label
 from .outcomes import is_property

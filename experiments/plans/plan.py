@@ -9,12 +9,13 @@ from typing import Any, Self
 import numpy as np
 from pydantic.json_schema import GenerateJsonSchema
 
+from ...core.columns import Column
 from ...core.errors import InputError, quote_value, shorten_text
 from ...core.parameters import get_public_name, has_own_code
 from ...core.side_effects import guard_repeat
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import add_open_parameters
-from ...models.records import Column, Detail, parse_details
+from ...models.records import Detail, parse_details
 from ...models.scenario import Scenario
 from ...models.seeds import ListedSeed, Seed, defer_restoring_generators
 from ..designs.checked_points import CheckedPoints, check_points

@@ -26,8 +26,8 @@ from numpy.typing import ArrayLike, NDArray
 from scipy.special import betaincinv, stdtrit
 
 from ...core.array_types import Flags, Values
+from ...core.columns import Column
 from ...core.errors import InputError, UnknownNameError, quote_value
-from ...models.records import Column
 from ..frames.bounds import clip_limits, has_declared_share
 from ..frames.derived import list_derived_quantities
 from ..frames.outcomes import find_quantity, gaps_of, may_end_later, outcome_ends

@@ -15,12 +15,13 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...core.cautions import Caution
+from ...core.columns import Column
 from ...core.errors import InputError
 from ...core.frame_copies import ReturnsFrameCopies
 from ...models.agreement import AgreementModel
 from ...models.deals.base import DealingScenario
 from ...models.deals.party_gains import GAINS_COLUMN
-from ...models.records import CALLS_COLUMN, Column, Detail
+from ...models.records import CALLS_COLUMN, Detail
 from ...models.shares import SHARE
 from ..folders.file_names import FRAMES
 from ..folders.layout import Layout

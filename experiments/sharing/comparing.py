@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
+from ...core.columns import choose_unused_column_names
 from ...core.errors import InputError
 from ...core.generator_states import STATE_COLUMNS
-from ...models.records import choose_unused_column_names
 from ...models.society.class_gains import CLASSES_COLUMN, list_class_gains
 from ..designs.level_forms import level_to_label
 from ..folders.identities import common, get_seed_argument

@@ -22,12 +22,12 @@ from operator import index as require_integer
 from pathlib import Path
 from typing import Any
 
+from ...core.columns import Column
 from ...core.errors import InputError
 from ...core.shell import format_shell_command
 from ...core.whole_files import write_file_atomically
 from ...models.agreement import AgreementModel
 from ...models.networks.stored import has_node_attributes, search_in
-from ...models.records import Column
 from ..designs.design import Design
 from ..designs.level_forms import has_doubtful_texts
 from ..designs.parts import Needed, Part

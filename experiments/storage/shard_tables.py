@@ -9,7 +9,7 @@ import numpy as np
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from ...models.records import Column
+from ...core.columns import Column
 from ..folders.layout import ARROW, Layout
 from .packet import Series, unpack
 

@@ -23,11 +23,11 @@ import pyarrow.compute as pc
 import pyarrow.parquet as pq
 from numpy.typing import NDArray
 
+from ...core.columns import Column
 from ...core.errors import InputError
 from ...core.files_in_use import FileInUseError, retry_while_in_use
 from ...core.shell import format_shell_command
 from ...core.whole_files import write_file_atomically
-from ...models.records import Column
 from ..folders.file_names import (
     CHECKSUMS,
     FRAMES,

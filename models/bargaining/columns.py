@@ -12,10 +12,10 @@ from numpy.typing import NDArray
 
 from ...agents.bargaining.outcomes import Issue
 from ...agents.bargaining.tactics import Tactic
+from ...core.columns import Column, Duration, Endings
 from ..deals.base import DealingModel
 from ..deals.deal import Ending
 from ..deals.frame import build_deal_columns, deal_outcomes
-from ..records import Column, Duration, Endings
 from .deal_quality import GAINED, measure_session, solve_bargain
 from .equal_sessions import identify_history, identify_offers, measure_each_session
 from .history import HISTORY, RecordedSession

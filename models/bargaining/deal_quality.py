@@ -8,7 +8,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.bargaining import solutions
-from ..records import Column
+from ...core.columns import Column
 from .bargain import Bargain
 from .history import RecordedSession
 

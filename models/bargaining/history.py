@@ -9,8 +9,8 @@ from numpy.typing import NDArray
 from ...agents.bargaining.profile import Profile
 from ...agents.bargaining.transcript import Kind, Move, Transcript
 from ...agents.bargaining.view import Offered
+from ...core.columns import Column
 from ..deals.deal import Deal, Ending, Offer
-from ..records import Column
 from .bargain import Bargain
 
 __all__ = ["HISTORY", "Discounting", "RecordedSession"]

@@ -6,7 +6,8 @@ from typing import Any
 
 from numpy.typing import NDArray
 
-from ..records import Column, by_column
+from ...core.columns import Column
+from ..records import by_column
 from .session import Table
 
 __all__ = ["OFFERS", "build_offer_columns", "describe_outcome"]

@@ -1,6 +1,6 @@
 """The quantities of negotiations and legislatures: whether they ended with a deal."""
 
-from ..records import Quantity
+from ...core.columns import Quantity
 
 __all__ = ["QUANTITIES"]
 

@@ -10,7 +10,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...core.cautions import Caution
-from ..records import Column
+from ...core.columns import Column
 from .alternatives import has_binding_capacity
 from .deal_quality import solve_bargain
 from .equal_sessions import measure_each_session

@@ -21,6 +21,7 @@ from scipy.sparse import csr_array
 
 from ...agents.regulation.controllers import Controller, State, controllers
 from ...agents.regulation.controllers.average_estimator import AverageEstimator
+from ...core.columns import Column
 from ...core.errors import InputError
 from ...core.fields import Number
 from ..agreement import AgreementModel
@@ -39,7 +40,7 @@ from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
 from ..placements import Placement, placements
 from ..placements._search import choose_traitor_nodes
-from ..records import PARTY_POSITION, Column, rows_to_step_columns
+from ..records import PARTY_POSITION, rows_to_step_columns
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
 

@@ -28,6 +28,7 @@ from numpy.typing import NDArray
 from pydantic import BeforeValidator, Field, model_validator
 
 from ...core.cautions import Caution
+from ...core.columns import Column
 from ...core.compiled import is_worthwhile
 from ...core.errors import InputError
 from ...core.fields import Proportion
@@ -42,7 +43,6 @@ from ..networks.built import build_undirected_network, check_enough_honest_parti
 from ..networks.routes import is_complete
 from ..networks.topologies import Topology, topologies
 from ..parties.numbering import declare_shuffling
-from ..records import Column
 from ..scenario import Scenario, Traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status

@@ -24,6 +24,7 @@ from pydantic import BeforeValidator, Field, field_serializer, field_validator, 
 from ...agents.negotiator import Negotiator
 from ...core.by_party import PerParty, numbers_in, serialised
 from ...core.cautions import Caution
+from ...core.columns import Column
 from ...core.errors import InputError
 from ...core.row_labels import USE_DICT, get_row_labels
 from ...core.text_form import text_to_value
@@ -36,7 +37,7 @@ from ..parties.joining import Join
 from ..parties.row_order import is_reordering
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
-from ..records import Column, rows_to_step_columns
+from ..records import rows_to_step_columns
 from ..seeds import Purpose
 from ..treaties.abatement import Abatement, Indifferent
 from ..treaties.membership import PROPERTIES, judge

@@ -20,10 +20,11 @@ from pydantic import Field
 
 from ...agents.deadlock import Recovery, recoveries
 from ...agents.party.base import Party
+from ...core.columns import Column, Duration, Endings
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, Theory
 from ..networks.network import Network
-from ..records import Column, Duration, Endings, rows_to_step_columns
+from ..records import rows_to_step_columns
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status

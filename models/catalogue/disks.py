@@ -28,9 +28,9 @@ from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.messages.relay import Relay
 from ...agents.stores.command import Command
 from ...agents.stores.owner import Owner, as_block
+from ...core.columns import Column
 from ..declarations import Theory
 from ..messages.assumptions import MessageAssumptions
-from ..records import Column
 from ..stores.audit import Audit
 from ..stores.base import StoreModel
 from ..stores.disks.judge import PROPERTIES, Account, CheckedClaim, judge

@@ -29,6 +29,7 @@ from ...agents.conducts import Claims
 from ...agents.conducts._several import claims_of, honoured_by
 from ...agents.opinions.rules import Rule
 from ...core.cautions import Caution
+from ...core.columns import Column
 from ..deals.assumptions import DealingAssumptions, declare_wider_rings
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
@@ -46,7 +47,7 @@ from ..dispatch.units import Units
 from ..networks.built import build, build_undirected_network
 from ..networks.network import Network
 from ..opinions.neighbour_table import NeighbourTable
-from ..records import Column, has_traitors
+from ..records import has_traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
 

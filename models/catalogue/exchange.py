@@ -23,6 +23,7 @@ from numpy.typing import NDArray
 from ...agents.exchange.edgeworth import walras_price
 from ...agents.exchange.exchanges._base import Values
 from ...agents.negotiator import Holder
+from ...core.columns import Column
 from ..deals.assumptions import DealingAssumptions, declare_wider_rings
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
@@ -41,7 +42,7 @@ from ..exchange.scenario import ExchangeScenario
 from ..exchange.tax import redistribute
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..networks.built import build_undirected_network
-from ..records import Column, Detail, Record
+from ..records import Detail, Record
 from ..seeds import Purpose, Seed
 from ..verdict import DealCounts, Judgement, Property
 

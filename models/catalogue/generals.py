@@ -29,6 +29,7 @@ from ...agents.party.stage import Stage, find_parts_with_agents
 from ...agents.server import General
 from ...agents.traitor import Traitor
 from ...core.cautions import Caution
+from ...core.columns import Column, Duration
 from ...core.parameters import is_of_accord
 from ..declarations import AGREEMENT, Event, ResultRules
 from ..mesa_bridge.batches import guard_batch_simulation
@@ -45,7 +46,7 @@ from ..messages.judge import PROPERTIES, judge
 from ..messages.outcome_cautions import list_sender_cautions
 from ..messages.robustness import ALTERNATIVES
 from ..messages.validity_cautions import list_validity_cautions
-from ..records import PARTY_POSITION, Column, Detail, Duration, Record, rows_to_step_columns
+from ..records import PARTY_POSITION, Detail, Record, rows_to_step_columns
 from ..seeds import Seed
 from ..verdict import Judgement, Property, Status
 

@@ -39,6 +39,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, NonNegativeFloat, model_validator
 
+from ...core.columns import Column, Duration
 from ...core.errors import InputError
 from ..agreement import AgreementModel
 from ..chains.cuts import worst_cut
@@ -49,7 +50,7 @@ from ..declarations import Assumptions, Feature, ResultRules, Theory
 from ..networks.built import build_undirected_network, count_nodes_and_edges
 from ..networks.topologies import Topology, topologies
 from ..parties.numbering import declare_shuffling
-from ..records import Column, Duration, rows_to_step_columns
+from ..records import rows_to_step_columns
 from ..scenario import Scenario, Traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status

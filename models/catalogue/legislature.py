@@ -22,6 +22,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.negotiator import Legislator
+from ...core.columns import Column
 from ..agreement import AgreementModel
 from ..bargaining.legislature.columns import DEALS, PARTIES, RUNS, STEPS
 from ..bargaining.legislature.judge import PROPERTIES, Account, Proposal, judge
@@ -32,7 +33,7 @@ from ..deals.inequality import gini
 from ..declarations import Assumptions, Feature, ResultRules, Theory
 from ..networks.network import Network
 from ..parties.numbering import declare_shuffling
-from ..records import Column, Detail
+from ..records import Detail
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
 

@@ -26,11 +26,12 @@ from pydantic import Field
 
 from ...agents.locks import Lock, Phase, State, Thread, locks
 from ...agents.party.base import Party
+from ...core.columns import Column, Duration
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, ResultRules, Theory
 from ..locks.memory import Memory
 from ..networks.everybody import Everybody
-from ..records import Column, Duration, rows_to_step_columns
+from ..records import rows_to_step_columns
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status

@@ -26,6 +26,7 @@ from numpy.typing import NDArray
 from ...agents.party.deal_stage import DealStage
 from ...agents.trader import Buyer, Seller
 from ...core.calls import count_as_one_call
+from ...core.columns import Column
 from ...core.parameters import is_of_accord
 from ..deals.base import DealingModel
 from ..deals.deal import Deal
@@ -55,7 +56,7 @@ from ..market.theft import ACCUSATION_OUTCOMES, THEFT_OUTCOMES
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..networks.built import build, build_undirected_network
 from ..networks.network import Network
-from ..records import Column, Detail, Record, RunColumns
+from ..records import Detail, Record, RunColumns
 from ..seeds import Purpose, Seed, defer_restoring_generators
 from ..verdict import DealCounts, Judgement
 

@@ -27,6 +27,7 @@ from ...agents.conducts.extreme import Extreme
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.negotiator import Negotiator
 from ...core.cautions import Caution, Hindrance
+from ...core.columns import Column
 from ...core.errors import InputError
 from ...core.notes import NoteKind, find_note
 from ..deals.assumptions import DealingAssumptions, declare_wider_rings
@@ -44,7 +45,7 @@ from ..matching.matchings.replacement import Replacement
 from ..networks.built import Same, build_undirected_network
 from ..networks.topologies import Topology, topologies
 from ..parties.tables import Parties, declare_parties_field
-from ..records import Column, Detail, rows_to_step_columns
+from ..records import Detail, rows_to_step_columns
 from ..seeds import Purpose
 from ..verdict import DealCounts, Judgement, Property
 

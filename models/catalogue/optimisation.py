@@ -23,6 +23,7 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.opinions.rules import Contact, Rule, rules
 from ...agents.optimisation.algorithms import Algorithm, State, algorithms
 from ...agents.optimisation.losses import Loss, losses
+from ...core.columns import Column
 from ...core.errors import InputError
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, ResultRules, Theory
@@ -41,7 +42,7 @@ from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
 from ..placements import Placement, placements
 from ..placements._search import choose_traitor_nodes, draw_candidates
-from ..records import PARTY_POSITION, TRAITOR_NODES, Column, rows_to_step_columns
+from ..records import PARTY_POSITION, TRAITOR_NODES, rows_to_step_columns
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
 

@@ -20,9 +20,9 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.stores.registers.base import Consistency
 from ...agents.stores.registers.register import Version
+from ...core.columns import Column
 from ..declarations import Alternative, ToleranceCriterion
 from ..messages.assumptions import MessageAssumptions
-from ..records import Column
 from ..stores.base import StoreModel
 from ..stores.registers.consistency import CHECKS, wrong_reads
 from ..stores.registers.judge import PROPERTIES, Account, judge

@@ -30,13 +30,14 @@ from pydantic import Field, model_validator
 from ...agents.negotiator import Negotiator
 from ...agents.traitor import Traitor
 from ...core.array_types import Flags, Indices, Values
+from ...core.columns import Column, Duration
 from ...core.errors import InputError
 from ...core.fields import Proportion
 from ..agreement import AgreementModel
 from ..declarations import AGREEMENT, Assumptions, Event, Feature, ResultRules, Theory
 from ..limits import PARTIES, Sizes
 from ..networks.built import check_enough_honest_parties
-from ..records import Column, Duration, rows_to_step_columns
+from ..records import rows_to_step_columns
 from ..scenario import Scenario, Traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status

@@ -23,11 +23,12 @@ from ...agents.messages.outage import is_down_without_disk
 from ...agents.messages.protocols import Faults
 from ...agents.stores.command import Command
 from ...agents.stores.protocols.raft import Raft
+from ...core.columns import Column
 from ..declarations import Alternative
 from ..messages.assumptions import MessageAssumptions, describe_first_node
 from ..parties.numbering import declare_shuffling
 from ..parties.robustness import TRAITORS_AT_HUBS, declare_lies
-from ..records import Column, by_column
+from ..records import by_column
 from ..stores.base import StoreModel
 from ..stores.ledgers.judge import PROPERTIES, Account, judge
 from ..stores.ledgers.scenario import ServersScenario

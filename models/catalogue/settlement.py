@@ -30,6 +30,7 @@ from ...agents.conducts._several import claims_of, honoured_by, map_nodes_to_con
 from ...agents.opinions.rules import Rule
 from ...agents.settlement.evidence import Evidence
 from ...agents.trader import Buyer, Seller
+from ...core.columns import Column
 from ..deals.assumptions import DealingAssumptions, declare_wider_rings
 from ..deals.base import DealingModel
 from ..deals.deal import Catch, Deal, Ending
@@ -37,7 +38,7 @@ from ..deals.frame import build_deal_columns, deal_outcomes
 from ..declarations import AGREEMENT, Event, Feature, ResultRules, Theory
 from ..market.supply_demand import Schedules, dues, equilibrium
 from ..networks.built import build
-from ..records import Column, by_column
+from ..records import by_column
 from ..seeds import Purpose
 from ..settlement.book import Book, Broken
 from ..settlement.clearing import Clearing

@@ -22,12 +22,13 @@ from pydantic import Field, model_validator
 
 from ...agents.negotiator import Negotiator
 from ...agents.traitor import Traitor
+from ...core.columns import Column
 from ...core.errors import InputError
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, ResultRules, Theory
 from ..limits import PARTIES, Sizes
 from ..networks.built import check_enough_honest_parties
-from ..records import Column, rows_to_step_columns
+from ..records import rows_to_step_columns
 from ..scenario import Scenario, Traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status

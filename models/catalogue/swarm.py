@@ -23,6 +23,7 @@ from ...agents.conducts import Conduct, View, conducts
 from ...agents.negotiator import Negotiator
 from ...agents.swarm.behaviours import Behaviour, Scene, behaviours
 from ...agents.traitor import Traitor
+from ...core.columns import Column
 from ...core.errors import InputError
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, ResultRules, Theory
@@ -30,7 +31,7 @@ from ..limits import PARTIES, SEEN, Sizes
 from ..networks.built import check_enough_honest_parties
 from ..opinions.reductions import disagreement
 from ..parties.hooks import conduct_calls, ignored_hooks
-from ..records import Column, list_entry_names, rows_to_step_columns
+from ..records import list_entry_names, rows_to_step_columns
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ..swarm.judge import PROPERTIES, Account, judge

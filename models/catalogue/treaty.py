@@ -23,6 +23,7 @@ from pydantic import Field
 from ...agents.messages.faulty_machine import honest_state
 from ...agents.messages.protocols import Problem, Protocol, protocols
 from ...agents.server import Country
+from ...core.columns import Column, Duration
 from ..bargaining.domains import Domain, domains
 from ..deals.base import DealingModel, summarise_gains, tabulate_gains
 from ..deals.deal import Catch, Deal, Ending
@@ -37,7 +38,7 @@ from ..networks.built import build
 from ..parties.fitted import FittedScenario
 from ..parties.ids_from_zero import declare_node_ids_field
 from ..parties.numbering import declare_shuffling
-from ..records import Column, Duration, rows_to_step_columns
+from ..records import rows_to_step_columns
 from ..treaties.judge import PROPERTIES, Account, judge
 from ..treaties.setup import Drafting, TreatySetup
 from ..verdict import Judgement, Property, Status

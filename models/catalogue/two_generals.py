@@ -24,12 +24,12 @@ from numpy.typing import NDArray
 from pydantic import Field, model_validator
 
 from ...agents.party.base import Party
+from ...core.columns import Column
 from ...core.errors import InputError
 from ...core.fields import Proportion
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, Theory
 from ..networks.network import Network
-from ..records import Column
 from ..scenario import Scenario
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status

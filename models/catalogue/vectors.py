@@ -18,6 +18,7 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from ...agents.opinions.rules import Coordinates, Rule, rules
+from ...core.columns import Column
 from ...core.errors import InputError
 from ..agreement import AgreementModel
 from ..deals.quotes import average_quotes
@@ -38,7 +39,7 @@ from ..opinions.setup import Setting, draw_initial_settings
 from ..opinions.sizes import estimate_run_sizes
 from ..placements import Placement
 from ..placements._search import draw_candidates, find_worst_placement
-from ..records import PARTY_POSITION, TRAITOR_NODES, Column
+from ..records import PARTY_POSITION, TRAITOR_NODES
 from ..seeds import Purpose
 from ..verdict import Judgement, Property, Status
 

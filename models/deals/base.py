@@ -26,6 +26,7 @@ from ...agents.conducts.ring import Ring
 from ...agents.party.deal_stage import DealStage
 from ...agents.party.parts import Agents
 from ...core.cautions import Caution, Hindrance, issue_caution
+from ...core.columns import Column
 from ...core.errors import InputError
 from ...core.parameters import has_own_code, is_of_accord, list_changed_parameters
 from ..agreement import AgreementModel
@@ -37,7 +38,7 @@ from ..placements import Placement, placements
 from ..placements._role import RolePlacement
 from ..placements._search import choose_traitor_nodes
 from ..placements.named import Named as NamedPlacement
-from ..records import PARTY_POSITION, TRAITOR_NODES, Column, Record
+from ..records import PARTY_POSITION, TRAITOR_NODES, Record
 from ..seeds import Purpose
 from .deal import Catch, Deal, Ending
 from .party_gains import GAINS_COLUMN, Parties, describe_parties, encode_gains

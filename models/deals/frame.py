@@ -6,8 +6,8 @@ from typing import Any
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
+from ...core.columns import Column
 from ..agreement import AgreementModel
-from ..records import Column
 from .deal import Deal, Ending
 
 __all__ = ["build_deal_columns", "deal_outcomes"]

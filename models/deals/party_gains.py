@@ -20,9 +20,9 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
+from ...core.columns import Column
 from ..networks.everybody import Everybody
 from ..networks.network import Network
-from ..records import Column
 
 __all__ = [
     "CHANGES",

@@ -1,6 +1,6 @@
 """The quantities of locks."""
 
-from ..records import combine_properties
+from ...core.columns import combine_properties
 
 __all__ = ["QUANTITIES"]
 

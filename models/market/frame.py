@@ -6,9 +6,10 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from ...core.columns import Column
 from ...core.errors import InputError
 from ..deals.frame import deal_outcomes
-from ..records import PARTY_POSITION, Column
+from ..records import PARTY_POSITION
 from .judge import Account
 from .session import Session
 

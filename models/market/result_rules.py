@@ -3,8 +3,8 @@
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from ...core.columns import Column
 from ..declarations import AGREEMENT, Event, ResultRules
-from ..records import Column
 from .results import TOTALS_NOTE
 
 if TYPE_CHECKING:

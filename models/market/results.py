@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from ..records import Column
+from ...core.columns import Column
 from .groups import means, spreads, sums
 from .supply_demand import alphas
 

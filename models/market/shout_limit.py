@@ -1,6 +1,6 @@
 """The columns that show whether the limit of shouts cuts a double auction short."""
 
-from ..records import Column
+from ...core.columns import Column
 
 __all__ = ["SHOUT_OUTCOMES"]
 

@@ -9,7 +9,8 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ..records import Column, by_column
+from ...core.columns import Column
+from ..records import by_column
 from ..verdict import Judgement, Kind, Property, Status
 from .bans import Ban
 from .community import Community, Complaint

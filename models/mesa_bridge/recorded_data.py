@@ -5,8 +5,8 @@ from typing import TYPE_CHECKING, Any
 
 import mesa
 
+from ...core.columns import choose_unused_column_names
 from ...core.errors import InputError
-from ..records import choose_unused_column_names
 
 if TYPE_CHECKING:
     from pandas import DataFrame

@@ -18,8 +18,8 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from ...core.columns import choose_unused_column_names
 from ..mesa_bridge.versions import MODELS_HAVE_TIME, agent_records, collection_times
-from ..records import choose_unused_column_names
 from .collector import find_collector
 from .snapshots import agents_then, column_then
 from .values import make_storable, values_to_column

@@ -6,9 +6,10 @@ import mesa
 import numpy as np
 import pandas as pd
 
+from ...core.columns import Column
 from ...core.errors import InputError
 from ..agreement import AgreementModel
-from ..records import Column, by_column
+from ..records import by_column
 
 __all__ = ["DEAL_COLUMNS", "RECORD", "TOTALS", "deals", "sum_up_deals"]
 

@@ -20,7 +20,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from ..records import choose_unused_column_names
+from ...core.columns import choose_unused_column_names
 
 __all__ = [
     "SCALARS",

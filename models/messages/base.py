@@ -33,6 +33,7 @@ from ...agents.messages.protocols import Timing
 from ...agents.party.base import Party
 from ...agents.traitor import Traitor
 from ...core.cautions import Caution
+from ...core.columns import Column, Endings
 from ..agreement import AgreementModel, AnyScenario
 from ..declarations import Feature, Theory
 from ..mesa_bridge.versions import set_steps_begun
@@ -40,7 +41,6 @@ from ..networks.network import Network
 from ..networks.routes import connectivity, is_complete
 from ..placements import Placement
 from ..placements._search import find_worst_placement
-from ..records import Column, Endings
 from ..seeds import UNUSED, Purpose
 from ..verdict import Kind
 from .assumptions import MessageAssumptions

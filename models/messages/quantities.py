@@ -2,8 +2,8 @@
 
 from typing import TYPE_CHECKING
 
+from ...core.columns import Quantity
 from ...core.protocol_bounds import mark_runs_within_bounds
-from ..records import Quantity
 
 if TYPE_CHECKING:
     from pandas import DataFrame, Series

@@ -8,7 +8,8 @@ from numpy.typing import NDArray
 
 from ...agents.opinions.rules import Contact, Rule
 from ...core.array_types import Indices, Values
-from ..records import PARTY_POSITION, TRAITOR_NODES, Column, Worse, format_party_names
+from ...core.columns import Column, Worse
+from ..records import PARTY_POSITION, TRAITOR_NODES, format_party_names
 from .setup import Setting
 
 __all__ = [

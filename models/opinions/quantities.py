@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
-from ..records import Quantity
+from ...core.columns import Quantity
 
 if TYPE_CHECKING:
     from pandas import DataFrame, Series

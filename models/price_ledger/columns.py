@@ -5,8 +5,9 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from ...core.columns import Column, Duration
 from ..dissemination.task import Task
-from ..records import PARTY_POSITION, TRAITOR_NODES, Column, Duration
+from ..records import PARTY_POSITION, TRAITOR_NODES
 
 __all__ = ["MEASURES", "PARTY_COLUMNS", "RUN_COLUMNS", "STEP_COLUMNS", "build_agent_columns"]
 

@@ -16,6 +16,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...core.cautions import Caution
+from ...core.columns import Column
 from ...core.copies import make_field_with_default
 from ...core.errors import InputError
 from ...core.nodes import find_parts_with_nodes
@@ -31,7 +32,7 @@ from ..mesa_model.talk import read_lies_in_talk
 from ..mesa_model.values import values_to_column
 from ..networks.built import build
 from ..networks.network import Network
-from ..records import HONEST_MEAN_PREFIX, OBSERVERS_COLUMN, Column, Record
+from ..records import HONEST_MEAN_PREFIX, OBSERVERS_COLUMN, Record
 from ..seeds import Purpose
 from ..shares import SHARE, has_traitor_share
 from .channel import PERFECT

@@ -32,12 +32,12 @@ from ...agents.party.base import Party
 from ...agents.server import Client, Server
 from ...agents.stores.command import Command
 from ...core.cautions import Caution
+from ...core.columns import Column
 from ...core.errors import InputError
 from ..declarations import Feature
 from ..messages.base import MessageModel
 from ..messages.guarantees import is_safety_required_of_traitors
 from ..messages.simulation import Response
-from ..records import Column
 from .blockage import explain_blockage
 from .calls import Call, build_operation_columns
 from .columns import FRAME_OUTCOMES, OUTCOMES, PARTY_OUTCOMES, STEP_OUTCOMES

@@ -1,7 +1,8 @@
 """The columns that the frames of all stores have."""
 
+from ...core.columns import Column, Duration
 from ..messages.base import ACCUSATIONS, CONNECTIVITY, COVERED, ENDINGS, EVENTS, UNCOVERED
-from ..records import PARTY_POSITION, Column, Duration
+from ..records import PARTY_POSITION
 
 __all__ = ["FRAME_OUTCOMES", "OUTCOMES", "PARTY_OUTCOMES", "STEP_OUTCOMES"]
 

@@ -2,7 +2,7 @@
 
 from typing import TYPE_CHECKING
 
-from ..records import Quantity, combine_properties
+from ...core.columns import Quantity, combine_properties
 
 if TYPE_CHECKING:
     from pandas import DataFrame, Series

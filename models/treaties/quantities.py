@@ -1,6 +1,6 @@
 """The quantities of treaties."""
 
-from ..records import Quantity
+from ...core.columns import Quantity
 
 __all__ = ["QUANTITIES"]
 

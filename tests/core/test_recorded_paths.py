@@ -8,7 +8,8 @@ import mesa
 import pytest
 from accord import Result, Says, Society, compare, sweep
 from accord.core.parameters import get_public_name
-from accord.models import Averaging
+from accord.experiments.user_code.level_contents import compute_object_checksum
+from accord.models import Averaging, Column
 from packaging.version import Version
 
 LEVELS = {
@@ -49,3 +50,7 @@ def test_a_released_folder_equals_a_new_one(name, tmp_path, monkeypatch):
 def test_moved_classes_keep_their_public_names():
     assert get_public_name(Society) == "society"
     assert get_public_name(Averaging.Scenario) == "averaging-scenario"
+
+
+def test_a_column_keeps_its_checksum_of_version_0_14():
+    assert compute_object_checksum(Column) == "1c2225ed4e4c8842"

@@ -238,7 +238,7 @@ MAIN = """
 import os, accord.experiments, numpy as np
 from accord.models.agreement import AgreementModel
 from accord.models.scenario import Scenario
-from accord.models.records import Column
+from accord.core.columns import Column
 from pydantic import Field
 
 SCALE = 2.0

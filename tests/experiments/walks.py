@@ -7,8 +7,9 @@ from collections.abc import Collection, Sequence
 from typing import Any, ClassVar, Literal
 
 import numpy as np
+from accord.core.columns import Column
 from accord.models.agreement import AgreementModel
-from accord.models.records import Column, Record
+from accord.models.records import Record
 from accord.models.scenario import Scenario
 from accord.models.seeds import Purpose, Seed
 from accord.models.verdict import Judgement, Kind, Property, Status

@@ -14,10 +14,10 @@ import mesa
 import numpy as np
 import pytest
 from accord.agents.negotiator import Negotiator
+from accord.core.columns import Column
 from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.agreement import AgreementModel
-from accord.models.records import Column
 from accord.models.scenario import Scenario
 from accord.models.seeds import Purpose, Seed
 from accord.models.verdict import Judgement, Kind, Property, Status

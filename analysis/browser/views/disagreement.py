@@ -9,13 +9,13 @@ from weakref import WeakKeyDictionary
 import numpy as np
 
 from ....agents.messages.protocols import Problem
+from ....core.columns import Column
 from ....core.side_effects import SideEffectError, guard_repeat
 from ....core.signatures import read_signature
 from ....models.agreement import AgreementModel
 from ....models.catalogue.exchange import Exchange
 from ....models.catalogue.matching import Matching
 from ....models.matching.matchings.replacement import Replacement
-from ....models.records import Column
 from ...runs.delay_bounds import find_stability
 from ...styles.style import BLUE, GREY
 from ...subjects.bargaining import proposer_share

@@ -2,8 +2,9 @@
 
 from functools import partial
 
+from ....core.columns import Column, Duration, Endings
 from ...deals.frame import deal_outcomes
-from ...records import PARTY_POSITION, Column, Duration, Endings
+from ...records import PARTY_POSITION
 
 __all__ = ["DEALS", "PARTIES", "RUNS", "STEPS"]
 

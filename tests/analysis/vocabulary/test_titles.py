@@ -12,9 +12,9 @@ from accord import Party, Result, Society, sweep
 from accord.analysis.vocabulary.factors import name_factor
 from accord.analysis.vocabulary.results import name_result, name_step_result, name_time
 from accord.analysis.vocabulary.title import read_title
+from accord.core.columns import Column
 from accord.models import Market
 from accord.models.catalogue import models
-from accord.models.records import Column
 from accord.models.society.run import SocietyRun
 from pydantic import Field
 

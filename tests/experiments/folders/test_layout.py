@@ -1,10 +1,10 @@
 """The settings that belong to a run number."""
 
 import numpy as np
+from accord.core.columns import Column
 from accord.experiments.designs.design import grid
 from accord.experiments.designs.parts import Part
 from accord.experiments.folders.layout import Layout
-from accord.models.records import Column
 
 COLUMNS = {"runs": {"rule": Column("str", "1", "the rule"), "n": Column("int64", "1", "size")}}
 

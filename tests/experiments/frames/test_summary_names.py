@@ -10,10 +10,10 @@ from accord.agents import InputError
 from accord.analysis.reports.short_summary import build_short_summary
 from accord.analysis.runs.headlines import find_headlines
 from accord.analysis.statistics.summary import summarise
+from accord.core.columns import Column
 from accord.experiments import Result, compare, sweep
 from accord.experiments.reading.estimates import estimates
 from accord.models import AgreementModel, Scenario
-from accord.models.records import Column
 
 NAMES = ["x", "x_low", "x_high", "x_missing", "x_unfinished", "x_step", "X", "failed", "Runs", "runs_mean"]
 NAMES += ["p_low", "seed", "seed_reported", "time", "mesa_time"]

@@ -6,6 +6,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
+from accord.core.columns import Column
 from accord.experiments.designs.design import Design
 from accord.experiments.folders.journal import Journal
 from accord.experiments.storage.packet import Outcome, Packet, RunStatus
@@ -16,7 +17,7 @@ from accord.experiments.storage.shards import (
     read_run_numbers_and_statuses,
     write_shards,
 )
-from accord.models.records import Column, Record
+from accord.models.records import Record
 
 LAYOUT = Layout(
     Design({"size": (10, 20), "kind": ("a", None)}),

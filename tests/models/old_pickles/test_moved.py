@@ -47,3 +47,7 @@ def test_the_first_import_of_accord_can_be_that_of_a_pickle():
 )
 def test_pickle_finds_what_a_run_of_own_servers_once_contained(name):
     assert pickle.loads(f"caccord.models.{name}\n.".encode()) is Padding
+
+
+def test_pickle_finds_a_column_in_its_former_module():
+    assert pickle.loads(b"caccord.models.records\nColumn\n.") is accord.models.Column

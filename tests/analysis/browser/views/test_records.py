@@ -10,9 +10,9 @@ from accord.analysis.browser.playback import Playback
 from accord.analysis.browser.views.records import records
 from accord.analysis.reports.catalogue_entries import CORE_MODELS
 from accord.analysis.vocabulary.results import name_step_result, name_time
+from accord.core.columns import Column
 from accord.models import Averaging
 from accord.models.catalogue import models
-from accord.models.records import Column
 
 
 class Custom(Averaging):
