@@ -48,6 +48,7 @@ from ..bargaining.equal_sessions import measure_each_session
 from ..bargaining.headlines import choose_headlines, choose_lead
 from ..bargaining.history import RecordedSession
 from ..bargaining.judge import PROPERTIES, Account, judge
+from ..bargaining.mild_bluffs import list_mild_bluff_cautions
 from ..bargaining.offers import build_offer_columns, describe_outcome
 from ..bargaining.result_rules import RESULT_RULES
 from ..bargaining.robustness import ALTERNATIVES
@@ -364,8 +365,8 @@ class Negotiation(DealingModel[NegotiationScenario]):
 
     @classmethod
     def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
-        """Return the cautions about settings that prevent deals."""
-        return list_deadlock_cautions(runs, cls.Scenario)
+        """Return the cautions about settings that prevent deals, and about a bluff that changes none."""
+        return [*list_deadlock_cautions(runs, cls.Scenario), *list_mild_bluff_cautions(runs, cls.Scenario)]
 
     @classmethod
     def headlines_of(cls, runs: Any) -> tuple[str, ...]:

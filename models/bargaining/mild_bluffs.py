@@ -1,0 +1,49 @@
+"""The caution about a default bluff that is too small to change any deal.
+
+A bluffer refuses the deals below its claim. Some procedures and tactics, such as `single-text` and `fair`, can always
+lead to better deals. The runs then equal those without traitors, which looks like immunity to lies.
+"""
+
+from typing import TYPE_CHECKING
+
+from ...core.cautions import Caution, CautionKind
+from ..scenario import Scenario
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+__all__ = ["list_mild_bluff_cautions"]
+
+_CHANGES = ["traitor_change", "honest_change"]
+_MIN_DEALS = 10  # a bluff that matters in half of the runs is then missed once in 1,000 settings
+
+
+def list_mild_bluff_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
+    """Return a caution if the user chose no conduct, and the traitors changed no gain in some setting."""
+    factors = [name for name in runs.columns if name.partition(".")[0] in scenario_class.model_fields]
+    is_conduct_chosen = any(name.partition(".")[0] == "conduct" for name in factors)
+    default = scenario_class.model_fields["conduct"].get_default(call_default_factory=True)
+    if is_conduct_chosen or str(default) != "bluff":  # a subclass can have another default
+        return []
+    if not factors or not {*_CHANGES, "deals"}.issubset(runs.columns):
+        return []
+
+    compared = runs[runs["traitor_change"].notna()]  # the runs that have traitors and a baseline
+    settings = [compared[name].astype(str) for name in factors]
+    has_changed = compared[_CHANGES].fillna(0).ne(0).any(axis=1).groupby(settings, dropna=False).any()
+    deals = compared["deals"].gt(0).groupby(settings, dropna=False).sum()
+    count = int((~has_changed & (deals >= _MIN_DEALS)).sum())
+    if not count:
+        return []
+
+    where = "1 setting" if count == 1 else f"{count:,} settings"
+    caution = Caution(
+        f"the default bluff changed no gain in {where}",
+        CautionKind.MILD_CONDUCT,
+        subject="conduct",
+        reason="all deals met the traitors' claims",
+        fix='for a larger lie, use conduct="bluff(share=0.8)"',
+        caption="the default bluff may be too small",
+        plain=f"in {where}, the bluff was too small to change any deal, so the runs do not show immunity to lies",
+    )
+    return [caution]
