@@ -56,7 +56,8 @@ class Stepping(Machine):
     def start(self) -> Step:
         """Call the ``__init__`` of the agent, also after a restart."""
         agent = self._agent
-        agent.__dict__ = self._stage.build_initial_attributes(agent._part_of_accord, self.seat.node)
+        attributes = self._stage.build_initial_attributes(agent._part_of_accord, self.seat.node)
+        agent.__dict__ = attributes | {"_node_of_accord": agent._node_of_accord}  # the hash must stay
         vars(agent).update(_opinion_of_accord=self.seat.value, decision=None, inbox=())
         give_keys(agent, self._stage.model.create_keys(self.seat.node))
         step = self._acted(0, (), self._stage.initialise_agent, agent)

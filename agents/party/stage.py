@@ -123,7 +123,7 @@ class Stage(Generic[Model_co]):
     def create_agent(self, part: Agents, node: int) -> Party:
         """Return an agent for a node. Its ``__init__`` has not been called yet."""
         agent = object.__new__(part.agent_class)
-        agent.__dict__ = self.build_initial_attributes(part, node)
+        agent.__dict__ = self.build_initial_attributes(part, node) | {"_node_of_accord": node}
         return agent
 
     def build_initial_attributes(self, part: Agents, node: int) -> dict[str, Any]:

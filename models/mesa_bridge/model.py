@@ -371,7 +371,7 @@ class MesaBridge(HabitChecks):
             if self._is_building and _has_node(agent) and agent.node == len(self._all_agents):
                 # The user has numbered this agent by the count of all agents, which included the default agents.
                 # Without them, it is the first agent.
-                agent.node = 0
+                agent.node = agent._node_of_accord = 0
             for default_agent in list(self._all_agents):
                 default_agent.remove()
             self._last_agent_id = 0

@@ -10,6 +10,7 @@ from typing import Any
 
 import mesa
 
+from ...agents.party.base import Party
 from .conduct_attribute import store_conduct
 
 __all__ = ["AgentsFirst"]
@@ -45,7 +46,8 @@ class AgentsFirst:
 
 
 def _is_plain(kind: type) -> bool:
-    return all(getattr(kind, name, None) is getattr(object, name, None) for name in _OWN_WAYS)
+    base = Party if issubclass(kind, Party) else object
+    return all(getattr(kind, name, None) is getattr(base, name, None) for name in _OWN_WAYS)
 
 
 def _read_state(agent: mesa.Agent) -> Any:

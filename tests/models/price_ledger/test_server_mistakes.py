@@ -165,6 +165,11 @@ COMPARISONS = {
     "equal": lambda self, neighbour, mail: neighbour == mail.sender,
     "unequal": lambda self, neighbour, mail: not mail.sender != neighbour,  # noqa: SIM202
     "in a list": lambda self, neighbour, mail: np.int64(mail.sender) in [neighbour],
+    "in a set": lambda self, neighbour, mail: mail.sender in {neighbour},
+    "as a key": lambda self, neighbour, mail: (
+        {other: other for other in self.neighbours}[mail.sender] == neighbour
+    ),
+    "among senders": lambda self, neighbour, mail: neighbour in {mail.sender},
 }
 
 
