@@ -1,9 +1,7 @@
 """An assignment to `conduct`, which corrupts or cures an agent of a `Society`."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from typing import Any
-
-import mesa
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.conducts.attribute import Attribute
@@ -15,6 +13,7 @@ from ...core.by_party import ByParty
 from ...core.errors import InputError, UnknownNameError
 from ..deals.base import adapt_conduct_to_deals
 from ..mesa_bridge.versions import count_steps_begun
+from .agents_by_type import list_under_class
 from .conduct_attribute import choose_watched_class, find_unwatched_class
 from .kinds import check_traitor_fits_node
 from .moves import Moves, shorten_conducts
@@ -22,7 +21,7 @@ from .says import find_says_declaration
 from .scenario import check_conduct_fits_society, read_node_roles
 from .state import Member, SocietyState
 
-__all__ = ["apply_conducts_of_constructors", "assign_conduct", "assign_copied_trait", "list_under_class"]
+__all__ = ["apply_conducts_of_constructors", "assign_conduct", "assign_copied_trait"]
 
 
 def assign_conduct(society: SocietyState, agent: Member, choice: Any) -> None:
@@ -147,7 +146,7 @@ def _give_class_of_conduct(society: SocietyState, agent: Member, conduct: Conduc
     old_class = find_unwatched_class(type(agent))
     change_class(agent, choose_watched_class(agent_class))
     society._acts_of_accord.stop_watching_methods(agent)
-    list_under_class(society, [agent], old_class, kind)
+    list_under_class(society, agent, old_class, kind)
     return keywords
 
 
@@ -162,21 +161,3 @@ def _start_traitor(society: SocietyState, agent: Member, part: Agents, keywords:
     for traitor_class in classes:
         if isinstance(agent, traitor_class):
             society._acts_of_accord.watch_traitor_only_methods(agent, traitor_class, kind)
-
-
-def list_under_class(society: SocietyState, agents: Collection[mesa.Agent], old: type, new: type) -> None:
-    """Move some agents within Mesa's `agents_by_type`, if they are listed under the class `old`."""
-    by_type: Any = society.agents_by_type
-    listed = by_type.get(old, ())
-    moved = dict.fromkeys(agent for agent in agents if agent in listed)
-    if old is new or not moved:
-        return
-
-    # the user's loop over the old set may be under way, so this set stays as it is
-    create_set = type(by_type.pop(old))
-    remaining = [agent for agent in listed if agent not in moved]
-    if remaining:
-        by_type[old] = create_set(remaining, random=society.random)
-    joined = by_type.setdefault(new, create_set([], random=society.random))
-    for agent in moved:
-        joined.add(agent)

@@ -7,7 +7,7 @@ import numpy as np
 from ...agents.party.own_traitors import choose_class_and_keywords
 from ...core.errors import InputError
 from .conduct_attribute import choose_watched_class
-from .corruption import apply_conducts_of_constructors, list_under_class
+from .corruption import apply_conducts_of_constructors
 from .kinds import check_traitor_fits_node, choose_kinds
 from .run import SocietyRun
 from .state import Member, Neighbours, SocietyState
@@ -72,9 +72,6 @@ def create_member_agents(society: SocietyState, kind: object, run: SocietyRun) -
             )
     society._is_creating_agents = False
 
-    for own, derived in watched.items():
-        if derived is not own:
-            list_under_class(society, society.at, derived, own)
     for traitor_class in society._classes:
         for node in conducts:
             if isinstance(society.at[node], traitor_class):

@@ -1,4 +1,4 @@
-"""Warnings about reporters that miss some or all agents of a class in a `Society`."""
+"""The warning about a class of agents whose `reporters` a `Society` does not record."""
 
 from collections.abc import Iterator
 
@@ -12,8 +12,8 @@ __all__ = ["warn_of_missed_reports"]
 
 
 def warn_of_missed_reports(society: SocietyState) -> None:
-    """Warn if a class has `reporters` that nothing records, or if `agenttype_reporters` miss traitors."""
-    for fault, name in (*_find_ignored_reporters(society), *_find_missed_traitors(society)):
+    """Warn if a class has `reporters` that nothing records."""
+    for fault, name in _find_ignored_reporters(society):
         issue_caution(
             Caution(
                 fault,
@@ -35,34 +35,12 @@ def _find_ignored_reporters(society: SocietyState) -> Iterator[tuple[str, str]]:
                 break
 
 
-def _find_missed_traitors(society: SocietyState) -> Iterator[tuple[str, str]]:
-    """Yield a description and an example for each class whose `agenttype_reporters` miss some of its traitors."""
-    if not society._classes:
-        return
-
-    traitors = {type(agent): agent for agent in society.at if isinstance(agent, tuple(society._classes))}
-    for collector in _list_collectors(society):
-        for kind, reporters in collector.agenttype_reporters.items():
-            for own_class, traitor in traitors.items():
-                missed = [name for name in reporters if not _is_reported(society, own_class, name)]
-                if missed and isinstance(traitor, kind) and not _is_listed_under(society, traitor, kind):
-                    missed_agents = f"the traitors of the derived class {own_class.__name__}"
-                    yield f"agenttype_reporters for {kind.__name__} miss {missed_agents}", missed[0]
-
-
 def _is_reported(society: SocietyState, kind: type, name: str) -> bool:
     """Return whether a collector has a reporter with this name for all agents, or for exactly this class."""
     return any(
         name in collector.agent_reporters or name in collector.agenttype_reporters.get(kind, ())
         for collector in _list_collectors(society)
     )
-
-
-def _is_listed_under(society: SocietyState, agent: mesa.Agent, kind: type) -> bool:
-    """Return whether the reporters of a base class record an agent. This depends on the version of Mesa."""
-    listed: list[mesa.Agent] = []
-    mesa.DataCollector(agenttype_reporters={kind: {"agent": listed.append}}).collect(society)
-    return agent in listed
 
 
 def _list_collectors(society: SocietyState) -> list[mesa.DataCollector]:

@@ -11,6 +11,7 @@ from numbers import Integral
 from typing import TYPE_CHECKING, Any
 
 import mesa
+from mesa.agent import AgentSet
 from typing_extensions import TypeVar
 
 from ...agents.merkle.ledger import Ledger
@@ -28,6 +29,7 @@ from ..mesa_model.call_settings import HEAD_START, LIES_USE_CHANNEL
 from ..messages.channels import Channel, channels
 from ..networks.network import Network
 from ..seeds import Purpose
+from .agents_by_type import AgentsByType, list_under_class
 from .channel import PERFECT, Losses, check_channel
 from .copying import AgentsFirst
 from .corruption import assign_conduct, assign_copied_trait
@@ -268,11 +270,20 @@ class Society(Displayed, SocietyState[_Member]):
         else:
             assign_conduct(self, agent, choice)
 
+    @property
+    def agents_by_type(self) -> dict[type[mesa.Agent], AgentSet]:
+        """The agents, grouped by class. A traitor is in the group of the honest class of its node.
+
+        A class of traitors is no key, so a loop meets each agent once. If you look it up, you get its present agents.
+        """
+        return AgentsByType(self) if self._classes else self._agents_by_type
+
     def register_agent(self, agent: mesa.Agent) -> None:
         """Add an agent, and give it its id. Mesa calls this method when an agent is created."""
         super().register_agent(agent)
         if self._is_agent_on_a_node(agent):
             agent.unique_id = agent.node
+            list_under_class(self, agent, type(agent), self._kinds_of_accord[agent.node])
         else:
             self._last_id += 1
             agent.unique_id = self._last_id

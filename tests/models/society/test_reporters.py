@@ -1,5 +1,7 @@
 """Reporters that miss agents of a society."""
 
+from copy import deepcopy
+
 import accord
 import mesa
 import pytest
@@ -45,8 +47,6 @@ def build_town(kind, conduct, **reporters):
 @pytest.mark.parametrize(
     ("kind", "conduct", "reporters", "fault"),
     [
-        (Farmer, Liar, {Farmer: WEALTH}, "for Farmer miss the traitors of the derived class Liar"),
-        (Farmer, LyingFarmer, {Farmer: WEALTH}, "for Farmer miss the traitors"),
         (Banker, "stubborn", {Clerk: WEALTH}, "ignores Banker.reporters"),
         (Farmer, RichLiar, {}, "ignores RichLiar.reporters"),
     ],
@@ -79,9 +79,21 @@ def test_the_advice_records_all_agents():
     assert town.datacollector.get_agent_vars_dataframe()["wealth"].tolist() == [5] * 4 + [2] * 6
 
 
-def test_a_base_class_causes_a_warning_only_if_mesa_misses_its_agents(recwarn):
-    town = build_town(Farmer, Liar, agenttype_reporters={Liar: WEALTH})
+@pytest.mark.parametrize("conduct", [Liar, LyingFarmer])
+def test_reporters_of_a_class_record_its_traitors(conduct):
+    town = build_town(Farmer, conduct, agenttype_reporters={Farmer: WEALTH, conduct: {"place": "node"}})
     town.step()
-    has_warned = bool(recwarn)
     town.datacollector.collect(town)
-    assert has_warned == town.datacollector.get_agenttype_vars_dataframe(Liar).empty
+    assert town.datacollector.get_agenttype_vars_dataframe(Farmer)["wealth"].tolist() == [5] * 4
+    assert town.datacollector.get_agenttype_vars_dataframe(conduct)["place"].tolist() == [0, 1]
+
+
+@pytest.mark.parametrize("conduct", [Liar, LyingFarmer])
+def test_each_agent_is_in_one_group_and_traitors_can_be_looked_up(conduct):
+    town = build_town(Farmer, conduct)
+    town.at[0].conduct, town.at[3].conduct = None, conduct
+    for society in (town, deepcopy(town)):
+        groups = {kind: agents.get("node") for kind, agents in society.agents_by_type.items()}
+        assert groups == {Farmer: [0, 1, 2, 3], Clerk: [4, 5, 6, 7, 8, 9]}
+        assert society.agents_by_type[conduct].get("node") == [1, 3]
+        assert society.agents_by_type.get(Banker) is None

@@ -1,0 +1,49 @@
+"""Mesa's `agents_by_type` in a `Society`, from which `agenttype_reporters` take their agents.
+
+Mesa groups agents by their exact class. But the user chooses the class of each node, and the society derives another
+class from it for a traitor. The traitor stays in the group of the chosen class, as it does with a built-in conduct.
+"""
+
+from typing import Any
+
+import mesa
+from mesa.agent import AgentSet
+
+from .state import SocietyState
+
+__all__ = ["AgentsByType", "list_under_class"]
+
+
+class AgentsByType(dict[type[mesa.Agent], AgentSet]):
+    """The groups of a society's agents. Looking up a class of traitors returns all its agents, from any group."""
+
+    def __init__(self, society: SocietyState) -> None:
+        super().__init__(society._agents_by_type)
+        self._society = society
+
+    def __getitem__(self, kind: type[mesa.Agent]) -> AgentSet:
+        if kind in self._society._classes:
+            agents = [agent for agent in self._society.agents if isinstance(agent, kind)]
+            return AgentSet(agents, random=self._society.random)
+        return super().__getitem__(kind)
+
+    def get(self, kind: type[mesa.Agent], default: Any = None, /) -> Any:
+        """Return the agents of a class, or the default if the society does not know it."""
+        return self[kind] if kind in self or kind in self._society._classes else default
+
+
+def list_under_class(society: SocietyState, agent: mesa.Agent, old: type, new: type) -> None:
+    """Move an agent to the group of another class, if it is in that of the class `old`."""
+    by_type: Any = society._agents_by_type
+    listed = by_type.get(old, ())
+    if old is new or agent not in listed:
+        return
+
+    # the user's loop over the old set may be under way, so this set stays as it is
+    create_set = type(by_type.pop(old))
+    remaining = [other for other in listed if other is not agent]
+    if remaining:
+        by_type[old] = create_set(remaining, random=society.random)
+    if new not in by_type:
+        by_type[new] = create_set([], random=society.random)
+    by_type[new].add(agent)
