@@ -15,6 +15,7 @@ from ..core.errors import InputError, UnknownNameError, quote_value
 
 __all__ = [
     "CALLS_COLUMN",
+    "EVENTS_COLUMN",
     "HONEST_MEAN_PREFIX",
     "OBSERVERS_COLUMN",
     "PARTY_POSITION",
@@ -33,6 +34,8 @@ __all__ = [
 
 CALLS_COLUMN = "_calls_of_accord"
 """The hidden column with the settings of a society's calls of `spread` and `bargain`, if it has made any."""
+EVENTS_COLUMN = "_events_of_accord"
+"""The hidden column that has 1 if a Mesa model has collected data in an event."""
 HONEST_MEAN_PREFIX = "_honest_of_accord_"
 """The beginning of the hidden columns that frames show as `honest_NAME`."""
 OBSERVERS_COLUMN = "_observers_of_accord"

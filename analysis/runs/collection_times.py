@@ -34,6 +34,10 @@ def find_event_clock(result: Result) -> str | None:
     clock = find_clock_column(result)
     if clock is None:
         return None
+    if result._has_collected_in_events():
+        return clock
+
+    # older folders do not record this, so only their times can show it
     times = _read_times(result, clock)
     has_fractions = (times["time"] % 1 > 0).any()
     # After a warm-up in the constructor, the time is ahead of the steps. Without events, this lead is constant.

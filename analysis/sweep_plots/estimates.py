@@ -223,9 +223,10 @@ def over_time(
         raise InputError(f"no run has a value of {name}", "draw another result")
 
     column = _find_step_declaration(result, name)
-    clock = time_column or find_event_clock(result)
+    event_clock = find_event_clock(result)
+    clock = time_column or event_clock
     curves: Curves
-    if clock is None or has_time_in_steps(result, clock):
+    if clock is None or (event_clock is None and has_time_in_steps(result, clock)):
         is_reporter = column is None or column.meaning == name
         curves = CurvesByStep(result, steps, name, is_reporter=is_reporter)
     else:

@@ -21,7 +21,7 @@ from ...core.frame_copies import ReturnsFrameCopies
 from ...models.agreement import AgreementModel
 from ...models.deals.base import DealingScenario
 from ...models.deals.party_gains import GAINS_COLUMN
-from ...models.records import CALLS_COLUMN, Detail
+from ...models.records import CALLS_COLUMN, EVENTS_COLUMN, Detail
 from ...models.shares import SHARE
 from ..folders.file_names import FRAMES
 from ..folders.layout import Layout
@@ -57,6 +57,7 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
     """The number of each run that has a baseline, and the number of this baseline. Reading the runs sets it."""
     _populations: Populations | None = None
     _call_logs: "pd.Series[Any] | None" = None
+    _has_events_column = False
     """The settings of `spread` and `bargain`, by the number of each run that has any. Reading the runs sets them."""
 
     def __init__(self, folder: Path | str) -> None:
@@ -124,6 +125,7 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
             runs = append_honest_means(self._append_gain_changes(runs, hidden), hidden)
             self._note_populations(runs, hidden)
             self._note_call_logs(runs, hidden)
+            self._has_events_column = EVENTS_COLUMN in hidden
             report_stray_shard_files(self.folder)
             report_lost_runs(self.folder, self.manifest, len(runs))
             if not self.is_temporary:  # summaries need these too, and a later sweep can renumber the runs
@@ -184,6 +186,11 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
         runs = self.runs  # reading the runs notes them
         logs = self._find_whole()._call_logs
         return [] if logs is None else [*logs[logs.index.isin(runs["run"])].unique()]
+
+    def _has_collected_in_events(self) -> bool:
+        """Return whether a run of the folder has collected data in an event of its Mesa model."""
+        _ = self.runs  # reading the runs notes this
+        return self._find_whole()._has_events_column
 
     def _find_whole(self) -> Self:
         """Return the result with all runs of the folder."""

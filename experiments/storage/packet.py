@@ -30,7 +30,14 @@ from ...agents.language.speaker import InvalidAnswers, Refused
 from ...core.cautions import Caution, CautionKind
 from ...models.deals.party_gains import GAINS_COLUMN, NODE_GAINS_COLUMN
 from ...models.mesa_model.values import Listed, complete_text
-from ...models.records import CALLS_COLUMN, HONEST_MEAN_PREFIX, OBSERVERS_COLUMN, Record, RunColumns
+from ...models.records import (
+    CALLS_COLUMN,
+    EVENTS_COLUMN,
+    HONEST_MEAN_PREFIX,
+    OBSERVERS_COLUMN,
+    Record,
+    RunColumns,
+)
 from ..frames.columns import without_own_names
 from ..user_code.file_paths import without_folders
 
@@ -207,7 +214,7 @@ class Unpacked:
 
 def is_hidden_column(name: str) -> bool:
     """Return whether a stored column is one that no frame shows under this name."""
-    names = (CALLS_COLUMN, CAUTIONS_COLUMN, GAINS_COLUMN, NODE_GAINS_COLUMN, OBSERVERS_COLUMN)
+    names = (CALLS_COLUMN, CAUTIONS_COLUMN, EVENTS_COLUMN, GAINS_COLUMN, NODE_GAINS_COLUMN, OBSERVERS_COLUMN)
     return name in names or name.startswith(HONEST_MEAN_PREFIX)
 
 

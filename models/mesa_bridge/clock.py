@@ -6,16 +6,20 @@ is refused. `steps` only counts, so a model may change it, and accord keeps its 
 """
 
 from collections.abc import Callable
+from contextvars import ContextVar
 from functools import partial
 from numbers import Real
 from typing import Any, NoReturn
 
 import mesa
 
+from ...core.context_variables import set_in_block
 from ...core.errors import InputError
 from .versions import MODELS_HAVE_EVENTS, MODELS_HAVE_TIME, STEP_COUNT, find_next_step_time
 
-__all__ = ["check_next_step_is_due", "forget_discarded_steps", "guard_clock"]
+__all__ = ["check_next_step_is_due", "forget_discarded_steps", "guard_clock", "is_in_step"]
+
+_STEPPING_MODEL: ContextVar[mesa.Model | None] = ContextVar("stepping_model", default=None)
 
 
 def guard_clock(model: mesa.Model) -> None:
@@ -23,6 +27,11 @@ def guard_clock(model: mesa.Model) -> None:
     if not hasattr(model, STEP_COUNT):
         setattr(model, STEP_COUNT, 0)
         setattr(model, "step", partial(_make_guarded_step, model, model.step))  # noqa: B010  # it is a method
+
+
+def is_in_step(model: mesa.Model) -> bool:
+    """Return whether the method `step` of a model with a guarded clock is running, rather than an event."""
+    return _STEPPING_MODEL.get() is model
 
 
 def forget_discarded_steps(model: mesa.Model) -> None:
@@ -46,7 +55,8 @@ def check_next_step_is_due(model: mesa.Model) -> None:
 def _make_guarded_step(model: mesa.Model, step: Callable[..., None], /, *values: Any, **named: Any) -> None:
     setattr(model, STEP_COUNT, getattr(model, STEP_COUNT) + 1)
     start = model.time if MODELS_HAVE_TIME else None
-    step(*values, **named)
+    with set_in_block(_STEPPING_MODEL, model):
+        step(*values, **named)
     if MODELS_HAVE_TIME and model.time != start:
         _refuse_own_time(model)
 

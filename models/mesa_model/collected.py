@@ -21,7 +21,7 @@ from numpy.typing import NDArray
 from ...core.columns import choose_unused_column_names
 from ..mesa_bridge.versions import MODELS_HAVE_TIME, agent_records, collection_times
 from .collector import find_collector
-from .snapshots import agents_then, column_then
+from .snapshots import agents_then, column_then, count_collections_outside_steps
 from .values import make_storable, values_to_column
 
 __all__ = ["Collected"]
@@ -47,6 +47,8 @@ class Collected:
     `taken` has the names of other columns. The column of a reporter with such a name ends in `_reported`.
     """
 
+    _collections_in_constructor = 0
+
     def __init__(self, model: mesa.Model, simulator: Any, taken: Collection[str]) -> None:
         self._model = model
         self._simulator = simulator
@@ -57,6 +59,7 @@ class Collected:
         self._noted_times: list[float] = []  # the time of each value of the model reporters
         self._agent_records_by_time: dict[float, Any] = {}  # of `agent_reporters`
         self._type_records_by_time: dict[float, Any] = {}  # of `agenttype_reporters`
+        self._collections_in_constructor = count_collections_outside_steps(self._collector)
         self.end_step()
 
     def end_step(self) -> None:
@@ -108,6 +111,11 @@ class Collected:
             return False
         steps = len(self._step_end_times) - 1
         return steps - self._find_step(max(times)) > max(1, steps / 10)
+
+    @property
+    def has_events(self) -> bool:
+        """Whether the model has collected data in an event. The times do not show this if they are whole."""
+        return count_collections_outside_steps(self._collector) > self._collections_in_constructor
 
     def means(self, without: Collection[int] = ()) -> dict[str, float]:
         """Return the mean of each agent reporter with numbers, over the agents at the last moment with data.

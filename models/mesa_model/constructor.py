@@ -9,7 +9,7 @@ import inspect
 import sys
 from collections.abc import Collection, Mapping
 from copy import deepcopy
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import cache, cached_property
 from textwrap import dedent
 from types import SimpleNamespace
@@ -21,7 +21,8 @@ from ...core.copies import is_immutable
 from ...core.signatures import read_annotations, read_signature
 from ..mesa_bridge.versions import MesaScenario
 from ..scenario import Scenario
-from .default_scenario import find_changed_values, list_fallback_fields
+from .default_scenario import find_changed_values
+from .fallback_scenario import Fallback, find_fallback
 from .seeding import Seeding
 from .simulator import new_simulator
 
@@ -75,7 +76,9 @@ class Constructor:
     def list_mutable_defaults(self, given: Collection[str]) -> list[str]:
         """Return those `mutable_defaults` that a run needs. A given Mesa scenario brings its own values."""
         if "scenario" not in given:
-            return list(self.mutable_defaults)
+            # each run evaluates the fallback again
+            of_fallback = self._changed_defaults if self._fallback else ()
+            return [name for name in self.mutable_defaults if name not in of_fallback]
         return [name for name in self.mutable_defaults if not self._belongs_to_scenario(name)]
 
     def accepts(self, name: str) -> bool:
@@ -98,13 +101,13 @@ class Constructor:
             simulator = arguments["simulator"] = new_simulator(self.own["simulator"], self.kind)
 
         if self.scenario is not None and "scenario" not in given:
-            arguments["scenario"] = self._create_scenario(scenario_values, seed)
-        elif scenario_values:
-            # The user gives a scenario and also some of its fields. Treat this scenario as if it were the default in
-            # the signature, so that the other fields keep its values.
-            parameters = {**self.own, "scenario": _build_parameter("scenario", default=given["scenario"])}
-            with_given_default = replace(self, own=parameters)
-            arguments["scenario"] = with_given_default._create_scenario(scenario_values, seed)
+            default = self.default_scenario
+            if self._fallback is not None:
+                self.check_fallback(given)
+                default = self._fallback.create_scenario(arguments)
+            arguments["scenario"] = self._create_scenario(default, scenario_values, seed)
+        elif scenario_values:  # the user gives a scenario and also some of its fields
+            arguments["scenario"] = self._create_scenario(given["scenario"], scenario_values, seed)
 
         # If the constructor declares a class of Mesa scenarios, the seed reaches it only inside the scenario.
         seed_names = [name for name in _SEEDS if name in self.own]
@@ -117,66 +120,69 @@ class Constructor:
             model = self.kind(**arguments)
         return model, simulator, seeding
 
-    def list_ignored_fallbacks(self, given: Collection[str]) -> list[str]:
-        """Return the fields that code such as ``scenario or Harvest(n=500)`` sets in vain, unless they are `given`."""
-        # accord always passes a scenario, so the part after `or` never runs.
-        given_fields = {name for name in given if self._belongs_to_scenario(name)}
-        return sorted(self._fallback_fields - given_fields)
+    def check_fallback(self, given: Collection[str]) -> None:
+        """Raise InputError if a run with the `given` parameters would need a fallback that accord cannot evaluate."""
+        if self._fallback is not None and "scenario" not in given:
+            self._fallback.check_fields_are_given([*filter(self._belongs_to_scenario, given)])
 
-    def _create_scenario(self, values: Mapping[str, Any], seed: int) -> Any:
-        """Return the Mesa scenario of a run. Fields that are not in `values` keep the default in the signature."""
-        if self._default_scenario is None:
+    def _create_scenario(self, default: Any, values: Mapping[str, Any], seed: int) -> Any:
+        """Return the Mesa scenario of a run. Fields that are not in `values` keep those of the scenario `default`."""
+        if not isinstance(default, MesaScenario):
             return self.scenario(rng=seed, **values)
 
-        if self.infers_scenario and self._default_scenario.rng is not None:
+        if self.infers_scenario and default.rng is not None:
             # Keep the seed of the default, as a direct call of the constructor would. Another check warns the user
             # if runs have equal seeds.
-            seed = _copy_if_mutable(self._default_scenario.rng)
+            seed = _copy_if_mutable(default.rng)
         default_values = {
             name: _copy_if_mutable(value)
-            for name, value in self._changed_defaults.items()
+            for name, value in find_changed_values(default).items()
             if name not in values
         }
-        scenario = type(self._default_scenario)(rng=seed, **default_values, **values)
+        scenario = type(default)(rng=seed, **default_values, **values)
 
         # Also copy the attributes of the default that the new scenario lacks.
-        for name, value in vars(self._default_scenario).items():
+        for name, value in vars(default).items():
             if name not in vars(scenario):
                 vars(scenario)[name] = _copy_if_mutable(value)
         return scenario
 
     @cached_property
-    def _default_scenario(self) -> Any:
-        """The Mesa scenario that is the default in the signature, or None."""
+    def default_scenario(self) -> Any:
+        """The Mesa scenario that is the default in the signature or else the fallback, or None."""
         if self.scenario is None:
             return None
+        if self._fallback is not None:
+            return self._fallback.create_scenario({})
         default = self.own["scenario"].default
         return default if isinstance(default, MesaScenario) else None
 
     @cached_property
     def _changed_defaults(self) -> dict[str, Any]:
         """The values in which the default scenario differs from the defaults of its class."""
-        return {} if self._default_scenario is None else find_changed_values(self._default_scenario)
+        return {} if self.default_scenario is None else find_changed_values(self.default_scenario)
 
     @cached_property
-    def _fallback_fields(self) -> set[str]:
-        """The fields that the constructors set in code such as ``scenario or Harvest(n=500)``."""
-        if self.scenario is None or self._default_scenario is not None:
-            return set()
-        fields: set[str] = set()
+    def _fallback(self) -> Fallback | None:
+        """The first fallback in the constructors, unless the signature has a default scenario."""
+        if self.scenario is None or isinstance(self.own["scenario"].default, MesaScenario):
+            return None
+        parameters = {*self.own}
         for owner in self.kind.__mro__:
             init = vars(owner).get("__init__")
-            if inspect.isfunction(init):
-                namespace = inspect.unwrap(init).__globals__
-                fields.update(list_fallback_fields(self.scenario, nodes(init), namespace))
-        return fields
+            if owner is mesa.Model or not inspect.isfunction(init):
+                continue
+            if fallback := find_fallback(init, nodes(init), self.scenario, parameters):
+                return fallback
+            parameters.difference_update(read_signature(init).parameters)  # it can pass other values on
+        return None
 
     @cached_property
     def _scenario_parameters(self) -> dict[str, inspect.Parameter]:
         """The parameters of the Mesa scenario."""
         if self.scenario is None:
             return {}
-        defaults = self.scenario if self._default_scenario is None else self._default_scenario
+        defaults = self.scenario if self.default_scenario is None else self.default_scenario
         parameters = {}
         for owner in reversed(self.scenario.__mro__):
             module_globals = getattr(sys.modules.get(owner.__module__), "__dict__", {})

@@ -1,7 +1,7 @@
 """Default scenarios: the values that a Mesa model uses if its caller passes no Mesa `Scenario`.
 
 accord always passes a scenario, because it carries the seed. A default in the signature, such as ``Harvest(n=500)``,
-supplies the other values. A fallback in the body, such as ``scenario or Harvest(n=500)``, never takes effect.
+supplies the other values, or else a fallback in the body (see `fallback_scenario.py`).
 """
 
 import ast
@@ -12,7 +12,7 @@ from typing import Any
 from ...core.signatures import read_annotations, read_signature
 from ..mesa_bridge.versions import MesaScenario
 
-__all__ = ["find_changed_values", "list_fallback_fields"]
+__all__ = ["find_changed_values", "list_changed_fields"]
 
 
 def find_changed_values(scenario: object) -> dict[str, Any]:
@@ -26,7 +26,7 @@ def find_changed_values(scenario: object) -> dict[str, Any]:
     return {name: value for name, value in values.items() if not _is_default(kind, name, value)}
 
 
-def list_fallback_fields(kind: type, code: Iterable[ast.AST], namespace: Mapping[str, Any]) -> list[str]:
+def list_changed_fields(kind: type, code: Iterable[ast.AST], namespace: Mapping[str, Any]) -> list[str]:
     """Return the fields that have other values than their defaults in the scenarios that some code creates or names."""
     fields: list[str] = []
     for node in code:

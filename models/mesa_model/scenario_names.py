@@ -41,7 +41,7 @@ def _list_scenario_fields(model: type[AgreementModel]) -> list[str]:
     if constructor.scenario is None:
         return []
     declared = [name for name in constructor.settings if name not in constructor.own]
-    default = constructor.own["scenario"].default
+    default = constructor.default_scenario
     given = vars(default) if isinstance(default, constructor.scenario) else {}
     added = [name for name in given if name not in ("model", "rng") and not name.startswith("_")]
     return [*declared, *added]

@@ -17,14 +17,16 @@ from typing import Any
 import mesa
 
 from ...core.context_variables import set_in_block
+from ..mesa_bridge.clock import is_in_step
 from ..mesa_bridge.versions import agent_records
 from ..records import Detail
 from .values import SCALARS, make_storable
 
-__all__ = ["agents_then", "column_then", "snapshots"]
+__all__ = ["agents_then", "column_then", "count_collections_outside_steps", "snapshots"]
 
 _RECORDED: ContextVar[Collection[str]] = ContextVar("recorded", default=())
 _CELLS = "_snapshots_of_accord"  # an attribute of a DataCollector: each value and its snapshot, by its place in a table
+_OUTSIDE_STEPS = "_outside_steps_of_accord"  # another attribute of a DataCollector
 
 
 class _Records(list[Any]):
@@ -53,6 +55,12 @@ def column_then(collector: Any, table: Any, column: Any) -> list[Any]:
     return found
 
 
+def count_collections_outside_steps(collector: object) -> int:
+    """Return how often a collector has received data in a constructor or an event, if the run records details."""
+    count: int = getattr(collector, _OUTSIDE_STEPS, 0)
+    return count
+
+
 @cache
 def _wrap() -> None:
     collect, add_table_row = mesa.DataCollector.collect, mesa.DataCollector.add_table_row
@@ -60,6 +68,8 @@ def _wrap() -> None:
     @wraps(collect)
     def collecting(self: Any, model: mesa.Model) -> None:
         collect(self, model)
+        if _RECORDED.get() and not is_in_step(model):
+            vars(self)[_OUTSIDE_STEPS] = count_collections_outside_steps(self) + 1
         every = Detail.TRAJECTORIES in _RECORDED.get()
         if every or Detail.PARTIES in _RECORDED.get():
             _keep_agents(self, every=every)

@@ -136,6 +136,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
     @classmethod
     def _check_before_sweep(cls, scenario: SocietyScenario) -> None:
         """Raise InputError if the placement names a class that does not exist."""
+        super()._check_before_sweep(scenario)
         by_class = find_placement_by_class(scenario.placement)
         if by_class is None or not scenario.traitors or is_name_of_agent_class(by_class.value):
             return

@@ -9,7 +9,7 @@ from accord.analysis.statistics.pairs import pair_with_baseline
 from accord.analysis.sweep_plots.estimates import over_time
 from mesa.experimental.devs import DEVSimulator
 
-ARRIVALS = {"early": [0.25, 0.5, 2.5], "late": [1.5, 3.0]}
+ARRIVALS = {"early": [0.25, 0.5, 2.5], "late": [1.5, 3.0], "daily": [1, 2, 3], "once": [2]}
 
 
 class Exchange(mesa.Model):
@@ -91,6 +91,21 @@ def test_a_mean_carries_the_last_value_of_each_run(record):
         2.5: 20,
         3: 25,
     }
+
+
+@pytest.mark.parametrize("time_column", [None, "time"])
+@pytest.mark.filterwarnings("ignore:Exchange stopped collecting data")
+def test_events_at_whole_times_are_no_steps(time_column, tmp_path):
+    run_sweep({"arrivals": ["daily", "once"]}, out=tmp_path / "orders")
+    result = accord.Result.open(tmp_path / "orders")
+    assert read_curve(over_time(result, "orders", ["model"], None, time_column)) == {
+        0: 0,
+        1: 0.5,
+        2: 1.5,
+        3: 2,
+    }
+    assert read_curve(over_time(result, "load", ["model"], None, time_column)) == {0: 0, 1: 5, 2: 15, 3: 20}
+    assert statistic_values(result.select(arrivals="once"), ["orders@3"])["orders@3"].tolist() == [1]
 
 
 def test_a_mean_begins_when_all_runs_have_data():

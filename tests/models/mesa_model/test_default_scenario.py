@@ -3,8 +3,10 @@
 import mesa
 import pytest
 from accord import sweep
-from accord.core.errors import SettingWarning
+from accord.core.errors import InputError
+from accord.models import observed
 from accord.models.mesa_bridge.versions import MesaScenario
+from accord.models.mesa_model import MesaModel
 
 pytestmark = [
     pytest.mark.skipif(MesaScenario is None, reason="this version of Mesa has no scenarios"),
@@ -51,14 +53,77 @@ def test_a_subclass_derives_its_attributes_again():
     assert sweep_prices(define_farm(Taxed(n=500)))["profit"].tolist() == [998, 1497]
 
 
-def test_a_fallback_causes_a_caution_unless_its_fields_are_factors():
-    class Fallback(define_farm(None)):
-        def __init__(self, scenario=None):
-            super().__init__(scenario or Harvest(n=500))
+LARGE = 500
 
-    with pytest.warns(SettingWarning, match="value of n in your constructor's fallback"):
-        assert sweep_prices(Fallback)["profit"].tolist() == [20, 30]
-    assert sweep_prices(Fallback, n=7)["profit"].tolist() == [14, 21]
+
+def create_large_harvest() -> Harvest:
+    return Harvest(n=LARGE)
+
+
+class WithOr(define_farm(None)):
+    def __init__(self, scenario=None):
+        super().__init__(scenario or Harvest(n=500, rng=42))
+
+
+class WithIf(define_farm(None)):
+    def __init__(self, scenario=None, rng=None):
+        if scenario is None:
+            scenario = Harvest(n=LARGE, rng=rng)
+        super().__init__(scenario)
+
+
+class WithFunction(define_farm(None)):
+    def __init__(self, scenario: Harvest | None = None):
+        super().__init__(scenario if scenario is not None else create_large_harvest())
+
+
+class WithParameter(define_farm(None)):
+    def __init__(self, n=500, scenario=None, **kwargs):
+        super().__init__(scenario or Harvest(n=n, **kwargs))
+
+
+class Inheriting(WithOr):
+    def __init__(self, **kwargs):
+        super().__init__(**kwargs)
+
+
+@pytest.mark.parametrize("farm", [WithOr, WithIf, WithFunction, WithParameter, Inheriting])
+def test_runs_start_from_the_fallback(farm):
+    runs = sweep_prices(farm, replicates=2)
+    assert runs["profit"].tolist() == [1000, 1000, 1500, 1500]
+    assert runs["model_seed"].nunique() == 2
+    assert sweep_prices(farm, n=10)["profit"].tolist() == [20, 30]
+    assert MesaModel.of(farm).Scenario().n == 500
+
+
+def test_an_observed_model_keeps_its_fallback():
+    assert sweep_prices(observed(WithParameter), n=7)["profit"].tolist() == [14, 21]
+
+
+def test_a_fallback_follows_its_global_variables(monkeypatch):
+    sweep_prices(WithIf)
+    monkeypatch.setitem(globals(), "LARGE", 7)
+    assert sweep_prices(WithIf)["profit"].tolist() == [14, 21]
+
+
+class Computing(define_farm(None)):
+    def __init__(self, rows=5, scenario=None):
+        size = rows * 100
+        super().__init__(scenario or Harvest(n=size, costs=[4]))
+
+
+class Choosing(define_farm(None)):
+    def __init__(self, is_large=True, scenario=None):
+        if scenario is None and is_large:
+            scenario = Harvest(n=500)
+        super().__init__(scenario)
+
+
+@pytest.mark.parametrize(("farm", "profits"), [(Computing, [10, 17]), (Choosing, [14, 21])])
+def test_a_computed_fallback_is_refused_unless_its_fields_are_factors(farm, profits):
+    with pytest.raises(InputError, match=r"computes n only if it gets no scenario.*default in the signature"):
+        sweep_prices(farm)
+    assert sweep_prices(farm, n=7)["profit"].tolist() == profits
 
 
 def test_a_default_needs_no_annotation():
