@@ -19,7 +19,6 @@ def blocks(page: str, language: str) -> list[str]:
 
 PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("benchmarks/*.md")]
 PAGES += [ROOT / layer / "README.md" for layer in ("agents", "models", "experiments", "analysis")]
-GENERATED = ("api", "catalogue", "columns", "commands", "results")
 
 
 def test_the_methods_of_the_market_tutorial_are_those_of_its_sweep(check_outputs, tmp_path, monkeypatch):
