@@ -354,7 +354,8 @@ class Optimisation(AgreementModel[OptimisationScenario]):
         error, first = self._steps[-1][1], self._steps[0][1]
         self._still = self._still + 1 if changes.max() <= self.scenario.rest else 0
         # estimates can pause while other parts of the state still change, but not for more steps than there are parts
-        if self._still >= len(self._state):
+        is_at_rest = self._still >= len(self._state)
+        if is_at_rest and not self._exchange.can_later_lies_move_parties(self.scenario.rest):
             self._end = "settled"
         elif not error <= _DIVERGED * max(first, 1.0):
             self._end = "diverged"
@@ -397,6 +398,7 @@ class Optimisation(AgreementModel[OptimisationScenario]):
             gradients=gradients,
             curvature=curvature,
             lied=self._exchange.lied,
+            awaits_lie=self._end in ("limit", "running") and self._still >= len(self._state),
         )
         return judge(account)
 

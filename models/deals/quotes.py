@@ -344,15 +344,16 @@ class Quotes:
         sources[self._places] = sources.shape[1] + np.arange(len(self.lies.speakers))
         return sources
 
-    def heard(self, held: Values) -> Values:
+    def heard(self, held: Values, quotes: Values | None = None) -> Values:
         """Return the prices that parties hear from neighbours, (d, n), one column for each party.
 
-        Entries are NaN where a neighbour is silent or `neighbours` is padded.
+        Entries are NaN where a neighbour is silent or `neighbours` is padded. `quotes`, (l,), replace the traitors'
+        latest ones.
         """
         heard: Values = held[self.neighbours]
         if self._is_padded:
             heard[self.silent] = np.nan
-        heard[self._places] = self.lies.quoted
+        heard[self._places] = self.lies.quoted if quotes is None else quotes
         return heard
 
     def of(self, node: int) -> dict[int, float]:

@@ -116,10 +116,18 @@ class Endings:
         steps, places = np.nonzero((has_agreed | is_range_still) & ~has_diverged)
         if len(places):
             is_at_rest = self._test_rest(stretch, steps, places, has_agreed[steps, places])
-            if earliest:
+            lies = self._changing_lies
+            untried_lies = None if lies is None or lies.can_try_rule else lies
+            # such a wait is only a precaution, so it does not count in the time to consensus
+            if earliest or untried_lies:
                 step_numbers = stretch.first_step + steps
                 self._note_resting_steps(step_numbers[is_at_rest].tolist())
                 is_at_rest &= step_numbers >= earliest
+            if untried_lies:
+                unsure = np.flatnonzero(is_at_rest)
+                is_at_rest[unsure] = ~untried_lies.mark_threatened_runs(
+                    stretch, steps[unsure], places[unsure]
+                )
             is_over[steps[is_at_rest], places[is_at_rest]] = True
         else:
             self._steps_at_rest[:] = 0
@@ -158,7 +166,8 @@ class Endings:
                 is_at_rest[unsure] = engine.are_absorbed(columns[unsure], limit)
                 for index in np.flatnonzero(is_at_rest & ~has_agreed):
                     is_at_rest[index] = not self._is_converging_slowly(columns[index], limit)
-        elif self._changing_lies is not None:  # a lie that is ignored now may count later
+        elif self._changing_lies is not None and self._changing_lies.can_try_rule:
+            # a lie that is ignored now may count later
             unsure = np.flatnonzero(is_at_rest & has_new_quotes)
             is_at_rest[unsure] = ~self._changing_lies.mark_threatened_runs(
                 stretch, steps[unsure], places[unsure]

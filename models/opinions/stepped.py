@@ -23,6 +23,7 @@ from ...core.array_types import Flags, Indices, Values
 from ...core.errors import InputError
 from ..records import Detail
 from .batch import Batch
+from .changing_lies import has_recurring_lies
 from .engine import Opinions
 from .setup import Setting
 
@@ -212,6 +213,7 @@ class SteppedRun(Batch):
     opinions: _Engine
     was_cut_at_rest = False
     """Whether the run reached its limit although opinions, lies and links no longer changed."""
+    _watches_lies = False  # for pickles that lack the attribute
 
     def __init__(
         self,
@@ -227,7 +229,10 @@ class SteppedRun(Batch):
 
         # a traitor with a clock, memory or chance can wait for its moment, so the run waits for its first lie
         waits = any(liar.defines("quote") and not liar.settles for liar in stage.liars.values())
-        self.earliest = self.limit if waits or stage.has_fixed_steps else 0
+        # only the run itself can show whether agents ignore all lies that keep coming back
+        has_traitors = not engine.honest.all()
+        self._watches_lies = has_traitors and isinstance(rule, Agents) and has_recurring_lies(conduct)
+        self.earliest = self.limit if waits or self._watches_lies or stage.has_fixed_steps else 0
 
         self._thresholds = self.compute_thresholds(0)
         honest = np.flatnonzero(self.opinions.honest[:, 0]).tolist()
@@ -240,7 +245,7 @@ class SteppedRun(Batch):
         engine = self.opinions
         if self.clock == 0 or not self._goes_ahead:
             super().advance()
-            if self._lied[0] and not self._stage.has_fixed_steps:
+            if self._lied[0] and not (self._watches_lies or self._stage.has_fixed_steps):
                 self.earliest = 0
         else:
             before = engine.ahead[-1] if engine.ahead else engine.now[:, 0].tolist()

@@ -1,19 +1,26 @@
 """Exchange: what parties hear from their neighbours in each step of an algorithm, and what they compute from it."""
 
+from collections.abc import Iterator, Sequence
 from functools import cached_property
 
 import numpy as np
 from scipy.sparse import csr_array, csr_matrix
 
 from ...agents.conducts import Conduct
+from ...agents.conducts.drift import Drift
+from ...agents.conducts.random import Random
 from ...agents.opinions.rules import Coordinates, Rule
 from ...core.array_types import Indices, Values
 from ..deals.quotes import Quotes, average_quotes
 from ..networks.network import Network
+from ..opinions.changing_lies import bound_later_quotes, list_changing_conducts
 from ..opinions.neighbour_table import NeighbourTable
 from .private_losses import PrivateLosses
 
 __all__ = ["Exchange"]
+
+_SMALL_LIE = 1e-6  # within every usual bound of confidence
+_MAX_DILUTION = 1e4  # a lie moves a party that heeds it by at least its size divided by this number
 
 
 class Exchange:
@@ -44,6 +51,8 @@ class Exchange:
         Whether a traitor has sent a false value or stayed silent.
     """
 
+    _changing_conducts: Sequence[Drift | Random] = ()  # for pickles that lack the attribute
+
     def __init__(
         self,
         losses: PrivateLosses,
@@ -69,6 +78,9 @@ class Exchange:
         self._openings: dict[int, Values] = {}
         self._time = 0
         self._stated: Values | None = None  # the latest lies about the first coefficient of the estimates
+        self._changing_conducts = list_changing_conducts(conduct) if len(self._quotes.lies.speakers) else ()
+        # by place, if lies change: the latest vectors, and the quotes for each of their coefficients
+        self._said: dict[int, tuple[Values, list[Values]]] = {}
 
     @cached_property
     def _weights(self) -> Values:
@@ -87,11 +99,41 @@ class Exchange:
             self._stated = None
         self.messages += self._links
         opening = self._openings.setdefault(place, vectors)
-        columns = zip(vectors.T, opening.T, strict=True)
-        if self._rule.coordinates is Coordinates.TOGETHER:
-            heard = np.stack([self._heard(*column) for column in columns], axis=2)
-            return self._table.apply_rule(vectors, heard, self._weights[..., None])
-        return np.column_stack([self._combined(*column) for column in columns])
+        quotes = [self._lie(*column) for column in zip(vectors.T, opening.T, strict=True)]
+        if self._changing_conducts:
+            self._said[place] = vectors, quotes
+        return self._combine_vectors(vectors, quotes)
+
+    def can_later_lies_move_parties(self, rest: float) -> bool:
+        """Return whether a later quote of `drift` or `random` can change an honest result by more than `rest`.
+
+        A rule may ignore a lie below the estimates, and yet heed it above them, where it joins another lie.
+        """
+        if not self._changing_conducts:
+            return False
+        for place, (vectors, quotes) in self._said.items():
+            present = self._combine_vectors(vectors, quotes)
+            for tried in self._list_later_quotes(place, max(_SMALL_LIE, _MAX_DILUTION * rest)):
+                changes = np.abs(self._combine_vectors(vectors, list(tried.T)) - present)
+                if changes[self._honest].max() > rest:
+                    return True
+        return False
+
+    def _list_later_quotes(self, place: int, distance: float) -> Iterator[Values]:
+        """Yield the later quotes, (l, coefficients), that come closest to lying just beyond the honest values."""
+        vectors, columns = self._said[place]
+        quotes, lies = np.column_stack(columns), self._quotes.lies
+        opening = self._openings[place]
+        start, honest, own = opening[self._honest], vectors[self._honest], vectors[lies.listeners]
+        aims = honest.min(axis=0) - distance, own - distance, own + distance, honest.max(axis=0) + distance
+
+        for conduct in self._changing_conducts:
+            lowest, highest = bound_later_quotes(
+                conduct, self._time, opening[lies.speakers], start.min(axis=0), start.max(axis=0)
+            )
+            has_conduct = (lowest <= quotes) & (quotes <= highest)  # others are silent, or lie differently
+            for aim in aims:
+                yield np.where(has_conduct, np.clip(aim, lowest, highest), quotes)
 
     def stated(self, own: Values) -> Values:
         """Return the first coefficients `own`, (n,), with the mean of its latest quotes for each party that lies."""
@@ -99,13 +141,8 @@ class Exchange:
         quotes = np.full(len(speakers), np.nan) if self._stated is None else self._stated
         return average_quotes(own, speakers, quotes)
 
-    def _heard(self, values: Values, opening: Values) -> Values:
-        """Return the values of one coefficient that the parties hear, (d, n)."""
-        self._lie(values, opening)
-        return self._quotes.heard(values)
-
-    def _lie(self, values: Values, opening: Values) -> None:
-        """Let the traitors choose the values of one coefficient that they send."""
+    def _lie(self, values: Values, opening: Values) -> Values:
+        """Let the traitors choose the values of one coefficient that they send, and return them, (l,)."""
         lies = self._quotes.lies
         speakers, listeners = lies.speakers, lies.listeners
         if len(speakers):
@@ -122,16 +159,24 @@ class Exchange:
             self.lied = self.lied or bool((lies.quoted != values[speakers]).any())
             if self._stated is None:
                 self._stated = lies.quoted
+        return lies.quoted
 
-    def _combined(self, values: Values, opening: Values) -> Values:
+    def _combine_vectors(self, vectors: Values, quotes: Sequence[Values]) -> Values:
+        """Return each party's new vector, given the traitors' quotes for each coefficient."""
+        columns = zip(vectors.T, quotes, strict=True)
+        if self._rule.coordinates is Coordinates.TOGETHER:
+            heard = np.stack([self._quotes.heard(*column) for column in columns], axis=2)
+            return self._table.apply_rule(vectors, heard, self._weights[..., None])
+        return np.column_stack([self._combine_values(*column) for column in columns])
+
+    def _combine_values(self, values: Values, quotes: Values) -> Values:
         """Return each party's new value of one coefficient, (n,)."""
         if not self._rule.is_linear:
-            return self._table.apply_rule(values, self._heard(values, opening), self._weights)
-        self._lie(values, opening)
+            return self._table.apply_rule(values, self._quotes.heard(values, quotes), self._weights)
         lies = self._quotes.lies
         speakers, listeners = lies.speakers, lies.listeners
         means: Values = self._matrix @ values
         if len(speakers):
-            heard = np.where(np.isnan(lies.quoted), values[listeners], lies.quoted)
+            heard = np.where(np.isnan(quotes), values[listeners], quotes)
             np.add.at(means, listeners, self._heeded * (heard - values[speakers]))
         return means

@@ -72,6 +72,8 @@ class Account:
         The greatest curvature of the losses, on the same scale.
     lied
         Whether a traitor sent a false value or stayed silent.
+    awaits_lie
+        Whether the estimates are at rest, but a changing lie can still move them.
     """
 
     steps: int
@@ -84,6 +86,7 @@ class Account:
     gradients: Values
     curvature: float
     lied: bool = False
+    awaits_lie: bool = False
 
 
 def judge(account: Account) -> list[Judgement]:
@@ -128,6 +131,9 @@ def _judge_final_size(
     vacuous: bool = False,
 ) -> Judgement:
     """Return the judgement on a number that must be within `scale` times the tolerance at the end of the run."""
+    if account.awaits_lie:
+        reason = f"not finished after {account.steps} steps; a changing lie can still move the estimates"
+        return Judgement(Status.INCONCLUSIVE, reason=reason, vacuous=vacuous)
     if size <= scale * account.tolerance:
         return Judgement(Status.HELD, account.steps, vacuous=vacuous)
 

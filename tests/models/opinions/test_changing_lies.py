@@ -2,11 +2,21 @@
 
 import numpy as np
 import pytest
-from accord import sweep
+from accord import Negotiator, sweep
 from accord.agents.opinions.rules.trimmed_mean import TrimmedMean
-from accord.models import Averaging, Vectors
+from accord.models import Averaging, Optimisation, Vectors
 
 OUTNUMBERED = {"rule": "trimmed-mean(f=1)", "network": "complete(n=10)", "traitors": 2, "conduct": "drift"}
+
+
+class Trimmer(Negotiator):
+    def step(self):
+        kept = sorted([self.opinion, *self.heard.values()])[1:-1]
+        self.opinion = sum(kept) / len(kept)
+
+
+class SettlingTrimmer(Trimmer):
+    settles = True
 
 
 @pytest.mark.parametrize("model", ["averaging", "vectors"])
@@ -95,3 +105,74 @@ def test_a_run_that_is_cut_while_it_waits_for_a_lie_has_not_tolerated_it(model):
     assert runs["steps"].eq(50).all()
     assert runs["agreement"].eq("inconclusive").sum() >= 3
     assert Averaging(**slow, rng=0).run().verdict["agreement"].reason.endswith("can still move them")
+
+
+@pytest.mark.parametrize("rule", [Trimmer, SettlingTrimmer])
+@pytest.mark.parametrize("conduct", ["drift", "drift(rate=-0.01)"])
+@pytest.mark.parametrize(("traitors", "validity"), [(1, "held"), (2, "violated")])
+def test_agents_wait_for_a_drifting_lie(rule, conduct, traitors, validity):
+    settings = OUTNUMBERED | {"rule": rule, "conduct": conduct, "traitors": traitors}
+    model = Averaging(**settings, max_steps=250, rng=0).run()
+    assert (model.verdict.agreement, model.verdict.validity) == ("held", validity)
+    assert (model.verdict.termination == "held") == (model.clock <= 101) == (validity == "held")
+
+
+@pytest.mark.parametrize("conduct", ["drift", "random"])
+def test_the_wait_of_agents_does_not_count_in_the_time_to_consensus(conduct):
+    settings = OUTNUMBERED | {"conduct": conduct, "traitors": 1, "max_steps": 120, "rng": 1}
+    agents, rule = Averaging(**settings | {"rule": Trimmer}).run(), Averaging(**settings).run()
+    assert agents.verdict["agreement"].step == rule.clock < agents.clock
+
+
+def test_agents_that_are_cut_while_they_wait_for_a_lie_have_not_tolerated_it():
+    slow = OUTNUMBERED | {"rule": SettlingTrimmer, "conduct": "drift(rate=0.0001)", "max_steps": 50}
+    assert Averaging(**slow, rng=0).run().verdict.agreement == "inconclusive"
+
+
+@pytest.mark.parametrize("conduct", ["random(reach=1)", "drift(rate=0, swing=2)"])
+@pytest.mark.parametrize(("traitors", "validity"), [(1, "held"), (2, "violated")])
+def test_agents_are_watched_until_the_limit_if_lies_come_back(conduct, traitors, validity):
+    settings = {"rule": SettlingTrimmer, "network": "complete(n=4)", "placement": "first", "max_steps": 150}
+    # the first swings of two traitors are trimmed, because they lie on different sides of the common opinion
+    settings["initial"] = {"name": "given", "values": [-1.4, 0.5, 0.5, 0.5]}
+    for seed in range(4):
+        model = Averaging(**settings, conduct=conduct, traitors=traitors, rng=seed).run()
+        assert (model.clock, model.verdict.validity) == (150, validity)
+        if validity == "held":
+            assert model.verdict.agreement == model.verdict.termination == "held"
+
+
+# all parties have the same optimum, and the two traitors begin on different sides of it
+SAME_OPTIMUM = {
+    "data": "given(targets=[1, 1, 1, 1, 1, 1, 1])",
+    "initial": "given(values=[-1.5, 3, 1, 1, 1, 1, 1])",
+    "algorithm": "gradient-descent(step=0.5)",
+    "network": "complete(n=7)",
+    "traitors": 2,
+    "placement": "first",
+    "conduct": "drift",
+    "max_steps": 400,
+}
+
+
+def test_optimisation_waits_for_a_drifting_lie():
+    model = Optimisation(**SAME_OPTIMUM, rule="trimmed-mean(f=1)").run()
+    assert (model.clock, model.verdict.optimality) == (400, "inconclusive")
+    assert model.outcome()["distance"] > 0.1
+
+    cut = Optimisation(**SAME_OPTIMUM | {"max_steps": 100}, rule="trimmed-mean(f=1)").run()
+    assert cut.verdict["optimality"].reason.endswith("a changing lie can still move the estimates")
+
+
+@pytest.mark.parametrize(
+    ("rule", "conduct"),
+    [
+        ("trimmed-mean(f=2)", "drift"),
+        ("trimmed-mean(f=2)", "random(reach=1)"),
+        ("w-msr", "drift(rate=0, swing=3)"),
+    ],
+)
+def test_optimisation_does_not_wait_for_a_lie_that_cannot_move_it(rule, conduct):
+    model = Optimisation(**SAME_OPTIMUM | {"conduct": conduct}, rule=rule, rng=1).run()
+    assert model.verdict.termination == model.verdict.optimality == "held"
+    assert model.clock < 30
