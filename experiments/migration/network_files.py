@@ -1,20 +1,26 @@
 """Find the parameters with which today's version reads a network file as the stored runs have read it.
 
 Up to revision 3, a DL list was undirected, the first of several matrices stood for its file, and accord guessed the
-columns of a table from its entries. A candidate counts only if it gives a network of the stored size.
+columns of a table from its entries. A square list of edges was a matrix, and a matrix lost its last nodes if their
+cells were empty. A candidate counts only if it gives a network of the stored size.
 """
 
 import re
 import warnings
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
 from pathlib import Path
 from typing import Any, Final
 
 from ...core.errors import InputError
 from ...models.networks.formats import dl
+from ...models.networks.formats.matrix_gaps import fill_empty_nodes
 from ...models.networks.formats.recognition import suffix_by_content
+from ...models.networks.formats.square_lists import FIRST_MATRIX
 from ...models.networks.network import Network
+from ...models.networks.phrases import MATRIX_WEIGHTS
 from ...models.networks.topologies.file import File
+from ...models.spreadsheets.sheet import Sheet
 from ..folders.network_sizes import fits_sizes, select_sizes
 from ..stored_code.stored_files import StoredFiles
 from .network_summaries import read_network_sizes
@@ -54,9 +60,11 @@ class FormerReadings:
         today = _read_network(parameters)
         if suffix_by_content(file) == ".dl":  # the weights of a list can differ although its size is the same
             candidates = _list_dl_readings(file, parameters)
+        elif _has_empty_last_nodes(file, parameters):
+            candidates = iter([{"connected": "giant"}])
         elif today is None or not fits_sizes(today, sizes):
             summaries = [self._plan["networks"][size["line"]] for size in sizes]
-            candidates = _list_noted_readings(summaries, parameters)
+            candidates = chain(_list_matrix_readings(parameters), _list_noted_readings(summaries, parameters))
         else:
             return {}
 
@@ -86,6 +94,32 @@ def _list_dl_readings(file: Path, parameters: Mapping[str, Any]) -> Iterator[dic
         yield {"directed": False}
     if header.format == "fullmatrix" and header.levels > 1 and _has_default_weight(parameters):
         yield {"weight": "1"}
+
+
+def _has_empty_last_nodes(file: Path, parameters: Mapping[str, Any]) -> bool:
+    """Return whether a matrix ends with empty rows and columns, and the nodes before them are its largest component."""
+    if parameters.get("connected") not in ("required", "any") or suffix_by_content(file) is not None:
+        return False
+    try:
+        sheet = Sheet.of(file)
+    except InputError:
+        return False
+    if fill_empty_nodes(sheet) is sheet:
+        return False
+    whole, giant = (_read_network({**parameters, "connected": held}) for held in ("any", "giant"))
+    if whole is None or giant is None or giant.n == whole.n:
+        return False
+    return giant.n == sheet.trimmed().height == len(sheet.trimmed().rows[0])
+
+
+def _list_matrix_readings(parameters: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
+    """Yield the parameter for a matrix that is now refused, because it could be a list of edges."""
+    is_table = suffix_by_content(Path(parameters["path"])) in (None, ".xlsx")
+    if not is_table or not _has_default_weight(parameters):
+        return
+    network = _read_network({**parameters, "weight": FIRST_MATRIX})
+    if network is not None and MATRIX_WEIGHTS in network.notes:  # in a list, this weight would be a column
+        yield {"weight": FIRST_MATRIX}
 
 
 def _list_noted_readings(summaries: Sequence[str], parameters: Mapping[str, Any]) -> Iterator[dict[str, Any]]:

@@ -12,6 +12,7 @@ Such a table is refused, because both readings fit.
 """
 
 import csv
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from io import StringIO
@@ -25,9 +26,10 @@ from ....core.errors import InputError, SettingWarning
 from ....core.user_line import warn_at_user_line
 from ...spreadsheets.decimals import is_amount, is_missing
 from ...spreadsheets.separators import split
-from ...spreadsheets.sheet import Sheet
+from ...spreadsheets.sheet import SAMPLE, Sheet
 from .columns import FRAME
 from .edges import as_numbers
+from .header import usual_names
 from .matrix_names import numbers_places
 
 if TYPE_CHECKING:
@@ -40,6 +42,7 @@ __all__ = [
     "are_gaps_or_zeros",
     "clear_diagonal",
     "fill_diagonal",
+    "fill_empty_nodes",
     "is_gap",
     "is_word",
     "refuse_two_readings",
@@ -100,6 +103,60 @@ def fill_diagonal(sheet: Sheet) -> Sheet:
 
     notes = [GAPS_AS_ZEROS] if rows[0][names_width] else []
     return replace(sheet, text="\n".join(lines), notes=(*sheet.notes, *notes))
+
+
+def fill_empty_nodes(sheet: Sheet) -> Sheet:
+    """Return a matrix with 0 in its empty cells if a whole row or column is empty. Other tables stay as they are.
+
+    Such a row or column belongs to a node without links. Unless the node has names on both sides, later steps would
+    drop the row or column as a margin. A workbook does not store its empty cells, so this applies only to text files.
+    """
+    if not sheet.is_typed or sheet.separator is None or not _may_have_empty_node(sheet, sheet.separator):
+        return sheet
+    lines = sheet.text.split("\n")
+    line_numbers = [number for number, line in enumerate(lines) if sheet.separator in line or line.strip()]
+    rows = [split(lines[number], sheet.separator) for number in line_numbers]
+    if len({*map(len, rows)}) > 1:
+        return sheet
+
+    names_height = int(all(map(is_word, rows[0])) and not usual_names(rows[0]))
+    names_width = int(not names_height and all(is_word(row[0]) for row in rows))
+    entries = [row[names_width:] for row in rows[names_height:]]
+    if not _is_matrix_with_empty_node(entries):
+        return sheet
+    for number, row in zip(line_numbers, rows, strict=True):
+        text = StringIO()
+        csv.writer(text, delimiter=sheet.separator, lineterminator="").writerow(cell or "0" for cell in row)
+        lines[number] = text.getvalue()
+    return replace(sheet, text="\n".join(lines))
+
+
+def _may_have_empty_node(sheet: Sheet, separator: str) -> bool:
+    """Return whether a table is short enough for a matrix, and may have an empty row or column. This test is fast."""
+    if not sheet.rows or sheet.has_lines(2 * len(sheet.rows[0]) + len(sheet.comments) + SAMPLE):
+        return False
+    has_empty_column = not all(map(any, zip(*sheet.rows[1:], strict=False)))
+    return has_empty_column or bool(re.search(f"(?m)^[ {re.escape(separator)}]+$", sheet.text))
+
+
+def _is_matrix_with_empty_node(rows: _Rows) -> bool:
+    """Return whether some cells without names are a square matrix in which a whole row or column is empty."""
+    if len(rows) < 3 or len(rows) != len(rows[0]):
+        return False
+    cells = np.array(rows, dtype=object)
+    is_filled = cells != ""
+    has_row, has_column = is_filled.any(axis=1), is_filled.any(axis=0)
+    if not is_filled.any() or (has_row & has_column).all() or any(map(is_word, {*cells.flat})):
+        return False
+
+    is_linked = has_row | has_column
+    linked = cells[np.ix_(is_linked, is_linked)]
+    if not is_amount(linked[0, 0]) and not starts_with_entries(linked.tolist()):
+        return False  # its first row and column can have ids
+
+    # A short list of edges with a separator at the end of each line can be square, too.
+    is_hollow, is_symmetric = are_gaps_or_zeros(linked.diagonal()), bool((linked == linked.T).all())
+    return (is_hollow or is_symmetric) if has_column.sum() > 2 else (is_hollow and is_symmetric)
 
 
 def _is_headless_matrix(rows: _Rows, names_width: int) -> bool:

@@ -12,17 +12,20 @@ from ...spreadsheets.separators import split
 from ...spreadsheets.sheet import Sheet
 from ...spreadsheets.tidying import tidy_sheet
 from .header import could_be_link, usual_names
-from .matrix_gaps import fill_diagonal
+from .matrix_gaps import fill_diagonal, fill_empty_nodes
 
 __all__ = ["is_link", "rows_of"]
 
 _MAX_HEADER_END: Final = 2**17  # the header is sought only in so many characters at the start of the text
 
 
-def rows_of(file: Path, sheet: str | None = None, names: Collection[str] = ()) -> Sheet:
+def rows_of(
+    file: Path, sheet: str | None = None, names: Collection[str] = (), *, keeps_empty_nodes: bool = False
+) -> Sheet:
     """Return the header and the data of a table of links.
 
-    `sheet` names the sheet of a workbook. `names` are the columns that the user names; they show the header.
+    `sheet` names the sheet of a workbook. `names` are the columns that the user names; they show the header. With
+    `keeps_empty_nodes`, the empty rows and columns of a square matrix are nodes, and not margins.
     """
     # "weight" is the default name of the column with weights, so it does not show that the user asked for it.
     asked_names = {name.lower() for name in _list_words(names) if name != "weight"}
@@ -41,6 +44,8 @@ def rows_of(file: Path, sheet: str | None = None, names: Collection[str] = ()) -
     if has_edge_data:
         tidy = whole
     else:
+        if keeps_empty_nodes:
+            whole = fill_empty_nodes(whole)
         whole = _pad_header(fill_diagonal(whole))
         tidy = _restore_last_links(tidy_sheet(whole, count_column_names), whole)
     if not tidy.rows:

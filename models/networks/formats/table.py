@@ -22,6 +22,7 @@ from .header import known_ends, names_of_columns
 from .links import network_of
 from .matrix_gaps import warn_of_ids_as_weights
 from .rows import rows_of
+from .square_lists import FIRST_MATRIX, refuse_possible_list
 from .stacks import refuse_stack_in_sheet
 from .text_matrix import matrix_in_text
 
@@ -37,11 +38,14 @@ def read(file: Path, weight: str | None, directed: bool | None, asked: Asked | N
     edges.
     """
     asked = asked or Asked()
-    return of_sheet(rows_of(file, asked.sheet, (*asked.ends, weight or "")), weight, directed, asked)
+    sheet = rows_of(file, asked.sheet, (*asked.ends, weight or ""), keeps_empty_nodes=not asked.ends)
+    return of_sheet(sheet, weight, directed, asked)
 
 
-def of_sheet(sheet: Sheet, weight: str | None, directed: bool | None, asked: Asked) -> Network:
-    """Return the network of a table without titles and totals."""
+def of_sheet(
+    sheet: Sheet, weight: str | None, directed: bool | None, asked: Asked, *, is_matrix: bool = False
+) -> Network:
+    """Return the network of a table without titles and totals. `is_matrix` says that it is no list of edges."""
     file = sheet.file
     if sheet.rows[0][-1].endswith("}"):
         replace(asked, sheet=None).refuse(file, "a list of networkx, whose first two entries are the ends")
@@ -51,6 +55,10 @@ def of_sheet(sheet: Sheet, weight: str | None, directed: bool | None, asked: Ask
             return neighbours.read(file, weight, directed, asked)
         refuse_stack_in_sheet(sheet, asked)
         if (found := matrix_in_text(sheet, asked)) is not None:
+            if weight == FIRST_MATRIX:
+                weight = "weight"
+            elif not is_matrix:
+                refuse_possible_list(sheet, found, asked)
             warn_of_ids_as_weights(file, found)
             entries, labels, notes = found
             return of_matrix(file, entries, weight, directed, labels=labels, notes=notes, asked=asked)
@@ -60,7 +68,7 @@ def of_sheet(sheet: Sheet, weight: str | None, directed: bool | None, asked: Ask
         if not asked.ends and sheet.height < len(sheet.rows[0]):  # the table can have a matrix for each wave
             narrow = whole.chosen(asked.where, names, drop=True)
             if matrix_in_text(narrow, asked) is not None:
-                return of_sheet(narrow, weight, directed, replace(asked, where=None))
+                return of_sheet(narrow, weight, directed, replace(asked, where=None), is_matrix=True)
     width = len(sheet.rows[0])
     if width > _MOST_COLUMNS:
         raise sheet.error(

@@ -31,6 +31,8 @@ FILES = {
     "trade.csv": "year,reporter,partner\n" + "".join(f"{2001 + a % 3},p{a},p{b}\n" for a, b in PAIRS),
     "kinds.txt": "".join(f"p{a} p{b} {DRAW.choice(['kin', 'work'])}\n" for a, b in PAIRS),
     "lists.csv": "a,b,c\nb,c,d\nc,d,e\nd,e,a\ne,a,b\n",
+    "isolated.csv": "0,1,,\n1,0,2,\n,2,0,\n,,,\n",
+    "flows.csv": "9,2,3,5,7\n2,8,1,6,4\n3,4,7,1,5\n4,5,1,6,2\n5,1,4,3,9\n",
     "ties.net": '*Vertices 4\n*Edges :1 "likes"\n1 2\n2 3\n3 4\n*Edges :2 "hates"\n1 4\n',
     "office.txt": "0 1 1 1\n1 0 0 0\n1 0 0 1\n1 0 1 0\n0 1 0 1\n1 0 1 0\n0 1 0 1\n1 0 1 0\n",
     "contacts.gexf": (
@@ -45,6 +47,8 @@ ADDED_PARAMETERS = {
     "full.dl": "",
     "two.dl": ", weight='1'",
     "calls.csv": "",
+    "isolated.csv": ", connected=giant",
+    "flows.csv": ", weight='1'",
     "trade.csv": ", source=reporter, target=[partner]",
     "kinds.txt": ", source='1', target=['2']",
     "lists.csv": ", source='1', target=['2', '3']",
@@ -66,6 +70,8 @@ for name, text in pickle.load(sys.stdin.buffer).items():
 accord.sweep("averaging", network=["cycle.dl", "full.dl", "shuffled(of=cycle.dl)"], seed=1, workers=1, out="mixed")
 accord.sweep("averaging", {"network": "cycle.dl", "network.directed": [False, True]}, seed=1, workers=1, out="varied")
 write_run(Generals(network="cycle.dl", protocol="flood-set", f=1, rng=1).run(), "run.json")
+for name in ("isolated.csv", "flows.csv"):
+    write_run(Generals(network=name, protocol="flood-set", f=1, rng=1).run(), f"{name}.json")
 pickle.dump(matrices, sys.stdout.buffer)
 """
 
@@ -118,6 +124,12 @@ def test_each_level_keeps_its_own_reading(old_data, sweep, directions):
 def test_a_run_file_keeps_its_undirected_list(old_data):
     network = read_run(old_data[0] / "run.json").network
     assert (network.directed, network.m) == (False, 6)
+
+
+@pytest.mark.parametrize("name", ["isolated.csv", "flows.csv"])
+def test_a_run_file_keeps_its_matrix(old_data, name):
+    folder, matrices = old_data
+    assert read_run(folder / f"{name}.json").network.adjacency.toarray().tolist() == matrices[name]
 
 
 def test_a_new_folder_keeps_the_directions(tmp_path):

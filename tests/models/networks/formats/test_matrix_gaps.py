@@ -5,7 +5,10 @@ import pandas as pd
 import pytest
 from accord import InputError
 from accord.models.networks import network
+from accord.models.networks.formats.matrix_gaps import fill_empty_nodes
 from accord.models.networks.schemes.trust import Trust
+from accord.models.networks.topologies.file import File
+from accord.models.spreadsheets.sheet import Sheet
 
 ARCS = [[0, 1, 0, 0, 1], [0, 0, 1, 1, 1], [1, 1, 0, 1, 0], [0, 0, 1, 0, 1], [1, 0, 0, 1, 0]]
 TRUST = [[0, 0.3, 0.7], [0.4, 0, 0.6], [0.9, 0.1, 0]]
@@ -115,3 +118,31 @@ def test_the_only_reading_that_fits_needs_no_note(links, rows, expected):
     found, notes = links(rows)
     assert found == expected
     assert "first row" not in notes
+
+
+@pytest.mark.parametrize("separator", [",", ";", "\t"])
+@pytest.mark.parametrize(
+    ("rows", "degrees"),
+    [
+        (",1,1,|1,,1,|1,1,,|,,,", [2, 2, 2, 0]),
+        (",,,|,,1,1|,1,,1|,1,1,", [0, 2, 2, 2]),
+        (",1,1,,|1,,,,|1,,,,|,,,,|,,,,", [2, 1, 1, 0, 0]),
+        (",1,|1,,|,,", [1, 1, 0]),
+        ("0,1,1,|1,0,1,|1,1,0,|,,,", [2, 2, 2, 0]),
+        ("0,1,,1|1,0,,1|,,,|1,1,,0", [2, 2, 0, 2]),
+        ("0,1,1,|1,0,1,|1,1,0,|1,,,", [2, 2, 2, 1]),  # nobody names the last node
+        ("1,1,0,|1,1,1,|0,1,1,|,,,", [1, 2, 1, 0]),
+        ("a,b,c,d|0,1,1,|1,0,1,|1,1,0,|,,,", [2, 2, 2, 0]),
+        ("a,,1,1,|b,1,,1,|c,1,1,,|d,,,,", [2, 2, 2, 0]),
+    ],
+)
+def test_an_empty_row_or_column_is_a_node(tmp_path, rows, degrees, separator):
+    (tmp_path / "a.csv").write_text(rows.replace("|", "\n").replace(",", separator) + "\n")
+    found = File(path=str(tmp_path / "a.csv"), connected="any").build()
+    assert found.adjacency.toarray().sum(axis=1).tolist() == degrees
+
+
+def test_a_list_with_separators_at_the_ends_of_its_lines_is_no_matrix(tmp_path):
+    (tmp_path / "a.csv").write_text("0,1,\n2,0,\n1,2,\n")
+    sheet = Sheet.of(tmp_path / "a.csv")
+    assert fill_empty_nodes(sheet) == sheet
