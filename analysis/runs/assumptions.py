@@ -53,7 +53,7 @@ def list_choices(runs: pd.DataFrame) -> list[Assumption]:
     if model is None or runs.empty:
         return []
 
-    points = rebuild_points(model, runs)
+    points = rebuild_points(model, runs, replaces_functions=True)
     assumptions = _list_assumed_choices(model, points)
     are_all_rebuilt = points.scenarios.keys() == points.unknown.keys()
     if not are_all_rebuilt and _list_declared_choices(model):

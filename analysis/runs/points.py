@@ -1,5 +1,6 @@
 """The points of a sweep as scenarios, which hold all parameters of the model, and not only those that the user set."""
 
+import re
 from collections.abc import Hashable, Mapping
 from typing import Any, NamedTuple
 
@@ -15,6 +16,7 @@ from .stored_scenarios import read_partial_scenario
 __all__ = ["Points", "rebuild_points", "rebuild_run_scenario"]
 
 _MAX_POINTS = 1_000
+_FUNCTION = re.compile(r"\bfunction\(\w+\)")  # it can be inside a wrapper, such as `shuffled`
 
 
 class Points(NamedTuple):
@@ -39,8 +41,14 @@ class Points(NamedTuple):
         ]
 
 
-def rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> Points:
-    """Return the points of a sweep. Each is rebuilt from its first run."""
+def rebuild_points(
+    model: type[AgreementModel], runs: pd.DataFrame, *, replaces_functions: bool = False
+) -> Points:
+    """Return the points of a sweep. Each is rebuilt from its first run.
+
+    The results do not store a function that draws networks. With `replaces_functions`, a random network of the same
+    size stands in for it, so that the other parameters are known.
+    """
     factors = list_settings(model, runs.columns)
     is_repeat = number_groups(runs, factors).duplicated().to_numpy()
     first_runs = runs[~is_repeat].reset_index(drop=True)
@@ -55,9 +63,24 @@ def rebuild_points(model: type[AgreementModel], runs: pd.DataFrame) -> Points:
     unknown: dict[Hashable, list[str]] = {}
     for point, run in zip(first_runs.index, list_rows(first_runs), strict=True):
         scenario, unknown[point] = rebuild_run_scenario(model, run)
+        if scenario is None and replaces_functions and _has_network_function(run):
+            scenario, others = rebuild_run_scenario(model, _replace_network_function(run))
+            unknown[point] = [*others, "network"]
         if scenario is not None:
             scenarios[point] = scenario
     return Points(varied_levels, scenarios, unknown)
+
+
+def _has_network_function(run: Row) -> bool:
+    """Return whether a function has drawn the network of a run, and this network has a size."""
+    return bool(_FUNCTION.search(str(run.get("network")))) and pd.notna(run.get("nodes"))
+
+
+def _replace_network_function(run: Row) -> Row:
+    """Return the run with a random network of its size, whose degrees can differ, and which can lack links."""
+    stand_in = f"barabasi-albert(n={int(run['nodes'])})"
+    others = {name: cell for name, cell in run.items() if not name.startswith("network.")}
+    return {**others, "network": _FUNCTION.sub(stand_in, run["network"])}
 
 
 def rebuild_run_scenario(model: type[AgreementModel], run: Row) -> tuple[Scenario | None, list[str]]:

@@ -21,6 +21,10 @@ def draw_complete(seed):
     return nx.complete_graph(7)
 
 
+def draw_sparse(seed):
+    return nx.gnm_random_graph(10, 25, seed=seed)
+
+
 def sweep_people(table, model="averaging"):
     factors = {"parties.missing": "drop", "initial": "attribute(name=x)"}
     return sweep(model, factors, parties=table, replicates=2, seed=1)
@@ -41,15 +45,31 @@ def test_the_folder_of_an_own_model_stores_the_assumptions_of_a_graph():
     assert "11 nodes and 13 links" in read_stored_choices(result, brief=False)[0]
 
 
-def test_a_function_makes_the_assumptions_unknown():
+@pytest.mark.parametrize("model", ["averaging", "generals", "market"])
+@pytest.mark.parametrize("others", [[], ["ring(n=10)"]])
+def test_a_function_has_the_assumptions_of_a_built_in_random_network(model, others):
+    own, built_in = (
+        sweep(model, network=[network, *others], replicates=1, seed=1)
+        for network in (draw_sparse, "gnm(n=10, m=25)")
+    )
+    expected = [
+        text.replace("`network=gnm(n=10, m=25)`, ", "") for text in describe_assumptions(built_in.runs)
+    ]
+    assert describe_assumptions(own.runs) == expected
+    assert "unknown" not in str(own.summary()) + own.latex()
+
+
+def test_a_setting_that_cannot_be_rebuilt_makes_the_assumptions_unknown(monkeypatch):
     result = sweep("averaging", network=draw_complete, replicates=2, seed=1)
+    monkeypatch.setattr("accord.analysis.runs.points.read_partial_scenario", lambda *_: (None, []))
     assert UNKNOWN in str(result.summary())
     assert UNKNOWN in result.latex()
 
 
 def test_the_assumptions_of_the_other_settings_remain():
-    result = sweep("averaging", network=[draw_complete, "ring"], max_steps=2)
-    assert describe_assumptions(result.runs) == [
+    runs = sweep("averaging", network=["star(n=20)", "ring"], max_steps=2).runs
+    runs["network"] = runs["network"].astype(str).replace("star(n=20)", "lost-topology")
+    assert describe_assumptions(runs) == [
         "Assumptions: `rule=linear`.",
         "The assumptions are unknown where a setting cannot be rebuilt from the results.",
     ]
@@ -59,7 +79,8 @@ def test_tolerance_calls_a_number_safe_only_if_f_does_not_follow_the_traitors():
     factors = {"rule": ["w-msr", "w-msr(f=1)"], "traitors": range(3), "conduct": "extreme", "max_steps": 30}
     limits = sweep("averaging", factors, network=draw_complete, replicates=1, seed=1).tolerance()
     assert limits["safe"].tolist() == [pd.NA, 1]
-    assert UNKNOWN in str(limits)
+    assert "Assumptions: " in str(limits)
+    assert "unknown" not in str(limits)
 
 
 @pytest.mark.parametrize(
