@@ -18,6 +18,7 @@ from ...core.errors import InputError, quote_value
 from ...core.parameters import get_public_name
 from ...experiments.designs.given_factors import list_given_names, prepare_search
 from ...experiments.designs.level_forms import level_to_label
+from ...experiments.designs.unmatched_levels import reject_unmatched_levels
 from ...experiments.executors.progress import open_progress_bar
 from ...experiments.folders.questions import QUESTION, read_search_file
 from ...experiments.plans.plan import Plan
@@ -126,6 +127,7 @@ def threshold(
     factors = prepare_search(full_study.model, full_study.factors)
     # This plan has the full grid. It is never run as a whole; the searches choose their points from it.
     plan = Plan.of(full_study.model, factors, full_study.replicates, full_study.seed, (), full_study.where)
+    reject_unmatched_levels(plan.model, plan.design)
     check_response(plan, response)
     folder = None if out is None else Path(out)
     runs_per_search = None

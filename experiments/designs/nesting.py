@@ -26,6 +26,7 @@ from .level_forms import level_to_label
 from .levels import MOST_LEVELS
 from .lost_levels import describe_lost_levels
 from .reach import Reach
+from .unmatched_levels import reject_unmatched_levels
 
 __all__ = ["expand_nested_factors"]
 
@@ -72,7 +73,7 @@ def expand_nested_factors(
         below = grid(given)
         check_names(model, {**whole.levels, **below.levels})
         reject_misspelt_keys(model.Scenario, {**whole.levels, **below.levels})
-        points = _nest_grid(points, _standardise_texts(model, points, condition), below)
+        points = _nest_grid(model, points, _standardise_texts(model, points, condition), below)
         reach.warnings += _describe_lost_nested_levels(model, points, below)
 
     names = [name for given in (reach.factors, *inner.values()) for name in given]
@@ -106,9 +107,11 @@ def _standardise_texts(model: type[AgreementModel], points: list[_Point], condit
     return _QUOTED_TEXT.sub(standardise_text, condition)
 
 
-def _nest_grid(points: list[_Point], condition: str, below: Design) -> list[_Point]:
+def _nest_grid(
+    model: type[AgreementModel], points: list[_Point], condition: str, below: Design
+) -> list[_Point]:
     """Return the points. Those that meet the condition are combined with each point of the grid `below`."""
-    chosen = _evaluate_condition(points, condition)
+    chosen = _evaluate_condition(model, points, condition)
     _check_size(len(points) + int(chosen.sum()) * (len(below) - 1))
     inner_points = _list_points(below)
 
@@ -153,7 +156,9 @@ def _build_parts(model: type[AgreementModel], factor: str, given: tuple[Any, ...
     return given if field is None else replace_values(given, [build_part(field, level) for level in given])
 
 
-def _evaluate_condition(points: list[_Point], condition: str) -> np.ndarray[Any, np.dtype[np.bool_]]:
+def _evaluate_condition(
+    model: type[AgreementModel], points: list[_Point], condition: str
+) -> np.ndarray[Any, np.dtype[np.bool_]]:
     """Return whether a condition is true at each point. A factor that a point lacks is a missing value."""
     names = dict.fromkeys(factor for point in points for factor in point)
     columns = {
@@ -162,7 +167,9 @@ def _evaluate_condition(points: list[_Point], condition: str) -> np.ndarray[Any,
     }
     chosen = np.zeros(len(points), dtype=bool)
     try:
-        chosen[Design(columns, side_by_side=True, where=condition).kept] = True
+        design = Design(columns, side_by_side=True, where=condition)
+        chosen[design.kept] = True
+        reject_unmatched_levels(model, design)
     except InputError as error:
         raise InputError(f"condition of a nested factor: {error}") from None
     return chosen

@@ -8,12 +8,11 @@
 # - A hook is a method of a user's class that the model can call.
 # - A conduct is the behaviour of traitors. The standard attacks are the conducts for which conduct="byzantine" stands.
 
-import re
-from collections.abc import Iterable, Iterator, Mapping, Sized
+from collections.abc import Iterable, Mapping, Sized
 
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError, quote_value
-from ...core.parameters import Parameters, get_public_name, has_own_code
+from ...core.parameters import get_public_name, has_own_code
 from ...core.standard_attacks import LATER_ATTACKS
 from ...models.declarations import TRAITOR_COUNTS
 from ...models.networks.topologies import Topology, find_innermost_topology
@@ -22,16 +21,10 @@ from ...models.parties.scenario import PartyScenario
 from ...models.placements.attribute import Attribute
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
-from .design import Design, replace_network_synonyms
-from .factors import build_part
+from .design import Design
 from .idle_levels import add_idle_levels, find_idle_conduct
-from .labelled_levels import list_levels
-from .level_forms import levels_to_cells
 
-__all__ = ["SettingCautions", "describe_unmatched_texts", "is_about_network_sizes"]
-
-# The first group matches a text in single quotes, and the second group a text in double quotes.
-_QUOTED_TEXT = re.compile(r"""'([^']*)'|"([^"]*)\"""")
+__all__ = ["SettingCautions", "is_about_network_sizes"]
 
 
 class SettingCautions:
@@ -275,57 +268,6 @@ def _describe_unequal_sizes(finding: str, fix: str) -> Caution:
 def _name_idle_setting(caution: Caution) -> set[str]:
     """Return the names under which a scenario can excuse an idle setting, such as "conduct" and "conduct=slander"."""
     return {caution.subject, f"{caution.subject}={caution.value}"}
-
-
-def describe_unmatched_texts(kind: type[Scenario], design: Design) -> Iterator[Caution]:
-    """Yield a caution for each text in `where` that means a level, but differs from the label of this level.
-
-    Such a text matches no point. It cannot be given another meaning, because folders store the condition.
-    """
-    if not design.where:
-        return
-    # `where` is the condition that selects the points of the design, such as: network == 'ring(20)'
-    where = replace_network_synonyms(design.where, design.levels.get("network", ()))
-    texts = dict.fromkeys(in_single or in_double for in_single, in_double in _QUOTED_TEXT.findall(where))
-    if not texts:
-        return
-
-    for factor, levels in design.levels.items():
-        # a user can write a tuple as Python prints it, but its label has another form
-        for level in levels:
-            if isinstance(level, tuple) and str(level) in texts:
-                label = levels_to_cells([level])[0]
-                yield _describe_unmatched_text(factor, str(level), f"write {label!r}")
-
-        # a user can write an object in several ways, such as ring(30) for the label ring(n=30)
-        if factor not in kind.model_fields or not any(isinstance(level, Parameters) for level in levels):
-            continue
-        labels = set(map(str, levels))
-        # a factor such as rule.f can turn the level w-msr into w-msr(f=2)
-        refined = {level.typed: str(level.value) for level in list_levels(levels) if level.added}
-        for text in texts:
-            is_searched = re.search(rf"""\(\s*['"]{re.escape(text)}['"]\s*[,)]""", where)
-            if text in refined and text not in labels and not is_searched:
-                name = text.partition("(")[0]
-                fix = f"write levels such as {refined[text]!r}, or {factor}.str.startswith({name!r})"
-                yield _describe_unmatched_text(
-                    factor, text, fix, reason="other factors have added parameters"
-                )
-            if text in labels or "(" not in text:
-                continue
-            meant_label = str(build_part(kind.model_fields[factor], text))
-            if meant_label in labels:
-                yield _describe_unmatched_text(factor, text, f"write {meant_label!r}")
-
-
-def _describe_unmatched_text(factor: str, text: str, fix: str, reason: str = "") -> Caution:
-    return Caution.idle(
-        "where",
-        f"where: no level of {factor} is written as {text!r}",
-        reason=reason,
-        fix=fix,
-        plain="the condition that selects the settings names a level that it does not match",
-    )
 
 
 def _find_unmarked_column(scenario: Scenario) -> str:

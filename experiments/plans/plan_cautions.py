@@ -3,7 +3,7 @@
 from ...core.cautions import Caution
 from ...core.user_line import warn_at_user_line
 from ..designs.lost_levels import describe_lost_levels
-from ..designs.setting_cautions import describe_unmatched_texts, is_about_network_sizes
+from ..designs.setting_cautions import is_about_network_sizes
 from ..designs.shadowed_parameters import describe_shadowed_parameters
 from ..designs.shared_seeds import list_sample_cautions
 from ..designs.typed_levels import describe_shared_labels
@@ -35,5 +35,4 @@ def list_plan_cautions(plan: Plan) -> list[Caution]:
     cautions += describe_shadowed_parameters(plan.design.levels)
     cautions += list_sample_cautions(plan.design)
     cautions += describe_shared_labels(plan.model, plan.design.levels)
-    cautions += describe_unmatched_texts(plan.model.Scenario, plan.design)
     return cautions

@@ -61,6 +61,7 @@ from ..designs.reach import Reach
 from ..designs.rounding import round_sample
 from ..designs.sampling import METHODS, draw_sample, read_range
 from ..designs.tables import Points, is_table, read_table_points
+from ..designs.unmatched_levels import reject_unmatched_levels
 from ..designs.wording import build_wording
 from ..user_code.loading import load_model
 from .draws import check_random_network_can_fit
@@ -336,6 +337,7 @@ def _complete_plan(
     """Return the plan with the sizes of its networks, its wording, its precision and its seeds."""
     reject_misspelt_keys(plan.model.Scenario, plan.design.levels)
     reject_misspelt_scenario_fields(plan.model, plan.design.levels)
+    reject_unmatched_levels(plan.model, plan.design)
     if plan.points.resized:
         plan = _state_network_sizes(plan)
     completed = replace(

@@ -35,7 +35,7 @@ from numpy.typing import NDArray
 
 from ...core.errors import quote_value
 
-__all__ = ["FUNCTIONS", "evaluate_condition"]
+__all__ = ["FUNCTIONS", "evaluate_condition", "list_compared_texts"]
 
 FUNCTIONS = (
     *("abs", "floor", "ceil", "sqrt", "exp", "expm1", "log", "log10", "log1p"),
@@ -94,6 +94,38 @@ def evaluate_condition(
     >>> evaluate_condition("`network.n` // 2 == 3 and rule.str.contains('w')", levels, places).tolist()
     [False, True, False]
     """
+    tree, quoted_names = _parse_condition(where)
+    evaluator = _Evaluator(levels, places, quoted_names)
+    try:
+        with np.errstate(all="ignore"):
+            return evaluator.decide_truth(tree.body) if keeps_gaps else evaluator.evaluate(tree.body)
+    except OverflowError:
+        raise OverflowError("a result is too large") from None
+
+
+def list_compared_texts(where: str) -> list[tuple[str, str]]:
+    """Return each name that a valid condition tests for equality with a text, together with this text.
+
+    >>> list_compared_texts("'a' != `x.y` or rule in ['b', 'c'] or rule > 'd' or rule.str.contains('e')")
+    [('x.y', 'a'), ('rule', 'b'), ('rule', 'c')]
+    """
+    tree, quoted_names = _parse_condition(where)
+    compared = []
+    for node in ast.walk(tree):
+        if not isinstance(node, ast.Compare):
+            continue
+        for (left, right), operation in zip(pairwise([node.left, *node.comparators]), node.ops, strict=True):
+            name, other = (left, right) if isinstance(left, ast.Name) else (right, left)
+            if isinstance(name, ast.Name) and isinstance(operation, ast.Eq | ast.NotEq | ast.In | ast.NotIn):
+                values = [part.value for part in ast.walk(other) if isinstance(part, ast.Constant)]
+                if isinstance(other, ast.Constant | ast.List | ast.Tuple):
+                    factor = quoted_names.get(name.id, name.id)
+                    compared += [(factor, value) for value in values if isinstance(value, str)]
+    return compared
+
+
+def _parse_condition(where: str) -> tuple[ast.Expression, dict[str, str]]:
+    """Return the syntax tree of a condition, and its names in backquotes."""
     quoted_names: dict[str, str] = {}  # each name in backquotes, by the identifier that takes its place
 
     def translate_token(match: re.Match[str]) -> str:
@@ -107,13 +139,7 @@ def evaluate_condition(
         return identifier
 
     python_source = _SPECIAL_TOKEN.sub(translate_token, where).strip()
-    tree = ast.parse(python_source, mode="eval")
-    evaluator = _Evaluator(levels, places, quoted_names)
-    try:
-        with np.errstate(all="ignore"):
-            return evaluator.decide_truth(tree.body) if keeps_gaps else evaluator.evaluate(tree.body)
-    except OverflowError:
-        raise OverflowError("a result is too large") from None
+    return ast.parse(python_source, mode="eval"), quoted_names
 
 
 @dataclass(frozen=True)

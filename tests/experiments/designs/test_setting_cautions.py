@@ -116,14 +116,6 @@ def test_a_baseline_without_traitors_gets_no_warning():
         assert not accord.models.Averaging(**settings).scenario.find_missing_traitor_counts()
 
 
-def test_a_condition_that_misses_a_level_by_its_form() -> None:
-    factors = {"traitors": 1, "conduct": ["extreme(reach=2)", "drift"], "max_steps": 1}
-    assert warned("averaging", factors, where="conduct != 'extreme(reach=2)'") == [
-        "where: no level of conduct is written as 'extreme(reach=2)'; write 'extreme(reach=2.0)'"
-    ]
-    assert not warned("averaging", factors, where="conduct not in ['extreme(reach=2.0)', 'extreme(reach=3)']")
-
-
 def test_a_control_of_the_worst_placement_gets_a_note(caplog: pytest.LogCaptureFixture) -> None:
     factors = {"traitors": 1, "conduct": "extreme", "max_steps": 1}
     sweep("averaging", factors, control={"conduct": "honest"})

@@ -283,25 +283,6 @@ def test_nested_factor_can_have_a_control() -> None:
     assert labels == [(0, "stubborn"), (1, "silent"), (1, "extreme"), (0, "honest"), (1, "honest")]
 
 
-@pytest.mark.parametrize(
-    ("where", "is_unmatched"),
-    [
-        ("rule != 'w-msr' or traitors == 1", True),
-        ("rule == 'linear' or traitors == 1", False),
-        ("not rule.str.startswith('w-msr') or traitors == 1", False),
-    ],
-)
-def test_condition_on_level_that_gained_parameters_has_a_caution(where: str, is_unmatched: bool) -> None:
-    factors = {"rule": ["linear", "w-msr"], "rule.f": 2, "traitors": [1, 2]}
-    plan = build_plan("averaging", factors, 1, 0, (), where=where)
-    expected = (
-        "where: no level of rule is written as 'w-msr', because other factors have added parameters; "
-        "write levels such as 'w-msr(f=2)', or rule.str.startswith('w-msr')"
-    )
-    cautions = [caution for caution in list_plan_cautions(plan) if caution.startswith("where")]
-    assert cautions == [expected] * is_unmatched
-
-
 def test_sample_says_which_controls_fit_a_parameter_of_the_conduct() -> None:
     factors = {"conduct": "bluff", "conduct.share": "0.0..1.0", "traitors": 1}
     sample: dict[str, Any] = {"design": "random", "points": 2}
