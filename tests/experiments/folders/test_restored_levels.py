@@ -429,5 +429,5 @@ def test_a_folder_cannot_call_a_function(corridor, capfd):
 def test_a_condition_compares_a_tuple_as_the_frame_shows_it(corridor):
     doors = [(9, 0), (3, 0)]
     assert sweep(corridor.Corridor, door=doors, where="door != '[9, 0]'").runs["door"].tolist() == ["[3, 0]"]
-    with pytest.warns(SettingWarning, match=r"write '\[9, 0\]'"):
+    with pytest.raises(InputError, match=r"write '\[9, 0\]'"):
         sweep(corridor.Corridor, door=doors, where="door != '(9, 0)'")
