@@ -124,6 +124,8 @@ def fill_empty_nodes(sheet: Sheet) -> Sheet:
     entries = [row[names_width:] for row in rows[names_height:]]
     if not _is_matrix_with_empty_node(entries):
         return sheet
+    if not names_height and not names_width and _is_full_inside_margins(entries):
+        return sheet
     for number, row in zip(line_numbers, rows, strict=True):
         text = StringIO()
         csv.writer(text, delimiter=sheet.separator, lineterminator="").writerow(cell or "0" for cell in row)
@@ -157,6 +159,13 @@ def _is_matrix_with_empty_node(rows: _Rows) -> bool:
     # A short list of edges with a separator at the end of each line can be square, too.
     is_hollow, is_symmetric = are_gaps_or_zeros(linked.diagonal()), bool((linked == linked.T).all())
     return (is_hollow or is_symmetric) if has_column.sum() > 2 else (is_hollow and is_symmetric)
+
+
+def _is_full_inside_margins(rows: _Rows) -> bool:
+    """Return whether all empty cells lie around a square. Its author writes zeros, so they belong to no node."""
+    filled_rows, filled_columns = np.nonzero(np.array(rows, dtype=object) != "")
+    height, width = np.ptp(filled_rows) + 1, np.ptp(filled_columns) + 1
+    return bool(height == width and len(filled_rows) == height * width)
 
 
 def _is_headless_matrix(rows: _Rows, names_width: int) -> bool:

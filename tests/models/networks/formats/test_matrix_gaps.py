@@ -128,10 +128,9 @@ def test_the_only_reading_that_fits_needs_no_note(links, rows, expected):
         (",,,|,,1,1|,1,,1|,1,1,", [0, 2, 2, 2]),
         (",1,1,,|1,,,,|1,,,,|,,,,|,,,,", [2, 1, 1, 0, 0]),
         (",1,|1,,|,,", [1, 1, 0]),
-        ("0,1,1,|1,0,1,|1,1,0,|,,,", [2, 2, 2, 0]),
         ("0,1,,1|1,0,,1|,,,|1,1,,0", [2, 2, 0, 2]),
         ("0,1,1,|1,0,1,|1,1,0,|1,,,", [2, 2, 2, 1]),  # nobody names the last node
-        ("1,1,0,|1,1,1,|0,1,1,|,,,", [1, 2, 1, 0]),
+        ("1,1,,|1,1,1,|,1,1,|,,,", [1, 2, 1, 0]),
         ("a,b,c,d|0,1,1,|1,0,1,|1,1,0,|,,,", [2, 2, 2, 0]),
         ("a,,1,1,|b,1,,1,|c,1,1,,|d,,,,", [2, 2, 2, 0]),
     ],
@@ -140,6 +139,14 @@ def test_an_empty_row_or_column_is_a_node(tmp_path, rows, degrees, separator):
     (tmp_path / "a.csv").write_text(rows.replace("|", "\n").replace(",", separator) + "\n")
     found = File(path=str(tmp_path / "a.csv"), connected="any").build()
     assert found.adjacency.toarray().sum(axis=1).tolist() == degrees
+
+
+@pytest.mark.parametrize(
+    "rows", ["0,1,1,|1,0,0,|1,0,0,|,,,", ",,,|,0,1,1|,1,0,0|,1,0,0", "0,1,1,,|1,0,0,,|1,0,0,,|,,,,|,,,,"]
+)
+def test_the_empty_margins_of_a_full_matrix_are_no_nodes(tmp_path, rows):
+    (tmp_path / "a.csv").write_text(rows.replace("|", "\n") + "\n")
+    assert network(tmp_path / "a.csv").adjacency.toarray().sum(axis=1).tolist() == [2, 1, 1]
 
 
 def test_a_list_with_separators_at_the_ends_of_its_lines_is_no_matrix(tmp_path):
