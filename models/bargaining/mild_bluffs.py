@@ -28,9 +28,10 @@ def list_mild_bluff_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario
     if not factors or not {*_CHANGES, "deals"}.issubset(runs.columns):
         return []
 
-    compared = runs[runs["traitor_change"].notna()]  # the runs that have traitors and a baseline
+    # These runs have a baseline, traitors and honest parties. Without honest parties, the bluffs can cancel out.
+    compared = runs.dropna(subset=_CHANGES)
     settings = [compared[name].astype(str) for name in factors]
-    has_changed = compared[_CHANGES].fillna(0).ne(0).any(axis=1).groupby(settings, dropna=False).any()
+    has_changed = compared[_CHANGES].ne(0).any(axis=1).groupby(settings, dropna=False).any()
     deals = compared["deals"].gt(0).groupby(settings, dropna=False).sum()
     count = int((~has_changed & (deals >= _MIN_DEALS)).sum())
     if not count:

@@ -30,6 +30,11 @@ def test_the_advised_bluff_changes_the_gains():
     [
         pytest.param({"conduct": "bluff"}, 10, id="chosen conduct"),
         pytest.param({}, 9, id="few runs"),
+        pytest.param(
+            {"procedure": "alternating-offers", "domain": "trade(value=80, cost=30)", "traitors": [0, 2]},
+            10,
+            id="two bluffs that cancel out",
+        ),
         pytest.param({"traitors": 1}, 10, id="no baseline"),
         pytest.param(
             {"procedure": "alternating-offers", "tactic": "stubborn", "rivals": "stubborn"}, 10, id="no deal"
