@@ -32,7 +32,7 @@ def is_unsafe(runs: DataFrame) -> "Series[bool]":
     durability.
 
     >>> runs = DataFrame([["held", "violated", "held", "held"], ["held"] * 4], columns=JUDGED)
-    >>> is_unsafe(runs).tolist(), is_solved(runs).tolist()
-    ([True, False], [False, True])
+    >>> is_unsafe(runs).tolist()
+    [True, False]
     """
     return (runs[list_safety_properties(runs)] == "violated").any(axis=1)

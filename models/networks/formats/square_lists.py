@@ -50,7 +50,7 @@ def refuse_possible_list(sheet: Sheet, found: Found, asked: Asked) -> None:
 def _could_be_edges(sheet: Sheet) -> bool:
     """Return whether a table has no header, and its first two columns have whole numbers that are rarely equal."""
     first_row = sheet.rows[0]
-    if len(first_row) < 3 or not all(map(is_amount, first_row)):
+    if min(map(len, sheet.rows)) < 3 or not all(map(is_amount, first_row)):
         return False
     if sheet.height > len(first_row) and numbers_places(first_row):  # a header such as 0, 1, 2, 3, 4
         return False

@@ -141,8 +141,7 @@ def test_a_hint_goes_to_the_log(caplog):
 @pytest.mark.heavy
 def test_many_panels_of_attacks_fit_a_page_and_name_the_figure_of_tolerance(caplog):
     result = accord.sweep("averaging", ATTACKS, network=["petersen", "ring(n=6)"])
-    assert result.plot("final_error").axes.shape == (1, 2)  # the worst attack on each network
-    grid = result.plot("final_error", col="conduct")
+    grid = result.plot("final_error")  # only the conduct varies, so each attack keeps its panel
     assert (grid.axes.shape, grid.figure.get_figwidth()) == ((2, 5), 7.2)
     assert "accord.plot(result.tolerance())" in caplog.text
 
