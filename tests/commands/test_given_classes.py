@@ -124,9 +124,9 @@ def run_command(line: str) -> None:
                 pytest.fail(f"{line} ended with {end.code}")
 
 
-def send_to_reader(monkeypatch: pytest.MonkeyPatch) -> None:
+def send_to_reader(monkeypatch: pytest.MonkeyPatch, all_columns: bool = False) -> None:
     home = Path.cwd()
-    with ZipFile(bundle("runs")) as archive:
+    with ZipFile(bundle("runs", all_columns=all_columns)) as archive:
         archive.extractall("../reader")
     monkeypatch.chdir("../reader/runs")
     assert str(home) not in Path("manifest.json").read_text()
@@ -180,7 +180,9 @@ def test_the_tutorial_goes_from_a_sweep_to_a_reader(monkeypatch: pytest.MonkeyPa
     exec(line, variables)
     assert variables["model"].outcome()["true_share"] == whole.runs["true_share"][3]
 
-    send_to_reader(monkeypatch)
+    with pytest.raises(InputError, match="attributes of nodes: block"):  # networkx has added it
+        bundle("runs")
+    send_to_reader(monkeypatch, all_columns=True)
     assert reopened(Result.open("."), 4, models).settings["conduct"].startswith("crash")
     for attempt in (lambda: reopened(Result.open("."), 3, models), lambda: resume(".")):
         with pytest.raises(InputError, match=r"Cautious, which you have not run.*--code files/\w+/mine.py"):
