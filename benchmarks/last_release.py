@@ -9,6 +9,7 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
+from shutil import rmtree
 from statistics import median
 
 from ._releases import RELEASE, check_out_both_versions
@@ -35,6 +36,7 @@ JOBS = {
 
 def _time_python(folder: Path, arguments: list[str]) -> float:
     """Run Python in a folder, from which it imports accord. Return the processor time."""
+    rmtree(folder / "study", ignore_errors=True)  # otherwise, the study would reuse its runs
     before = os.times()
     subprocess.run([sys.executable, *arguments], cwd=folder, check=True, capture_output=True)
     after = os.times()
