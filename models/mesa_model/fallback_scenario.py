@@ -66,7 +66,8 @@ def find_fallback(init: Any, code: list[ast.AST], kind: type, parameters: Collec
 
     expression = next(_find_unconditional_fallbacks(function.body), None)
     if expression is None:
-        branches = [part for node in code if _depends_on_scenario(node) for part in ast.walk(node)]
+        choices = filter(_depends_on_scenario, code)
+        branches = [part for choice in choices for part in ast.walk(choice)]
         fields = list_changed_fields(kind, branches, _read_outer_names(init))
         return Fallback(init, None, frozenset(fields)) if fields else None
 
@@ -76,7 +77,8 @@ def find_fallback(init: Any, code: list[ast.AST], kind: type, parameters: Collec
             return Fallback(init, None, frozenset([_WHOLE_SCENARIO]))
         return Fallback(init, expression, frozenset())
 
-    assigned = {node.id for node in code if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store)}
+    variables = [node for node in code if isinstance(node, ast.Name)]
+    assigned = {variable.id for variable in variables if isinstance(variable.ctx, ast.Store)}
     known_keywords = []
     unknown_fields = set()
     for keyword in expression.keywords:
@@ -132,9 +134,8 @@ def _list_unknown_names(init: Any, code: list[ast.AST]) -> set[str]:
     names = {*init.__code__.co_varnames, *init.__code__.co_cellvars}
     kwargs_name = inspect.getargs(init.__code__).varkw or ""
     uses = Counter(node.id for node in code if isinstance(node, ast.Name))
-    unpackings = Counter(
-        ast.unparse(node.value) for node in code if isinstance(node, ast.keyword) and node.arg is None
-    )
+    keywords = [node for node in code if isinstance(node, ast.keyword)]
+    unpackings = Counter(ast.unparse(keyword.value) for keyword in keywords if keyword.arg is None)
     return names - {kwargs_name} if uses[kwargs_name] == unpackings[kwargs_name] else names
 
 
