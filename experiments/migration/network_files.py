@@ -1,7 +1,7 @@
 """Find the parameters with which today's version reads a network file as the stored runs have read it.
 
 Up to revision 3, a DL list was undirected, the first of several matrices stood for its file, and accord guessed the
-columns of a table from its entries. A square list of edges was a matrix, and a matrix lost its last nodes if their
+columns of a table from its entries. A square edge list was a matrix, and a matrix lost its last nodes if their
 cells were empty. A candidate counts only if it gives a network of the stored size.
 """
 
@@ -113,7 +113,7 @@ def _has_empty_last_nodes(file: Path, parameters: Mapping[str, Any]) -> bool:
 
 
 def _list_matrix_readings(parameters: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
-    """Yield the parameter for a matrix that is now refused, because it could be a list of edges."""
+    """Yield the parameter for a matrix that is now refused, because it could be an edge list."""
     is_table = suffix_by_content(Path(parameters["path"])) in (None, ".xlsx")
     if not is_table or not _has_default_weight(parameters):
         return

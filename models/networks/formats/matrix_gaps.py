@@ -156,7 +156,7 @@ def _is_matrix_with_empty_node(rows: _Rows) -> bool:
     if not is_amount(linked[0, 0]) and not starts_with_entries(linked.tolist()):
         return False  # its first row and column can have ids
 
-    # A short list of edges with a separator at the end of each line can be square, too.
+    # A short edge list with a separator at the end of each line can be square, too.
     is_hollow, is_symmetric = are_gaps_or_zeros(linked.diagonal()), bool((linked == linked.T).all())
     return (is_hollow or is_symmetric) if has_column.sum() > 2 else (is_hollow and is_symmetric)
 

@@ -1,4 +1,4 @@
-"""Lists of edges that are square by chance, such as five rows with a source, a target and three further numbers.
+"""Edge lists that are square by chance, such as five rows with a source, a target and three further numbers.
 
 Without a header, such a list has the same form as a matrix with a diagonal, so the user must say which one is meant.
 """
@@ -41,7 +41,7 @@ def refuse_possible_list(sheet: Sheet, found: Found, asked: Asked) -> None:
         as_matrix += f', or use network="file({arguments})",'
     as_list = advice(sheet.file, asked, source=sheet.left + 1, targets=[sheet.left + 2])
     raise InputError(
-        "the table has no header, and could be a list of edges or a matrix with a diagonal",
+        "the table has no header, and could be an edge list or a matrix with a diagonal",
         f"use {as_list} if each row is an edge; {as_matrix} if it is a matrix",
         owners=[sheet.file],
     )

@@ -45,7 +45,7 @@ def read(file: Path, weight: str | None, directed: bool | None, asked: Asked | N
 def of_sheet(
     sheet: Sheet, weight: str | None, directed: bool | None, asked: Asked, *, is_matrix: bool = False
 ) -> Network:
-    """Return the network of a table without titles and totals. `is_matrix` says that it is no list of edges."""
+    """Return the network of a table without titles and totals. `is_matrix` says that it is not an edge list."""
     file = sheet.file
     if sheet.rows[0][-1].endswith("}"):
         replace(asked, sheet=None).refuse(file, "a list of networkx, whose first two entries are the ends")

@@ -1,4 +1,4 @@
-"""A table of numbers that can be a list of edges or a matrix is refused, with a line for each reading."""
+"""A table of numbers that can be an edge list or a matrix is refused, with a line for each reading."""
 
 import re
 from pathlib import Path
@@ -25,7 +25,7 @@ def _work_in_empty_folder(tmp_path, monkeypatch):
 @pytest.mark.parametrize("rows", [EDGES[:5], EDGES, [f"{edge},8" for edge in EDGES[:5]]])
 def test_a_square_list_is_refused_with_both_readings(rows):
     Path("a.csv").write_text("\n".join(rows))
-    with pytest.raises(InputError, match="could be a list of edges or a matrix") as caught:
+    with pytest.raises(InputError, match="could be an edge list or a matrix") as caught:
         network("a.csv")
     as_list, as_matrix = map(network, re.findall('network="(.*?)"', str(caught.value)))
     assert (as_list.n, as_list.m, as_list.directed) == (5, len(rows), False)
