@@ -57,8 +57,9 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
     """The number of each run that has a baseline, and the number of this baseline. Reading the runs sets it."""
     _populations: Populations | None = None
     _call_logs: "pd.Series[Any] | None" = None
-    _has_events_column = False
     """The settings of `spread` and `bargain`, by the number of each run that has any. Reading the runs sets them."""
+    _has_events_column = False
+    """Whether a run has collected data in an event. Reading the runs sets it."""
 
     def __init__(self, folder: Path | str) -> None:
         super().__init__(folder)
