@@ -30,7 +30,7 @@ def test_everything_fits_in_the_window_and_has_light_and_dark_colours(visitor: V
                 assert box["x"] + box["width"] <= width
                 assert box["y"] + box["height"] <= height
             visitor.control("traitors").scroll_into_view_if_needed()
-            visitor.page.evaluate("scrollTo(0, 0)")
+            visitor.page.evaluate("scrollTo({ top: 0, behavior: 'instant' })")
     looks = set()
     for _ in range(3):  # light, dark, and the system's setting
         visitor.page.locator("header button").click()

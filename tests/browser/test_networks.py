@@ -101,7 +101,7 @@ def test_a_tap_at_the_foot_of_the_screen_misses_the_button_that_it_raises(phone_
         chart = visitor.page.locator(".is-main .accord-chart")
         x, y = chart.evaluate("chart => chart.__vue__.locateNode(34)")
         corner = chart.bounding_box()
-        visitor.page.evaluate("top => scrollTo(0, top)", corner["y"] + y - 575)
+        visitor.page.evaluate("top => scrollTo({ top, behavior: 'instant' })", corner["y"] + y - 575)
         visitor.page.touchscreen.tap(corner["x"] + x, 575)
         visitor.page.locator(".is-raised").wait_for()
         visitor.press("Step")

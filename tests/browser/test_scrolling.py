@@ -14,7 +14,7 @@ def _get_top(visitor: Visitor) -> float:
 def test_a_card_opens_its_page_at_the_top(phone_visitor: Visitor, card: str) -> None:
     phone_visitor.goto("/")
     link = phone_visitor.page.locator(card).first
-    link.evaluate("link => link.scrollIntoView()")
+    link.evaluate("link => link.scrollIntoView({ behavior: 'instant' })")
     assert _get_top(phone_visitor) < 0
     link.tap()
     phone_visitor.wait_until_drawn()

@@ -49,6 +49,6 @@ window.addEventListener("click", (event) => {
   const link = event.target.closest?.("a[href]");
   const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey || event.altKey;
   if (!link || link.target || opensElsewhere) return;
-  // The part that scrolls depends on the width of the window.
-  for (let part = link; part; part = part.parentElement) part.scrollTop = 0;
+  // The part that scrolls depends on the width of the window. Solara's smooth scrolling would slide over the new page.
+  for (let part = link; part; part = part.parentElement) part.scrollTo({ top: 0, behavior: "instant" });
 }, true);
