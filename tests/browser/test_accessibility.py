@@ -77,7 +77,7 @@ def test_screen_readers_get_steps_verdicts_and_tables(visitor: Visitor) -> None:
     assert "Validity: violated." in visitor.page.inner_text(".accord-spoken[aria-live]")
     visitor.button("table of Disagreement").click()
     rows = visitor.page.get_by_role("region", name="Values of Disagreement").get_by_role("row")
-    assert rows.count() == 5  # the heading and the steps from 0 to 3
+    visitor.wait_for(lambda: rows.count() == 5)  # the heading and the steps from 0 to 3
     visitor.type("traitors", "99")
     visitor.button("Discard changes").wait_for()
     visitor.wait_for(lambda: "traitors=99" in visitor.message("traitors"))

@@ -16,7 +16,7 @@ def test_a_pinned_run_shares_the_controls(visitor: Visitor) -> None:
     visitor.button("Pin").click()
     visitor.type("traitors", "0")
     visitor.page.get_by_text("Network (pinned run)").wait_for()
-    assert visitor.page.locator(".accord-changed").count() == 1
+    visitor.wait_for(lambda: visitor.page.locator(".accord-changed").count() == 1)  # the settings come last
     for _ in range(3):
         visitor.press("Step")
     pinned = visitor.page.locator(".accord-view.is-pinned .accord-chart").first

@@ -77,10 +77,11 @@ def test_a_tap_explains_a_server_and_its_button_turns_it(phone_visitor: Visitor)
     visitor = phone_visitor
     visitor.switch_to(FIRST_SCENE)
     chart = visitor.page.locator(".is-main .accord-chart")
+    choice = visitor.page.get_by_label("Node that changes sides")
     for node in (13, 18):  # a deceived server, and a small dot without a price
         tap_node(visitor, node)
         chart.get_by_text(f"Server {node}").wait_for()
-        assert visitor.page.get_by_label("Node that changes sides").input_value() == str(node)
+        visitor.wait_for(lambda node=node: choice.input_value() == str(node))
     visitor.press("Step")
     assert visitor.step == 4  # the taps have started no other run
     assert "placement" not in visitor.page.url
@@ -89,7 +90,7 @@ def test_a_tap_explains_a_server_and_its_button_turns_it(phone_visitor: Visitor)
     visitor.wait_until_inside(".accord-picker button", *PHONE)
     visitor.button("Make a traitor").tap()
     visitor.wait_for(lambda: "given(nodes=[7,%208,%2011,%2020,%2030,%2031,%2013])" in visitor.page.url)
-    assert not visitor.page.locator(".is-raised").count()
+    visitor.page.locator(".is-raised").wait_for(state="detached")
 
 
 @pytest.mark.heavy

@@ -51,5 +51,5 @@ def test_both_spaces_have_the_same_scale_after_an_edit(browser: Any, tmp_path: P
             return [json.loads(option)["visualMap"]["text"] for name, option in charts if name == "Space"]
 
         visitor.wait_for(lambda: read_scales() == [["51", "1"]] * 2)
-        assert visitor.page.get_by_text("Colours show “wealth”.").count() == 2
+        visitor.wait_for(lambda: visitor.page.get_by_text("Colours show “wealth”.").count() == 2)
         visitor.close()
