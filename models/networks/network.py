@@ -418,7 +418,7 @@ class Network:
         """The transposed adjacency matrix. Row i contains the weights of the nodes that node i hears."""
         return csr_array((self.arc_weights, self.indices, self.indptr), shape=(self.n, self.n))
 
-    @property
+    @cached_property
     def node_labels(self) -> Sequence[str]:
         """The labels of the nodes; their ids if the network has no labels."""
         return self.labels if self.labels is not None else [str(i) for i in range(self.n)]

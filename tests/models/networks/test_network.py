@@ -21,6 +21,14 @@ def test_neighbours_stand_in_order() -> None:
     assert repr(network) == "<Network network: 4 nodes, 4 edges>"
 
 
+def test_ids_become_labels_only_once() -> None:
+    """Each lie of a user's server reads the labels, so a run would otherwise take quadratic time."""
+    labels = TRIANGLE_AND_TAIL.node_labels
+    assert list(labels) == ["0", "1", "2", "3"]
+    assert TRIANGLE_AND_TAIL.node_labels is labels
+    assert replace(TRIANGLE_AND_TAIL, labels=("a", "b", "c", "d")).node_labels == ("a", "b", "c", "d")
+
+
 def test_self_loops_and_parallel_edges_are_repaired_and_told() -> None:
     network = Network.from_edges(3, [0, 1, 1, 2, 0], [1, 0, 1, 1, 1])
     assert network.notes == ("1 self-loop dropped", "2 parallel edges merged")
