@@ -421,7 +421,7 @@ class Network:
     @cached_property
     def node_labels(self) -> Sequence[str]:
         """The labels of the nodes; their ids if the network has no labels."""
-        return self.labels if self.labels is not None else [str(i) for i in range(self.n)]
+        return self.labels if self.labels is not None else tuple(map(str, range(self.n)))
 
     def neighbours(self, node: int) -> NDArray[np.int32]:
         """Return the neighbours of a node, ascending. In a directed network, these are the nodes that it hears."""

@@ -24,7 +24,7 @@ def test_neighbours_stand_in_order() -> None:
 def test_ids_become_labels_only_once() -> None:
     """Each lie of a user's server reads the labels, so a run would otherwise take quadratic time."""
     labels = TRIANGLE_AND_TAIL.node_labels
-    assert list(labels) == ["0", "1", "2", "3"]
+    assert labels == ("0", "1", "2", "3")  # runs share a network, so none may change them
     assert TRIANGLE_AND_TAIL.node_labels is labels
     assert replace(TRIANGLE_AND_TAIL, labels=("a", "b", "c", "d")).node_labels == ("a", "b", "c", "d")
 
