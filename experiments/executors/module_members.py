@@ -10,10 +10,10 @@ from functools import cached_property
 from types import CodeType, FunctionType, GetSetDescriptorType, MemberDescriptorType, ModuleType
 from typing import Any
 
+from ...core.closures import read_closure_variables
 from ...core.code_owners import is_user_code
 from ...core.pickling import is_importable
 from ...core.signatures import read_members
-from ..user_code.level_contents import read_closure_variables
 from ..user_code.loaded_code import function_checksum
 from ..user_code.value_checksums import compute_value_checksum
 

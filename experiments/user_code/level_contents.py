@@ -15,6 +15,7 @@ from typing import Any
 
 import numpy as np
 
+from ...core.closures import read_closure_variables
 from ...core.code_owners import find_definition
 from ...core.errors import InputError, shorten_text
 from ...core.recorded_paths import MOVED_AFTER_0_11, RecordingPickler, recorded_module
@@ -24,7 +25,6 @@ __all__ = [
     "code_in",
     "compute_checksum_with_sorted_sets",
     "compute_object_checksum",
-    "read_closure_variables",
 ]
 
 # Results folders store checksums of pickles. The protocol is fixed, because pickle's default changed in Python 3.14.
@@ -214,12 +214,3 @@ def _describe_code(thing: type | FunctionType) -> list[Any]:
         return [thing.__bases__, stable]
     closure = [*read_closure_variables(thing).values()]
     return [thing.__code__, thing.__defaults__, thing.__kwdefaults__, closure]
-
-
-def read_closure_variables(function: FunctionType) -> dict[str, Any]:
-    """Return the variables that a function has from the functions around it."""
-    variables = {}
-    for name, cell in zip(function.__code__.co_freevars, function.__closure__ or (), strict=True):
-        with suppress(ValueError):  # the variable has no value yet
-            variables[name] = cell.cell_contents
-    return variables

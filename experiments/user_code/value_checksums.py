@@ -16,10 +16,11 @@ from typing import Any
 
 import numpy as np
 
+from ...core.closures import read_closure_variables
 from ...core.code_owners import is_local_module
 from ...core.copies import GLOBAL_GENERATORS
 from ...core.parameters import Parameters, is_of_accord
-from .level_contents import compute_object_checksum, read_closure_variables
+from .level_contents import compute_object_checksum
 from .origins import INCOMPLETE
 
 __all__ = ["MAX_REPORTED_STRINGS", "compute_value_checksum"]

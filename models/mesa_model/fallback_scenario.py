@@ -11,6 +11,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from ...core.closures import read_closure_variables
 from ...core.errors import InputError
 from ..mesa_bridge.versions import MesaScenario
 from .default_scenario import list_changed_fields
@@ -150,4 +151,4 @@ def _names_scenario_class(expression: ast.expr, init: Any) -> bool:
 
 def _read_outer_names(init: Any) -> dict[str, Any]:
     """Return the global and the enclosed variables of a function."""
-    return {**init.__globals__, **inspect.getclosurevars(init).nonlocals}
+    return {**init.__globals__, **read_closure_variables(init)}

@@ -106,6 +106,18 @@ def test_a_fallback_follows_its_global_variables(monkeypatch):
     assert sweep_prices(WithIf)["profit"].tolist() == [14, 21]
 
 
+def test_a_fallback_follows_its_enclosed_variables():
+    size = 30
+
+    class Enclosed(define_farm(None)):
+        def __init__(self, scenario=None):
+            super().__init__(scenario or Harvest(n=size))
+
+    assert sweep_prices(Enclosed)["profit"].tolist() == [60, 90]
+    size = 7
+    assert sweep_prices(Enclosed)["profit"].tolist() == [14, 21]
+
+
 class Computing(define_farm(None)):
     def __init__(self, rows=5, scenario=None):
         size = rows * 100
