@@ -30,6 +30,7 @@ from accord.core.error_places import locate_error
 from accord.core.errors import InputError
 from accord.core.printing import escape_unknown_letters
 from typer.core import TyperGroup
+lazy from accord.analysis.reports.citation import format_citation
 
 __all__ = ["main"]
 
@@ -51,7 +52,7 @@ TASKS: dict[str, tuple[Callable[..., None], ...]] = {
 
 
 class _Tasks(TyperGroup):
-    """The commands of accord. The types of the arguments depend on the version of typer."""
+    """The commands of accord. The classes of the arguments are private in typer."""
 
     def format_commands(self, ctx: Any, formatter: Any) -> None:
         """List the commands by task, each with its first sentence. typer needs rich for this, which loads slowly."""
@@ -99,8 +100,6 @@ def accord(
 ) -> None:
     """Agent-based models of negotiation, trade and agreement in which some parties lie."""
     if version:
-        from accord.analysis.reports.citation import format_citation
-
         typer.echo(f"accord {__version__}\nTo cite accord: {format_citation()}")
         raise typer.Exit
 

@@ -1,12 +1,13 @@
 """Plain frames: the tables of a sweep in the form that `Result.to_pandas` documents."""
 
 from collections.abc import Mapping
-from typing import Any, TypedDict
+from typing import TypedDict
 
 import pandas as pd
 
 from ..core.columns import choose_unused_column_names
 from ..core.errors import InputError, UnknownNameError
+from ..core.frame_types import AnySeries
 from ..experiments.folders.file_names import FRAMES
 from ..experiments.frames.trade_names import add_trade_names
 from ..experiments.result import Result
@@ -155,7 +156,7 @@ def build_summary_frame(summary: pd.DataFrame, factors: Mapping[str, PlainFactor
     return frame.rename(columns={name: factor["name"] for name, factor in factors.items()})
 
 
-def label_factor(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Series[Any]":
+def label_factor(result: Result, factor: str, column: AnySeries) -> AnySeries:
     """Return the column of a factor: numbers, or categories in the user's words and order."""
     typed = result._levels.get_labels(factor)
     if result._levels.get_names(factor):
@@ -171,13 +172,13 @@ def label_factor(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.S
     return _convert_to_categories(texts, order)
 
 
-def _convert_to_categories(texts: "pd.Series[Any]", order: list[str]) -> "pd.Series[Any]":
+def _convert_to_categories(texts: AnySeries, order: list[str]) -> AnySeries:
     """Return texts as ordered categories. Texts that the order lacks come last."""
     categories = [*dict.fromkeys([*order, *texts.dropna().unique()])]
     return texts.astype(pd.CategoricalDtype(categories, ordered=True)).cat.remove_unused_categories()
 
 
-def _simplify_type(column: "pd.Series[Any]", *, keeps_truth: bool) -> "pd.Series[Any]":
+def _simplify_type(column: AnySeries, *, keeps_truth: bool) -> AnySeries:
     """Return a column without the nullable types of pandas, and with 1 and 0 for true and false.
 
     With `keeps_truth`, booleans stay booleans. They are nullable only if values are missing.

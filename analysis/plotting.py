@@ -8,21 +8,24 @@
 """
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any, Literal, cast, overload
+from typing import Any, Literal, cast, overload
 
 import mesa
 import pandas as pd
+lazy from matplotlib.axes import Axes
+lazy from matplotlib.figure import Figure
+lazy from seaborn import FacetGrid
 
 from ..core.calls import count_as_one_call
 from ..core.errors import InputError, quote_value
 from ..experiments.frames.interval_choice import use_interval
 from ..experiments.result import Result
 from .styles.pyplot_figures import add_to_pyplot
-
-if TYPE_CHECKING:
-    from matplotlib.axes import Axes
-    from matplotlib.figure import Figure
-    from seaborn import FacetGrid
+lazy from .run_plots.picture import picture, picture_on
+lazy from .runs.renamed_columns import find_meant_column
+lazy from .statistics.of_result import list_column_names
+lazy from .styles.fitting import check_place
+lazy from .sweep_plots.picture import draw
 
 __all__ = ["plot"]
 
@@ -31,10 +34,10 @@ __all__ = ["plot"]
 def plot(
     drawn: Result | mesa.Model | pd.DataFrame,
     *columns: str | Sequence[str],
-    ax: "Axes",
+    ax: Axes,
     width: float | None = None,
     **options: Any,
-) -> "Axes": ...
+) -> Axes: ...
 @overload
 def plot(
     drawn: Result | pd.DataFrame,
@@ -43,7 +46,7 @@ def plot(
     ax: None = None,
     width: float | None = None,
     **options: Any,
-) -> "FacetGrid": ...
+) -> FacetGrid: ...
 @overload
 def plot(
     drawn: Result | mesa.Model,
@@ -51,12 +54,12 @@ def plot(
     ax: None = None,
     width: float | None = None,
     **options: Any,
-) -> "Figure": ...
+) -> Figure: ...
 @count_as_one_call
 def plot(
     drawn: Any,
     *columns: str | Sequence[str],
-    ax: "Axes | None" = None,
+    ax: Axes | None = None,
     width: float | None = None,
     **options: Any,
 ) -> Any:
@@ -100,15 +103,11 @@ def plot(
 def _draw_picture(
     drawn: Any,
     columns: Sequence[str | Sequence[str]],
-    ax: "Axes | None",
+    ax: Axes | None,
     width: float | None,
     options: dict[str, Any],
 ) -> Any:
     if isinstance(drawn, Result):
-        from .runs.renamed_columns import find_meant_column
-        from .statistics.of_result import list_column_names
-        from .sweep_plots.picture import draw
-
         if len(columns) > 1:
             raise InputError(
                 "plot takes one column, or one list",
@@ -128,9 +127,6 @@ def _draw_picture(
             raise InputError(
                 f"{given}: a single run has no columns to choose", "call plot() without arguments"
             )
-        from .run_plots.picture import picture, picture_on
-        from .styles.fitting import check_place
-
         check_place(ax, width)
         return picture(drawn, width=width, panel=panel) if ax is None else picture_on(ax, drawn, panel)
     if isinstance(drawn, type) and issubclass(drawn, mesa.Model):

@@ -46,7 +46,7 @@ def negotiate_price(value: float, cost: float, low: float, high: float, deadline
 
 class PlainServer(mesa.Agent):
     model: Any
-    audience: list["PlainServer"]
+    audience: list[PlainServer]
     gain = 0.0
 
     def __init__(self, model: Any, node: int, is_witness: bool) -> None:

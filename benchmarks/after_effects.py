@@ -1,6 +1,6 @@
 """Your own code after accord has run, compared with the same code in a fresh process.
 
-Python 3.13 and later stop optimising a class that has been changed about a thousand times, and an audit hook slows down
+Python stops optimising a class that has been changed about a thousand times, and an audit hook slows down
 every call of `id`. Both effects would last until the process ends.
 """
 

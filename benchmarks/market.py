@@ -66,7 +66,7 @@ def _create_market() -> Market:
 
 
 class _Trader(mesa.Agent):  # type: ignore[misc]
-    def __init__(self, model: "_Plain", limit: int, buys: bool) -> None:
+    def __init__(self, model: _Plain, limit: int, buys: bool) -> None:
         super().__init__(model)
         self.limit, self.buys, self.done = limit, buys, False
 

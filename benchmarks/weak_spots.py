@@ -46,7 +46,7 @@ def measure() -> Iterator[str]:
     yield f"{equal_cells} of {NETWORKS * len(rules)} cells are equal"
 
 
-def _draw_clusters(rng: np.random.Generator) -> "nx.Graph[int]":
+def _draw_clusters(rng: np.random.Generator) -> nx.Graph[int]:
     """Return a connected network of at most 30 nodes, in which each cluster has 1 to 8 links to the next."""
     count = int(rng.integers(2, 5))
     sizes = rng.integers(6, 30 // count + 1, size=count).tolist()

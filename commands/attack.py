@@ -7,6 +7,10 @@ import typer
 from accord.commands import options
 from accord.commands.outcome_lines import show_report
 from accord.models.files.safe_names import file_name
+lazy from accord.analysis.questions.attack import attack as attack_
+lazy from accord.analysis.questions.attack_report import write_attack
+lazy from accord.analysis.questions.incentives import incentives as search
+lazy from accord.analysis.questions.incentives_report import write_incentives
 
 __all__ = ["attack", "incentives"]
 
@@ -68,9 +72,6 @@ def attack(
     accord attack generals traitors=1 "network=complete(n=5)" protocol=phase-king --response agreement
     accord attack servers traitors=1 "conduct=crash(at=0..100)" --response latency --workers 2
     """
-    from accord.analysis.questions.attack import attack as attack_
-    from accord.analysis.questions.attack_report import write_attack
-
     name = f"attack-{model.rpartition(':')[2].lower()}-{response or 'honest_gain'}"
     folder = out or Path("results") / file_name(name)
     found = attack_(
@@ -115,9 +116,6 @@ def incentives(
     accord incentives market "valuation=private-values(buyers=3)" institution=first-price trader=truthful periods=1
     accord incentives dispatch "conduct=misreport(factor=1..2)" --budget 20 --replicates 10 --checks 20
     """
-    from accord.analysis.questions.incentives import incentives as search
-    from accord.analysis.questions.incentives_report import write_incentives
-
     folder = out or Path("results") / file_name(f"incentives-{model.rpartition(':')[2].lower()}")
     factors = options.with_own_parts(options.levels_of(settings, more, is_search=True) or {})
     sizes: dict[str, Any] = {"budget": budget, "replicates": replicates, "checks": checks, "seed": seed or 0}

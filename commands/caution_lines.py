@@ -8,6 +8,7 @@ from typing import Any
 import typer
 from accord.core.cautions import CautionKind
 from accord.core.errors import SettingWarning
+lazy from accord.experiments.user_code.file_paths import without_folders
 
 __all__ = ["show_warnings_briefly", "take_unseen_cautions"]
 
@@ -19,8 +20,6 @@ _seen: set[str] = set()
 
 def take_unseen_cautions(cautions: Iterable[str]) -> list[str]:
     """Return the cautions that this command has not shown yet, and count them as shown."""
-    from accord.experiments.user_code.file_paths import without_folders
-
     unseen = []
     for caution in cautions:
         kind = getattr(caution, "kind", "")

@@ -6,6 +6,14 @@ from typing import Annotated
 import typer
 from accord.commands.options import check_writable, completing, items_of
 from accord.models.files.safe_names import file_name
+lazy from accord.analysis.styles.state_graph import check_format, save_states
+lazy from accord.core.text_form import parse_text_form, text_to_value
+lazy from accord.experiments import explore as explore_
+lazy from accord.experiments.replays.run_file import format_run
+lazy from accord.experiments.storage.outputs import write_outputs
+lazy from accord.models.stores.jepsen_reader import read_history
+lazy from accord.models.stores.linearizability import linearizable
+lazy from accord.models.verdict import Status
 
 __all__ = ["check", "explore"]
 
@@ -89,12 +97,6 @@ def explore(
     accord explore "bracha(echo=2, amplify=2, deliver=2)" --n 4 --traitors 1 --property agreement
     accord explore ticket --n 3
     """
-    from accord.analysis.styles.state_graph import check_format, save_states
-    from accord.core.text_form import parse_text_form, text_to_value
-    from accord.experiments import explore as explore_
-    from accord.experiments.replays.run_file import format_run
-    from accord.experiments.storage.outputs import write_outputs
-
     if graph is not None:
         check_format(graph)
         check_writable(graph)
@@ -163,11 +165,6 @@ def check(
     accord check history.json
     accord check history.json --initial 0
     """
-    from accord.core.text_form import text_to_value
-    from accord.models.stores.jepsen_reader import read_history
-    from accord.models.stores.linearizability import linearizable
-    from accord.models.verdict import Status
-
     operations = read_history(history, keyed=keyed)
     found = linearizable(operations, None if initial is None else text_to_value(initial), budget)
     typer.echo(f"operations     {len(operations):,}")

@@ -9,6 +9,9 @@ from accord.commands import options
 from accord.commands.outcome_lines import show_report
 from accord.core.errors import InputError, quote_value
 from accord.models.files.safe_names import file_name
+lazy from accord.analysis.questions.fitting.fit import fit as calibrate
+lazy from accord.analysis.questions.fitting.report import write_fit
+lazy from accord.core.text_form import outermost
 
 __all__ = ["fit"]
 
@@ -100,9 +103,6 @@ def fit(
     accord fit averaging rule=deffuant rule.epsilon=0.1..0.5 rule.mu=0.05..0.5 --data observed.csv
     accord fit market trader=zero-intelligence --against trader=zip --data sessions.csv --ignore date
     """
-    from accord.analysis.questions.fitting.fit import fit as calibrate
-    from accord.analysis.questions.fitting.report import write_fit
-
     # `settings` has the values of --set, and `more` has the settings that were written without it.
     ranges = _read_ranges(settings, more)
     alternatives = [_read_ranges(_split(changes), more=None) for changes in against or ()]
@@ -150,8 +150,6 @@ def _split(text: str) -> list[str]:
     >>> _split("trader=zip  network=ring(n=9, k=2)")
     ['trader=zip', 'network=ring(n=9, k=2)']
     """
-    from accord.core.text_form import outermost
-
     try:
         masked = outermost(text)  # underscores replace everything in quotes and brackets
     except InputError:

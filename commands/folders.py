@@ -2,16 +2,27 @@
 
 from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
 
 import typer
 from accord.commands.options import Interval, check_writable
 from accord.commands.outcome_lines import show_result
 from accord.core.errors import shorten_text
-
-if TYPE_CHECKING:
-    import pandas as pd
-    from accord.experiments import Result
+lazy import pandas as pd
+lazy from accord.analysis.labels import number, plural
+lazy from accord.analysis.reports.tables import shorten_paths, write_csv
+lazy from accord.analysis.statistics.summary_tables import name_row
+lazy from accord.experiments import Result
+lazy from accord.experiments import bundle as bundle_
+lazy from accord.experiments import compare as compare_
+lazy from accord.experiments import merge as merge_
+lazy from accord.experiments import verify as verify_
+lazy from accord.experiments.folders.questions import QUESTION, is_question, sweeps_in
+lazy from accord.experiments.maintenance.contents import besides_results
+lazy from accord.experiments.maintenance.verifying import unchecked_files
+lazy from accord.experiments.sharing.comparing import SUBFOLDER
+lazy from accord.experiments.storage.revisions import format_resume_advice
+lazy from accord.experiments.user_code.origins import describe_differing_versions
 
 __all__ = ["bundle", "compare", "merge", "verify"]
 
@@ -36,9 +47,6 @@ def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) ->
     \b
     accord verify results/traitors
     """
-    from accord.experiments import verify as verify_
-    from accord.experiments.maintenance.verifying import unchecked_files
-
     faults = verify_(folder)
     for fault in faults:
         typer.echo(str(fault))
@@ -54,9 +62,6 @@ def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) ->
 
 def _advise_on_repair(folder: Path, subfolder: str) -> str:
     """Return how to repair a subfolder, or the folder itself if `subfolder` is empty."""
-    from accord.experiments.folders.questions import is_question
-    from accord.experiments.storage.revisions import format_resume_advice
-
     if not subfolder and is_question(folder):
         return "delete damaged JSON files, and repeat the command that made this folder"
     return format_resume_advice(folder / subfolder)
@@ -64,8 +69,6 @@ def _advise_on_repair(folder: Path, subfolder: str) -> str:
 
 def _show_contents(folder: Path) -> None:
     """List what a folder contains besides results, with at most ten lines of each kind."""
-    from accord.experiments.maintenance.contents import besides_results
-
     kind_by_name = besides_results(folder)
     for kind in dict.fromkeys(kind_by_name.values()):
         names = [name for name in kind_by_name if kind_by_name[name] == kind]
@@ -94,8 +97,6 @@ def merge(
     accord merge results/traitors
     accord merge results/all node-1/part-1-of-2 node-2/part-2-of-2
     """
-    from accord.experiments import merge as merge_
-
     show_result(merge_(folder, parts or ()))
 
 
@@ -125,8 +126,6 @@ def bundle(
     accord bundle results/traitors
     accord bundle results/traitors --out paper/data.zip
     """
-    from accord.experiments import bundle as bundle_
-
     typer.echo(f"archive  {bundle_(folder, out, all_columns=all_columns)}")
 
 
@@ -155,10 +154,6 @@ def compare(
     accord compare results/traitors results/again
     accord compare results/linear results/w-msr --out differences.csv
     """
-    from accord.analysis.labels import plural
-    from accord.analysis.reports.tables import shorten_paths, write_csv
-    from accord.experiments import compare as compare_
-
     if out is not None:
         check_writable(out)
     # The table has a row for each column of the results and each setting that differ. It is empty for equal folders.
@@ -185,19 +180,14 @@ def compare(
     typer.echo(f"{'equal':<20}  {plural(runs, 'run')}")
 
 
-def _open_sweeps(folder: Path) -> list["Result"]:
+def _open_sweeps(folder: Path) -> list[Result]:
     """Return the sweep in a folder, or all sweeps of its question."""
-    from accord.experiments import Result
-    from accord.experiments.folders.questions import is_question, sweeps_in
-
     names = sweeps_in(folder) if is_question(folder) else ["."]
     return [Result.open(folder / name) for name in names]
 
 
-def _show_differing_versions(first_sweeps: list["Result"], second_sweeps: list["Result"]) -> None:
+def _show_differing_versions(first_sweeps: list[Result], second_sweeps: list[Result]) -> None:
     """Show the versions of the software that computed the last runs of two folders, if they differ."""
-    from accord.experiments.user_code.origins import describe_differing_versions
-
     first_sessions = _list_sessions_with_runs(first_sweeps)
     second_sessions = _list_sessions_with_runs(second_sweeps)
     if first_sessions and second_sessions:
@@ -208,21 +198,19 @@ def _show_differing_versions(first_sweeps: list["Result"], second_sweeps: list["
             typer.echo(f"{'made with':<20}  {first_versions} | {second_versions}")
 
 
-def _list_sessions_with_runs(results: list["Result"]) -> list[dict[str, Any]]:
+def _list_sessions_with_runs(results: list[Result]) -> list[dict[str, Any]]:
     """Return the records of the calls that computed runs of some sweeps. Each has the versions of the software."""
     sessions = [session for result in results for session in result.sessions]
     return [session for session in sessions if session["runs"]]
 
 
 def _describe_differences(
-    rows: "pd.DataFrame", table: "pd.DataFrame", first: Path, second: Path
+    rows: pd.DataFrame, table: pd.DataFrame, first: Path, second: Path
 ) -> Iterator[str]:
     """Yield the lines about one column. `rows` are those of the column in the table of all differences.
 
     `accord.experiments.compare` explains the table. In it, "a" stands for the first folder, and "b" for the second.
     """
-    from accord.experiments.folders.questions import QUESTION
-
     column = rows["column"].iloc[0]
     if column == QUESTION:  # these rows are the entries in which two questions differ
         for in_first, in_second in zip(rows["a"], rows["b"], strict=True):
@@ -248,11 +236,8 @@ def _describe_differences(
         yield _describe_largest_difference(with_other_mean, table)
 
 
-def _describe_unmatched_runs(rows: "pd.DataFrame", first: Path, second: Path) -> str:
+def _describe_unmatched_runs(rows: pd.DataFrame, first: Path, second: Path) -> str:
     """Return the line about the runs that only one folder has, with the first one as an example."""
-    from accord.analysis.labels import plural
-    from accord.experiments.sharing.comparing import SUBFOLDER
-
     is_in_first = rows["run_a"].notna().any()
     run_column, folder = ("run_a", first) if is_in_first else ("run_b", second)
     row = rows.sort_values(run_column, kind="stable").iloc[0]
@@ -263,11 +248,8 @@ def _describe_unmatched_runs(rows: "pd.DataFrame", first: Path, second: Path) ->
     return f"{plural(count, 'run')} only in one folder; for example run {row[run_column]} of {folder / subfolder}"
 
 
-def _describe_differing_runs(rows: "pd.DataFrame") -> str:
+def _describe_differing_runs(rows: pd.DataFrame) -> str:
     """Return the line about the runs with other values, with the one that differs most as an example."""
-    from accord.analysis.labels import plural
-    from accord.experiments.sharing.comparing import SUBFOLDER
-
     largest_differences = rows["largest"].fillna(0).to_numpy()  # between two matched runs, for each setting
     row = rows.iloc[int(largest_differences.argmax())]
     of_sweep = f" of {row[SUBFOLDER]}" if SUBFOLDER in row else ""
@@ -278,12 +260,8 @@ def _describe_differing_runs(rows: "pd.DataFrame") -> str:
     )
 
 
-def _describe_largest_difference(rows: "pd.DataFrame", table: "pd.DataFrame") -> str:
+def _describe_largest_difference(rows: pd.DataFrame, table: pd.DataFrame) -> str:
     """Return the line about the setting whose two means differ most."""
-    from accord.analysis.labels import number
-    from accord.analysis.statistics.summary_tables import name_row
-    from accord.experiments.sharing.comparing import SUBFOLDER
-
     distances = rows["difference"].abs().to_numpy()
     row = rows.iloc[int(distances.argmax())]
     line = f"mean {number(row['mean_a'])} | {number(row['mean_b'])}, difference {number(row['difference'])}"

@@ -4,10 +4,21 @@ import re
 from collections.abc import Callable
 from pathlib import Path
 from typing import Annotated, Any
+lazy from tempfile import TemporaryFile
 
 import typer
 from accord.analysis.reports.catalogue_entries import load_catalogue
 from accord.core.errors import InputError, quote_value
+lazy from accord.commands.commas import check_commas
+lazy from accord.core.permissions import is_existing_permitted_file
+lazy from accord.core.text_form import outermost
+lazy from accord.experiments.designs.levels import format_text_argument, read_levels
+lazy from accord.experiments.designs.own_levels import import_classes_and_rename_levels
+lazy from accord.experiments.designs.sampling import METHODS, read_range
+lazy from accord.experiments.folders.links import check_destination
+lazy from accord.experiments.storage.manifest import peek_at_manifest
+lazy from accord.experiments.storage.revisions import has_other_revision, name_first_version
+lazy from accord.experiments.user_code.own_parts import import_named_negmas_negotiators
 
 __all__ = [
     "Budget",
@@ -207,9 +218,6 @@ def levels_of(
 
     In a sample or a search, ranges such as "0.1..0.9" stay texts.
     """
-    from accord.commands.commas import check_commas
-    from accord.experiments.designs.levels import read_levels
-
     read_range = _find_range_reader(design)
     levels: dict[str, Any] = {}
     for setting in [*(settings or []), *(more or [])]:
@@ -274,9 +282,6 @@ def _find_range_reader(design: Any) -> Callable[[str, str], Any] | None:
     """
     if design in (None, "grid", "paired"):
         return None
-    # `sampling` imports numpy, which is slow, so the designs above avoid this import
-    from accord.experiments.designs.sampling import METHODS, read_range
-
     return read_range if design in METHODS else None
 
 
@@ -306,10 +311,6 @@ def nested_levels_of(
 
 def _split_off_condition(setting: str, factors: list[str]) -> tuple[str, str | None]:
     """Return a setting without its condition, and the condition or None. An "if" in quotes or brackets is text."""
-    from accord.core.permissions import is_existing_permitted_file
-    from accord.core.text_form import outermost
-    from accord.experiments.designs.levels import format_text_argument
-
     factor, _, text = setting.partition("=")
     try:
         if_index = outermost(setting).rfind(" if ")  # `outermost` masks everything in quotes and brackets
@@ -350,9 +351,6 @@ def with_own_parts(levels: Any) -> Any:
     # returned as they are.
     if ".py:" not in repr(levels) and "negmas" not in repr(levels):
         return levels
-    from accord.experiments.designs.own_levels import import_classes_and_rename_levels
-    from accord.experiments.user_code.own_parts import import_named_negmas_negotiators
-
     renamed_levels = import_classes_and_rename_levels(levels)
     for factor, choice in renamed_levels.items():
         factor_levels = choice if isinstance(choice, list | tuple) else [choice]
@@ -364,9 +362,6 @@ def check_sweep(folder: Path) -> None:
     """Raise InputError if a folder has the many sweeps of a question, and is no sweep itself."""
     # A question is what accord attack, incentives, fit or threshold answers. It is stored in search.json.
     if (folder / "search.json").exists():
-        from accord.experiments.storage.manifest import peek_at_manifest
-        from accord.experiments.storage.revisions import has_other_revision, name_first_version
-
         sweeps = sorted(manifest.parent for manifest in folder.rglob("manifest.json"))
         alternative = f", or give one sweep, such as {sweeps[0]}" if sweeps else ""
         manifest = peek_at_manifest(sweeps[0]) if sweeps else {}
@@ -381,10 +376,6 @@ def check_sweep(folder: Path) -> None:
 
 def check_writable(out: Path) -> None:
     """Raise InputError if a file cannot be written. Commands check this before they begin any long work."""
-    from tempfile import TemporaryFile
-
-    from accord.experiments.folders.links import check_destination
-
     check_destination(out)
     try:
         # Try to create a file in the nearest folder that already exists.

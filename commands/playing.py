@@ -5,7 +5,7 @@ import shutil
 import sys
 from itertools import count
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 from accord.commands.options import MoreSettings, SeedOption, Settings, completing, single_levels_of
@@ -13,10 +13,27 @@ from accord.commands.runs import RunError
 from accord.core.error_places import place_in
 from accord.core.errors import InputError, UnknownNameError, quote_value
 from accord.core.shell import format_shell_command
-
-if TYPE_CHECKING:
-    from accord.agents.bargaining.transcript import Transcript
-    from accord.agents.bargaining.turns import Reply, Turn
+lazy from accord.agents.bargaining.points import shown
+lazy from accord.agents.bargaining.transcript import Transcript
+lazy from accord.agents.bargaining.turns import Reply, Turn, played_by
+lazy from accord.agents.bargaining.view import Answer
+lazy from accord.agents.language.asking import ask
+lazy from accord.agents.language.speaker import find_language_model_parts
+lazy from accord.analysis.reports.game_results import describe_results
+lazy from accord.analysis.reports.games import (
+    describe_decision,
+    describe_moves,
+    describe_rules,
+    describe_worth,
+    find_persons,
+    make_printable,
+    name_parties,
+)
+lazy from accord.analysis.subjects.model_types import has_tables
+lazy from accord.experiments import sweep
+lazy from accord.experiments.frames.unanswered import status_by_ending
+lazy from accord.experiments.user_code.loading import load_model
+lazy from accord.models.mesa_model import add_open_parameters
 
 __all__ = ["Terminal", "play", "reply_of"]
 
@@ -49,15 +66,6 @@ def play(
     accord play negotiation rivals=person tactic=micro domain=flat --seed 3
     accord replay results/game-1 0
     """
-    from accord.agents.bargaining.turns import played_by
-    from accord.agents.language.speaker import find_language_model_parts
-    from accord.analysis.reports.game_results import describe_results
-    from accord.analysis.subjects.model_types import has_tables
-    from accord.experiments import sweep
-    from accord.experiments.frames.unanswered import status_by_ending
-    from accord.experiments.user_code.loading import load_model
-    from accord.models.mesa_model import add_open_parameters
-
     levels = single_levels_of(settings, more)
     # If a Mesa model takes any keyword argument, the user's settings become its parameters.
     model_class = add_open_parameters(load_model(model), levels)
@@ -102,8 +110,6 @@ def play(
 
 def _describe_last_moves(run: object) -> list[str]:
     """Return the last two moves of each session with a person. They show how it ended."""
-    from accord.analysis.reports.games import describe_moves, find_persons, name_parties
-
     lines: list[str] = []
     # A table is one session of negotiation, and a seat is the index of a party in it.
     for table in getattr(run, "tables", ()):
@@ -130,17 +136,13 @@ class Terminal:
         # the number of moves that each party has seen, by the transcript of its session and its seat
         self._seen_moves: dict[tuple[Transcript | None, int], int] = {}
 
-    def __call__(self, turn: "Turn") -> str:
+    def __call__(self, turn: Turn) -> str:
         """Return the person's answer to a turn."""
-        from accord.agents.language.asking import ask
-
         # `ask` handles the request like one to a language model, and the function takes the place of the server.
         return ask(turn.request, lambda _: self._ask_person(turn))
 
-    def _ask_person(self, turn: "Turn") -> str:
+    def _ask_person(self, turn: Turn) -> str:
         """Show what is new, and read commands until one of them is a move. Return this move as an answer."""
-        from accord.analysis.reports.games import describe_worth, make_printable
-
         moves = _format_moves(turn)
         self._show_news(turn, moves)
 
@@ -163,10 +165,8 @@ class Terminal:
             except InputError as error:
                 typer.echo(f"Not possible: {make_printable(str(error))}")
 
-    def _show_news(self, turn: "Turn", moves: list[str]) -> None:
+    def _show_news(self, turn: Turn, moves: list[str]) -> None:
         """Show the rules at a person's first turn, then the moves that the person has not seen, and the decision."""
-        from accord.analysis.reports.games import describe_decision, make_printable
-
         party = (turn.view.transcript, turn.view.seat)
         if party not in self._seen_moves:
             typer.echo(f"\n{_format_rules(turn)}\n\n{_format_commands(turn)}")
@@ -191,7 +191,7 @@ class Terminal:
         return typed.strip()
 
 
-def reply_of(turn: "Turn", typed: str) -> "Reply":
+def reply_of(turn: Turn, typed: str) -> Reply:
     """Return the move that a command such as "offer 3 red # Fair?" describes.
 
     Raises
@@ -199,9 +199,6 @@ def reply_of(turn: "Turn", typed: str) -> "Reply":
     InputError
         If the command or a value is unknown.
     """
-    from accord.agents.bargaining.turns import Reply
-    from accord.agents.bargaining.view import Answer
-
     move, _, text = typed.partition("#")
     word, _, arguments = move.strip().partition(" ")
     if word.lower() in ("o", "offer"):
@@ -223,7 +220,7 @@ def reply_of(turn: "Turn", typed: str) -> "Reply":
     return Reply(answers[word.lower()], text.strip())
 
 
-def _read_outcome(turn: "Turn", typed: str) -> int:
+def _read_outcome(turn: Turn, typed: str) -> int:
     """Return the index of the outcome with the typed values, which has one value for each issue, such as the price.
 
     The values are in the order of the issues, or have the form ISSUE=VALUE.
@@ -255,34 +252,26 @@ def _read_outcome(turn: "Turn", typed: str) -> int:
     return turn.outcome(values)
 
 
-def _format_best_offer(turn: "Turn") -> str:
+def _format_best_offer(turn: Turn) -> str:
     """Return the command for the best offer."""
-    from accord.agents.bargaining.points import shown
-
     space = turn.view.space
     best_outcome = int(turn.view.profile.order[0])  # `order` ranks the outcomes for this party
     levels = zip(space.issues, space.levels(best_outcome), strict=True)
     return "offer " + shlex.join(str(shown(issue, level)) for issue, level in levels)
 
 
-def _format_rules(turn: "Turn") -> str:
-    from accord.analysis.reports.games import describe_rules
-
+def _format_rules(turn: Turn) -> str:
     return "\n".join(describe_rules(turn))
 
 
-def _format_moves(turn: "Turn") -> list[str]:
-    from accord.analysis.reports.games import describe_moves, name_parties
-
+def _format_moves(turn: Turn) -> list[str]:
     view = turn.view
     names = name_parties(view.transcript, view.seat) if view.transcript else []
     lines = describe_moves(list(view.transcript or ()), view.space, names, view.profile.utilities)
     return [f"  {line}" for line in lines]
 
 
-def _format_commands(turn: "Turn") -> str:
-    from accord.analysis.reports.games import make_printable
-
+def _format_commands(turn: Turn) -> str:
     return f"""Commands (the first letter is enough; add a text to a move after #):
   offer VALUES   make an offer, such as: {make_printable(_format_best_offer(turn))} # This is my price.
   accept         accept the latest offer

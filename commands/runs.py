@@ -8,7 +8,8 @@ from logging import DEBUG, ERROR, NOTSET, WARNING, LogRecord, getLogger
 from math import inf
 from pathlib import Path
 from time import monotonic
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
+lazy from shutil import get_terminal_size
 
 import typer
 from accord.agents.language.records import Usage
@@ -17,11 +18,21 @@ from accord.commands.options import Code, Model, check_writable, single_levels_o
 from accord.core.errors import InputError, quote_value
 from accord.core.shell import format_shell_command
 from accord.core.text_form import has_address_colon
-
-if TYPE_CHECKING:
-    from accord.experiments import Result
-    from accord.models import AgreementModel
-    from accord.models.messages.trace import Schedule
+lazy from accord.analysis.reports.dialogue import describe_dialogue
+lazy from accord.analysis.run_plots.sequences.chart import MOST_IN_FILE, SequenceChart
+lazy from accord.analysis.subjects.model_types import has_schedule
+lazy from accord.core.misspelt_keys import reject_misspelt_keys_of_run
+lazy from accord.core.side_effects import SideEffectError
+lazy from accord.experiments import Result, VersionWarning, read_run, write_run
+lazy from accord.experiments.replays import replaying
+lazy from accord.experiments.replays.run_file import format_run
+lazy from accord.experiments.storage.outputs import check_outputs, draft_outputs, write_outputs
+lazy from accord.experiments.storage.packet import one_line
+lazy from accord.experiments.user_code.loading import forbid_sweeps, load_model
+lazy from accord.models import AgreementModel, MessageModel
+lazy from accord.models.mesa_model import add_open_parameters
+lazy from accord.models.messages.shrinking import shrink as shrink_
+lazy from accord.models.messages.trace import Schedule
 
 __all__ = ["RunError", "recorded_run", "replay", "shrink"]
 
@@ -108,8 +119,6 @@ def replay(
                 finished_run, log_messages = _repeat_run(where, _read_run_number(arguments), model, code)
         finally:  # the answers also explain a run that fails
             if usage.answers:
-                from accord.analysis.reports.dialogue import describe_dialogue
-
                 typer.echo("\n".join([*describe_dialogue(usage, finished_run), ""]))
 
     script = getattr(finished_run, "script", None)  # only a run that follows a recorded schedule has one
@@ -181,12 +190,6 @@ def shrink(
     accord shrink results/byzantine-threshold 17 --violated validity --out split.json
     accord replay results/byzantine-threshold/shrunk/17.json
     """
-    from accord.analysis.subjects.model_types import has_schedule
-    from accord.experiments import write_run
-    from accord.experiments.replays.run_file import format_run
-    from accord.experiments.storage.outputs import check_outputs, draft_outputs, write_outputs
-    from accord.models.messages.trace import Schedule
-
     is_named = out is not None  # only a file that the user names may replace any other
     if out is None:
         out = where.with_suffix(".shrunk.json") if run is None else where / "shrunk" / f"{run}.json"
@@ -224,11 +227,8 @@ def shrink(
         raise typer.Exit(130)  # the usual exit code after Ctrl-C
 
 
-def _shrink_schedule(original: Any, violated: str | None, time_limit: float | None) -> tuple["Schedule", str]:
+def _shrink_schedule(original: Any, violated: str | None, time_limit: float | None) -> tuple[Schedule, str]:
     """Return the shortest schedule found, and the reason why the search stopped early (empty if it did not)."""
-    from accord.models.messages.shrinking import shrink as shrink_
-    from accord.models.messages.trace import Schedule
-
     original_length = len(Schedule.of(original))
     deadline = monotonic() + (inf if time_limit is None else time_limit)
     best: Schedule | None = None
@@ -268,13 +268,8 @@ def _read_run_number(arguments: list[str]) -> int | None:
 
 def _run_model(
     where: Path, settings: list[str], seed: int | None, model_option: str | None
-) -> "AgreementModel":
+) -> AgreementModel:
     """Run the model that `where` names once, and return it. `model_option` is --model, which is refused here."""
-    from accord.core.misspelt_keys import reject_misspelt_keys_of_run
-    from accord.experiments.user_code.loading import load_model
-    from accord.models import MessageModel
-    from accord.models.mesa_model import add_open_parameters
-
     if where.suffix == ".json" or (where.is_dir() and str(where) not in load_catalogue("model")):
         raise InputError(f"the settings of the runs in {where} are recorded", f"remove {' '.join(settings)}")
     if model_option is not None:
@@ -289,7 +284,7 @@ def _run_model(
     return model_class(scenario, rng=seed or 0).run()
 
 
-def recorded_run(file: str, settings: Mapping[str, str]) -> "AgreementModel":
+def recorded_run(file: str, settings: Mapping[str, str]) -> AgreementModel:
     """Return the run of a run file."""
     if settings:
         raise InputError(f"the settings of the run in {file} are recorded", f"remove {', '.join(settings)}")
@@ -304,14 +299,11 @@ class RunError(Exception):
 
 def _repeat_run(
     where: Path, run: int | None, model_option: str | None, code: list[Path] | None = None
-) -> tuple["AgreementModel", list[LogMessage]]:
+) -> tuple[AgreementModel, list[LogMessage]]:
     """Repeat the run in a run file, or the one with the number `run` in a folder.
 
     Return its model, and the log messages that say whether it ended as recorded. `model_option` is --model.
     """
-    from accord.experiments import Result, read_run
-    from accord.experiments.user_code.loading import forbid_sweeps, load_model
-
     with forbid_sweeps():  # importing the user's file must not start a sweep
         model = None if model_option is None else load_model(model_option)
     if where.suffix == ".json":
@@ -334,10 +326,6 @@ def _repeat_run(
 @contextmanager
 def _collect_log_messages() -> Iterator[list[LogMessage]]:
     """Collect the messages about a run that the block repeats. If the run fails, show them and raise a RunError."""
-    from accord.experiments import VersionWarning
-    from accord.experiments.replays import replaying
-    from accord.experiments.storage.packet import one_line
-
     show_other_warning = warnings.showwarning
     messages: list[LogMessage] = []
 
@@ -377,7 +365,7 @@ def _show_log_messages(messages: Iterable[LogMessage], min_level: int = DEBUG) -
             typer.echo(f"accord: {text}", err=True)
 
 
-def _suggest_run_number(result: "Result") -> str:
+def _suggest_run_number(result: Result) -> str:
     """Return a run number as an example, if possible of a run that violates a property."""
     runs = result.runs
     columns = set(map(str, runs.columns))
@@ -390,7 +378,7 @@ def _suggest_run_number(result: "Result") -> str:
     return str(runs["run"].iloc[0]) if len(runs) else "0"
 
 
-def _show_run(model: "AgreementModel", out: Path | None, window: tuple[float, float] | None = None) -> None:
+def _show_run(model: AgreementModel, out: Path | None, window: tuple[float, float] | None = None) -> None:
     """Show the verdict, the first deals and the chart of a run. Write the chart to a file if `out` is given.
 
     With a `window`, the chart shows only the events between these two times.
@@ -409,13 +397,8 @@ def _show_run(model: "AgreementModel", out: Path | None, window: tuple[float, fl
     typer.echo("\n".join(lines))
 
 
-def _render_chart(model: "AgreementModel", out: Path | None, window: tuple[float, float] | None) -> list[str]:
+def _render_chart(model: AgreementModel, out: Path | None, window: tuple[float, float] | None) -> list[str]:
     """Return the lines that show the sequence chart of a run, and write the chart to `out` if that is given."""
-    from shutil import get_terminal_size
-
-    from accord.analysis.run_plots.sequences.chart import MOST_IN_FILE, SequenceChart
-    from accord.core.side_effects import SideEffectError
-
     try:
         chart = SequenceChart.of(model)
     except SideEffectError as error:  # the chart would have to repeat the run, which is not allowed
@@ -441,7 +424,7 @@ def _render_chart(model: "AgreementModel", out: Path | None, window: tuple[float
     return ["", text]
 
 
-def _format_outcome(model: "AgreementModel") -> str:
+def _format_outcome(model: AgreementModel) -> str:
     """Return the last values of a model that has no properties."""
     values = {"steps": model.clock, **model.outcome()}
     width = max(map(len, values))

@@ -5,6 +5,8 @@ from typing import Annotated
 import typer
 from accord.commands import options
 from accord.commands.outcome_lines import show_report
+lazy from accord.analysis.questions.sensitivity import ResponseError
+lazy from accord.analysis.questions.sensitivity import sensitivity as sensitivity_
 
 __all__ = ["sensitivity"]
 
@@ -52,9 +54,6 @@ def sensitivity(
     accord sensitivity averaging network=karate traitors=0..6 "rule=linear,w-msr" --response steps
     accord sensitivity mine.py:MyModel size=10..50 p=0.1..0.9 --response Gini --method morris
     """
-    from accord.analysis.questions.sensitivity import ResponseError
-    from accord.analysis.questions.sensitivity import sensitivity as sensitivity_
-
     try:
         found = sensitivity_(
             model,

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext
 from logging import WARNING, getLogger
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 from accord.analysis.reports.catalogue_entries import load_catalogue
@@ -15,9 +15,11 @@ from accord.core.calls import count_as_one_call
 from accord.core.errors import InputError
 from accord.core.shell import format_shell_command
 from accord.models.files.safe_names import file_name
-
-if TYPE_CHECKING:
-    from accord.experiments import Study
+lazy from accord.experiments import Study, read_study
+lazy from accord.experiments import resume as resume_
+lazy from accord.experiments.executors.running import run_plan
+lazy from accord.experiments.plans.dry import dry_run
+lazy from accord.experiments.plans.planning import build_plan
 
 __all__ = ["resume", "run", "sweep"]
 
@@ -25,8 +27,6 @@ __all__ = ["resume", "run", "sweep"]
 @contextmanager
 def _dry_if(is_dry: bool) -> Iterator[None]:
     """End the command after the ``with`` block if its sweep is a dry run."""
-    from accord.experiments.plans.dry import dry_run
-
     with dry_run(typer.echo) if is_dry else nullcontext():
         yield
     if is_dry:
@@ -75,8 +75,6 @@ def run(
     accord run my-study.toml
     """
     import_libraries(*REPORT_MODULES)
-    from accord.experiments import read_study
-
     if study in load_catalogue("model") and study not in load_catalogue("study"):
         raise InputError(
             f"{study} is a model, not a study",
@@ -167,9 +165,6 @@ def sweep(
     accord sweep mine.py:MyModel --set "size=10,20" --workers 2
     """
     import_libraries()
-    from accord.experiments.executors.running import run_plan
-    from accord.experiments.plans.planning import build_plan
-
     if model in load_catalogue("study") and model not in load_catalogue("model"):
         raise InputError(
             f"{model} is a study, not a model",
@@ -240,8 +235,6 @@ def resume(
     """
     options.check_sweep(folder)
     import_libraries()
-    from accord.experiments import resume as resume_
-
     result = resume_(
         folder,
         workers=1 if cluster else workers,

@@ -9,6 +9,10 @@ from accord.commands.outcome_lines import show_report
 from accord.core.errors import NoEffectWarning, quote_value
 from accord.core.user_line import warn_at_user_line
 from accord.models.files.safe_names import file_name
+lazy from accord.analysis.questions.conditions import is_condition
+lazy from accord.analysis.questions.threshold import threshold as threshold_
+lazy from accord.analysis.questions.threshold_report import first_screen
+lazy from accord.analysis.reports.document import Report
 
 __all__ = ["threshold"]
 
@@ -84,10 +88,6 @@ def threshold(
     accord threshold traitors --factor traitors --target 0.5
     accord threshold chain attack=double-spend delay=0 share=0.02..0.48..0.02 "confirmations=1,2,4,8" --factor share --response double_spent --target 0.1
     """  # noqa: E501 (shells continue a line in different ways)
-    from accord.analysis.questions.threshold import threshold as threshold_
-    from accord.analysis.questions.threshold_report import first_screen
-    from accord.analysis.reports.document import Report
-
     name = Path(study).stem if study.endswith(".toml") else study.rpartition(":")[2].lower()
     folder = out or Path("results") / "threshold" / file_name(name)
     found = threshold_(
@@ -115,8 +115,6 @@ def threshold(
 
 def _response(given: list[str]) -> str:
     """Return all conditions together. A name is a single value, so the last one counts."""
-    from accord.analysis.questions.conditions import is_condition
-
     if all(map(is_condition, given)):
         return str(options.condition_of(given))
     if any(map(is_condition, given)):

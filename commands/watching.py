@@ -7,6 +7,16 @@ import typer
 from accord.commands import options
 from accord.commands.runs import recorded_run
 from accord.core.errors import InputError
+lazy from accord.agents.language.meter import Meter
+lazy from accord.agents.language.speaker import find_language_model_parts
+lazy from accord.analysis.browser.address import Address
+lazy from accord.analysis.browser.server import serve
+lazy from accord.analysis.browser.site import Site
+lazy from accord.analysis.subjects.model_types import has_schedule
+lazy from accord.core.parameters import get_public_name, has_own_code
+lazy from accord.core.typed_text import format_parameter, format_with_tuples
+lazy from accord.experiments.stored_code.class_loading import register_code
+lazy from accord.models.catalogue import models
 
 __all__ = ["watch"]
 
@@ -55,17 +65,6 @@ def watch(
     accord watch explored/minimum-termination.json
     accord watch results/traitors
     """
-    from accord.agents.language.meter import Meter
-    from accord.agents.language.speaker import find_language_model_parts
-    from accord.analysis.browser.address import Address
-    from accord.analysis.browser.server import serve
-    from accord.analysis.browser.site import Site
-    from accord.analysis.subjects.model_types import has_schedule
-    from accord.core.parameters import get_public_name, has_own_code
-    from accord.core.typed_text import format_parameter, format_with_tuples
-    from accord.experiments.stored_code.class_loading import register_code
-    from accord.models.catalogue import models
-
     if model is not None and model not in models and Path(model).is_dir():
         if results is not None:
             raise InputError(f"{model} is a folder, and --results names another one", "name only one of them")

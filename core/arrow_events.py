@@ -11,6 +11,8 @@ from functools import cache, wraps
 from types import FrameType
 from typing import Any
 
+lazy from pyarrow import dataset, fs, lib, parquet, util
+
 __all__ = ["ARROW_OPEN", "ARROW_READ", "announce_arrow_files", "announce_arrow_paths"]
 
 ARROW_OPEN = "accord.arrow_open"
@@ -22,8 +24,6 @@ ARROW_READ = "accord.arrow_read"
 
 def announce_arrow_files() -> None:
     """Let pyarrow raise an audit event before it can write a file. Call this only once."""
-    from pyarrow import dataset, parquet
-
     announce_arrow_paths()
     parquet.ParquetWriter.__init__ = _announce_writer(parquet.ParquetWriter.__init__)
     dataset._filesystemdataset_write = _announce_writer(dataset._filesystemdataset_write)
@@ -32,8 +32,6 @@ def announce_arrow_files() -> None:
 @cache
 def announce_arrow_paths() -> None:
     """Let pyarrow raise an audit event for each path that it reads or writes."""
-    from pyarrow import fs, lib, util
-
     # CSV, Feather, IPC, ORC and plain streams all encode their path with this function, but so do their readers.
     encode = lib.encode_file_path
 

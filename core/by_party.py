@@ -190,7 +190,7 @@ class PerParty(Parameters):
         """Return the value that the entry of a party stands for: by default a number. An empty entry is None."""
         try:
             number = float(entry)
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             number = float("nan")
         if not isfinite(number):
             shown = "an empty entry" if entry is None else quote_value(entry)

@@ -14,7 +14,7 @@ from functools import cached_property, lru_cache
 from importlib import import_module
 from pathlib import Path, PurePath
 from types import FunctionType, ModuleType
-from typing import Any, Generic, TypeVar, get_args
+from typing import Any, get_args
 
 from pydantic import BeforeValidator, Field, PlainSerializer, WithJsonSchema
 
@@ -39,8 +39,6 @@ from .user_classes import (
 __all__ = ["Catalogue", "FileCatalogue", "find_catalogue", "find_field_catalogue", "is_changed"]
 
 
-T = TypeVar("T")
-
 # An entry is the public object of a file, usually a class. A choice is anything with which a user selects an entry, and
 # a part is the resulting object, such as a rule with its parameters. Its text form is a text such as "ring(n=20)".
 # Users can also choose classes of agents. These are recognised by their methods: every class of Mesa agents has
@@ -53,7 +51,7 @@ _GIVEN_OBJECT = re.compile(  # an example is "given(club#1a2b3c4d, directed=True
     re.DOTALL,
 )
 """The text form of an object made in Python. It contains the name of the object, which can have any characters."""
-_CATALOGUES: list["Catalogue[Any]"] = []  # all catalogues that have been created so far
+_CATALOGUES: list[Catalogue[Any]] = []  # all catalogues that have been created so far
 _MAX_JOINED_PARTS = 100  # largest number of parts that are joined with +
 _MAX_CACHED_TEXTS = 1_000  # a web server may receive any number of different choices
 
@@ -113,7 +111,7 @@ def is_changed(canonical: Mapping[str, Any], parameter: str) -> bool:
     return bool(defaults) and comparable not in defaults
 
 
-class Catalogue(Mapping[str, T], Generic[T]):
+class Catalogue[T](Mapping[str, T]):
     """The public objects of the files in a folder, by name.
 
     Parameters
@@ -428,7 +426,7 @@ class Catalogue(Mapping[str, T], Generic[T]):
         return validator, serializer, schema
 
 
-class FileCatalogue(Catalogue[T]):
+class FileCatalogue[T](Catalogue[T]):
     """A catalogue that also accepts paths to users' files.
 
     Parameters

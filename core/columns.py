@@ -2,12 +2,12 @@
 
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import KW_ONLY, dataclass, field
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple, Self, TypedDict, Unpack, get_args
+from typing import Any, Literal, NamedTuple, Self, TypedDict, Unpack, get_args
+
+lazy import pandas as pd
 
 from .errors import InputError, quote_value
-
-if TYPE_CHECKING:
-    import pandas as pd
+from .frame_types import AnySeries, BoolSeries, Frame
 
 __all__ = [
     "Column",
@@ -261,12 +261,12 @@ class Quantity(NamedTuple):
 
     title: str
     needs: tuple[str, ...]
-    of: "Callable[[pd.DataFrame], pd.Series[Any]]"
+    of: Callable[[Frame], AnySeries]
     is_share: bool = True
     properties: tuple[str, ...] = ()
-    fails: "Callable[[pd.DataFrame], pd.Series[bool]] | None" = None
+    fails: Callable[[Frame], BoolSeries] | None = None
     is_awaited: bool = False
-    tested: "Callable[[pd.DataFrame], pd.Series[bool]] | None" = None
+    tested: Callable[[Frame], BoolSeries] | None = None
     is_duration: bool = False
     marks: tuple[str, ...] = ()
     is_distance: bool = False
@@ -287,10 +287,8 @@ class Quantity(NamedTuple):
         """Whether all values lie between 0 and 1."""
         return not (self.is_duration or self.is_distance)
 
-    def mark_yes_or_no(self, runs: "pd.DataFrame") -> "pd.Series[bool]":
+    def mark_yes_or_no(self, runs: pd.DataFrame) -> BoolSeries:
         """Mark the runs in which the quantity can only be 0 or 1."""
-        import pandas as pd
-
         if self.total is None:
             return pd.Series(self.is_share, index=runs.index)
         return ~(runs[self.total].astype("float64") > 1)  # a failed run has no total

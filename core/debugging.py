@@ -23,7 +23,7 @@ def interrupt_on_quit() -> Iterator[None]:
     except BdbQuit as error:
         raise DebuggerQuit from error
     except SystemExit as error:
-        if _includes_debugger(walk_tb(error.__traceback__)):  # since Python 3.14, `quit` calls sys.exit
+        if _includes_debugger(walk_tb(error.__traceback__)):  # `quit` calls sys.exit
             # pdb expects the process to end, and its interrupted debugger would ignore all later breakpoints
             sys.modules["pdb"].Pdb._last_pdb_instance = None
             raise DebuggerQuit from error

@@ -164,7 +164,7 @@ class InputError(ValueError):
         values: Mapping[str, Any] | None = None,
         changes: Iterable[tuple[str, object]] = (),
         owners: Iterable[object] = (),
-        others: Iterable["InputError"] = (),
+        others: Iterable[InputError] = (),
         point: str = "",
         point_fix: str = "",
     ) -> None:
@@ -226,7 +226,7 @@ class InputError(ValueError):
             return self.but(others=(*self.others[:-1], self.others[-1].add_fix(fix)))
         return self.but(fix=_join_clauses(self.fix, fix))
 
-    def list_errors(self) -> list["InputError"]:
+    def list_errors(self) -> list[InputError]:
         """Return this error and all `others` that its message reports."""
         return [self, *(error for other in self.others for error in other.list_errors())]
 
@@ -235,7 +235,7 @@ class InputError(ValueError):
         return render_refusal(self)
 
     @classmethod
-    def from_validation(cls, error: ValidationError, owner: str, known: Iterable[str] = ()) -> "InputError":
+    def from_validation(cls, error: ValidationError, owner: str, known: Iterable[str] = ()) -> InputError:
         """Return an error for pydantic's report. If this has several errors, the later ones are its `others`.
 
         `owner` is the name of the object that pydantic has checked, and `known` are the names of its fields.

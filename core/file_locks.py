@@ -18,6 +18,8 @@ from io import BufferedWriter
 from pathlib import Path
 from weakref import WeakSet
 
+lazy from filelock import FileLock, SoftFileLock, Timeout
+
 from .errors import InputError
 
 __all__ = ["LockError", "LockHeldError", "lock_file", "wait_for_lock"]
@@ -73,8 +75,6 @@ def wait_for_lock(path: Path) -> Iterator[None]:
 
 
 def _lock_with_marker(path: Path, *, waits: bool) -> _Release:
-    from filelock import SoftFileLock, Timeout
-
     # the file itself cannot be the marker, because it stays in every folder that the system has tried to lock
     marker = path.with_name(f"{path.name}.tmp")
     lock = SoftFileLock(marker)
@@ -89,8 +89,6 @@ def _lock_with_marker(path: Path, *, waits: bool) -> _Release:
 if sys.platform == "win32":
 
     def _lock_through_system(path: Path, *, waits: bool) -> _Release:
-        from filelock import FileLock, Timeout
-
         lock = FileLock(path)
         try:
             lock.acquire(timeout=-1 if waits else 0)

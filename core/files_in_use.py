@@ -10,22 +10,18 @@ import sys
 from collections.abc import Callable
 from pathlib import Path
 from time import sleep
-from typing import ParamSpec, TypeVar
 
 __all__ = ["FileInUseError", "find_file_in_use", "retry_while_in_use", "write_text_file"]
 
 _PAUSES = (0.05, 0.15, 0.3, 0.5, 1.0, 1.0)  # in seconds
 _WINDOWS_CODES = (5, 32, 33)  # access denied, sharing violation, lock violation
 
-Arguments = ParamSpec("Arguments")
-Returned = TypeVar("Returned")
-
 
 class FileInUseError(PermissionError):
     """Another program holds a file open. Windows gives the same error for a protected file, so the text names both."""
 
     @classmethod
-    def of(cls, path: str) -> "FileInUseError":
+    def of(cls, path: str) -> FileInUseError:
         """Return the error for a file, or for a folder that contains it."""
         subject = "this folder, or a file in it," if Path(path).is_dir() else "this file"
         reason = f"{subject} is open in another program, or protected; close it there, and try again"
@@ -51,7 +47,7 @@ def find_file_in_use(error: OSError) -> str | None:
     return existing if is_refused and Path(existing).is_file() else None
 
 
-def retry_while_in_use(
+def retry_while_in_use[**Arguments, Returned](
     action: Callable[Arguments, Returned], *arguments: Arguments.args, **options: Arguments.kwargs
 ) -> Returned:
     """Call a function that opens, renames or deletes a file, and wait up to three seconds if the file is in use.

@@ -6,6 +6,7 @@ import sys
 from contextlib import suppress
 from math import inf
 from pathlib import Path
+lazy import resource
 
 from .errors import InputError
 
@@ -32,8 +33,6 @@ def find_memory_limit() -> float:
     """Return the bytes that the computer, the container and ``ulimit`` allow; infinity if none of them is known."""
     if sys.platform == "win32":
         return inf
-    import resource
-
     physical = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
     for file in _CONTAINER_LIMITS:
         with suppress(OSError, ValueError):  # there is no such file, or it says "max"

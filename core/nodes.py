@@ -5,7 +5,7 @@ by a copy that also knows the ids. The copy has the same text form, so stored ru
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Annotated, Any, ClassVar, Self, TypeVar
+from typing import Annotated, Any, ClassVar, Self
 
 from pydantic import BeforeValidator, NonNegativeInt, TypeAdapter
 
@@ -24,7 +24,6 @@ __all__ = [
     "resolve_node_names",
 ]
 
-T = TypeVar("T")
 _ID = TypeAdapter(NonNegativeInt)
 
 
@@ -155,7 +154,7 @@ def find_parts_with_nodes(value: Any) -> Iterator[WithNodes]:
             yield from find_parts_with_nodes(entry)
 
 
-def resolve_node_names(value: T, labels: Sequence[str]) -> T:
+def resolve_node_names[T](value: T, labels: Sequence[str]) -> T:
     """Return the value of a parameter, in which all parts know the ids of the nodes that they name.
 
     `labels` has the name of each node. Raises InputError if a part has another name.

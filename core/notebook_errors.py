@@ -86,6 +86,6 @@ def _name_source(file: str) -> str:
     """Return a name such as "Cell In[3]" for the temporary file of a cell, and otherwise the path."""
     try:
         name = _get_shell().compile.format_code_name(file)
-    except AttributeError:  # no shell runs, or it is too old to name its cells
+    except AttributeError:  # no shell runs
         name = None
     return " ".join(name or ("File", file))

@@ -4,7 +4,6 @@ The parameter `steps` thus becomes the field, the factor and the column `steps_p
 """
 
 from collections.abc import Collection, Mapping
-from typing import TypeVar
 
 from .errors import InputError
 
@@ -13,8 +12,6 @@ __all__ = ["add_suffixes", "choose_field_name", "find_factor_name", "remove_suff
 _COLUMNS = ("run", "replicate", "status", "vacuous", "steps", "seconds", "error", "traceback")
 _FIELD_NAMES = {column: f"{column}_parameter" for column in _COLUMNS}
 _PARAMETER_NAMES = {field: parameter for parameter, field in _FIELD_NAMES.items()}
-
-_Value = TypeVar("_Value")
 
 
 def choose_field_name(parameter: str, parameters: Collection[str]) -> str:
@@ -40,7 +37,7 @@ def find_factor_name(given: str, fields: Collection[str]) -> str:
     return _FIELD_NAMES[parameter] + dot + path
 
 
-def add_suffixes(given: Mapping[str, _Value], fields: Collection[str]) -> dict[str, _Value]:
+def add_suffixes[Value](given: Mapping[str, Value], fields: Collection[str]) -> dict[str, Value]:
     """Return some settings by the names of their factors. Raise InputError if one is given by both its names."""
     renamed = {}
     for name, value in given.items():

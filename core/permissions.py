@@ -44,7 +44,7 @@ def permitted(path: str) -> Path:
         containing = [root for root in _permitted_paths if _make_absolute(path).is_relative_to(root)]
         try:
             is_permitted = any(file.resolve().is_relative_to(root.resolve()) for root in containing)
-        except (OSError, RuntimeError):  # symbolic links that form a cycle
+        except OSError:  # the links cannot be followed
             is_permitted = False
         if not is_permitted:
             raise InputError(
@@ -65,7 +65,7 @@ def is_existing_permitted_file(path: str) -> bool:
     """Return whether there is a file with this path. False if `only_from` does not permit it."""
     try:
         return permitted(path).is_file()
-    except (InputError, OSError):  # for example, the text is too long for a path
+    except InputError, OSError:  # for example, the text is too long for a path
         return False
 
 

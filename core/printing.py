@@ -10,11 +10,9 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import wraps
 from io import TextIOWrapper
-from typing import Any, TypeVar
+from typing import Any
 
 __all__ = ["escape_unknown_letters", "escape_unprintable_text"]
-
-Class = TypeVar("Class", bound=type)
 
 
 def escape_unknown_letters() -> None:
@@ -24,7 +22,7 @@ def escape_unknown_letters() -> None:
             sys.stdout.reconfigure(errors="backslashreplace")
 
 
-def escape_unprintable_text(kind: Class) -> Class:
+def escape_unprintable_text[Class: type](kind: Class) -> Class:
     """Let `str` and `repr` of a class of results escape the letters at which `print` would fail."""
     for name in {"__str__", "__repr__"} & vars(kind).keys():
         setattr(kind, name, _escaping(vars(kind)[name]))

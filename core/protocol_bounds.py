@@ -4,10 +4,9 @@ accord knows no proof for a user's protocol, so its runs are never `covered`. A 
 missing proof is the reason in its column `uncovered`.
 """
 
-from typing import TYPE_CHECKING
+lazy import pandas as pd
 
-if TYPE_CHECKING:
-    import pandas as pd
+from .frame_types import BoolSeries
 
 __all__ = ["AGENTS_WITHOUT_PROOF", "PROTOCOL_WITHOUT_PROOF", "is_within_bounds", "mark_runs_within_bounds"]
 
@@ -21,7 +20,7 @@ def is_within_bounds(uncovered: str) -> bool:
     return not uncovered or uncovered.endswith(_MISSING_PROOFS)
 
 
-def mark_runs_within_bounds(runs: "pd.DataFrame") -> "pd.Series[bool]":
+def mark_runs_within_bounds(runs: pd.DataFrame) -> BoolSeries:
     """Mark the runs that a proof covers, or that lack nothing but a proof."""
     if "uncovered" not in runs.columns:
         return runs["covered"]

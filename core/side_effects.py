@@ -29,6 +29,7 @@ from time import monotonic
 from traceback import walk_stack
 from types import FrameType
 from typing import Any
+lazy from multiprocessing.process import BaseProcess
 
 from .arrow_events import ARROW_OPEN, announce_arrow_files
 from .code_owners import find_installed_package, is_user_code
@@ -184,8 +185,6 @@ def _install_hooks() -> None:
 
 def _announce_spawns() -> None:
     """Let the guard see each new process of `multiprocessing`, which raises an audit event only when it forks."""
-    from multiprocessing.process import BaseProcess
-
     start = BaseProcess.start
 
     def start_process(process: BaseProcess) -> None:
@@ -196,7 +195,7 @@ def _announce_spawns() -> None:
 
 
 def _follow_threads() -> None:
-    """Let a new thread inherit the guards of the thread that starts it. Python 3.11 has no audit event for this."""
+    """Let a new thread inherit the guards of the thread that starts it."""
     initialise = Thread.__init__
     start = Thread.start
 

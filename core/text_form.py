@@ -274,7 +274,7 @@ def text_to_value(text: str, *, is_path: bool = False) -> Any:
         if "#" in _mask_quoted_texts(text):  # Python would take the rest for a comment, and drop it
             return text
         return ast.literal_eval(text)
-    except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError):
+    except ValueError, SyntaxError, TypeError, MemoryError, RecursionError:
         # The text is no literal. A list as a key raises TypeError, and Python's parser raises MemoryError or
         # RecursionError if brackets or signs are nested too deeply.
         return text
@@ -356,7 +356,7 @@ def _strip_quotes(text: str, *, is_path: bool = False) -> str | None:
     literal = _ESCAPE_OR_SPECIAL.sub(lambda match: match[1] or f"\\x{ord(match[0]):02x}", typed)
     try:
         as_python: str = ast.literal_eval(f"'{literal}'")
-    except (SyntaxError, ValueError):  # \U in C:\Users is no escape
+    except SyntaxError, ValueError:  # \U in C:\Users is no escape
         return typed
     if is_existing_permitted_file(as_python):
         return as_python

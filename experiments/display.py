@@ -8,19 +8,29 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, cast, overload
 
+lazy import pandas as pd
+lazy from matplotlib.axes import Axes
+lazy from matplotlib.figure import Figure
+lazy from pandas import DataFrame
+lazy from seaborn import FacetGrid
+
 from ..core.calls import count_as_one_call
 from ..core.cautions import Caution
 from ..core.display import Displayed
 from ..core.notebook_errors import mark_as_refusal
+lazy from ..analysis.plain_frames import build_frame
+lazy from ..analysis.plotting import plot
+lazy from ..analysis.reports import choices
+lazy from ..analysis.reports.latex_summary import format_latex_summary
+lazy from ..analysis.reports.printed_summary import build_printed_summary
+lazy from ..analysis.reports.result_report import write_result_report
+lazy from ..analysis.robustness.trials import try_alternatives
+lazy from ..analysis.runs.cautions import list_cautions
+lazy from ..analysis.tolerance.table import build_tolerance_table
+lazy from .folders.layout import Layout
+lazy from .result import Result
 
 if TYPE_CHECKING:
-    import pandas as pd
-    from matplotlib.axes import Axes
-    from matplotlib.figure import Figure
-    from seaborn import FacetGrid
-
-    from .folders.layout import Layout
-    from .result import Result
 
     class Summary(pd.DataFrame):
         """The table of `summary`, as editors see it. Its class is in `analysis`, which only the methods import."""
@@ -31,21 +41,19 @@ if TYPE_CHECKING:
 
 __all__ = ["FRAME_WORDS", "Summarised", "serialise_choices"]
 
+type _Summary = Summary  # unlike the class, this alias also exists at run time
+
 FRAME_WORDS = re.compile(r"((to|as|get)_?)?(df|data_?frame|frame|pandas|data|table|results)", re.IGNORECASE)
 """The attributes under which users look for the DataFrame of a result or a summary."""
 
 
-def serialise_choices(folder: Path, layout: "Layout") -> dict[str, list[str]]:
+def serialise_choices(folder: Path, layout: Layout) -> dict[str, list[str]]:
     """Return the assumptions that summaries state, for the manifest of a sweep."""
-    from ..analysis.reports import choices
-
     return choices.serialise_choices(folder, layout)
 
 
 def _describe_missing_attribute(result: object, name: str) -> str:
     """Return the message for an attribute that a result lacks, with the right way if it is known."""
-    from pandas import DataFrame
-
     if name in ("agents", "get_agent_vars_dataframe"):
         return f"a result has no attribute {name!r}; sweep with record=('parties',), and use result.parties"
     if name == "save":
@@ -81,7 +89,7 @@ class Summarised(Displayed):
 
         __iter__ = None  # otherwise, Python would iterate with `__getitem__`
 
-    def _as_result(self) -> "Result":
+    def _as_result(self) -> Result:
         """Return this object as what it is. `Result` is the only subclass."""
         return cast("Result", self)
 
@@ -95,8 +103,6 @@ class Summarised(Displayed):
 
     @count_as_one_call
     def _list_cautions(self, *, saves_memory: bool = False) -> list[Caution]:
-        from ..analysis.runs.cautions import list_cautions
-
         return list_cautions(self._as_result(), saves_memory=saves_memory)
 
     @overload  # type: ignore[override]  # a result has a grid where a run has a figure
@@ -108,11 +114,11 @@ class Summarised(Displayed):
         by: str = "",
         against: Mapping[str, Any] | None = None,
         figure: str = "",
-        ax: "Axes",
+        ax: Axes,
         width: float | None = None,
         interval: str = "auto",
         **options: Any,
-    ) -> "Axes": ...
+    ) -> Axes: ...
     @overload
     def plot(
         self,
@@ -126,7 +132,7 @@ class Summarised(Displayed):
         width: float | None = None,
         interval: str = "auto",
         **options: Any,
-    ) -> "FacetGrid": ...
+    ) -> FacetGrid: ...
     @overload
     def plot(
         self,
@@ -140,7 +146,7 @@ class Summarised(Displayed):
         width: float | None = None,
         interval: str = "auto",
         **options: Any,
-    ) -> "Figure": ...
+    ) -> Figure: ...
     def plot(
         self,
         y: str | Sequence[str] = "",
@@ -149,11 +155,11 @@ class Summarised(Displayed):
         by: str = "",
         against: Mapping[str, Any] | None = None,
         figure: str = "",
-        ax: "Axes | None" = None,
+        ax: Axes | None = None,
         width: float | None = None,
         interval: str = "auto",
         **options: Any,
-    ) -> "FacetGrid | Figure | Axes":
+    ) -> FacetGrid | Figure | Axes:
         """Draw the means of a result with their 95 % intervals against the factors. The numbers are those of `summary`.
 
         A note above the panels has the cautions, and counts the runs that did not end normally. A ring marks a point
@@ -203,8 +209,6 @@ class Summarised(Displayed):
             If there is no such column, factor, figure or option, if no run has a value, or if `ax` is given for a
             picture with several panels.
         """
-        from ..analysis.plotting import plot
-
         columns = (y, *more) if more else (y,)
         return plot(
             self._as_result(),
@@ -226,7 +230,7 @@ class Summarised(Displayed):
         against: Mapping[str, Any] | None = None,
         versus: Mapping[str, Any] | None = None,
         interval: str = "auto",
-    ) -> "Summary":
+    ) -> _Summary:
         """Return the means of some results with their 95 % intervals, in one row for each setting.
 
         Parameters
@@ -275,8 +279,6 @@ class Summarised(Displayed):
         Traitors: breach. Assumptions: institution=continuous-double-auction, trader=zero-intelligence,
         periods=5, shouts=1100, escrow=True, placement=random.
         """
-        from ..analysis.reports.printed_summary import build_printed_summary
-
         table = build_printed_summary(self._as_result(), columns, against, versus, interval)
         return cast("Summary", table)
 
@@ -289,7 +291,7 @@ class Summarised(Displayed):
         workers: int = 1,
         progress: bool | None = None,
         **alternatives: Any,
-    ) -> "pd.DataFrame":
+    ) -> pd.DataFrame:
         """Repeat the sweep with one assumption changed at a time, and say what happens to its means and differences.
 
         The new runs use the same random numbers, and the result's folder does not change. The manual explains the
@@ -321,14 +323,12 @@ class Summarised(Displayed):
             for a sample, for a sweep with language models or persons, and for runs that the present code does not
             repeat.
         """
-        from ..analysis.robustness.trials import try_alternatives
-
         return try_alternatives(
             self._as_result(), column, alternatives, replicates=replicates, workers=workers, progress=progress
         )
 
     @count_as_one_call
-    def tolerance(self, criterion: str | None = None) -> "pd.DataFrame":
+    def tolerance(self, criterion: str | None = None) -> pd.DataFrame:
         """Return how many traitors each setting withstood, from a sweep over `traitors` or `traitor_share`.
 
         The call looks for the failure itself. Unless you typed them in the sweep, it tries the model's standard attacks
@@ -376,12 +376,10 @@ class Summarised(Displayed):
         >>> result.tolerance()["tolerated"].tolist()
         [1]
         """
-        from ..analysis.tolerance.table import build_tolerance_table
-
         return build_tolerance_table(self._as_result(), criterion)
 
     @count_as_one_call
-    def to_pandas(self, table: str = "runs", *, carry: bool = True) -> "pd.DataFrame":
+    def to_pandas(self, table: str = "runs", *, carry: bool = True) -> pd.DataFrame:
         """Return a table with its factors as a plain DataFrame, for pandas, seaborn, statsmodels and R.
 
         The factors come first, then the headline results, then the other columns that have values. Levels that are
@@ -420,8 +418,6 @@ class Summarised(Displayed):
         0       ring(n=8)        1.0
         1  complete(n=10)        1.0
         """
-        from ..analysis.plain_frames import build_frame
-
         return build_frame(self._as_result(), table, carry=carry)
 
     @count_as_one_call
@@ -462,8 +458,6 @@ class Summarised(Displayed):
         InputError
             For the same reasons as `summary`, if `across` is not a varied factor, or if LaTeX cannot read the label.
         """
-        from ..analysis.reports.latex_summary import format_latex_summary
-
         return format_latex_summary(
             self._as_result(),
             columns,
@@ -499,6 +493,4 @@ class Summarised(Displayed):
         interval
             "t" for tables, figures and tests of significance without padding, as in `summary`.
         """
-        from ..analysis.reports.result_report import write_result_report
-
         return write_result_report(self._as_result(), folder, against, interval)

@@ -5,13 +5,11 @@ A study declares their kinds, each with a reason, and its results folder records
 """
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from ..core.cautions import Caution, CautionKind
 from ..core.errors import quote_value
-
-if TYPE_CHECKING:
-    from .result import Result
+lazy from .result import Result
 
 __all__ = [
     "EXPECTED_CAUTIONS_KEY",
@@ -45,13 +43,13 @@ def check_expected_cautions(reasons: dict[str, str]) -> dict[str, str]:
     return reasons
 
 
-def read_expected_cautions(result: "Result") -> Mapping[str, str]:
+def read_expected_cautions(result: Result) -> Mapping[str, str]:
     """Return the reason for each kind of caution that the study of a result expects. A plain sweep expects none."""
     reasons = result.manifest.get(EXPECTED_CAUTIONS_KEY) or {}
     return {kind: reasons[kind] for kind in _KINDS_OF_DESIGN if kind in reasons}
 
 
-def list_unexpected_cautions(result: "Result", *, saves_memory: bool = False) -> list[Caution]:
+def list_unexpected_cautions(result: Result, *, saves_memory: bool = False) -> list[Caution]:
     """Return the cautions that are shown unasked. With `saves_memory`, the outcomes of the runs are not examined."""
     expected = read_expected_cautions(result)
     cautions = result._list_cautions(saves_memory=saves_memory)

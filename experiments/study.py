@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path, PureWindowsPath
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
 
 from pydantic import AfterValidator, Field
 
@@ -16,9 +16,11 @@ from ..models import files
 from ..models.records import Detail
 from .answer import Answer, cell
 from .expected_cautions import check_expected_cautions
-
-if TYPE_CHECKING:
-    from .result import Result
+lazy from ..models.networks.stored import search_in
+lazy from .designs.own_levels import import_classes_and_rename_levels
+lazy from .executors.running import run_plan
+lazy from .plans.planning import build_plan
+lazy from .result import Result
 
 __all__ = ["Answer", "Small", "Study", "cell", "is_folder_name", "read_study"]
 
@@ -141,7 +143,7 @@ class Study(Parameters):
         except ValueError:  # a comparison with an array or a table has no truth value
             return True
 
-    def at_small_size(self) -> "Study":
+    def at_small_size(self) -> Study:
         """Return the small version of the study, which is a quick test.
 
         Raises
@@ -174,11 +176,8 @@ class Study(Parameters):
         progress: bool | None = None,
         part: str | None = None,
         budget: Mapping[str, float] | None = None,
-    ) -> "Result":
+    ) -> Result:
         """Run the study. `accord.sweep` documents the arguments and the exceptions."""
-        from .executors.running import run_plan
-        from .plans.planning import build_plan
-
         plan = build_plan(
             self.model, self.factors, self.replicates, self.seed, self.record,
             where=self.where, control=self.control,
@@ -235,8 +234,6 @@ def read_study(path: Path | str) -> Study:
 
     # In an archive of results, this folder has the networks that were made in Python. Let the study find them.
     if (path.parent / "networks").is_dir():
-        from ..models.networks.stored import search_in
-
         search_in(path.parent.absolute() / "networks")
 
     # ".py:" marks a class in a user's file, as in "mine.py:MyModel"
@@ -280,9 +277,6 @@ def _import_named_classes(fields: dict[str, Any], folder: Path) -> None:
 
     In `fields`, these texts then become "mine.py:Class", which is the name that results show.
     """
-    # This module imports pandas and pyarrow, which is slow. Studies without such classes are read without them.
-    from .designs.own_levels import import_classes_and_rename_levels
-
     for table in (fields, fields.get("small")):
         if not isinstance(table, dict):
             continue

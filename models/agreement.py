@@ -14,11 +14,15 @@ from dataclasses import replace
 from functools import wraps
 from importlib import import_module
 from math import inf
-from typing import TYPE_CHECKING, Any, ClassVar, Generic, Self
+from typing import (
+    TYPE_CHECKING,
+    Any,
+    ClassVar,
+    Self,  # with a default, which `typing` has only from Python 3.13
+)
 
 import numpy as np
 from numpy.typing import NDArray
-from typing_extensions import TypeVar  # with a default, which `typing` has only from Python 3.13
 
 from ..agents.language.records import Answer, Usage
 from ..agents.language.speaker import find_language_model_parts
@@ -49,10 +53,6 @@ from .verdict import DealCounts, Property, Verdict, judgements_to_columns
 __all__ = ["USAGE", "AgreementModel", "AnyScenario"]
 
 AnyScenario = Scenario  # inside the class, `Scenario` is the model's own scenario
-_Model = TypeVar("_Model", bound="AgreementModel")
-_Result = TypeVar("_Result")
-_Scenario = TypeVar("_Scenario", bound=Scenario)
-_Scenario_co = TypeVar("_Scenario_co", bound=Scenario, default=Scenario, covariant=True)
 
 _SWEEP_COLUMNS = "run model control replicate seed status results_folder seconds error traceback step"
 
@@ -80,11 +80,13 @@ USAGE = {
 """The columns of runs with a `Speaker`."""
 
 
-def _make_repeatable(method: Callable[[_Model], _Result]) -> Callable[[_Model], _Result]:
+def _make_repeatable[Model: AgreementModel, Result](
+    method: Callable[[Model], Result],
+) -> Callable[[Model], Result]:
     """Decorate a model's method that computes results. Code of the user then draws the same numbers at each call."""
 
     @wraps(method)
-    def call(self: _Model) -> _Result:
+    def call(self: Model) -> Result:
         if not self.has_own_code:
             return method(self)
         with GlobalNumbers.create_independent_of_model(self._model_seed, Purpose.JUDGEMENT):
@@ -93,7 +95,7 @@ def _make_repeatable(method: Callable[[_Model], _Result]) -> Callable[[_Model], 
     return call
 
 
-class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
+class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
     """Base class of all models.
 
     If a model derives from ``AgreementModel[MyScenario]``, editors know the parameters in ``self.scenario``.
@@ -223,7 +225,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         if isinstance(rng, Seed) and (has_code or hasattr(self, "mesa_class")):
             scenario, shared = copy_mutable_parameters(scenario, type(self))
             self._uncopied = frozenset(shared)
-        self._scenario_of_accord: _Scenario_co = scenario  # type: ignore[assignment]  # checked above
+        self._scenario_of_accord: ScenarioT = scenario  # type: ignore[assignment]  # checked above
 
         super().__init__()
         self.clock = 0
@@ -247,13 +249,15 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         self._reseeded_states = {**found, **self._reseeded_states}
 
     @property
-    def scenario(self) -> _Scenario_co:
+    def scenario(self) -> ScenarioT:
         """The model's parameters."""
         return self._scenario_of_accord
 
-    @scenario.setter
-    def scenario(self, value: object) -> None:
-        """Ignore the scenario that Mesa 3.5 creates for models without a scenario."""
+    if not TYPE_CHECKING:  # with a setter, mypy would not accept a `Market` as an `AgreementModel`
+
+        @scenario.setter
+        def scenario(self, value: object) -> None:
+            """Ignore the scenario that Mesa 3.5 creates for models without a scenario."""
 
     # Methods that a model defines -----------------------------------------------------------------
 
@@ -524,8 +528,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
 
     @classmethod
     def run_many(
-        cls: "type[AgreementModel[_Scenario]]",
-        scenario: _Scenario,
+        cls,
+        scenario: Any,  # `ScenarioT` would keep mypy from accepting a `Market` as an `AgreementModel`
         seeds: Sequence[Seed],
         record: Collection[str] = (Detail.STEPS,),
     ) -> list[Record]:
@@ -538,8 +542,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
 
     @classmethod
     def run_columns(
-        cls: "type[AgreementModel[_Scenario]]",
-        scenario: _Scenario,
+        cls,
+        scenario: Any,
         seeds: Sequence[Seed],
         record: Collection[str],
     ) -> RunColumns | None:

@@ -30,9 +30,7 @@ from .declarations import TRAITOR_COUNTS, ToleranceCriterion
 from .limits import Sizes
 from .seeds import seed_global_numbers
 from .shares import RIVALS, SHARE, convert_share_to_traitor_count, declare_traitor_share, has_traitor_share
-
-if TYPE_CHECKING:
-    from .networks.network import Network
+lazy from .networks.network import Network
 
 __all__ = ["Grain", "Scenario", "Traitors"]
 
@@ -323,7 +321,7 @@ class Scenario(Parameters):
                 )
         return found
 
-    def list_notes_on_inputs(self, others: Sequence["Scenario"] = ()) -> list[str]:
+    def list_notes_on_inputs(self, others: Sequence[Scenario] = ()) -> list[str]:
         """Return what the user should know about the way in which the parameters are read.
 
         By default, these are the notes on the user's network. `others` are the other scenarios of the same sweep.
@@ -334,11 +332,11 @@ class Scenario(Parameters):
         notes: list[str] = network.list_notes_on_inputs(self._describe_network_use)
         return notes
 
-    def describe_network(self, network: "Network") -> str:
+    def describe_network(self, network: Network) -> str:
         """Return the summary of a network, followed by what the model does with it."""
         return ", ".join([network.summary, *self._describe_network_use(network)])
 
-    def _describe_network_use(self, network: "Network") -> list[str]:
+    def _describe_network_use(self, network: Network) -> list[str]:
         """Return phrases that say what the model does with the weights and the directions of a network."""
         phrases = []
         if network.edge_weights is not None and (weights := self._describe_use_of_link_weights()):

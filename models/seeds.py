@@ -156,7 +156,7 @@ class Seed:
         return np.random.Generator(np.random.PCG64(sequence))
 
     @classmethod
-    def of(cls, rng: Any, replicate: int = 0) -> "Seed":
+    def of(cls, rng: Any, replicate: int = 0) -> Seed:
         """Return the seed for a model's `rng` argument.
 
         Parameters

@@ -79,11 +79,11 @@ class Property:
     dates_violation: bool = field(default=True, kw_only=True, repr=False)
     times_success: bool = field(default=False, kw_only=True, repr=False)
 
-    def read_step(self, judgement: "Judgement") -> int | None:
+    def read_step(self, judgement: Judgement) -> int | None:
         """Return the value for the column with the property's step."""
         return judgement.step if self.dates_violation or judgement.status is Status.HELD else None
 
-    def in_words(self, status: "Status", *, vacuous: bool = False) -> str:
+    def in_words(self, status: Status, *, vacuous: bool = False) -> str:
         """Return a status in the words of this property. A property that was not tested is not shown as held.
 
         >>> deal = Property("agreement", Kind.LIVENESS, "there is a deal", "there was an offer", "no deal")
@@ -127,7 +127,7 @@ class Judgement:
     @classmethod
     def of_violations(
         cls, violations: Iterable[tuple[float, int, str]], *, vacuous: bool = False
-    ) -> "Judgement":
+    ) -> Judgement:
         """Return the judgement on a safety property whose violations are known.
 
         Parameters
@@ -155,7 +155,7 @@ class DealCounts(NamedTuple):
     sessions: int = 0
 
     @classmethod
-    def of(cls, deals: Iterable[Any], sessions: int = 0) -> "DealCounts":
+    def of(cls, deals: Iterable[Any], sessions: int = 0) -> DealCounts:
         """Count deals by their endings."""
         # A deal without the attribute `ending` counts as kept.
         endings = [getattr(deal, "ending", "agreed") for deal in deals]

@@ -146,7 +146,7 @@ class GuestSession:
         return self._space.index(state.current_offer)
 
     def _values(self, outcome: int) -> tuple[Any, ...]:
-        return tuple(map(shown, self._space.issues, self._space.levels(outcome)))
+        return tuple(map(shown, self._space.issues, self._space.levels(outcome), strict=True))
 
     def end(self, result: SessionResult) -> None:
         """Close the session with the true result, unless the guest has closed it."""

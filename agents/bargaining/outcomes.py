@@ -115,7 +115,7 @@ class _Listed(Issue):
         """Return the level of a value."""
         try:
             return self._levels[value]
-        except (KeyError, TypeError):
+        except KeyError, TypeError:
             raise UnknownNameError(
                 f"value of issue {quote_value(self.name)}:", value, map(str, self.values), most=80
             ) from None
@@ -331,7 +331,7 @@ class Space:
         """Number of outcomes."""
         return math.prod(self.shape)
 
-    def require_room(self) -> "Space":
+    def require_room(self) -> Space:
         """Return the space itself, or raise an error if it has too many outcomes for arrays.
 
         Raises
@@ -411,7 +411,7 @@ class Space:
             index = index * size + issue.level(outcome[issue.name])
         return index
 
-    def gridded(self, levels: int) -> "Space":
+    def gridded(self, levels: int) -> Space:
         """Return a copy of the space in which each continuous issue has only `levels` evenly spaced values.
 
         >>> Space([Continuous("share", 0, 1)]).gridded(11).outcome(3)

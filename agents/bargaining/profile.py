@@ -8,7 +8,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import cached_property, wraps
-from typing import Any, Concatenate, ParamSpec, TypeVar, cast
+from typing import Any, Concatenate, cast
 from weakref import WeakKeyDictionary
 
 import numpy as np
@@ -18,9 +18,6 @@ from ...core.errors import InputError, quote_value
 
 __all__ = ["Profile", "once_a_pair"]
 
-P = ParamSpec("P")
-R = TypeVar("R")
-T = TypeVar("T", bound=np.generic)
 
 _MAX_QUICKSORT_SIZE = 10_000  # larger profiles often have ties, or are sorted already
 _ROUNDING = 1e-12
@@ -123,7 +120,7 @@ class Profile:
         utilities[self.order] = self.ranked[is_lower][is_lower.cumsum() - 1]
         return _make_read_only(utilities)
 
-    def with_lots(self, lots: ArrayLike) -> "Profile":
+    def with_lots(self, lots: ArrayLike) -> Profile:
         """Return the same preferences, in whose `order` the lower lot comes first among equally good outcomes.
 
         >>> Profile([0.3, 0.1 + 0.2, 1.0, 0.3]).with_lots([2, 1, 3, 0]).order
@@ -201,7 +198,7 @@ class Profile:
         """Outcomes worth at least the reservation value, from best to worst."""
         return self.order[: self.count(self.reservation)]
 
-    def reserving(self, reservation: float) -> "Profile":
+    def reserving(self, reservation: float) -> Profile:
         """Return the same preferences with another reservation value. The two profiles share the sorted utilities.
 
         >>> profile = Profile([0.2, 1.0, 0.6], reservation=0.5)
@@ -215,7 +212,7 @@ class Profile:
         vars(other).update(shared, reservation=reservation, discount=self.discount, name=self.name)
         return other
 
-    def raised(self, gain: float) -> "Profile":
+    def raised(self, gain: float) -> Profile:
         """Return the same preferences with a reservation value that includes the gain of an outside option.
 
         >>> Profile([0.2, 1.0, 0.6], reservation=0.5).raised(0.25).reservation
@@ -235,7 +232,7 @@ class Profile:
             )
         return known[gain]
 
-    def shifted(self, amount: float) -> "Profile":
+    def shifted(self, amount: float) -> Profile:
         """Return the profile with a finite amount added to each utility. It needs no checks and no new sorting."""
         utilities = _make_read_only(self.utilities + amount)
         other = _restored(utilities, self.reservation, self.discount, self.name, self.order)
@@ -243,7 +240,7 @@ class Profile:
         return other
 
     @cached_property
-    def _raised(self) -> dict[float, "Profile"]:
+    def _raised(self) -> dict[float, Profile]:
         """The latest results of `raised`. Many sessions ask for the same ones."""
         return {}
 
@@ -288,12 +285,12 @@ def _validate_utilities(utilities: ArrayLike, label: str) -> NDArray[np.float64]
     return _make_read_only(array)
 
 
-def _make_read_only(array: NDArray[T]) -> NDArray[T]:
+def _make_read_only[T: np.generic](array: NDArray[T]) -> NDArray[T]:
     array.flags.writeable = False
     return array
 
 
-def once_a_pair(
+def once_a_pair[**P, R](
     work: Callable[Concatenate[Profile, Profile, P], R],
 ) -> Callable[Concatenate[Profile, Profile, P], R]:
     """Return a function of two profiles and perhaps of further numbers that caches its results.

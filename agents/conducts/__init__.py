@@ -23,6 +23,7 @@ from ...core.standard_attacks import BYZANTINE
 from ...core.text_form import text_to_value
 from ...core.user_classes import own_class
 from ._base import SCHEMING, Claims, Conduct, Joined, QuotePattern, View
+lazy from .named import Named
 
 __all__ = ["SCHEMING", "Claims", "Conduct", "Joined", "QuotePattern", "View", "conducts"]
 
@@ -36,8 +37,6 @@ class _Conducts(Catalogue[type[Conduct]]):
         # with a class for "*", the mapping divides the traitors among classes, and does not choose them
         if not is_named or (isinstance(given, Mapping) and isinstance(own_class(given.get("*")), type)):
             return super().choose(choice)
-        from .named import Named  # it imports this module
-
         return Named.given(choice)
 
 

@@ -18,6 +18,7 @@ from ..messages.base import Faults
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.machine import Effect
 from ..reputation.outlook import Outlook, Plan
+lazy from . import conducts
 
 __all__ = ["SCHEMING", "Claims", "Conduct", "Joined", "QuotePattern", "View"]
 
@@ -197,7 +198,7 @@ class Conduct(Parameters, ABC):
         return False
 
     @property
-    def singles(self) -> tuple["Conduct", ...]:
+    def singles(self) -> tuple[Conduct, ...]:
         """The single conducts that this conduct consists of; usually only the conduct itself."""
         return (self,)
 
@@ -222,7 +223,7 @@ class Conduct(Parameters, ABC):
             return QuotePattern.FIXED
         return self.quote_pattern if "quote_pattern" in vars(type(self)) else QuotePattern.UNKNOWN
 
-    def of(self, node: int, name: str | None) -> "Conduct":
+    def of(self, node: int, name: str | None) -> Conduct:
         """Return the conduct of the traitor with this node and name. Usually, all traitors have the same one."""
         return self
 
@@ -258,7 +259,7 @@ class Conduct(Parameters, ABC):
         """Whether the conduct needs a market to call `plan`, `keeps` or `accuses`."""
         return any(map(self.defines, SCHEMING))
 
-    def under(self, rule: str) -> "Conduct":
+    def under(self, rule: str) -> Conduct:
         """Return the conduct that quotes opinions to parties with this rule. By default, the rule does not matter."""
         return self
 
@@ -325,14 +326,12 @@ class Conduct(Parameters, ABC):
             self.check_dealing()
 
     def _unable(self, reason: str, setting: Setting) -> InputError:
-        from . import conducts  # the package imports this module
-
         able = [name for name, kind in conducts.items() if kind.works_on(setting)]
         return InputError(
             f"conduct={self}: {get_public_name(type(self))} {reason}", f"use one of {', '.join(able)}"
         )
 
-    def __add__(self, other: "Conduct") -> "Conduct":
+    def __add__(self, other: Conduct) -> Conduct:
         """Join two conducts for messages or deals. The other conduct changes the results of this one."""
         return Joined(parts=(*_parts(self), *_parts(other)))
 

@@ -76,7 +76,7 @@ class Crash(Outage, Conduct):
     )
 
     @model_validator(mode="after")
-    def _falls_again(self) -> "Crash":
+    def _falls_again(self) -> Crash:
         if self.every is not None and self.every <= (self.recover or inf):
             raise InputError(
                 f"every={self.every:g}: a party must restart before its next crash; "

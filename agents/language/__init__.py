@@ -4,13 +4,9 @@ A `Speaker` builds requests and checks answers. `ask` returns the recorded answe
 records its answer. A run can therefore be repeated without a server.
 """
 
-from typing import TYPE_CHECKING
-
 from ...core.lazy import attach
-
-if TYPE_CHECKING:
-    from .records import kept_in as kept_in
-    from .records import recorded_in as recorded_in
-    from .scripted import scripted_server as scripted_server
+lazy from .records import kept_in as kept_in
+lazy from .records import recorded_in as recorded_in
+lazy from .scripted import scripted_server as scripted_server
 
 __getattr__, __dir__ = attach(__name__)

@@ -132,7 +132,7 @@ class AnswerFiles:
                 seen.add(key)
                 yield key, line
 
-    def pack(self, others: Iterable["AnswerFiles"] = ()) -> int:
+    def pack(self, others: Iterable[AnswerFiles] = ()) -> int:
         """Write all intact records to one file, also those of other folders, and return their number.
 
         Damaged records, and other answers to the same request, are set aside. Only one process may pack a folder at a

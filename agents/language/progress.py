@@ -2,10 +2,8 @@
 
 from collections import Counter
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from .meter import Meter
+lazy from .meter import Meter
 
 __all__ = ["Progress"]
 
@@ -18,7 +16,7 @@ class Progress:
     The count of the process outlasts a sweep, so that the next sweep also knows that the address is right.
     """
 
-    def __init__(self, url: str, meter: "Meter | None") -> None:
+    def __init__(self, url: str, meter: Meter | None) -> None:
         # The meter has a file, and the address can contain a key.
         self._server = sha256(url.encode()).hexdigest()
         self._meter = meter

@@ -54,7 +54,7 @@ def _final_object(text: str) -> slice | None:
             found.append((slice(opening.start(), end), value))
         except json.JSONDecodeError as error:  # a draft must not replace a broken answer
             found, end = [], max(error.pos, opening.end())
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             return None
     final, chosen = None, dict[str, Any]()
     for place, value in found:

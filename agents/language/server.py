@@ -20,17 +20,17 @@ import time
 from collections.abc import Mapping
 from contextlib import suppress
 from math import inf
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 from urllib.parse import SplitResult, parse_qsl, quote, urlsplit, urlunsplit
+lazy import http.client
+lazy import urllib.request as web
 
 from ...core.errors import InputError, quote_value
 from .progress import Progress
 from .reading import replace_lone_surrogates
 from .replies import INTERRUPTED, LATE, UNREACHED, Fault, advice, read
 from .waiting import pause
-
-if TYPE_CHECKING:
-    from .meter import Meter
+lazy from .meter import Meter
 
 __all__ = [
     "PADDING",
@@ -130,7 +130,7 @@ class Server:
         If a setting is missing or invalid. The message quotes neither the address nor the key.
     """
 
-    def __init__(self, name: str = "", meter: "Meter | None" = None) -> None:
+    def __init__(self, name: str = "", meter: Meter | None = None) -> None:
         self._url_variable = _compose_variable_name("URL", name)
         self._key_variable = _compose_variable_name("KEY", name)
         self._key = os.environ.get(self._key_variable, "").strip()
@@ -233,9 +233,6 @@ class Server:
 
     def _send(self, body: bytes) -> _Reply:
         """Send a request once. It ends at the time limit, also if the server sends its reply very slowly."""
-        import http.client  # imported only here, because loading these modules takes as long as a short run
-        import urllib.request as web
-
         opener = web.OpenerDirector()  # it has no handler for redirects
         proxies: dict[str, str] | None = {} if self._is_local else None  # None: the proxies of the system
         for handler in (web.ProxyHandler(proxies), web.HTTPHandler(), web.HTTPSHandler()):

@@ -4,7 +4,7 @@ import json
 import os
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Any, ClassVar, Literal, Self, TypeVar
+from typing import Any, ClassVar, Literal, Self
 
 from pydantic import Field, NonNegativeFloat, field_validator
 
@@ -19,7 +19,6 @@ from .server import SERVER_NAME
 
 __all__ = ["InvalidAnswers", "Refused", "Speaker", "find_language_model_parts"]
 
-_Move = TypeVar("_Move")
 _CODE_BLOCK = re.compile(r"\s*```(?:json)?(.*)```\s*", re.DOTALL)
 # These parameters adapt requests to a server. `extra` may contain neither them nor the fields that accord sets.
 _REQUEST_SETTINGS = ("server", "max_tokens", "strict", "extra", "omit")
@@ -127,7 +126,7 @@ class Speaker(Parameters):
         try:
             fields = json.loads(value or "{}") if isinstance(value, str) else value
             text = json.dumps({**fields}, sort_keys=True, allow_nan=False)  # ** accepts only a mapping
-        except (ValueError, TypeError, RecursionError):
+        except ValueError, TypeError, RecursionError:
             raise ValueError("write names with JSON values, such as extra={top_p: 0.9}") from None
         if reserved := sorted(_RESERVED.intersection(fields)):
             raise ValueError(f"{reserved[0]} is a parameter or is set by accord; remove it from extra")
@@ -197,28 +196,28 @@ class Speaker(Parameters):
         """Return the text of the answer to a request."""
         return ask(request)
 
-    def decide_on(
+    def decide_on[Move](
         self,
         kind: str,
         facts: Mapping[str, str],
         schema: Mapping[str, Any],
-        check: Callable[[dict[str, Any]], _Move],
+        check: Callable[[dict[str, Any]], Move],
         *,
         luck: float,
-    ) -> _Move:
+    ) -> Move:
         """Fill the templates of a kind of decision with facts, and `decide`."""
         rules, question = (self.wording.filled(kind, part, facts) for part in ("rules", "question"))
         return self.decide(rules, question, schema, check, luck=luck)
 
-    def decide(
+    def decide[Move](
         self,
         rules: str,
         situation: str,
         schema: Mapping[str, Any],
-        check: Callable[[dict[str, Any]], _Move],
+        check: Callable[[dict[str, Any]], Move],
         *,
         luck: float,
-    ) -> _Move:
+    ) -> Move:
         """Ask until an answer is valid, and return what `check` makes of it.
 
         An invalid answer goes back to the model with the reason. It is never replaced by a move. The system text is
@@ -287,7 +286,7 @@ def _parse_json_answer(text: str) -> dict[str, Any]:
     fenced = _CODE_BLOCK.fullmatch(text)
     try:
         answer = json.loads(fenced[1] if fenced else text, parse_constant=int)  # int refuses NaN and Infinity
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         answer = None
     # This message becomes a part of the next request. The message of `json` is not used, because it can change with
     # the version of Python, and the request would then no longer match its recorded answer.

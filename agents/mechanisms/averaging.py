@@ -39,7 +39,7 @@ class Averaging(Mechanism):
             entry.previous = entry.price
             opinions = self.trusted(entry.price, entry.memory.values())
             total = 0.0
-            for opinion in opinions:  # the rounding of `sum` depends on the version of Python
+            for opinion in opinions:  # `sum` would round differently from the loops on arrays
                 total += opinion
             entry.price = (entry.price + total) / (1 + len(opinions))
 

@@ -51,7 +51,7 @@ class Hashing(Parameters):
     )
 
     @model_validator(mode="after")
-    def _check_bits(self) -> "Hashing":
+    def _check_bits(self) -> Hashing:
         full_bits = 8 * hashlib.new(self.name).digest_size
         if self.bits is not None and self.bits > full_bits:
             raise InputError(
@@ -166,5 +166,5 @@ class Hashing(Parameters):
     def __reduce__(self) -> tuple[Any, ...]:
         return type(self), (self.name, self.bits, self.salt)
 
-    def __deepcopy__(self, memo: Any = None) -> "Hashing":
+    def __deepcopy__(self, memo: Any = None) -> Hashing:
         return self

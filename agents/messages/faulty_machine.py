@@ -93,11 +93,11 @@ class Role:
         """Return the possible lie that is nearest to a value."""
         return min(self.values, key=lambda other: abs(other - value))
 
-    def inside(self, wrap: Callable[["Role"], Machine]) -> "Role":
+    def inside(self, wrap: Callable[[Role], Machine]) -> Role:
         """Return a role whose honest machine is the faulty machine of another conduct."""
         return replace(self, honest=partial(self._build_inner_machine, wrap))
 
-    def _build_inner_machine(self, wrap: Callable[["Role"], Machine], value: Value) -> Machine:
+    def _build_inner_machine(self, wrap: Callable[[Role], Machine], value: Value) -> Machine:
         return wrap(replace(self, seat=self.seat.but(value=value), within=True))
 
 
@@ -354,7 +354,7 @@ def rewound(present: State, past: State) -> State:
     if isinstance(past, FaultyState | QueueingState | RelayState):
         return present._replace(inner=rewound(present.inner, past.inner))
     if type(past) is tuple and len(present) == len(past):  # twins have a state for each copy
-        return tuple(map(rewound, present, past))
+        return tuple(map(rewound, present, past, strict=True))
     return past
 
 

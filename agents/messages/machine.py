@@ -118,7 +118,7 @@ class Message:
             return self
         return replace(self, message=carried.sign_again(keys))  # type: ignore[type-var]
 
-    def list_substitutes(self, alphabet: tuple["Message", ...]) -> tuple["Message", ...]:
+    def list_substitutes(self, alphabet: tuple[Message, ...]) -> tuple[Message, ...]:
         """Return the messages of an alphabet as a traitor sends them in place of this one; by default, unchanged."""
         return alphabet
 

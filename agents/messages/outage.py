@@ -35,7 +35,7 @@ class Outage(Parameters):
     )
 
     @model_validator(mode="after")
-    def _comes_back(self) -> "Outage":
+    def _comes_back(self) -> Outage:
         if self.loses != "nothing" and self.recover is None:
             raise InputError(
                 f"loses={self.loses}: a party that never restarts cannot lose data", "give recover=..."

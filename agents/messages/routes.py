@@ -36,7 +36,7 @@ class Routes:
             return self.between.measure_longest()
         return max((len(route) - 1 for routes in self.between.values() for route in routes), default=1)
 
-    def with_clients(self, homes: Sequence[int]) -> "Routes":
+    def with_clients(self, homes: Sequence[int]) -> Routes:
         """Return the routes with further parties, each of which sits beside its home node.
 
         Such a client is linked with its home, and has the same links and routes as its home. No route passes through a

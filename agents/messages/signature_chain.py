@@ -49,12 +49,12 @@ class Signed(Message):
         """The signers in order."""
         return tuple([signature.signer for signature in self.signatures])
 
-    def by(self, signer: int, keys: Keys) -> "Signed":
+    def by(self, signer: int, keys: Keys) -> Signed:
         """Return the value with one more signature."""
         added = keys.sign(signer, (self.value, self.signatures))
         return Signed(self.value, (*self.signatures, added))
 
-    def sign_again(self, keys: Keys) -> "Signed":
+    def sign_again(self, keys: Keys) -> Signed:
         chain = Signed(self.value)
         for signature in self.signatures:
             if signature.signer in keys.owners:

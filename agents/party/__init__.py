@@ -6,26 +6,21 @@ model calls the hooks of `dealing.py`. Built-in parties are views: the model sto
 creates the agents only when they are used.
 """
 
-from typing import TYPE_CHECKING
-
 from ...core.lazy import attach
-
-if TYPE_CHECKING:
-    from ..negotiator import Bargainer as Bargainer
-    from ..negotiator import Holder as Holder
-    from ..negotiator import Legislator as Legislator
-    from ..negotiator import Negotiator as Negotiator
-    from ..server import Client as Client
-    from ..server import Country as Country
-    from ..server import General as General
-    from ..server import Server as Server
-    from ..trader import Buyer as Buyer
-    from ..trader import Dealer as Dealer
-    from ..trader import Seller as Seller
-    from ..traitor import Traitor as Traitor
-    from .base import Party as Party
-    from .parts import build_part_from_classes as build_part_from_classes
-
+lazy from ..negotiator import Bargainer as Bargainer
+lazy from ..negotiator import Holder as Holder
+lazy from ..negotiator import Legislator as Legislator
+lazy from ..negotiator import Negotiator as Negotiator
+lazy from ..server import Client as Client
+lazy from ..server import Country as Country
+lazy from ..server import General as General
+lazy from ..server import Server as Server
+lazy from ..trader import Buyer as Buyer
+lazy from ..trader import Dealer as Dealer
+lazy from ..trader import Seller as Seller
+lazy from ..traitor import Traitor as Traitor
+lazy from .base import Party as Party
+lazy from .parts import build_part_from_classes as build_part_from_classes
 
 __all__ = [
     "Bargainer",

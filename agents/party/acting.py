@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from random import Random
 from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any, ClassVar, Generic, Self, TypeVar, cast, overload
+from typing import TYPE_CHECKING, Any, ClassVar, Self, cast, overload
 
 import mesa
 import numpy as np
@@ -19,13 +19,10 @@ from ..messages.keys import Joint, Signature
 from ..messages.machine import Decide, Message, Value, is_value
 from ..messages.mail import Mail
 from .model_types import PartyModel
-
-if TYPE_CHECKING:
-    from .stage import Stage
+lazy from .stage import Stage
 
 __all__ = ["Acting", "Mail", "Said", "Shown", "ShownUnlessSet"]
 
-_T = TypeVar("_T")
 
 _ADVICE_FOR_SOCIETIES = (
     "in a Society, call self.model.hear(self, speaker, name) to learn another agent's attribute, or give a class of "
@@ -48,7 +45,7 @@ class Said(Message):
         return tuple(Said(said.value, said.topic, self.data) for said in alphabet if isinstance(said, Said))
 
 
-class Shown(property, Generic[_T]):
+class Shown[T](property):
     """A property that reads the model.
 
     An acting agent can have its own attribute with the same name, and so can an agent in a plain Mesa model.
@@ -56,7 +53,7 @@ class Shown(property, Generic[_T]):
 
     if TYPE_CHECKING:
 
-        def __init__(self, getter: Callable[..., _T]) -> None: ...
+        def __init__(self, getter: Callable[..., T]) -> None: ...
 
     def __set_name__(self, owner: type, name: str) -> None:
         self._name = name
@@ -64,22 +61,22 @@ class Shown(property, Generic[_T]):
     @overload
     def __get__(self, party: None, owner: type, /) -> Self: ...
     @overload
-    def __get__(self, party: object, owner: type | None = None, /) -> _T: ...
+    def __get__(self, party: object, owner: type | None = None, /) -> T: ...
     def __get__(self, party: object, owner: type | None = None, /) -> object:
         if party is not None and self._name in party.__dict__:
             return party.__dict__[self._name]
         return super().__get__(party, owner)
 
-    def __set__(self, party: "Acting", value: object) -> None:
+    def __set__(self, party: Acting, value: object) -> None:
         if not (party._acts or party._is_plain):
             raise AttributeError(f"{self._name} shows the state of the model, and cannot be changed")
         party.__dict__[self._name] = value
 
 
-class ShownUnlessSet(Shown[_T]):
+class ShownUnlessSet[T](Shown[T]):
     """A property that reads the model, until any code gives the party its own attribute with this name."""
 
-    def __set__(self, party: "Acting", value: object) -> None:
+    def __set__(self, party: Acting, value: object) -> None:
         party.__dict__[self._name] = value
 
 
@@ -121,7 +118,7 @@ class Acting(mesa.Agent):
 
     _acts = False
     """Whether accord itself calls the agent's `step`."""
-    _stage = cast("Stage", SimpleNamespace(turn=None))  # a party that does not act never has the turn
+    _stage: Stage = cast(Any, SimpleNamespace(turn=None))  # a party that does not act never has the turn
     _opinion_of_accord: float
     _part_of_accord: Any  # the `Agents` of `parts.py`, which imports this file
 

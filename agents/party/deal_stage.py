@@ -10,7 +10,7 @@ from .dealing import HOOKS
 from .model_types import StageModel
 from .parts import Agents
 from .reserved_names import ReservedNames
-from .stage import Model_co, Stage
+from .stage import Stage
 
 __all__ = ["DealStage"]
 
@@ -33,14 +33,14 @@ class PublicModel:
         )
 
 
-class DealStage(Stage[Model_co]):
+class DealStage[Model: StageModel = StageModel](Stage[Model]):
     """The acting agents of a run with deals, after their ``__init__``.
 
     `honest` has the trader or the tactic of each node. `move` is the hook that the model asks for moves. A `Traitor`
     with this hook is the follower of its node.
     """
 
-    def __init__(self, model: Model_co, honest: Mapping[int, object], move: str) -> None:
+    def __init__(self, model: Model, honest: Mapping[int, object], move: str) -> None:
         self._traitors = frozenset(model.traitors.tolist())
         names = ReservedNames((), HOOKS, warns=model.issues_warnings)
         super().__init__(model, None, len(self._traitors), names, PublicModel(model))

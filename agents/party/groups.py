@@ -1,16 +1,13 @@
 """Groups of parties. Messages name a party by its node, so the operator `in` accepts both an agent and its node."""
 
 from numbers import Integral
-from typing import TypeVar
 
 from .acting import Acting
 
 __all__ = ["NodeSet", "PartyList"]
 
-_Party = TypeVar("_Party", bound=Acting)
 
-
-class PartyList(list[_Party]):
+class PartyList[PartyT: Acting](list[PartyT]):
     """A list of agents, in which `in` also finds their nodes."""
 
     __slots__ = ()

@@ -8,7 +8,7 @@ import typing
 from collections.abc import Iterable, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ..messages.base import Protocol
@@ -19,9 +19,7 @@ from .acting import Mail, Said
 from .base import Party
 from .model_types import StageModel
 from .transcript import Transcript
-
-if TYPE_CHECKING:
-    from .stage import Stage
+lazy from .stage import Stage
 
 __all__ = ["Lying", "Stepping", "build_messages", "give_keys"]
 

@@ -1,20 +1,16 @@
 """What agents read of their models, as protocols for type checkers. This layer cannot import the models themselves."""
 
-from __future__ import annotations
+from typing import Any, Protocol
+lazy from collections.abc import Collection, Iterable, Mapping, Sequence
+lazy from random import Random
 
-from typing import TYPE_CHECKING, Any, Protocol
+lazy import mesa
+lazy import numpy as np
+lazy from numpy.typing import NDArray
 
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping, Sequence
-    from random import Random
-
-    import mesa
-    import numpy as np
-    from numpy.typing import NDArray
-
-    from ..conducts import Conduct
-    from ..messages.machine import Machine, Message, State, Value
-    from . import Party
+lazy from ..conducts import Conduct
+lazy from ..messages.machine import Machine, Message, State, Value
+lazy from . import Party
 
 __all__ = [
     "ConductScenario",

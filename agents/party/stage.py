@@ -10,11 +10,10 @@ from copy import deepcopy
 from functools import lru_cache
 from math import nan
 from numbers import Number, Real
-from typing import Any, Generic, NoReturn, cast
+from typing import Any, Final, NoReturn, cast
 
 import mesa
 import numpy as np
-from typing_extensions import TypeVar
 
 from ...core.cautions import Caution
 from ...core.copies import own_copies
@@ -41,10 +40,7 @@ def find_parts_with_agents(scenario: ConductScenario, honest: object) -> list[Ag
     return [part for part in parts if Agents in type(part).__mro__ and isinstance(part, Agents)]
 
 
-Model_co = TypeVar("Model_co", bound=StageModel, default=StageModel, covariant=True)
-
-
-class Stage(Generic[Model_co]):
+class Stage[Model: StageModel = StageModel]:
     """The acting agents of a run. Their ``__init__`` has not been called yet.
 
     Parameters
@@ -80,9 +76,9 @@ class Stage(Generic[Model_co]):
     """
 
     def __init__(
-        self, model: Model_co, honest: object, f: int, names: ReservedNames, shown: NetworkModel | None = None
+        self, model: Model, honest: object, f: int, names: ReservedNames, shown: NetworkModel | None = None
     ) -> None:
-        self.model = model
+        self.model: Final = model
         self._shown = shown or model
         self._f = f
         self.size: int = model.network.n

@@ -1,14 +1,10 @@
 """Settlement: accounts of goods and money, blocks of transfers with receipts, and evidence against liars."""
 
-from typing import TYPE_CHECKING
-
 from ...core.lazy import attach
-
-if TYPE_CHECKING:
-    from .accounts import Accounts as Accounts
-    from .accounts import Result as Result
-    from .accounts import transfers as transfers
-    from .evidence import Evidence as Evidence
-    from .evidence import convicted as convicted
+lazy from .accounts import Accounts as Accounts
+lazy from .accounts import Result as Result
+lazy from .accounts import transfers as transfers
+lazy from .evidence import Evidence as Evidence
+lazy from .evidence import convicted as convicted
 
 __getattr__, __dir__ = attach(__name__)

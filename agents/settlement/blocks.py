@@ -92,7 +92,7 @@ class Block:
         """The header of the block."""
         return Header(self.height, self.previous, self.tree.root(), len(self.transfers))
 
-    def receipt(self, index: int) -> "Receipt":
+    def receipt(self, index: int) -> Receipt:
         """Return the receipt of a transfer."""
         proof = InclusionProof(index, len(self.transfers), self.tree.inclusion_proof(index))
         return Receipt(self.height, leaves(self.transfers[index : index + 1])[0], proof)

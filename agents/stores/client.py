@@ -41,7 +41,7 @@ class Request(Message):
         """The value to write; None for a read."""
         return self.command.value if isinstance(self.command, Command) else None
 
-    def saying(self, value: Value) -> "Request":
+    def saying(self, value: Value) -> Request:
         """Return the request with another value to write. A request to read does not change."""
         if self.about is None:
             return self

@@ -101,7 +101,7 @@ class Store(Fold[Command, _Contents]):
 
     empty: ClassVar[Any] = _Contents
 
-    def after(self, command: Command) -> tuple["Store", Value]:
+    def after(self, command: Command) -> tuple[Store, Value]:
         """Return the store after a command, and the answer. The answer to a write is the written value.
 
         If the store has already executed this command or a later one of the same session, it executes nothing. It then

@@ -7,14 +7,11 @@ state can contain folds, and such a state can be stored, compared and restored.
 """
 
 from abc import abstractmethod
-from typing import Any, ClassVar, Generic, Protocol, Self, TypeVar
+from typing import Any, ClassVar, Protocol, Self
 
 from .log import Log
 
 __all__ = ["Contents", "Fold"]
-
-T = TypeVar("T")
-C = TypeVar("C", bound="Contents")
 
 
 class Contents(Protocol):
@@ -27,7 +24,7 @@ class Contents(Protocol):
         """Execute one more entry, increase `length`, and return the entry's result."""
 
 
-class Fold(Generic[T, C]):
+class Fold[T, C: Contents]:
     """The result of executing the entries of a log, as an immutable value.
 
     Folds are equal if their logs are equal.

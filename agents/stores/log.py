@@ -5,14 +5,12 @@ state can contain logs, and such a state can be stored, compared and restored.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any, Generic, Self, TypeVar, overload
+from typing import Any, Self, overload
 
 __all__ = ["Log"]
 
-T = TypeVar("T")
 
-
-class Log(Sequence[T], Generic[T]):
+class Log[T](Sequence[T]):
     """An immutable sequence of entries.
 
     Examples

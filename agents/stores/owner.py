@@ -77,7 +77,7 @@ class Write(Message):
         """The value to write."""
         return self.command.value if isinstance(self.command, Command) else None
 
-    def saying(self, value: Value) -> "Write":
+    def saying(self, value: Value) -> Write:
         """Return a write of another value with the old signature, which is then invalid."""
         if not isinstance(self.command, Command):
             return self

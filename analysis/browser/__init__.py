@@ -14,14 +14,10 @@ invalid input, it cannot keep the last valid run.
 5
 """
 
-from typing import TYPE_CHECKING
-
 from ...core.lazy import attach
-
-if TYPE_CHECKING:
-    from . import views as views
-    from .address import Address as Address
-    from .mesa_page import for_solara_viz as for_solara_viz
-    from .playback import Playback as Playback
+lazy from . import views as views
+lazy from .address import Address as Address
+lazy from .mesa_page import for_solara_viz as for_solara_viz
+lazy from .playback import Playback as Playback
 
 __getattr__, __dir__ = attach(__name__)

@@ -56,7 +56,7 @@ class Address:
     @classmethod
     def of(
         cls, name: str, scenario: Scenario, seed: int = 0, replicate: int = 0, step: int | None = None
-    ) -> "Address":
+    ) -> Address:
         """Return the address of a run."""
         settings = {
             key: _format_setting(scenario, key)
@@ -70,7 +70,7 @@ class Address:
         return cls(name, settings, seed, replicate, step)
 
     @classmethod
-    def read(cls, text: str) -> "Address":
+    def read(cls, text: str) -> Address:
         """Return the address that a text such as "/?model=averaging" describes. If it names no model, `model` is empty.
 
         Raises
@@ -115,7 +115,7 @@ class Address:
         scenario.log_notes()
         return scenario
 
-    def at(self, step: int | None) -> "Address":
+    def at(self, step: int | None) -> Address:
         """Return the address of another step of the same run."""
         return replace(self, step=step)
 
@@ -125,7 +125,7 @@ class Address:
         names_only_model = self == Address(self.model)
         return str(self.at(0) if names_only_model else self)
 
-    def after(self, move: str) -> "Address":
+    def after(self, move: str) -> Address:
         """Return the address of the run with one more move.
 
         Raises

@@ -6,7 +6,7 @@ protocol tolerates, the run gets `allow_below_bound`. Nodes cannot be chosen if 
 """
 
 from statistics import mode
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ...agents.conducts._several import Several
 from ...agents.conducts.named import Named
@@ -20,10 +20,8 @@ from .diagram import is_drawable
 from .playback import Playback
 from .scene_limits import open_changed_run
 from .traitor_settings import choose_acting_conduct
-
-if TYPE_CHECKING:
-    from ...models.agreement import AgreementModel
-    from ...models.scenario import Scenario
+lazy from ...models.agreement import AgreementModel
+lazy from ...models.scenario import Scenario
 
 __all__ = ["can_turn_nodes", "explain_traitor_limit", "list_traitors", "turn_node"]
 
@@ -88,7 +86,7 @@ def explain_traitor_limit(playback: Playback) -> str:
     return ""
 
 
-def _seat_traitors(model: "AgreementModel", scenario: "Scenario", traitors: list[int]) -> dict[str, Any]:
+def _seat_traitors(model: AgreementModel, scenario: Scenario, traitors: list[int]) -> dict[str, Any]:
     """Return all settings of the run with these traitors."""
     assert has_network(model)
     settings: dict[str, Any] = scenario.as_given_for(["traitors"])

@@ -9,7 +9,7 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ...agents.language.answer_files import AnswerFiles
 from ...agents.language.asking import only_records
@@ -18,9 +18,7 @@ from ...agents.language.records import Answer, InMemory, kept_in, using
 from ...agents.language.speaker import find_language_model_parts
 from ...core.errors import InputError
 from .address import Address
-
-if TYPE_CHECKING:
-    from ...models.scenario import Scenario
+lazy from ...models.scenario import Scenario
 
 __all__ = ["Allowance", "without_answers"]
 
@@ -59,7 +57,7 @@ class Allowance:
     meter: Meter = field(default_factory=Meter)
     _answers: dict[str, Answer] = field(default_factory=dict, init=False, repr=False)
 
-    def records(self, scenario: "Scenario", address: Address) -> Callable[[], AbstractContextManager[Any]]:
+    def records(self, scenario: Scenario, address: Address) -> Callable[[], AbstractContextManager[Any]]:
         """Return a function whose ``with`` block supplies the answers of language models in a run.
 
         Raises InputError if the run needs a language model, and is not allowed.
@@ -86,6 +84,6 @@ class Allowance:
         return only_records(_REFUSAL) if self.named is None else nullcontext()
 
 
-def without_answers() -> AbstractContextManager[None]:
+def without_answers() -> AbstractContextManager[object]:
     """Return a ``with`` block that refuses all requests to language models in this thread."""
     return using(_OnlyRecorded(None))

@@ -7,6 +7,7 @@ from functools import partial
 import numpy as np
 import pandas as pd
 
+from ...core.frame_types import AnyIndex
 from ...experiments.frames.bounds import has_declared_share
 from ...experiments.frames.outcomes import find_quantity, is_property
 from ..labels import number, plural, share
@@ -159,7 +160,7 @@ def name_result_of_run(runs: pd.DataFrame, name: str) -> str:
     return title.words if title.unit == SHARE_OF_RUNS else str(title)
 
 
-def run_texts(runs: pd.DataFrame, name: str, index: "pd.Index[int]") -> list[str]:
+def run_texts(runs: pd.DataFrame, name: str, index: AnyIndex) -> list[str]:
     """Return a result as a text for each run in `index`. It is empty if the run failed.
 
     >>> runs = pd.DataFrame({"termination": ["held", "inconclusive"], "vacuous": ["termination", ""], "steps": [0, 9]})

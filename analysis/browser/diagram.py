@@ -4,7 +4,7 @@ import pickle
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from itertools import cycle, product
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -21,9 +21,7 @@ from ..styles.style import GREY, VERMILION
 from ..subjects.mesa_model import is_society
 from ..subjects.model_types import has_simulation
 from ..subjects.opinions import traitors_of
-
-if TYPE_CHECKING:
-    from ...models.agreement import AgreementModel
+lazy from ...models.agreement import AgreementModel
 
 __all__ = [
     "LABEL_STYLE",
@@ -74,13 +72,13 @@ def is_crowd(number: int) -> bool:
     return number > _EDGED
 
 
-def is_drawable(model: "AgreementModel") -> bool:
+def is_drawable(model: AgreementModel) -> bool:
     """Return whether the network of a model is small enough to be drawn."""
     assert has_network(model)
     return bool(model.network.n <= MOST)
 
 
-def parties(model: "AgreementModel") -> list[Party]:
+def parties(model: AgreementModel) -> list[Party]:
     """Return all parties, including those that are not nodes of the network, such as the clients of servers."""
     assert has_network(model)
     net = model.network
@@ -108,14 +106,14 @@ def parties(model: "AgreementModel") -> list[Party]:
     ]
 
 
-def _name_kind(model: "AgreementModel", agent_class: type) -> str:
+def _name_kind(model: AgreementModel, agent_class: type) -> str:
     """Return the noun for the agents of a class. The generic classes of accord take the noun of the model."""
     if agent_class in _GENERIC_CLASSES:
         return model.party_nouns[0]
     return agent_class.__name__.lower()
 
 
-def places(model: "AgreementModel", number: int) -> NDArray[np.int64]:
+def places(model: AgreementModel, number: int) -> NDArray[np.int64]:
     """Return the positions of the parties, (number, 2). Parties outside the network are on a circle around it."""
     assert has_network(model)
     net = model.network

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from io import BytesIO, StringIO
 from math import isnan
 from operator import attrgetter
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from zipfile import ZIP_DEFLATED, ZipFile
 
 import numpy as np
@@ -29,10 +29,8 @@ from .error_messages import message_of
 from .playback import Playback
 from .repetition_notes import OTHER_NUMBERS
 from .saving import Saving
-
-if TYPE_CHECKING:
-    from ...models.agreement import AgreementModel
-    from ...models.deals.base import DealingModel
+lazy from ...models.agreement import AgreementModel
+lazy from ...models.deals.base import DealingModel
 
 __all__ = ["frames_of"]
 
@@ -86,14 +84,14 @@ def _note_failure(saving: Saving, consequence: str) -> Iterator[None]:
         saving.notes.append(f"{consequence}: {message_of(error)}.")
 
 
-def _list_unrecorded_frames(model: "AgreementModel") -> list[str]:
+def _list_unrecorded_frames(model: AgreementModel) -> list[str]:
     """Return the frames that a model declares, but can provide only in a repetition that records them."""
     if isinstance(model, MesaModel):  # it keeps its deals anyway, and to record them would add to its results
         return []
     return [name for name in model.frame_outcomes if name not in model.record]
 
 
-def _read_frames(model: "AgreementModel", saving: Saving) -> dict[str, pd.DataFrame]:
+def _read_frames(model: AgreementModel, saving: Saving) -> dict[str, pd.DataFrame]:
     """Return the frames of a model. If one of the user's methods fails, return those that do not need it."""
     frames: dict[str, pd.DataFrame] = {}
     with _note_failure(saving, "The results of the run are missing"):
@@ -109,7 +107,7 @@ def _read_frames(model: "AgreementModel", saving: Saving) -> dict[str, pd.DataFr
 
 
 def _read_further_frames(
-    model: "AgreementModel", recorded: Mapping[str, Any] | None = None
+    model: AgreementModel, recorded: Mapping[str, Any] | None = None
 ) -> dict[str, pd.DataFrame]:
     """Return the frames that only some models have. `recorded` has them if the record was read already."""
     frames = dict(model.recorded().frames if recorded is None else recorded)
@@ -167,7 +165,7 @@ def _choose_file_name(archive: ZipFile, name: str) -> str:
     return f"{file_name(name, taken_names)}.csv"
 
 
-def _complete_deal_frame(model: "DealingModel", frame: Any) -> Any:
+def _complete_deal_frame(model: DealingModel, frame: Any) -> Any:
     """Return the recorded frame of the deals with the further columns that `model.deals` provides.
 
     If the frame is empty, only these columns are returned. If its rows are other deals, it is returned unchanged.
@@ -182,7 +180,7 @@ def _complete_deal_frame(model: "DealingModel", frame: Any) -> Any:
     return frame if has_other_rows else {**columns, **frame}
 
 
-def _choose_readers(model: "AgreementModel") -> dict[str, _Reader]:
+def _choose_readers(model: AgreementModel) -> dict[str, _Reader]:
     """Return a function that reads the present values of the parties, for each quantity that the charts show."""
     readers: dict[str, _Reader] = {}
     if isinstance(model, Generals):
@@ -208,7 +206,7 @@ def _read_decisions(model: Generals) -> Any:
     return np.where(has_decided, model.opinions, np.nan)
 
 
-def _read_shown_values(model: "AgreementModel") -> Any:
+def _read_shown_values(model: AgreementModel) -> Any:
     values = held(model)
     return None if values is None else shown_opinions(model, values)
 

@@ -7,6 +7,8 @@ from dataclasses import replace
 from html import escape
 from pathlib import Path
 
+lazy from solara.server import cdn_helper, settings
+
 from ... import __version__
 from ...experiments.user_code.file_paths import without_folders
 from ..labels import heading
@@ -63,8 +65,6 @@ def _format_link(address: Address) -> str:
 
 def _read_echarts_script() -> str:
     """Return the JavaScript of Apache ECharts, in a form that can stand inside a <script> element."""
-    from solara.server import cdn_helper, settings
-
     path = cdn_helper.get_path(settings.assets.proxy_cache_dir, "echarts@5.4.0/dist/echarts.min.js")
     script: str = path.read_text(encoding="utf-8")
     return script.replace("</script", r"<\/script")

@@ -55,5 +55,5 @@ def _pack_numbers(values: Any) -> bytes:
         # Single precision hides the rounding errors of sums whose order differs, as it does over a set of agents.
         with np.errstate(over="ignore"):
             return np.asarray(values, dtype=np.float32).tobytes()
-    except (TypeError, ValueError, OverflowError):
+    except TypeError, ValueError, OverflowError:
         return b""

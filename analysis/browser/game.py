@@ -5,7 +5,7 @@ from bisect import bisect_left
 from collections.abc import Callable, Sequence
 from functools import partial
 from logging import getLogger
-from typing import TYPE_CHECKING, TypeGuard
+from typing import TypeGuard
 
 from ...agents.bargaining.tactics import frontier
 from ...agents.bargaining.turns import Reply, Turn, played_by, recorded
@@ -17,11 +17,9 @@ from ...models.bargaining.procedures.alternating_offers import AlternatingOffers
 from ..reports.games import find_persons, format_points
 from ..run_plots.diagrams.session_labels import write_terms
 from .address import Address
-
-if TYPE_CHECKING:
-    from ...models.bargaining.scenario import NegotiationScenario
-    from ...models.catalogue.negotiation import Negotiation
-    from ...models.scenario import Scenario
+lazy from ...models.bargaining.scenario import NegotiationScenario
+lazy from ...models.catalogue.negotiation import Negotiation
+lazy from ...models.scenario import Scenario
 
 __all__ = ["Script", "Waiting", "best_reply", "has_person", "next_game", "recorded_moves"]
 
@@ -75,11 +73,11 @@ def recorded_moves(replay: Callable[[], object]) -> tuple[str, ...]:
     return tuple(moves)
 
 
-def _is_negotiation(scenario: "Scenario") -> "TypeGuard[NegotiationScenario]":
+def _is_negotiation(scenario: Scenario) -> TypeGuard[NegotiationScenario]:
     return hasattr(scenario, "rivals")
 
 
-def next_game(address: Address, scenario: "Scenario") -> Address:
+def next_game(address: Address, scenario: Scenario) -> Address:
     """Return the address of a new game: with the next opponent, or else with other random numbers."""
     assert _is_negotiation(scenario)
     # `tactic` is the tactic of the first party of a session, and `rivals` that of the others. Persons and language
@@ -95,7 +93,7 @@ def next_game(address: Address, scenario: "Scenario") -> Address:
     return Address(address.model, {**address.settings, opponent_field: f"time-dependent(beta={beta})"})
 
 
-def best_reply(model: "Negotiation", address: Address) -> list[str]:
+def best_reply(model: Negotiation, address: Address) -> list[str]:
     """Return a sentence about the most that a person could have won in alternating offers against one program.
 
     The search demands everything until some turn, and then accepts or makes the best offer that the opponent takes.

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, ClassVar
 
 import mesa
 import numpy as np
+lazy from mesa.space import ContinuousSpace  # Mesa 4 lacks it
 
 from ...models.agreement import AgreementModel
 from ...models.mesa_bridge import RecordedData
@@ -76,8 +77,6 @@ class MesaPageModel(mesa.Model):
         self.grid = getattr(self.accord_model, "grid", None)
         self.space = getattr(self.accord_model, "space", None)
         if self.grid is None and self.space is None and hasattr(self.accord_model, "positions"):
-            from mesa.space import ContinuousSpace  # only here, because Mesa 4 lacks it
-
             parties = sorted(self.accord_model.agents, key=lambda party: party.unique_id)
             positions = np.asarray(self.accord_model.positions)
             low, high = positions.min(axis=0) - 1, positions.max(axis=0) + 1

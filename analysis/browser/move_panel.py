@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable
 from functools import partial
 from html import escape
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import solara
 from solara.alias import rv
@@ -30,9 +30,7 @@ from .error_messages import message_of
 from .game import best_reply, next_game
 from .markup import PlainText
 from .playback import Playback
-
-if TYPE_CHECKING:
-    from ...models.agreement import AgreementModel
+lazy from ...models.agreement import AgreementModel
 
 __all__ = ["MovePanel"]
 
@@ -108,7 +106,7 @@ def _quote_names(names: Iterable[str]) -> list[str]:
     return [f"“{name}”" for name in names]
 
 
-def _format_result(model: "AgreementModel", playback: Playback) -> str:
+def _format_result(model: AgreementModel, playback: Playback) -> str:
     """Return the HTML of a finished game, with a table for each session that a person took part in."""
     assert has_tables(model)
     parts = []

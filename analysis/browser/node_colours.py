@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from math import isnan
 from textwrap import wrap
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -23,9 +23,7 @@ from ..subjects.opinions import rounding, shown_opinions, traitors_of
 from .curves import upto
 from .playback import Playback
 from .scale import KINDS, build_colour_scale, categories, gradient, label_ends
-
-if TYPE_CHECKING:
-    from ...models.messages.base import MessageModel
+lazy from ...models.messages.base import MessageModel
 
 __all__ = ["HELD", "Holdings", "colour_holdings", "explain_colours", "get_ledger", "name_grey", "name_scale"]
 
@@ -130,7 +128,7 @@ def _colour_ledger(ledger: SpreadLedger) -> tuple[Holdings, dict[str, Any]]:
     return states, categories(_ENTRY_COLOURS, dimension=HELD)
 
 
-def _decisions(model: "MessageModel", values: Any) -> tuple[Holdings, dict[str, Any]] | None:
+def _decisions(model: MessageModel, values: Any) -> tuple[Holdings, dict[str, Any]] | None:
     """Return the decision of each party as text, and a colour scale. Return None if there are too few colours."""
     made = model.simulation.decisions
     # a decision without a number is a deal that traitors invented

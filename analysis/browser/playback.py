@@ -112,7 +112,7 @@ class Playback:
         frames: Collection[str] = (),
         *,
         scenario: Scenario | None = None,
-        original: "Playback | None" = None,
+        original: Playback | None = None,
     ) -> None:
         self._frames = frames
         self.kind = kind
@@ -236,7 +236,7 @@ class Playback:
                 self.is_secret = False
             return self.step >= step or not self.running
 
-    def repeat(self, frames: Collection[str] = ()) -> "Playback":
+    def repeat(self, frames: Collection[str] = ()) -> Playback:
         """Return another playback of the same run, at step 0, which also records some further `frames`."""
         with self.lock:
             self._keep_fingerprint()

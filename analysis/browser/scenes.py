@@ -10,7 +10,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from functools import cache, cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import quote
 
 from ...core.errors import UnknownNameError
@@ -18,9 +18,7 @@ from ...models.catalogue import models
 from .address import Address
 from .site import SITE
 from .views import View, fitting
-
-if TYPE_CHECKING:
-    from ...models.agreement import AgreementModel
+lazy from ...models.agreement import AgreementModel
 
 __all__ = ["FIRST", "Puzzle", "Scene", "Side", "named", "scenes", "scenes_of", "side_of", "views_in"]
 
@@ -192,7 +190,7 @@ def scenes_of(model: str) -> list[Scene]:
     return [scene for scene in scenes().values() if scene.side.run.model == model]
 
 
-def views_in(scene: Scene | None, model: "AgreementModel") -> list[View]:
+def views_in(scene: Scene | None, model: AgreementModel) -> list[View]:
     """Return the views of a run in their order. In a scene, its picture comes first."""
     views = list(fitting(model))  # the views that can show this model
     if scene is None:

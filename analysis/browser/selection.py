@@ -2,11 +2,12 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, fields, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import parse_qsl, quote
 
 import numpy as np
 import pandas as pd
+lazy from numpy.typing import NDArray
 
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...experiments.frames.outcomes import NO_OUTCOMES
@@ -19,9 +20,6 @@ from ..statistics.by_factor import has_sampled_design
 from ..vocabulary.factors import name_factor
 from ..vocabulary.levels import name_levels_in_words
 from ..vocabulary.results import name_property, name_result
-
-if TYPE_CHECKING:
-    from numpy.typing import NDArray
 
 __all__ = [
     "Selection",
@@ -72,7 +70,7 @@ class Selection:
         return first_entry.rstrip("=") == "results"
 
     @classmethod
-    def read(cls, text: str) -> "Selection":
+    def read(cls, text: str) -> Selection:
         """Return the selection that an address describes.
 
         Raises InputError if the text is not a valid address, for example because it was cut off or changed by hand.
@@ -106,11 +104,11 @@ class Selection:
             )
         return cls(kept, cell=cell, page=int(page), **arguments)
 
-    def but(self, **changes: Any) -> "Selection":
+    def but(self, **changes: Any) -> Selection:
         """Return a copy with some changes. Unless `page` is changed, the list of runs returns to its first page."""
         return replace(self, **{"page": 0, **changes})
 
-    def fitted(self, result: Result) -> "Selection":
+    def fitted(self, result: Result) -> Selection:
         """Return the selection with defaults for its missing parts.
 
         By default, the map shows the same quantity by the same factors as the first figure of the study. Without a
@@ -292,7 +290,7 @@ def describe_level(result: Result, factor: str, level: str) -> str:
     return f"{name_factor(result.runs, factor).phrase} = {level_texts(result, factor)[level]}"
 
 
-def places(result: Result, runs: pd.DataFrame) -> "dict[str, NDArray[np.intp]]":
+def places(result: Result, runs: pd.DataFrame) -> dict[str, NDArray[np.intp]]:
     """Return, for each factor, the index of its level in each of these runs."""
     # The replicates of one point, which is a combination of levels, have consecutive run numbers.
     points = runs["run"].to_numpy() // result.replicates
@@ -352,7 +350,7 @@ def _select_runs(result: Result, runs: pd.DataFrame, wanted: Mapping[str, tuple[
     return runs[keep]
 
 
-def _mark_levels(result: Result, factor: str, texts: Collection[str]) -> "NDArray[np.bool_]":
+def _mark_levels(result: Result, factor: str, texts: Collection[str]) -> NDArray[np.bool_]:
     """Return whether each level of a factor is among some texts."""
     return np.array([str(level) in texts for level in result.factors[factor]])
 

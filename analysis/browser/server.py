@@ -9,6 +9,9 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Any
 
+lazy from solara.server.starlette import app
+lazy from starlette.responses import HTMLResponse, PlainTextResponse
+
 from ...core.errors import InputError, optional
 from ...core.parameters import also_checked
 from ...models.files import only_from
@@ -64,8 +67,6 @@ def serve(
     script.check()  # import the pages and views now, so that the first page opens quickly
     tuple(views.values())
 
-    from solara.server.starlette import app
-
     app.add_exception_handler(404, _nowhere)
     app.add_exception_handler(500, _report_server_error)
     address = f"http://{_bracket_ipv6_host(host)}:{listener.getsockname()[1]}{path}"
@@ -93,15 +94,11 @@ def serve(
 
 
 async def _nowhere(request: Any, error: Any) -> Any:
-    from starlette.responses import HTMLResponse
-
     return HTMLResponse('<p>There is no such page. <a href="/">Show all models</a></p>', 404)
 
 
 async def _report_server_error(request: Any, error: Exception) -> Any:
     """Print the cause of a failed request. The page omits it, because other people may see the page."""
-    from starlette.responses import PlainTextResponse
-
     sys.stderr.write(f"accord: the request for {request.url.path!r} has failed:\n")
     traceback.print_exception(error)
     return PlainTextResponse("Internal Server Error. The terminal of accord watch shows the cause.", 500)

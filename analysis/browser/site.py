@@ -38,7 +38,7 @@ class Site:
     own_parts: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
     @classmethod
-    def of(cls, model: str | None, results: Path | None = None) -> "Site":
+    def of(cls, model: str | None, results: Path | None = None) -> Site:
         """Return a site with all models of the catalogue. `model` can add a model, in a form that `load_model` reads.
 
         Raises InputError if the model does not exist, or if the folder contains no results.

@@ -2,23 +2,47 @@
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import update_wrapper
-from typing import TYPE_CHECKING, Any, NamedTuple, Required, TypedDict, Unpack, cast
+from typing import Any, NamedTuple, Required, TypedDict, Unpack, cast
+
+lazy from matplotlib.axes import Axes
+lazy from matplotlib.figure import Figure as Page
+lazy from pandas import DataFrame
 
 from ...core.calls import count_as_one_call
 from ...core.errors import InputError
+from ...core.frame_types import Frame
 from ...core.signatures import read_signature
 from ...models.declarations import Feature, Theory, parse_enum_members
-
-if TYPE_CHECKING:
-    from matplotlib.axes import Axes
-    from matplotlib.figure import Figure as Page
-    from pandas import DataFrame
-
-    from ...experiments.result import Result
-    from ...models.agreement import AgreementModel
+lazy from ...experiments.frames.populations import describe_observers
+lazy from ...experiments.result import Result
+lazy from ...models.agreement import AgreementModel
+lazy from ..labels import caption
+lazy from ..runs.fault_thresholds import write_threshold_note
+lazy from ..runs.frames import require_model_declarations, require_rows_and_columns, select_finished_runs
+lazy from ..runs.object_texts import merge_object_texts
+lazy from ..runs.rebuilding import warn_of_changed_parts
+lazy from ..runs.scenarios import described, join_run_settings
+lazy from ..runs.separation import select_unmixed_runs
+lazy from ..runs.setting_columns import explain_missing_columns, find_model_class, list_settings
+lazy from ..runs.single import convert_to_result
+lazy from ..runs.spelling import spell_out_objects
+lazy from ..statistics.ending_notes import describe_endings
+lazy from ..statistics.endings import is_cut
+lazy from ..styles.fitting import check_place, fit
+lazy from ..styles.lettering import formulas_in, keep_as_text, keep_in_legend
+lazy from ..styles.pages import add_legend, draw_page, panels_of, split, wrap_text
+lazy from ..styles.pyplot_figures import add_to_pyplot
+lazy from ..styles.style import COLUMN, PAGE, SMALL, axes, font_size, recolour, style, use_print_settings
+lazy from ..vocabulary.default_notes import write_default_note
+lazy from ..vocabulary.levels import show_level_words
+lazy from ..vocabulary.shown_levels import describe_shown_levels
 
 __all__ = ["Figure", "FigureOptions", "Overview", "figure"]
 
+# A TypedDict evaluates its hints, which would import these classes at once.
+type _Axes = Axes
+type _Page = Page
+type _Result = Result
 
 _MAX_PANELS = 24  # largest number of rows of panels, and of panels in a row
 
@@ -51,19 +75,19 @@ class FigureOptions(TypedDict, total=False):
     needs: Required[Sequence[str]]
     features: Collection[str]
     theory: Collection[str]
-    cases: "Callable[[Result], DataFrame] | None"
-    record: "Callable[[Result, DataFrame], DataFrame] | None"
+    cases: Callable[[_Result], Frame] | None
+    record: Callable[[_Result, Frame], Frame] | None
     rows: str | None
     columns: str | None
-    separates: "Sequence[str] | Callable[[DataFrame], DataFrame] | None"
+    separates: Sequence[str] | Callable[[Frame], Frame] | None
     combines: Sequence[str]
     compares: bool
-    key: "Callable[[Page, Sequence[Axes]], None] | None"
+    key: Callable[[_Page, Sequence[_Axes]], None] | None
     aspect: float
     wide: bool
     shared: str
     overview: Overview | None
-    adapt: "Callable[[DataFrame], FigureOptions] | None"
+    adapt: Callable[[Frame], FigureOptions] | None
 
 
 class Figure:
@@ -118,19 +142,19 @@ class Figure:
         needs: Sequence[str],
         features: Collection[str] = (),
         theory: Collection[str] = (),
-        cases: "Callable[[Result], DataFrame] | None" = None,
-        record: "Callable[[Result, DataFrame], DataFrame] | None" = None,
+        cases: Callable[[Result], DataFrame] | None = None,
+        record: Callable[[Result, DataFrame], DataFrame] | None = None,
         rows: str | None = None,
         columns: str | None = None,
-        separates: "Sequence[str] | Callable[[DataFrame], DataFrame] | None" = None,
+        separates: Sequence[str] | Callable[[DataFrame], DataFrame] | None = None,
         combines: Sequence[str] = (),
         compares: bool = False,
-        key: "Callable[[Page, Sequence[Axes]], None] | None" = None,
+        key: Callable[[Page, Sequence[Axes]], None] | None = None,
         aspect: float = 0.75,
         wide: bool = False,
         shared: str = "",
         overview: Overview | None = None,
-        adapt: "Callable[[DataFrame], FigureOptions] | None" = None,
+        adapt: Callable[[DataFrame], FigureOptions] | None = None,
     ) -> None:
         update_wrapper(self, paint)
         self._paint = paint
@@ -156,19 +180,17 @@ class Figure:
     @property
     def caption(self) -> str:
         """The description of the figure and its marks: the text of its docstring, in one line."""
-        from ..labels import caption
-
         return caption(self.__doc__)
 
     @count_as_one_call
     def __call__(
         self,
-        frame: "DataFrame | Result | AgreementModel",
+        frame: DataFrame | Result | AgreementModel,
         *,
-        ax: "Axes | None" = None,
+        ax: Axes | None = None,
         width: float | None = None,
         **options: Any,
-    ) -> "Axes | Page":
+    ) -> Axes | Page:
         """Draw a frame on the given Axes, or on the Axes of a new figure of pyplot. Return the Axes.
 
         If the frame has more settings than one panel can separate, the title names the runs that are shown. For a
@@ -181,10 +203,6 @@ class Figure:
             If the frame has no rows, or lacks a column that the figure reads. Also if `ax` is given for a result that
             needs several panels.
         """
-        from ..runs.single import convert_to_result
-        from ..styles.fitting import check_place
-        from ..styles.pyplot_figures import add_to_pyplot
-
         check_place(ax, width)
         result = convert_to_result(frame)
         if result is None:  # the argument is a plain frame
@@ -199,20 +217,15 @@ class Figure:
         adapted.columns = self.columns
         return adapted._draw_only_panel(result, ax, options)
 
-    def _adapt_to(self, frame: "DataFrame") -> "Figure":
+    def _adapt_to(self, frame: DataFrame) -> Figure:
         """Return the figure with the options that suit a frame."""
-        from ..runs.frames import require_rows_and_columns
-
         if self._adapt is None:
             return self
         require_rows_and_columns(frame, (), f"figure {self._name}")
         return Figure(self._paint, **self._adapt(frame))
 
-    def _draw_only_panel(self, result: "Result", ax: "Axes", options: Mapping[str, Any]) -> "Axes":
+    def _draw_only_panel(self, result: Result, ax: Axes, options: Mapping[str, Any]) -> Axes:
         """Draw a result on the given Axes. Raise InputError if it needs several panels."""
-        from ..styles.pages import panels_of, split
-        from ..vocabulary.levels import show_level_words
-
         with_short_paths = result.without_absolute_paths()
         frame, selection_note = self._chosen(with_short_paths)
         panels = panels_of(frame, self.rows, self.columns)
@@ -233,18 +246,9 @@ class Figure:
         return ax
 
     def _draw_frame(
-        self, frame: "DataFrame", ax: "Axes | None", width: float | None, options: Mapping[str, Any]
-    ) -> "Axes":
+        self, frame: DataFrame, ax: Axes | None, width: float | None, options: Mapping[str, Any]
+    ) -> Axes:
         """Draw a plain frame as one panel, on the given Axes or on those of a new figure."""
-        from ..runs.frames import require_rows_and_columns
-        from ..runs.object_texts import merge_object_texts
-        from ..runs.separation import select_unmixed_runs
-        from ..runs.setting_columns import explain_missing_columns
-        from ..runs.spelling import spell_out_objects
-        from ..styles.fitting import fit
-        from ..styles.style import COLUMN, PAGE, axes, style
-        from ..vocabulary.shown_levels import describe_shown_levels
-
         require_rows_and_columns(frame, self.needs, f"figure {self._name}")
         if ax is None:
             # the widths of a printed page and of one of its columns
@@ -267,13 +271,9 @@ class Figure:
         return ax
 
     def _draw_panel(
-        self, frame: "DataFrame", ax: "Axes", selection_note: str, options: Mapping[str, Any]
+        self, frame: DataFrame, ax: Axes, selection_note: str, options: Mapping[str, Any]
     ) -> None:
         """Draw a single panel with its legend. `selection_note` names the runs that are shown."""
-        from ..styles.lettering import formulas_in, keep_as_text
-        from ..styles.pages import add_legend, wrap_text
-        from ..styles.style import COLUMN, SMALL, font_size, recolour, style, use_print_settings
-
         page = cast("Page", ax.figure)
         use_print_settings(page.figure)
         # The page can be the user's own figure. What it already contains keeps its colours and its formulas.
@@ -288,16 +288,12 @@ class Figure:
             recolour(page, but=earlier_artists)
             keep_as_text(page, but=formulas)
 
-    def _paint_and_find_formulas(
-        self, frame: "DataFrame", ax: "Axes", options: Mapping[str, Any]
-    ) -> set[str]:
+    def _paint_and_find_formulas(self, frame: DataFrame, ax: Axes, options: Mapping[str, Any]) -> set[str]:
         """Call the function that draws a panel, and return the texts that matplotlib may typeset as formulas.
 
         matplotlib reads text between dollar signs as a formula. accord's own figures have no formulas. In a user's
         figure, any text can be one, unless its dollar sign may come from a value in the frame, such as "price in $".
         """
-        from ..styles.lettering import formulas_in, keep_in_legend
-
         self._paint(frame, ax=ax, **options)
         is_built_in = self._paint.__module__.startswith(f"{__package__}.")
         if is_built_in:
@@ -313,7 +309,7 @@ class Figure:
                 formulas.add(text)
         return formulas
 
-    def cases(self, result: "Result") -> "DataFrame":
+    def cases(self, result: Result) -> DataFrame:
         """Return the frame that a page shows for a result.
 
         Raises
@@ -324,15 +320,8 @@ class Figure:
         frame, _ = self._adapt_to(result.runs)._chosen(result)
         return frame
 
-    def _chosen(self, result: "Result") -> "tuple[DataFrame, str]":
+    def _chosen(self, result: Result) -> tuple[DataFrame, str]:
         """Return the frame that a page shows, and sentences that name the runs that are shown."""
-        from ..runs.frames import require_model_declarations, require_rows_and_columns, select_finished_runs
-        from ..runs.rebuilding import warn_of_changed_parts
-        from ..runs.scenarios import described, join_run_settings
-        from ..runs.setting_columns import explain_missing_columns
-        from ..runs.spelling import spell_out_objects
-        from ..vocabulary.levels import show_level_words
-
         name = f"figure {self._name}"
         require_model_declarations(result, self.features, self.theory, name)
         warn_of_changed_parts(result)
@@ -355,10 +344,8 @@ class Figure:
         require_rows_and_columns(frame, self.needs, name)
         return frame, self._describe_selection(result, finished, runs, reduced_settings)
 
-    def _select_runs_that_fit(self, runs: "DataFrame") -> "tuple[DataFrame, list[str]]":
+    def _select_runs_that_fit(self, runs: DataFrame) -> tuple[DataFrame, list[str]]:
         """Return the runs for which a page has room, and the names of the settings that were reduced to one level."""
-        from ..runs.separation import select_unmixed_runs
-
         panel_factors = [factor for factor in (self.rows, self.columns) if factor and factor in runs.columns]
         # The coordinates of a run are its panel, and its place in this panel.
         in_panel = self._compute_coordinates(runs).drop(columns=panel_factors, errors="ignore")
@@ -372,19 +359,9 @@ class Figure:
         return runs, reduced_settings
 
     def _describe_selection(
-        self, result: "Result", finished: "DataFrame", runs: "DataFrame", reduced_settings: list[str]
+        self, result: Result, finished: DataFrame, runs: DataFrame, reduced_settings: list[str]
     ) -> str:
         """Return sentences that say which of the `finished` runs a page shows, and how many failed or were cut."""
-        from pandas import DataFrame
-
-        from ...experiments.frames.populations import describe_observers
-        from ..runs.fault_thresholds import write_threshold_note
-        from ..statistics.ending_notes import describe_endings
-        from ..statistics.endings import is_cut
-        from ..vocabulary.default_notes import write_default_note
-        from ..vocabulary.levels import show_level_words
-        from ..vocabulary.shown_levels import describe_shown_levels
-
         run_numbers = [*runs["run"]]
         if self._compares and "control" in runs.columns:
             run_numbers.extend(runs["control"])
@@ -407,10 +384,8 @@ class Figure:
         )
         return " ".join(filter(None, sentences))
 
-    def _compute_coordinates(self, frame: "DataFrame") -> "DataFrame":
+    def _compute_coordinates(self, frame: DataFrame) -> DataFrame:
         """Return the place of each row in a panel, with a column for each coordinate."""
-        from ..runs.setting_columns import find_model_class, list_settings
-
         if callable(self.separates):
             return self.separates(frame)
         names = self.separates
@@ -419,7 +394,7 @@ class Figure:
         return frame[[name for name in names if name in frame.columns]]
 
     @count_as_one_call
-    def page(self, result: "Result", *, width: float | None = None, **options: Any) -> "Page":
+    def page(self, result: Result, *, width: float | None = None, **options: Any) -> Page:
         """Draw a result, with a panel for each combination of the levels of `rows` and `columns`.
 
         If the result has more settings than the page can separate, the text above the panels names the runs that are
@@ -433,10 +408,6 @@ class Figure:
         InputError
             If the result has no finished runs that the figure applies to, or lacks a column.
         """
-        from ..styles.fitting import check_place
-        from ..styles.pages import add_legend, draw_page, panels_of
-        from ..vocabulary.levels import show_level_words
-
         if self._adapt is not None:
             return self._adapt_to(result.runs).page(result, width=width, **options)
         check_place(None, width)
@@ -462,7 +433,7 @@ class Figure:
         return f"<figure {self._name}>"
 
 
-def _convert_unordered_categories(frame: "DataFrame") -> "DataFrame":
+def _convert_unordered_categories(frame: DataFrame) -> DataFrame:
     """Return a frame with plain values instead of unordered categories, except in columns with missing values.
 
     `Figure.cases` can return settings as such categories, for which pandas refuses `min` and `max`.
@@ -474,7 +445,7 @@ def _convert_unordered_categories(frame: "DataFrame") -> "DataFrame":
     return frame.astype(plain_dtypes)
 
 
-def _find_texts_with_dollars(frame: "DataFrame") -> set[str]:
+def _find_texts_with_dollars(frame: DataFrame) -> set[str]:
     """Return the values of a frame that matplotlib could mistake for formulas, in lower case."""
     texts = frame.select_dtypes(exclude="number")
     values = (str(value) for name in texts for value in texts[name].astype(str).unique())

@@ -7,8 +7,9 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
 from matplotlib.patches import Patch
 from matplotlib.ticker import PercentFormatter
-from pandas import DataFrame, Series
+from pandas import DataFrame
 
+from ...core.frame_types import IntSeries, TextSeries
 from ..labels import plural
 from ..runs.quantities import quantities
 from ..statistics.endings import Outcome
@@ -26,7 +27,7 @@ _TOLERATED = quantities["tolerated"]
 
 
 def tabulate_worst_attacks(
-    tolerated: Outcome, rows: "Series[str]", traitors: "Series[int]", attacks: "Series[int]"
+    tolerated: Outcome, rows: TextSeries, traitors: IntSeries, attacks: IntSeries
 ) -> DataFrame:
     """Return the share of successes under the worst attack, for each row of a map and each number of traitors.
 

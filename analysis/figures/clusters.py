@@ -3,9 +3,10 @@
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
-from pandas import DataFrame, Series
+from pandas import DataFrame
 
 from ...core.errors import InputError
+from ...core.frame_types import TextSeries
 from ..runs.stored_fields import read_field_values
 from ..styles.style import BLACK, BLUE, GREEN, ORANGE, VERMILION
 from ..subjects.opinions import with_clusters
@@ -26,7 +27,7 @@ def _compute_coordinates(runs: DataFrame) -> DataFrame:
     return DataFrame({"line": _name_rules(runs), "epsilon": runs["rule"].map(bound_of_rule)})
 
 
-def _name_rules(runs: DataFrame) -> "Series[str]":
+def _name_rules(runs: DataFrame) -> TextSeries:
     """Return the name of each row's rule: "deffuant(epsilon=0.2)" becomes "deffuant"."""
     return runs["rule"].str.partition("(")[0]
 

@@ -2,16 +2,16 @@
 
 from collections.abc import Sequence
 from math import ceil
-from typing import Any
 
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure as Page
 from matplotlib.patches import Rectangle
 from matplotlib.ticker import PercentFormatter
-from pandas import DataFrame, Series, concat
+from pandas import DataFrame, concat
 
 from ...agents.bargaining.tactics.time_dependent import TimeDependent
+from ...core.frame_types import AnySeries
 from ...experiments.result import Result
 from ..labels import plural
 from ..runs.scenarios import require_finished_runs
@@ -130,7 +130,7 @@ def concession(runs: DataFrame, *, ax: Axes) -> None:
     ax.set(xlabel="Second party's β", ylabel="First party's β")
 
 
-def _tabulate_by_betas(runs: DataFrame, values: "Series[Any]") -> DataFrame:
+def _tabulate_by_betas(runs: DataFrame, values: AnySeries) -> DataFrame:
     """Return the mean values with a row for each beta of the first party, and a column for each beta of the second."""
     points = _read_betas(runs).assign(value=values.astype(float))
     return points.pivot_table(index="own", columns="other", values="value", dropna=False)

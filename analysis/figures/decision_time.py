@@ -2,9 +2,10 @@
 
 import numpy as np
 from matplotlib.axes import Axes
-from pandas import DataFrame, Series
+from pandas import DataFrame
 
 from ...core.errors import InputError
+from ...core.frame_types import BoolSeries
 from ...experiments.result import Result
 from ..labels import plural
 from ..runs.configured_thresholds import read_configured_thresholds
@@ -38,7 +39,7 @@ def _select_stabilising_runs(runs: DataFrame) -> DataFrame:
     last_decision = runs["last_decision"].astype(float).mask(waits)
     runs = runs.assign(waits=waits, last_decision=last_decision)
 
-    stabilises: Series[bool] = np.isfinite(runs["stable"])
+    stabilises: BoolSeries = np.isfinite(runs["stable"])
     has_decided_or_waits = runs["last_decision"].notna() | runs["waits"]
     runs = runs[stabilises & has_decided_or_waits]
     if runs.empty:

@@ -8,9 +8,10 @@ from typing import Any
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator, PercentFormatter
-from pandas import DataFrame, Series, concat
+from pandas import DataFrame, concat
 
 from ...core.errors import InputError
+from ...core.frame_types import TextSeries
 from ...experiments.result import Result
 from ..labels import plural
 from ..runs.scenarios import require_finished_runs
@@ -80,7 +81,7 @@ def _select_runs(result: Result) -> DataFrame:
     return cases
 
 
-def _title_markets(runs: DataFrame) -> "Series[str]":
+def _title_markets(runs: DataFrame) -> TextSeries:
     """Return the title of the market of each run, with its network if this varies."""
     titles = level_labels(runs["valuation"])
     one_per_valuation = runs.drop_duplicates("valuation")
@@ -93,7 +94,7 @@ def _title_markets(runs: DataFrame) -> "Series[str]":
                 sides = f"{plural(market.buyers, 'buyer')}, {plural(market.sellers, 'seller')}"
                 titles[level] = f"{sides} ({titles[level]})"
 
-    markets: Series[str] = runs["valuation"].map(titles).astype(str)
+    markets: TextSeries = runs["valuation"].map(titles).astype(str)
     # Without a network, each trader can deal with everybody.
     has_network = runs["network"].notna()
     networks = runs["network"].map(str).where(has_network, other="everybody")

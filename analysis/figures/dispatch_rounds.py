@@ -1,6 +1,6 @@
 """Prices and powers of generating units by round."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from matplotlib import colormaps
@@ -18,10 +18,7 @@ from ..runs.verdicts import ATTACK_FACTORS
 from ..styles.style import BLACK, VALUES, VERMILION
 from ..vocabulary.text_forms import level_labels
 from . import Overview, figure
-
-if TYPE_CHECKING:
-    from ...models.catalogue.dispatch import Dispatch
-
+lazy from ...models.catalogue.dispatch import Dispatch
 
 __all__ = ["dispatch_rounds"]
 

@@ -1,9 +1,10 @@
 """Who gains and who loses from each kind of lie in a market, by institution."""
 
 from matplotlib.axes import Axes
-from pandas import DataFrame, Series, concat
+from pandas import DataFrame, concat
 
 from ...core.errors import InputError
+from ...core.frame_types import FloatSeries
 from ...experiments.frames.controls import compute_lie_effect
 from ...experiments.result import Result
 from ..runs.scenarios import described, require_finished_runs
@@ -33,7 +34,7 @@ def _list_cases(result: Result) -> DataFrame:
     return concat([panel[has_lies] for panel in panels], ignore_index=True)
 
 
-def _compute_changes(runs: DataFrame, side: str) -> "Series[float]":
+def _compute_changes(runs: DataFrame, side: str) -> FloatSeries:
     """Return the mean gain of one side minus its gain without lies, or its theoretical gain if there is no control."""
     if "control" in runs.columns:
         return compute_lie_effect(runs, side)

@@ -4,8 +4,9 @@ from collections.abc import Sequence
 
 from matplotlib.axes import Axes
 from matplotlib.ticker import PercentFormatter
-from pandas import DataFrame, Series
+from pandas import DataFrame
 
+from ...core.frame_types import FloatSeries
 from ...experiments.result import Result
 from ...models.bargaining.domains.random import Random
 from ..labels import plural
@@ -46,7 +47,7 @@ def _compute_coordinates(runs: DataFrame) -> DataFrame:
     return DataFrame(points, columns=["issues", "opposition"], index=runs.index)
 
 
-def _draw_intervals(ax: Axes, x: "Series[float]", points: DataFrame, colour: str) -> None:
+def _draw_intervals(ax: Axes, x: FloatSeries, points: DataFrame, colour: str) -> None:
     """Draw the intervals. An interval from only a few deals can reach down to 0, and may then run off the axis."""
     low, high = points["efficiency_low"], points["efficiency_high"]
 

@@ -2,7 +2,7 @@
 
 from itertools import pairwise
 from math import ceil
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 import numpy as np
 from matplotlib.axes import Axes
@@ -15,10 +15,7 @@ from ..styles.market_curves import BROKEN_DEAL, KEPT_DEAL, band, controls, curve
 from ..styles.style import GREY, SMALL, font_size
 from ..subjects.market import DealPrices
 from . import Overview, figure
-
-if TYPE_CHECKING:
-    from ...models.catalogue.market import Market
-
+lazy from ...models.catalogue.market import Market
 
 __all__ = ["supply_demand"]
 

@@ -1,7 +1,5 @@
 """Supply and demand in each period of a market, with the deals of this period."""
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.ticker import MaxNLocator
@@ -16,10 +14,7 @@ from ..runs.scenarios import described
 from ..styles.market_curves import BROKEN_DEAL, KEPT_DEAL, band, controls, curves
 from ..subjects.market import DealPrices
 from . import figure
-
-if TYPE_CHECKING:
-    from ...models.catalogue.market import Market
-
+lazy from ...models.catalogue.market import Market
 
 __all__ = ["supply_demand_periods"]
 

@@ -7,6 +7,7 @@ from matplotlib.axes import Axes
 from pandas import DataFrame, Series
 
 from ...core.errors import InputError
+from ...core.frame_types import BoolSeries, TextSeries
 from ...experiments.frames.failures import lacks_placement
 from ...experiments.frames.outcomes import decide_properties
 from ...experiments.result import Result
@@ -82,7 +83,7 @@ def _select_cases(result: Result) -> DataFrame:
     return runs.assign(placement=runs["placement"].astype(str).mask(spots.notna(), pool), weak_spot=spots)
 
 
-def _mark_weak_spots(runs: DataFrame) -> "Series[bool]":
+def _mark_weak_spots(runs: DataFrame) -> BoolSeries:
     model = find_model_class(runs)
     if model is None or "placement" not in runs.columns:
         return Series(False, index=runs.index)
@@ -124,7 +125,7 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     note_undecided_runs(tolerated, ax)
 
 
-def _label_rows(networks: "Series[str]") -> list[str]:
+def _label_rows(networks: TextSeries) -> list[str]:
     """Return the names of the networks. The rows are low, so parameters appear only if they tell networks apart."""
     labels = list(level_labels(networks).values())
     names = [re.sub(r" \([^()]+ = .*\)$", "", label) for label in labels]

@@ -2,16 +2,25 @@
 
 from collections.abc import Callable, Collection, Sequence
 from functools import partial, update_wrapper
-from typing import TYPE_CHECKING
+
+lazy from pandas import DataFrame
 
 from ...core.calls import count_as_one_call
+from ...core.frame_types import BoolSeries
 from ...core.signatures import read_signature
 from ...models.declarations import Feature, Theory, parse_enum_members
-
-if TYPE_CHECKING:
-    from pandas import DataFrame, Series
-
-    from ...experiments.result import Result
+lazy from ...core.errors import InputError
+lazy from ...experiments.frames.populations import describe_observers
+lazy from ...experiments.result import Result
+lazy from ..labels import caption
+lazy from ..runs.frames import require_model_declarations, require_rows_and_columns
+lazy from ..runs.level_names import name_text_columns
+lazy from ..runs.rebuilding import warn_of_changed_parts
+lazy from ..runs.scenarios import add_default_settings
+lazy from ..runs.setting_columns import explain_missing_columns
+lazy from ..runs.single import convert_to_result
+lazy from ..statistics.cells import format_plain_table
+lazy from ..statistics.ending_notes import describe_endings
 
 __all__ = ["Measure", "measure"]
 
@@ -50,18 +59,18 @@ class Measure:
 
     def __init__(
         self,
-        take: "Callable[..., DataFrame]",
+        take: Callable[..., DataFrame],
         *,
         features: Collection[str],
         theory: Collection[str],
         needs: Sequence[str],
         needs_steps: Sequence[str],
         needs_parties: Sequence[str],
-        cases: "Callable[[DataFrame], DataFrame] | None",
-        answer: "Callable[[DataFrame], str] | None",
-        digest: "Callable[[DataFrame], DataFrame] | None",
-        counted: "Callable[[DataFrame], DataFrame] | None" = None,
-        check: "Callable[[DataFrame], Series[bool]] | None" = None,
+        cases: Callable[[DataFrame], DataFrame] | None,
+        answer: Callable[[DataFrame], str] | None,
+        digest: Callable[[DataFrame], DataFrame] | None,
+        counted: Callable[[DataFrame], DataFrame] | None = None,
+        check: Callable[[DataFrame], BoolSeries] | None = None,
         is_printed: bool = False,
     ) -> None:
         update_wrapper(self, take)
@@ -89,8 +98,6 @@ class Measure:
     @property
     def caption(self) -> str:
         """The text that explains the table: the measure's docstring up to its first section, in one line."""
-        from ..labels import caption
-
         return caption(self.__doc__)
 
     @property
@@ -100,7 +107,7 @@ class Measure:
         return f"{first_sentence}{full_stop}".strip()
 
     @count_as_one_call
-    def of(self, result: "Result", runs: "DataFrame | None" = None, *, named: bool = True) -> "DataFrame":
+    def of(self, result: Result, runs: DataFrame | None = None, *, named: bool = True) -> DataFrame:
         """Return the measure's table for a result, or for some of its runs.
 
         Settings that the measure reads need not be factors of the sweep. Unless `named` is false, levels that are
@@ -112,12 +119,6 @@ class Measure:
             If the model of the result does not declare a feature or theory that the measure needs, or if a frame lacks
             a column or has no rows to which the measure applies.
         """
-        from ...experiments.frames.populations import describe_observers
-        from ..runs.frames import require_model_declarations
-        from ..runs.level_names import name_text_columns
-        from ..runs.rebuilding import warn_of_changed_parts
-        from ..runs.scenarios import add_default_settings
-
         require_model_declarations(result, self.features, self.theory, f"measure {self._name}")
         warn_of_changed_parts(result)
 
@@ -135,7 +136,7 @@ class Measure:
         return name_text_columns(result, table) if named else table
 
     @count_as_one_call
-    def __call__(self, runs: "DataFrame", beside: "DataFrame | None" = None) -> "DataFrame":
+    def __call__(self, runs: DataFrame, beside: DataFrame | None = None) -> DataFrame:
         """Return the measure's table for the given runs, or for a result or a model.
 
         `beside` is the frame of steps or parties, if the measure needs it and gets a frame.
@@ -145,19 +146,13 @@ class Measure:
         InputError
             If a frame is missing, lacks a column, or has no rows to which the measure applies.
         """
-        from ..runs.single import convert_to_result
-
         result = convert_to_result(runs)  # None unless `runs` is a result or a model
         if result is not None:
             return self.of(result)
         return self._compute_table(self._select_runs(runs), beside)
 
-    def _compute_table(self, runs: "DataFrame", second_frame: "DataFrame | None") -> "DataFrame":
+    def _compute_table(self, runs: DataFrame, second_frame: DataFrame | None) -> DataFrame:
         """Call the measure's function with the runs, and with the steps, parties or offers if it reads them."""
-        from ...core.errors import InputError
-        from ..runs.frames import require_rows_and_columns
-        from ..runs.setting_columns import explain_missing_columns
-
         other_frames = []
         if self.beside:
             if second_frame is None:
@@ -174,24 +169,18 @@ class Measure:
         with explain_missing_columns(runs, f"measure {self._name}"):
             return self._take(runs, *other_frames)
 
-    def _select_runs(self, runs: "DataFrame") -> "DataFrame":
+    def _select_runs(self, runs: DataFrame) -> DataFrame:
         """Return the runs that the measure uses."""
-        from ..runs.frames import require_rows_and_columns
-        from ..runs.setting_columns import explain_missing_columns
-
         require_rows_and_columns(runs, self.needs, f"measure {self._name}")
         with explain_missing_columns(runs, f"measure {self._name}"):
             return self._cases(runs)
 
-    def answer(self, table: "DataFrame") -> str:
+    def answer(self, table: DataFrame) -> str:
         """Return the main table as text, under the line `title`.
 
         If the measure has its own words, return these instead; they are empty if no run has finished. Their last
         sentence says how many runs failed or were cut, if there are any.
         """
-        from ..statistics.cells import format_plain_table
-        from ..statistics.ending_notes import describe_endings
-
         if self._answer is None:
             notes = table.attrs.get(_NOTES, ())
             return "\n".join([self.title, format_plain_table(self.digest(table)), *notes])
@@ -218,12 +207,12 @@ def measure(
     theory: Collection[str] = (),
     needs_steps: Sequence[str] = (),
     needs_parties: Sequence[str] = (),
-    cases: "Callable[[DataFrame], DataFrame] | None" = None,
-    answer: "Callable[[DataFrame], str] | None" = None,
-    digest: "Callable[[DataFrame], DataFrame] | None" = None,
-    counted: "Callable[[DataFrame], DataFrame] | None" = None,
-    check: "Callable[[DataFrame], Series[bool]] | None" = None,
+    cases: Callable[[DataFrame], DataFrame] | None = None,
+    answer: Callable[[DataFrame], str] | None = None,
+    digest: Callable[[DataFrame], DataFrame] | None = None,
+    counted: Callable[[DataFrame], DataFrame] | None = None,
+    check: Callable[[DataFrame], BoolSeries] | None = None,
     is_printed: bool = False,
-) -> "Callable[[Callable[..., DataFrame]], Measure]":
+) -> Callable[[Callable[..., DataFrame]], Measure]:
     """Turn the decorated function into a measure. The parameters are those of `Measure`."""
     return partial(Measure, **locals())  # the local variables are exactly the parameters

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from math import nan
 from statistics import fmean
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from pandas import DataFrame
 
@@ -19,10 +19,7 @@ from ..statistics.endings import is_cut
 from ..statistics.summary import factors
 from ..theory.dispatch import lie
 from . import measure
-
-if TYPE_CHECKING:
-    from ...models.catalogue.dispatch import Dispatch
-
+lazy from ...models.catalogue.dispatch import Dispatch
 
 __all__ = ["best_lies"]
 

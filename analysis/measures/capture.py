@@ -58,7 +58,7 @@ def capture(runs: DataFrame) -> DataFrame:
         )
     ended = select_finished_runs(runs)
     theory = DataFrame(
-        map(_predict_capture, generate_starts(ended), ended["steps"]),
+        map(_predict_capture, generate_starts(ended), ended["steps"], strict=True),
         index=ended.index,
         columns=["value", "longest", "furthest"],
         dtype=float,

@@ -3,6 +3,7 @@
 import numpy as np
 from pandas import DataFrame, Series, concat
 
+from ...core.frame_types import BoolSeries
 from ..runs.frames import number_groups, require_rows_and_columns
 from ..runs.scenarios import described
 from ..runs.selections import select_honest_runs
@@ -88,7 +89,7 @@ def command_cost(runs: DataFrame) -> DataFrame:
     return table.merge(applies.drop_duplicates(by), on=by)
 
 
-def _tabulate_replicates(runs: DataFrame, has_unanswered: "Series[bool]", keys: list[str]) -> DataFrame:
+def _tabulate_replicates(runs: DataFrame, has_unanswered: BoolSeries, keys: list[str]) -> DataFrame:
     """Return a row for each replicate, with the costs of one more command. The columns `keys` identify a replicate.
 
     If every run of a replicate left a command unanswered, its row has no costs, and its column `waits` is true.

@@ -1,9 +1,10 @@
 """Conservation of the mean opinion by linear averaging."""
 
 import numpy as np
-from pandas import DataFrame, Series
+from pandas import DataFrame
 
 from ...core.errors import InputError
+from ...core.frame_types import FloatSeries
 from ..runs.scenarios import described
 from ..runs.selections import select_honest_runs
 from ..runs.verdicts import ATTACK_FACTORS
@@ -53,7 +54,7 @@ def conservation(runs: DataFrame) -> DataFrame:
 
     low, high = runs["initial_low"], runs["initial_high"]
     scale = np.maximum(np.maximum(low.abs(), high.abs()), high - low)
-    relative_change: Series[float] = runs["mean_error"] / scale
+    relative_change: FloatSeries = runs["mean_error"] / scale
     relative_change = relative_change.fillna(0.0)  # 0 / 0 occurs if all initial opinions are 0
     departure = relative_change.where(runs["mean_error"].notna())
 

@@ -3,8 +3,9 @@
 from collections.abc import Sequence
 from math import inf
 
-from pandas import DataFrame, Series
+from pandas import DataFrame
 
+from ...core.frame_types import FloatSeries
 from ..runs.scenarios import described
 from ..statistics.intervals import compute_ratio_terms
 from ..statistics.summary import factors, summarise
@@ -18,7 +19,7 @@ __all__ = ["defences"]
 _ATTACK_SETTINGS = ("conduct", "placement", "server_conduct", "server_placement")
 
 
-def _compute_lost_gains(runs: DataFrame, gains: "Series[float]", by: Sequence[str]) -> "Series[float]":
+def _compute_lost_gains(runs: DataFrame, gains: FloatSeries, by: Sequence[str]) -> FloatSeries:
     """Return the gain with all defences minus the gain of each run, for the same traders and random numbers."""
     present = [name for name in (*by, "replicate") if name in runs.columns]
     keys = [name for name in present if name != "defences"]

@@ -1,8 +1,9 @@
 """Probability that a client accepts a false block if hashes are truncated to k bits, compared with theory."""
 
-from pandas import DataFrame, Series, concat
+from pandas import DataFrame, concat
 
 from ...core.errors import InputError
+from ...core.frame_types import BoolSeries
 from ..runs.quantities import quantities
 from ..runs.scenarios import described
 from ..statistics.comparisons import mark_contradictions, mark_significant_rows
@@ -26,7 +27,7 @@ def _digest(table: DataFrame) -> DataFrame:
     )
 
 
-def _contradicts(table: DataFrame) -> "Series[bool]":
+def _contradicts(table: DataFrame) -> BoolSeries:
     """Mark large differences. The law assumes independent levels, so with very few bits it is an upper bound."""
     is_bound = (table["cut"] == "every-level") & (table["bits"] < 4)
     return mark_contradictions(table, "believed", "law") & ~(is_bound & (table["believed"] < table["law"]))

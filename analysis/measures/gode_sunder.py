@@ -1,7 +1,7 @@
 """Gode and Sunder's markets, simulated and compared with the tables of their paper."""
 
 from math import inf, nan
-from typing import TYPE_CHECKING, Final, NamedTuple
+from typing import Final, NamedTuple
 
 import numpy as np
 from pandas import DataFrame, Series
@@ -22,10 +22,7 @@ from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import drop_intervals
 from ..subjects.market import forecast
 from . import measure
-
-if TYPE_CHECKING:
-    from ...models.catalogue.market import Market
-
+lazy from ...models.catalogue.market import Market
 
 __all__ = ["gode_sunder"]
 

@@ -4,6 +4,7 @@ from math import inf
 
 from pandas import DataFrame, Series
 
+from ...core.frame_types import FloatSeries
 from ...models.bargaining.domains.pie import Pie
 from ...models.deals.deal import UNANSWERED
 from ..runs.stored_fields import read_field_values
@@ -105,12 +106,14 @@ def _select_model_moves(runs: DataFrame, offers: DataFrame) -> DataFrame:
     return runs[["run", "party"]].reset_index().merge(offers, on=["run", "party"]).set_index("index")
 
 
-def _find_offered_shares(runs: DataFrame, offers: DataFrame) -> "Series[float]":
+def _find_offered_shares(runs: DataFrame, offers: DataFrame) -> FloatSeries:
     """Return the share that a responder in an ultimatum game was offered; NaN for other rows."""
     first_offers = offers[offers["move"] == "offer"].drop_duplicates("run")
     first_outcomes = runs["run"].map(first_offers.set_index("run")["outcome"])
     domains = read_field_values(runs, "domain")
-    shares = Series(map(_compute_second_share, domains, first_outcomes), index=runs.index, dtype=float)
+    shares = Series(
+        map(_compute_second_share, domains, first_outcomes, strict=True), index=runs.index, dtype=float
+    )
     is_ultimatum = runs["deadline"].astype(str) == "1"
     is_responder = runs["seat"] == SEATS[1]
     return shares.where(is_ultimatum & is_responder)
@@ -127,7 +130,7 @@ def _compute_second_share(domain: object, outcome: object) -> float | None:
     return round(domain.size - first_share, 9)
 
 
-def _compute_text_agreement(runs: DataFrame, offers: DataFrame) -> "Series[float]":
+def _compute_text_agreement(runs: DataFrame, offers: DataFrame) -> FloatSeries:
     """Return for each row the share of the model's offers that agree with their texts; NaN if no text states one."""
     model_offers = _select_model_moves(runs, offers).query("move == 'offer'")
     domains = list(read_field_values(runs, "domain"))

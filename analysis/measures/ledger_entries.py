@@ -1,7 +1,8 @@
 """The true, false and missing prices in the servers' ledgers, by mechanism, topology and number of traitors."""
 
-from pandas import DataFrame, Series
+from pandas import DataFrame
 
+from ...core.frame_types import IntSeries
 from ..labels import plural, share
 from ..runs.frames import number_groups
 from ..runs.scenarios import described
@@ -21,7 +22,7 @@ def _percent(value: float) -> str:
     return f"{100 * value:.0f}" if 0.01 <= value <= 0.99 else share(value, short=True).removesuffix(" %")
 
 
-def _choose_count(traitors: "Series[int]") -> int:
+def _choose_count(traitors: IntSeries) -> int:
     """Return the positive number of traitors that is closest to a third of the greatest; 0 if there is none."""
     counts = sorted({*traitors} - {0}) or [0]
     return int(min(counts, key=lambda count: abs(3 * count - counts[-1])))

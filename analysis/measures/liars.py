@@ -5,6 +5,7 @@ from math import inf, nan
 import numpy as np
 from pandas import DataFrame, Series
 
+from ...core.frame_types import TextSeries
 from ...experiments.frames.controls import compute_lie_effect
 from ...experiments.frames.gain_changes import list_changes
 from ..runs.frames import select_finished_runs
@@ -140,6 +141,6 @@ def _add_changes(runs: DataFrame, recorded_changes: list[str]) -> DataFrame:
     return runs.assign(**changes)
 
 
-def _join_distinct_ways(ways: "Series[str]") -> str:
+def _join_distinct_ways(ways: TextSeries) -> str:
     """Return the ways in which traitors were caught in any run. Each text lists ways, separated by spaces."""
     return " ".join(sorted({way for text in ways.dropna() for way in str(text).split()}))

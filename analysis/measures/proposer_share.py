@@ -2,8 +2,9 @@
 
 from math import nan
 
-from pandas import DataFrame, Series
+from pandas import DataFrame
 
+from ...core.frame_types import IntSeries
 from ..runs.scenarios import described
 from ..runs.sizes import count_parties, separate_sizes
 from ..statistics.digests import build_digest, drop_implied_settings
@@ -70,7 +71,7 @@ def proposer_share(runs: DataFrame) -> DataFrame:
     return table.merge(runs[[*by, "theory"]].drop_duplicates(), on=by)
 
 
-def _count_needed_votes(runs: DataFrame) -> "Series[int]":
+def _count_needed_votes(runs: DataFrame) -> IntSeries:
     """Return the number of votes that a proposal needs.
 
     Failed runs get this number from runs with the same network and quota. It is 0 if all of these failed.

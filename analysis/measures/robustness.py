@@ -1,7 +1,6 @@
 """Number of traitors that W-MSR tolerates on a network, in theory and in the runs."""
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 import numpy as np
 from pandas import DataFrame, Series
@@ -19,10 +18,7 @@ from ..statistics.summary import factors, summarise
 from ..subjects.robustness import SAME_TO_ALL, is_covered, tolerated_with
 from ..theory.robustness import r_robustness, tolerated_traitors
 from . import measure
-
-if TYPE_CHECKING:
-    from ...models.catalogue.averaging import Averaging
-
+lazy from ...models.catalogue.averaging import Averaging
 
 __all__ = ["robustness"]
 

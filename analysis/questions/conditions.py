@@ -2,13 +2,13 @@
 
 import re
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 import numpy as np
 import pandas as pd
 from pandas.api.types import is_bool_dtype
 
 from ...core.errors import InputError, quote_value
+from ...core.frame_types import AnySeries, BoolSeries
 from ...experiments.frames.outcomes import find_quantity, is_ok, is_stopped, is_unfinished, marks
 from ...experiments.frames.trade_names import add_needed_trade_names
 from ...models.spreadsheets.conditions import evaluate_condition
@@ -94,7 +94,7 @@ def replace_names(condition: str, new_names: Mapping[str, str]) -> str:
     return _NAME.sub(replace_name, condition)
 
 
-def successes(runs: pd.DataFrame, response: str) -> "pd.Series[Any]":
+def successes(runs: pd.DataFrame, response: str) -> AnySeries:
     """Return whether each run had the response: true, false, or missing if the run did not decide it.
 
     See `success_of` for the arguments.
@@ -152,7 +152,7 @@ def success_of(runs: pd.DataFrame, response: str, *, noun: str = "response") -> 
     return Outcome(values, is_share=True, gaps=gaps, bounds=(0, 1))
 
 
-def mark_refuted_runs(runs: pd.DataFrame, response: str) -> "pd.Series[bool]":
+def mark_refuted_runs(runs: pd.DataFrame, response: str) -> BoolSeries:
     """Mark the runs in which a condition is false, whatever its missing values may be.
 
     >>> runs = pd.DataFrame({"synced": [False, True], "time": np.nan})
@@ -164,7 +164,7 @@ def mark_refuted_runs(runs: pd.DataFrame, response: str) -> "pd.Series[bool]":
     return marks(~evaluate_in_runs(runs, response, keeps_gaps=True))
 
 
-def mark_confirmed_runs(runs: pd.DataFrame, response: str) -> "pd.Series[bool]":
+def mark_confirmed_runs(runs: pd.DataFrame, response: str) -> BoolSeries:
     """Mark the runs in which a response is true, whatever its missing values may be.
 
     >>> runs = pd.DataFrame({"synced": [False, True], "time": np.nan})
@@ -216,7 +216,7 @@ def _extend_unfinished_durations(runs: pd.DataFrame, condition: str) -> Iterator
 
 def evaluate_in_runs(
     runs: pd.DataFrame, response: str, *, keeps_gaps: bool = False, noun: str = "response"
-) -> "pd.Series[Any]":
+) -> AnySeries:
     """Return whether a condition is true in each run."""
     # `evaluate_condition` takes the values of each name, and the indices at which to read them. All rows are read.
     columns = {str(name): runs[name].reset_index(drop=True) for name in runs.columns}

@@ -109,7 +109,7 @@ class ConductSpace:
                 trials.append(parameters)
         return trials
 
-    def _pair_with_prefixes(self, name: str) -> list[tuple[str, "_SingleSpace"]]:
+    def _pair_with_prefixes(self, name: str) -> list[tuple[str, _SingleSpace]]:
         """Return each space with the prefix of its parameters in a trial: "name", "name.1", "name.2" and so on."""
         return [(f"{name}.{index}" if index else name, space) for index, space in enumerate(self._spaces)]
 

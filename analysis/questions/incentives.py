@@ -17,6 +17,7 @@ from ...core.calls import count_as_one_call
 from ...core.cautions import Caution
 from ...core.errors import InputError, quote_value
 from ...core.frame_copies import ReturnsFrameCopies
+from ...core.frame_types import AnySeries
 from ...core.parameters import get_name_for_errors
 from ...core.printing import escape_unprintable_text
 from ...experiments.designs.level_forms import level_to_label
@@ -69,7 +70,7 @@ class Incentives(ReturnsFrameCopies):
     `setting_cautions` has the cautions about the settings, of which the search warned before its first run.
     """
 
-    best: "pd.Series[Any]"
+    best: AnySeries
     curve: pd.DataFrame
     equilibria: pd.DataFrame
     strategies: pd.DataFrame

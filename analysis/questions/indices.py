@@ -24,6 +24,10 @@ from typing import Any, ClassVar, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 from scipy.special import ndtri, stdtrit
+lazy from SALib.analyze import morris, pawn, sobol
+lazy from SALib.sample import morris as morris_design
+lazy from SALib.sample import sobol as sobol_design
+lazy from scipy.stats import qmc
 
 from ...core.errors import InputError
 
@@ -108,18 +112,14 @@ class Sobol(Method):
 
     def points(self, parameters: int, samples: int, rng: np.random.Generator) -> Floats:
         """Return pairs of random points, and after each pair its mixtures: one for each parameter."""
-        from SALib.sample import sobol
-
         _check_power_of_2(samples)
         problem = _describe_unit_cube(parameters)
-        return np.asarray(sobol.sample(problem, samples, calc_second_order=False, seed=rng))
+        return np.asarray(sobol_design.sample(problem, samples, calc_second_order=False, seed=rng))
 
     def indices(
         self, points: Floats, responses: Floats, rng: np.random.Generator, resamples: int
     ) -> dict[str, Index]:
         """Return `S1` and `ST`. They are 0 if all responses are equal, for example without one of the replicates."""
-        from SALib.analyze import sobol
-
         if np.ptp(responses) == 0:
             parameters = points.shape[1]
             return dict.fromkeys(self.names, Index(value=np.zeros(parameters), margin=np.zeros(parameters)))
@@ -165,18 +165,14 @@ class Morris(Method):
 
     def points(self, parameters: int, samples: int, rng: np.random.Generator) -> Floats:
         """Return paths through a grid. On each path, each parameter changes once."""
-        from SALib.sample import morris
-
         return np.asarray(
-            morris.sample(_describe_unit_cube(parameters), samples, num_levels=self.grid, seed=rng)
+            morris_design.sample(_describe_unit_cube(parameters), samples, num_levels=self.grid, seed=rng)
         )
 
     def indices(
         self, points: Floats, responses: Floats, rng: np.random.Generator, resamples: int
     ) -> dict[str, Index]:
         """Return `mu_star` and `sigma`."""
-        from SALib.analyze import morris
-
         parameters = points.shape[1]
         analysis = morris.analyze(
             _describe_unit_cube(parameters),
@@ -223,8 +219,6 @@ class Pawn(Method):
 
     def points(self, parameters: int, samples: int, rng: np.random.Generator) -> Floats:
         """Return random points that fill the ranges evenly."""
-        from scipy.stats import qmc  # takes long to import
-
         _check_power_of_2(samples)
         return np.asarray(qmc.Sobol(parameters, rng=rng).random(samples))
 
@@ -247,8 +241,6 @@ class Pawn(Method):
         return {"PAWN": Index(value[:-1], margin[:-1]), "dummy": dummy}
 
     def _compute_distances(self, points: Floats, responses: Floats) -> Floats:
-        from SALib.analyze import pawn
-
         analysis = pawn.analyze(_describe_unit_cube(points.shape[1]), points, responses, S=self.intervals)
         return np.asarray(analysis["median"])
 

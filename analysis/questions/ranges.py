@@ -198,5 +198,5 @@ def _accepts_type_of(field: FieldInfo | None, number: float) -> bool:
         annotation: Any = field.annotation
         validated = TypeAdapter(annotation).validate_python(number)
         return type(validated) is type(number)
-    except (ValidationError, PydanticUserError):
+    except ValidationError, PydanticUserError:
         return False

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from functools import wraps
 from logging import WARNING, LogRecord
 from pathlib import Path
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 from warnings import catch_warnings
 
 import numpy as np
@@ -30,11 +30,8 @@ from ...experiments.user_code.separators import unify_paths
 
 __all__ = ["claim", "notes_once", "overwritable", "resumable", "round_seed", "without_notes"]
 
-Given = ParamSpec("Given")
-Found = TypeVar("Found")
 
-
-def overwritable(search: Callable[Given, Found]) -> Callable[Given, Found]:
+def overwritable[**Given, Found](search: Callable[Given, Found]) -> Callable[Given, Found]:
     """Carry out the argument `overwrite` of a search that has the keywords `out` and `overwrite`.
 
     The search checks its input, and then passes `overwrite` to `claim`. If the folder has results, it is renamed as a

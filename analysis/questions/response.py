@@ -8,7 +8,7 @@ agreement.
 
 import re
 from collections.abc import Callable, Iterable
-from typing import TYPE_CHECKING, NamedTuple, Self
+from typing import NamedTuple, Self
 
 import numpy as np
 import pandas as pd
@@ -17,6 +17,7 @@ from pandas.api.types import is_bool_dtype, is_integer_dtype, is_numeric_dtype
 
 from ...core.columns import Column
 from ...core.errors import InputError, UnknownNameError, quote_value
+from ...core.frame_types import FloatSeries
 from ...experiments.frames.bounds import has_declared_share, is_declared_share
 from ...experiments.frames.columns import schema
 from ...experiments.frames.gain_changes import select_possible_changes
@@ -38,10 +39,8 @@ from ..statistics.endings import Outcome, judge_properties, read_outcome
 from ..statistics.intervals import compute_padded_interval, mean_interval, share_interval
 from ..statistics.step_values import read_values_at_steps
 from .conditions import evaluate_in_runs, is_plain_name, list_names, list_names_at_steps
-
-if TYPE_CHECKING:
-    from ...experiments.plans.plan import Plan
-    from ...experiments.result import Result
+lazy from ...experiments.plans.plan import Plan
+lazy from ...experiments.result import Result
 
 __all__ = [
     "Response",
@@ -89,7 +88,7 @@ class Response(NamedTuple):
 
     @classmethod
     def of(
-        cls, model: type[AgreementModel], name: str | None, trial: "Callable[[], Result] | None" = None
+        cls, model: type[AgreementModel], name: str | None, trial: Callable[[], Result] | None = None
     ) -> Self:
         """Return the response with a name.
 
@@ -129,7 +128,7 @@ class Response(NamedTuple):
         return responses[name]
 
     @classmethod
-    def _find_in_result(cls, result: "Result", wanted: str) -> dict[str, Self]:
+    def _find_in_result(cls, result: Result, wanted: str) -> dict[str, Self]:
         """Return the responses that some runs have, by name. An empty column counts, as other runs may fill it."""
         # Negotiations have further names for some results. `TRADE_NAMES` has the original column of each such name.
         runs = add_needed_trade_names(result.runs, [wanted])
@@ -162,7 +161,7 @@ class Response(NamedTuple):
         held = judge_properties(with_failed_negotiations(runs), self.name)
         return held._replace(values=1 - held.values)
 
-    def values(self, runs: pd.DataFrame) -> "pd.Series[float]":
+    def values(self, runs: pd.DataFrame) -> FloatSeries:
         """Return the value of each run. It is NaN if the run failed or did not decide it, or if its column is empty."""
         return self.outcome(runs).values
 
@@ -247,7 +246,7 @@ def needed_record(names: Iterable[str]) -> tuple[str, ...]:
     return ("steps",) if needs_steps else ()
 
 
-def statistic_values(result: "Result", names: Iterable[str]) -> pd.DataFrame:
+def statistic_values(result: Result, names: Iterable[str]) -> pd.DataFrame:
     """Return the value of each statistic in each run, with the numbers of the runs as the index.
 
     A property is 1 if it held, and 0 if it was violated. A run that ended keeps its last value at later steps. NaN
@@ -269,7 +268,7 @@ def statistic_values(result: "Result", names: Iterable[str]) -> pd.DataFrame:
     return pd.DataFrame(values, index=pd.Index(result.runs["run"]))
 
 
-def statistic_outcome(result: "Result", name: str) -> Outcome:
+def statistic_outcome(result: Result, name: str) -> Outcome:
     """Return the value of a statistic in each run, and the reasons why some runs have none. See `statistic_values`."""
     runs = result.runs
     if not is_ok(runs).any():  # the frames of a Mesa model have no outcomes then
@@ -291,13 +290,13 @@ def statistic_outcome(result: "Result", name: str) -> Outcome:
     return read_outcome(runs, name)
 
 
-def with_steps(result: "Result", response: str) -> pd.DataFrame:
+def with_steps(result: Result, response: str) -> pd.DataFrame:
     """Return the frame of runs, with a column for each value at a step that a condition names."""
     values = statistic_values(result, list_names_at_steps(response))
     return result.runs.join(values.astype("Float64"), on="run")
 
 
-def check_response(plan: "Plan", response: str) -> None:
+def check_response(plan: Plan, response: str) -> None:
     """Raise InputError if the runs of a plan cannot have a response.
 
     The columns of Mesa models are known only after the first run, so this function accepts every response of them.

@@ -9,6 +9,7 @@ from matplotlib.axes import Axes
 from matplotlib.legend import Legend
 from matplotlib.ticker import MaxNLocator, PercentFormatter
 
+from ...core.frame_types import AnySeries, FloatSeries
 from ..labels import number
 from ..runs.quantities import quantities
 from ..statistics.intervals import share_interval
@@ -197,12 +198,12 @@ def _name_response(answer: Threshold) -> str:
     return title.words if is_event else quantities[answer.response].title
 
 
-def _name_search(answer: Threshold, row: "pd.Series[Any]", omit: str = "") -> str:
+def _name_search(answer: Threshold, row: AnySeries, omit: str = "") -> str:
     """Return the levels in which the search of a row differs from the others."""
     names = []
     for factor in list_key_columns(answer.table):
         if factor != omit and answer.table[factor].nunique(dropna=False) > 1:
-            level = None if pd.isna(row[factor]) else row[factor]
+            level: Any = None if pd.isna(row[factor]) else row[factor]
             words = answer._words.levels.get(factor, {}).get(level, number(level))
             title = answer._words.get_title(factor)
             names.append(
@@ -218,7 +219,7 @@ def _clip_intervals(answer: Threshold) -> Any:
     return intervals.clip(levels.min(), levels.max())
 
 
-def _widen_interval(ends: Any, levels: "pd.Series[float]") -> tuple[float, float]:
+def _widen_interval(ends: Any, levels: FloatSeries) -> tuple[float, float]:
     """Return the ends of an interval. An interval with a single number gets a visible width."""
     low, high = ends
     margin = 0.01 * float(np.ptp(levels))

@@ -8,14 +8,12 @@ The catalogues are imported only when they are needed. Help and tab completion a
 
 from collections.abc import Iterable, Iterator
 from importlib import import_module
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from ...core.errors import UnknownNameError
 from ...core.hints import find_similar_names
 from ...core.name_search import also_known_as, listed_words, named_like
-
-if TYPE_CHECKING:
-    from ...core.catalogue import Catalogue
+lazy from ...core.catalogue import Catalogue
 
 __all__ = [
     "CORE_MODELS",
@@ -95,7 +93,7 @@ class Matches(NamedTuple):
     """Whether no entry has such a name itself, so that the search used the names from the literature."""
 
 
-def load_catalogue(kind: str) -> "Catalogue[Any]":
+def load_catalogue(kind: str) -> Catalogue[Any]:
     """Return the catalogue of the given kind, which is one of `KINDS`."""
     if kind not in KINDS:
         raise UnknownNameError("kind", kind, KINDS)

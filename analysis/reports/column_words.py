@@ -13,6 +13,7 @@ from typing import Any
 
 import pandas as pd
 
+from ...core.frame_types import AnySeries
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
 from ..labels import headings
@@ -60,9 +61,9 @@ def write_headings(table: pd.DataFrame, columns: Collection[Any]) -> dict[Any, s
     return {column: words if counts[words] == 1 else plain[column] for column, words in wanted.items()}
 
 
-def write_levels(levels: "pd.Series[Any]", texts: Sequence[str], words: Mapping[str, str]) -> list[str]:
+def write_levels(levels: AnySeries, texts: Sequence[str], words: Mapping[str, str]) -> list[str]:
     """Return the words for the levels in a column. A level without words keeps its text."""
-    keys = ["None" if pd.isna(level) else str(level) for level in levels]
+    keys: list[str] = ["None" if pd.isna(level) else str(level) for level in levels]
     return [words.get(key, text) for key, text in zip(keys, texts, strict=True)]
 
 

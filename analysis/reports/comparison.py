@@ -8,11 +8,11 @@ setting is the mean difference within its pairs.
 """
 
 from collections.abc import Sequence
-from typing import Any
 
 import numpy as np
 import pandas as pd
 
+from ...core.frame_types import AnySeries, TextSeries
 from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.interval_choice import watch_padding
 from ...experiments.result import Result
@@ -110,7 +110,7 @@ class Comparison:
             self.is_own_change = name in list_changes(runs) and not has_traitors(runs[pairs.is_baseline])
             self.differs = bool(self.settings["direction"].isin(["higher", "lower", "open"]).any())
 
-    def name_settings(self, factors: Sequence[str]) -> "pd.Series[str]":
+    def name_settings(self, factors: Sequence[str]) -> TextSeries:
         """Return each setting's levels of some factors, such as "network = ring, traitors = 2"."""
         levels = self.levels[list(factors)]
         return pd.Series([setting_name(row) for row in levels.to_dict("records")], levels.index)
@@ -129,7 +129,7 @@ class Comparison:
         """Return a value of the outcome, as a percentage if it is a share of runs."""
         return share(value) if self.is_share else number(value, short=True)
 
-    def format_mean(self, setting: "pd.Series[Any]") -> str:
+    def format_mean(self, setting: AnySeries) -> str:
         """Return the mean in a row of `settings`, such as "3", the range "3–5" or the lower bound "≥ 3"."""
         lower = self.format_number(setting["mean"])
         if setting["mean_unfinished"] > 0:

@@ -23,6 +23,7 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
+from ...core.frame_types import AnySeries, IntSeries, TextSeries
 from ..labels import heading, plural
 from ..runs.frames import number_groups
 from ..statistics.excerpts import add_missing_levels
@@ -49,8 +50,8 @@ class TitledTable(NamedTuple):
 class _Layout(NamedTuple):
     """The place of each setting in the table."""
 
-    row_of_setting: "pd.Series[int]"
-    column_of_setting: "pd.Series[str]"
+    row_of_setting: IntSeries
+    column_of_setting: TextSeries
     heading_of_column: dict[str, str]
     row_labels: pd.DataFrame  # the levels at the beginning of each row, indexed by its number
 
@@ -204,7 +205,7 @@ def _arrange_cells(
     return table
 
 
-def format_cell(comparison: Comparison, setting: "pd.Series[Any]", *, shows_interval: bool) -> str:
+def format_cell(comparison: Comparison, setting: AnySeries, *, shows_interval: bool) -> str:
     """Return the mean of a setting, with its change or its interval in brackets.
 
     - "55 (+5; +3 to +7)*": a significant change and its interval.
@@ -239,17 +240,17 @@ def format_cell(comparison: Comparison, setting: "pd.Series[Any]", *, shows_inte
     return f"{text}*" if _has_star(setting) else text
 
 
-def _has_changed(setting: "pd.Series[Any]") -> bool:
+def _has_changed(setting: AnySeries) -> bool:
     return setting.get("direction") in ("higher", "lower")  # without a baseline, there is no such column
 
 
-def _has_change_interval(setting: "pd.Series[Any]") -> bool:
+def _has_change_interval(setting: AnySeries) -> bool:
     """Return whether a change has an interval to show. A range of changes, such as "+2 to +5", has none."""
     is_exact = setting["min_change"] == setting["max_change"]
     return bool(is_exact and pd.notna(setting["change_low"]))
 
 
-def _has_star(setting: "pd.Series[Any]") -> bool:
+def _has_star(setting: AnySeries) -> bool:
     return bool(_has_changed(setting) and pd.notna(setting["mean"]) and setting["is_significant"])
 
 

@@ -11,13 +11,17 @@ import re
 from collections.abc import Collection, Iterator
 from inspect import cleandoc
 from textwrap import wrap
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from .catalogue_entries import MODEL_SPECIFIC_KINDS, list_accepting_models, load_catalogue
-
-if TYPE_CHECKING:
-    from ...models.agreement import AgreementModel
-    from ...models.mesa_model import MesaModel
+lazy from ...core.fields import explained
+lazy from ...experiments.designs.own_levels import import_classes_and_rename_levels
+lazy from ...experiments.frames.columns import listed
+lazy from ...experiments.frames.quantities import COMBINED
+lazy from ...experiments.user_code.loading import imported, load_model
+lazy from ...experiments.user_code.own_parts import import_named_negmas_negotiators, is_guest
+lazy from ...models.agreement import AgreementModel
+lazy from ...models.mesa_model import MesaModel, adapted
 
 __all__ = ["define_headlines", "explain_entry", "explain_own_class"]
 
@@ -54,9 +58,6 @@ def explain_own_class(name: str | type) -> Iterator[str]:
 
     Naming a class here also approves it, so that results folders may import it later.
     """
-    from ...experiments.user_code.loading import imported, load_model
-    from ...models.mesa_model import MesaModel, adapted
-
     user_class = imported(name) if isinstance(name, str) else name
     is_model = adapted(user_class) is not None  # true for accord's models and for plain Mesa models
     entry: Any = load_model(user_class) if is_model else user_class  # wraps a plain Mesa model in `MesaModel`
@@ -79,9 +80,6 @@ def explain_own_class(name: str | type) -> Iterator[str]:
 
 def _remember_as_trusted(address: str, user_class: object) -> None:
     """Import a class with the functions that sweeps use, because they record the code that they import as trusted."""
-    from ...experiments.designs.own_levels import import_classes_and_rename_levels
-    from ...experiments.user_code.own_parts import import_named_negmas_negotiators, is_guest
-
     # this call imports only classes in files, such as "mine.py:Rule"
     name_in_results = import_classes_and_rename_levels(address)
     is_negmas_negotiator = is_guest(user_class)  # NegMAS is another library for negotiations
@@ -191,7 +189,7 @@ def _format_section(title: str, lines: Collection[str]) -> Iterator[str]:
         yield from (f"  {line}" for line in lines)
 
 
-def _list_reporters(model: "type[MesaModel]") -> Iterator[str]:
+def _list_reporters(model: type[MesaModel]) -> Iterator[str]:
     """Yield the lines that list the reporters of a Mesa model. They are known only after a model was created."""
     try:
         collector = getattr(model(rng=0).mesa_model, "datacollector", None)
@@ -213,8 +211,6 @@ def _list_reporters(model: "type[MesaModel]") -> Iterator[str]:
 
 def _list_parameters(entry: Any) -> Iterator[str]:
     """Yield the lines that list the parameters of an entry."""
-    from ...core.fields import explained  # imports pydantic, which tab completion does not need
-
     # a model declares its parameters in its class `Scenario`; other entries declare them directly
     scenario_class: Any = getattr(entry, "Scenario", None)
     fields = getattr(scenario_class or entry, "model_fields", {})
@@ -231,28 +227,22 @@ def _list_parameters(entry: Any) -> Iterator[str]:
             yield from (f"      {line}" for line in wrap(listed, 100, break_on_hyphens=False))
 
 
-def define_headlines(model: type["AgreementModel"]) -> dict[str, str]:
+def define_headlines(model: type[AgreementModel]) -> dict[str, str]:
     """Return the meaning of each headline result that a model declares."""
-    from ...experiments.frames.columns import listed
-    from ...experiments.frames.quantities import COMBINED
-
     meanings = {name: quantity.meaning for name, quantity in COMBINED.items()}
     meanings |= {name: column.meaning for name, column in listed(model)["runs"].items()}
     meanings |= {judged.name: f"whether {judged.meaning}" for judged in model.properties}
     return {name: meanings[name] for name in model.headlines if name in meanings}
 
 
-def _list_headlines(model: type["AgreementModel"]) -> Iterator[str]:
+def _list_headlines(model: type[AgreementModel]) -> Iterator[str]:
     """Yield the lines that define the results that summaries and plots show by default."""
     lines = [f"{name}: {meaning}" for name, meaning in define_headlines(model).items()]
     return _format_section("Headline results (some sweeps add other columns, or lead with one)", lines)
 
 
-def _list_columns(model: type["AgreementModel"]) -> Iterator[str]:
+def _list_columns(model: type[AgreementModel]) -> Iterator[str]:
     """Yield the lines that list a model's columns with their units. Skip those that `_list_properties` lists."""
-    # this module imports pandas and pyarrow, which other entries do not need
-    from ...experiments.frames.columns import listed
-
     property_names = {judged.name for judged in model.properties}
     for frame, columns in listed(model).items():
         yield ""

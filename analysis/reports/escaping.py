@@ -7,11 +7,10 @@ may run it. The function `accord.analysis.styles.latex_text.escape_latex` does t
 import csv
 import re
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import quote
 
-if TYPE_CHECKING:
-    import pandas as pd
+lazy import pandas as pd
 
 __all__ = [
     "escape_formulas",
@@ -106,7 +105,7 @@ def _join_lines(text: str) -> str:
     return " ".join(text.splitlines())
 
 
-def format_csv(table: "pd.DataFrame") -> str:
+def format_csv(table: pd.DataFrame) -> str:
     """Return a table as the text of a CSV file, which spreadsheets can open safely. All CSV files come from here."""
     table = escape_formulas(table)
     text = table.to_csv(index=False, lineterminator="\n")
@@ -116,7 +115,7 @@ def format_csv(table: "pd.DataFrame") -> str:
     return text
 
 
-def escape_formulas(table: "pd.DataFrame") -> "pd.DataFrame":
+def escape_formulas(table: pd.DataFrame) -> pd.DataFrame:
     """Return a table with an apostrophe before each text that a spreadsheet would read as a formula.
 
     This includes the names of the columns. A repeated name gets a number.

@@ -40,6 +40,12 @@ from .catalogue_entries import (
     suggest_names,
 )
 from .entry_texts import explain_entry, explain_own_class
+lazy from ... import agents
+lazy from ...core.permissions import is_existing_permitted_file
+lazy from ...experiments.studies._run_counts import RUN_COUNTS
+lazy from ...models.networks import network
+lazy from ...models.networks.files import SUFFIXES
+lazy from ...models.parties.tables import tables
 
 __all__ = ["Text", "catalogue", "show"]
 
@@ -154,8 +160,6 @@ def _summarise_entries(kind: str) -> Iterator[str]:
 
 def _describe_study_size(name: str) -> str:
     """Return words such as "6,000 runs". They are empty for a study that is not part of accord."""
-    from ...experiments.studies._run_counts import RUN_COUNTS
-
     if name not in RUN_COUNTS:
         return ""
     runs_of_full_study, _ = RUN_COUNTS[name]
@@ -183,12 +187,8 @@ def _explain_name(name: str) -> str:
     """Explain a base class of agents, a file, a kind or an entry. Each case imports only what it needs."""
     prefix, _, entry = name.partition(":")
     if name in _AGENT_CLASSES:  # a search for "Negotiator" would find the model `negotiation`
-        from ... import agents
-
         return f"accord.{name} (base class of your own agents)\n\n{getdoc(getattr(agents, name))}"
     if name.startswith("parties:"):  # a table of parties, as in "parties:people.csv"
-        from ...models.parties.tables import tables
-
         return str(tables.choose(entry).summary)
     if _is_network_file(name):
         return _summarise_network(name)
@@ -199,8 +199,6 @@ def _explain_name(name: str) -> str:
 
 def _explain_name_of_kind(kind: str, name: str) -> str:
     """Explain an entry of one catalogue, or a file that this catalogue reads."""
-    from ...core.permissions import is_existing_permitted_file
-
     if is_shorthand(kind, name):
         return _explain_shorthand(kind)
     entries = load_catalogue(kind)
@@ -221,8 +219,6 @@ def _explain_name_of_kind(kind: str, name: str) -> str:
 
 def _explain_name_of_any_kind(name: str) -> str:
     """Explain a kind, or else the matching entries of all catalogues, or else a file."""
-    from ...core.permissions import is_existing_permitted_file
-
     if is_kind(name):
         return _explain_kind(name)
 
@@ -305,14 +301,10 @@ def _is_network_file(name: str) -> bool:
     suffix = Path(name).suffix.lower()
     if not suffix:  # a plain name, such as "median", does not need the import below
         return False
-    from ...models.networks.files import SUFFIXES
-
     return suffix in SUFFIXES
 
 
 def _summarise_network(name: str) -> str:
-    from ...models.networks import network
-
     return network(name, connected="any").summary
 
 

@@ -7,10 +7,11 @@ that each factor explains, and the means at each level of each factor.
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import pandas as pd
 
+from ...core.frame_types import AnySeries
 from ...experiments.result import Result
 from ..labels import heading
 from ..runs.level_names import find_level_names
@@ -118,7 +119,7 @@ def answer_with_effects(
     return first_screen, section
 
 
-def _find_strongest_factors(effects: pd.DataFrame, setting_count: int) -> "pd.Series[Any]":
+def _find_strongest_factors(effects: pd.DataFrame, setting_count: int) -> AnySeries:
     """Return the strongest factor of each outcome that has a clear one."""
     # a factor without any effect rarely explains more than this by chance
     chance_share = min(10 / setting_count, 0.9)

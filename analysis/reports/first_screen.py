@@ -6,7 +6,6 @@ from the same fields.
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
 import pandas as pd
 
@@ -16,11 +15,12 @@ from ..statistics.excerpts import describe_excerpt, select_excerpt
 from .escaping import escape_markdown
 from .line_kinds import Heading
 from .tables import format_markdown_table
-
-if TYPE_CHECKING:
-    from .exhibits import SavedFigure
+lazy from .exhibits import SavedFigure
 
 __all__ = ["MAX_ROWS", "FirstScreen", "describe_symbols"]
+
+# A dataclass evaluates its hints, which would import this class at once.
+type _SavedFigure = SavedFigure
 
 MAX_ROWS = 12  # a longer table is shortened
 _NOTE_BY_SYMBOL = {"≥": "≥ marks a lower bound.", "–": RANGE_NOTE}
@@ -62,7 +62,7 @@ class FirstScreen:
 
     question: str
     answer: Sequence[str]
-    figure: "SavedFigure | None" = None
+    figure: _SavedFigure | None = None
     table: pd.DataFrame = field(default_factory=pd.DataFrame)
     title: str = ""
     cautions: Sequence[str] = ()

@@ -11,7 +11,7 @@ includes the costs of delay and of a broken deal.
 """
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -29,10 +29,7 @@ from .games import (
     make_printable,
     name_parties,
 )
-
-if TYPE_CHECKING:
-    from ...models.catalogue.negotiation import Negotiation
-
+lazy from ...models.catalogue.negotiation import Negotiation
 
 __all__ = ["SessionReview", "describe_results", "review_session"]
 
@@ -62,7 +59,7 @@ class SessionReview(NamedTuple):
     comments: list[str]
 
 
-def describe_results(model: "Negotiation") -> list[str]:
+def describe_results(model: Negotiation) -> list[str]:
     """Return the deal, the gains and the comparison with theory, for each session in which a person is a party."""
     sentences = []
     for number, table in enumerate(model.tables):

@@ -9,7 +9,7 @@ The points usually form a full grid. In a design that is `side_by_side`, the lev
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pandas as pd
 
@@ -26,9 +26,7 @@ from ..vocabulary.factor_labels import define_named_levels, factor_labels
 from .escaping import escape_markdown, format_code
 from .repeat_commands import describe_commands
 from .tables import format_markdown_table
-
-if TYPE_CHECKING:
-    from ...experiments.result import Result
+lazy from ...experiments.result import Result
 
 __all__ = [
     "describe_changed_code",
@@ -41,7 +39,7 @@ __all__ = [
 _MAX_PRICE_RANGES = 3  # largest number of price ranges that a report names
 
 
-def describe_design(result: "Result") -> Iterator[str]:
+def describe_design(result: Result) -> Iterator[str]:
     """Yield the lines that say which runs were made: their number, model, levels, replicates and seed."""
     yield from _describe_run_counts(result)
     yield ""
@@ -65,7 +63,7 @@ def describe_design(result: "Result") -> Iterator[str]:
     )
 
 
-def _describe_run_counts(result: "Result") -> Iterator[str]:
+def _describe_run_counts(result: Result) -> Iterator[str]:
     plan = result.manifest["plan"]
     counts = result.counts
     counts_by_status = ", ".join(f"{count:,} {status}" for status, count in counts.items())
@@ -89,7 +87,7 @@ def _describe_run_counts(result: "Result") -> Iterator[str]:
         )
 
 
-def _describe_price_ranges(result: "Result") -> Iterator[str]:
+def _describe_price_ranges(result: Result) -> Iterator[str]:
     ranges = list_price_ranges(result.runs)
     if not ranges:
         return
@@ -103,7 +101,7 @@ def _describe_price_ranges(result: "Result") -> Iterator[str]:
     yield ""
 
 
-def _describe_points(result: "Result") -> str:
+def _describe_points(result: Result) -> str:
     """Return words that say how the levels were combined: as a full grid, or matched in order."""
     plan = result.manifest["plan"]
     points = "every combination of the levels below"
@@ -123,7 +121,7 @@ def _describe_points(result: "Result") -> str:
     return points
 
 
-def describe_random_numbers(result: "Result") -> str:
+def describe_random_numbers(result: Result) -> str:
     """Return a sentence that says which runs use the same random numbers."""
     if result.design.block > 1:
         return f"Each block of {result.design.block} consecutive points has its own random numbers."
@@ -134,7 +132,7 @@ def describe_random_numbers(result: "Result") -> str:
     return "Replicate k uses the same random numbers at every setting."
 
 
-def _has_few_matched_points(result: "Result") -> bool:
+def _has_few_matched_points(result: Result) -> bool:
     """Return whether the levels are matched in order, and the points are few enough to list the levels of each one."""
     if not result.design.side_by_side:
         return False
@@ -143,7 +141,7 @@ def _has_few_matched_points(result: "Result") -> bool:
     return point_count <= by_factor.MAX_LISTED_LEVELS
 
 
-def tabulate_factors(result: "Result") -> pd.DataFrame:
+def tabulate_factors(result: Result) -> pd.DataFrame:
     """Return a table with a row for each factor, which lists its levels."""
     files = get_stored_files(result.folder, result.manifest)
     levels_by_factor = result.factors
@@ -156,7 +154,7 @@ def tabulate_factors(result: "Result") -> pd.DataFrame:
     return pd.DataFrame({"factor": list(levels_by_factor), "levels": texts})
 
 
-def _format_levels(result: "Result", factor: str, levels: Sequence[Any]) -> str:
+def _format_levels(result: Result, factor: str, levels: Sequence[Any]) -> str:
     """Return the labels of the levels with the meaning of each name, or only the range of many sampled numbers."""
     definitions = define_named_levels(result, factor)
     if result.design.side_by_side and by_factor.are_many_numbers(levels) and not definitions:
@@ -174,7 +172,7 @@ def _format_level(label: str, definition: str) -> str:
     return f"{format_code(label)} = {format_code(definition)}"
 
 
-def describe_provenance(result: "Result", *, of_question: bool = False) -> Iterator[str]:
+def describe_provenance(result: Result, *, of_question: bool = False) -> Iterator[str]:
     """Yield the lines that say which command and which versions made the runs.
 
     Pass `of_question` if the sweep is only one step of a larger analysis, such as the search of `accord attack`.
@@ -184,7 +182,7 @@ def describe_provenance(result: "Result", *, of_question: bool = False) -> Itera
     yield from _describe_versions(result)
 
 
-def _list_working_sessions(result: "Result") -> list[dict[str, Any]]:
+def _list_working_sessions(result: Result) -> list[dict[str, Any]]:
     """Return the sessions that made runs, or all sessions if none did.
 
     A session is the record of one process that started or resumed the sweep.
@@ -193,7 +191,7 @@ def _list_working_sessions(result: "Result") -> list[dict[str, Any]]:
     return with_runs or result.sessions
 
 
-def _describe_versions(result: "Result") -> Iterator[str]:
+def _describe_versions(result: Result) -> Iterator[str]:
     """Yield the software versions. If they differ between the sessions, count the runs of each."""
     sessions = _list_working_sessions(result)
     # one text for each session, such as ["numpy 2.4.6", "numpy 2.5.0"]
@@ -217,7 +215,7 @@ def _describe_versions(result: "Result") -> Iterator[str]:
     yield "The same versions give the same numbers, even with another number of workers or after an interruption."
 
 
-def describe_changed_code(result: "Result") -> Iterator[str]:
+def describe_changed_code(result: Result) -> Iterator[str]:
     """Yield a warning if the code of accord has changed since the runs were made."""
     sessions = _list_working_sessions(result)
     if any(session["code"]["accord"] != fingerprint_accord_code() for session in sessions):

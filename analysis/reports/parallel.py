@@ -12,19 +12,17 @@ from concurrent.futures.process import BrokenProcessPool
 from multiprocessing import get_context, parent_process
 from signal import SIG_DFL, SIG_IGN, SIGINT, SIGTERM, signal
 from threading import Thread
-from typing import TypeVar
 
 from ...core.errors import InputError
 from ...experiments.executors.forks import can_fork, postponed_interrupts
 
 __all__ = ["call_in_parallel"]
 
-T = TypeVar("T")
 
 _tasks: Sequence[Callable[[], object]] = ()  # set only in the worker processes that `call_in_parallel` starts
 
 
-def call_in_parallel(tasks: Sequence[Callable[[], T]], workers: int) -> list[T]:
+def call_in_parallel[T](tasks: Sequence[Callable[[], T]], workers: int) -> list[T]:
     """Call functions without arguments, and return their results in the same order.
 
     Up to `workers` processes share the work. If the current process cannot be forked, it calls the functions one after
@@ -35,7 +33,7 @@ def call_in_parallel(tasks: Sequence[Callable[[], T]], workers: int) -> list[T]:
     if workers < 2 or not can_fork():
         return [task() for task in tasks]
     with warnings.catch_warnings():
-        # since 3.12, Python warns about a fork if a native library has started threads
+        # Python warns about a fork if a native library has started threads
         warnings.simplefilter("ignore", DeprecationWarning)
         # forks inherit `initargs`, so only the index of each task is pickled, and not the task itself
         pool = ProcessPoolExecutor(workers, get_context("fork"), initializer=_start_worker, initargs=(tasks,))

@@ -7,7 +7,7 @@ such as a move in a negotiation, the section shows the templates and one real re
 
 import json
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from ...agents.language.answer_files import PROMPT_SET, AnswerFiles
 from ...agents.language.prompts import SETS, Prompts, prompts_of
@@ -16,9 +16,7 @@ from ...experiments.storage.manifest import get_stored_files
 from ...experiments.stored_code.stored_files import StoredFiles
 from .escaping import format_code, format_code_block
 from .line_kinds import Heading
-
-if TYPE_CHECKING:
-    from ...experiments.result import Result
+lazy from ...experiments.result import Result
 
 __all__ = ["describe_prompts"]
 
@@ -47,7 +45,7 @@ class _Topic(NamedTuple):
     kind: str  # empty for a question of the user's code
 
 
-def describe_prompts(result: "Result") -> Iterator[str]:
+def describe_prompts(result: Result) -> Iterator[str]:
     """Yield the lines with the templates that the recorded answers used, each with its shortest request."""
     examples = _find_shortest_requests(result)
     if not examples:
@@ -61,7 +59,7 @@ def describe_prompts(result: "Result") -> Iterator[str]:
         yield from ("The shortest recorded request:", "", format_code_block(chat), "")
 
 
-def _find_shortest_requests(result: "Result") -> dict[_Topic, list[dict[str, Any]]]:
+def _find_shortest_requests(result: Result) -> dict[_Topic, list[dict[str, Any]]]:
     """Return the messages of the shortest recorded request on each topic."""
     shortest: dict[_Topic, list[dict[str, Any]]] = {}
     for _, line in AnswerFiles(result.folder).intact():  # skips damaged lines

@@ -12,7 +12,7 @@ import shlex
 from collections.abc import Iterator
 from itertools import pairwise
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -22,16 +22,14 @@ from ...experiments.folders.restored_levels import restore_factors
 from ...experiments.storage.revisions import has_other_revision, name_first_version
 from ...experiments.user_code.provenance import is_launcher
 from .escaping import escape_markdown, format_code, format_code_block
-
-if TYPE_CHECKING:
-    from ...experiments.result import Result
+lazy from ...experiments.result import Result
 
 __all__ = ["describe_commands"]
 
 _Command = tuple[str, ...]  # the program and its arguments
 
 
-def describe_commands(result: "Result", *, of_question: bool) -> Iterator[str]:
+def describe_commands(result: Result, *, of_question: bool) -> Iterator[str]:
     """Yield the lines of Markdown that say how to repeat all runs of a folder.
 
     A folder accepts only its own sweep or a larger one, so the last command usually covers all runs. The lines depend
@@ -62,7 +60,7 @@ def describe_commands(result: "Result", *, of_question: bool) -> Iterator[str]:
         yield from _describe_python_session(result)
 
 
-def _list_commands(result: "Result") -> list[_Command]:
+def _list_commands(result: Result) -> list[_Command]:
     """Return each command that made runs once, and end with the last command.
 
     `accord resume` is left out, because it names only a folder and does not say which sweep to run.
@@ -117,7 +115,7 @@ def _find_subcommand(words: _Command) -> str:
     return next((word for word in words[1:] if not word.startswith("-")), "")
 
 
-def _describe_accord_commands(result: "Result", commands: list[_Command]) -> Iterator[str]:
+def _describe_accord_commands(result: Result, commands: list[_Command]) -> Iterator[str]:
     # `--until` adds replicates until the intervals are narrow. It keeps those of earlier commands, even if it would
     # have stopped sooner, so these commands matter too.
     needs_all_commands = "until" in result.manifest and all(map(_find_subcommand, commands))
@@ -127,7 +125,7 @@ def _describe_accord_commands(result: "Result", commands: list[_Command]) -> Ite
     yield format_code_block("\n".join(format_shell_command(*command) for command in needed))
 
 
-def _describe_python_session(result: "Result") -> Iterator[str]:
+def _describe_python_session(result: Result) -> Iterator[str]:
     """Yield a call of `accord.sweep` if possible, and otherwise the instruction to resume a copy of the folder."""
     if _has_literal_arguments(result):
         yield format_code_block(_format_sweep_call(result))
@@ -150,7 +148,7 @@ def _describe_python_session(result: "Result") -> Iterator[str]:
         yield from (f"{copy_instruction} Then run:", "", format_code_block("accord resume again"))
 
 
-def _has_literal_arguments(result: "Result") -> bool:
+def _has_literal_arguments(result: Result) -> bool:
     """Return whether the sweep is a grid that strings and numbers alone can describe."""
     manifest = result.manifest
     plan = manifest["plan"]
@@ -169,7 +167,7 @@ def _has_literal_arguments(result: "Result") -> bool:
     return not (has_own_model or has_own_classes or has_own_data or has_objects or has_own_values)
 
 
-def _format_sweep_call(result: "Result") -> str:
+def _format_sweep_call(result: Result) -> str:
     """Return the Python code that repeats a sweep."""
     plan = result.manifest["plan"]
     # `until` starts with "first" replicates, and adds more, up to "most", to narrow the intervals to "widths"

@@ -20,6 +20,7 @@ import numpy as np
 import pandas as pd
 
 from ...core.errors import InputError, quote_value
+from ...core.frame_types import AnySeries
 from ...experiments.answer import Answer, Cell
 from ...experiments.frames.summary_names import ENDS
 from ...experiments.result import Result
@@ -191,7 +192,7 @@ def _read_cell(name: str, cell: Cell, table: pd.DataFrame) -> _Bounds:
     return _Bounds(pick(values.tolist()), pick(upper[is_selected].tolist()))
 
 
-def _find_upper_bounds(table: pd.DataFrame, column: str) -> "pd.Series[Any]":
+def _find_upper_bounds(table: pd.DataFrame, column: str) -> AnySeries:
     """Return the most that each value of a column could be.
 
     - A share with inconclusive runs has its bound in another column, such as `agreement_upper`.

@@ -42,12 +42,12 @@ class TableCaption(NamedTuple):
     def __str__(self) -> str:
         return " ".join([self.title, *(explanation.text for explanation in self.explanations)]).strip()
 
-    def explain(self, *sentences: str | Explanation) -> "TableCaption":
+    def explain(self, *sentences: str | Explanation) -> TableCaption:
         """Return the caption with further sentences."""
         added = [Explanation(sentence) if isinstance(sentence, str) else sentence for sentence in sentences]
         return self._replace(explanations=[*self.explanations, *added])
 
-    def add_padding(self) -> "TableCaption":
+    def add_padding(self) -> TableCaption:
         """Return the caption of a table with padded intervals. A paper has their method in a comment."""
         return self.explain(Explanation(PADDED, for_paper=""))._replace(is_padded=True)
 

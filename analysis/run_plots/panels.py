@@ -2,12 +2,13 @@
 
 from collections.abc import Sequence
 from numbers import Real
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from matplotlib.axes import Axes
 from matplotlib.colors import ListedColormap
 from matplotlib.ticker import MaxNLocator
+lazy import mesa
 
 from ...core.side_effects import guard_repeat
 from ...experiments.user_code.model_types import has_network
@@ -21,11 +22,7 @@ from ..subjects.held_values import Trail, held, quantity
 from ..subjects.mesa_model import agents_in, find_ground, scaled, space_of, traits
 from ..subjects.opinions import traitors_of
 from ..subjects.palette import Palette, text_of
-
-if TYPE_CHECKING:
-    import mesa
-
-    from ...models.agreement import AgreementModel
+lazy from ...models.agreement import AgreementModel
 
 __all__ = [
     "MAX_NODES",
@@ -46,7 +43,7 @@ _MAX_ROWS = 40  # largest number of parties that have a row each
 # Networks and spaces ----------------------------------------------------------------------------------
 
 
-def draw_network(trail: Trail | None, ax: Axes, model: "AgreementModel") -> None:
+def draw_network(trail: Trail | None, ax: Axes, model: AgreementModel) -> None:
     """Draw the network of a run, with its parties at the present step."""
     assert has_network(model)
     positions = draw_links(model.network, ax)
@@ -81,7 +78,7 @@ def draw_network(trail: Trail | None, ax: Axes, model: "AgreementModel") -> None
     ax.set_title(title)
 
 
-def draw_space(ax: Axes, model: "mesa.Model") -> None:
+def draw_space(ax: Axes, model: mesa.Model) -> None:
     """Draw the space of a Mesa model, with its agents."""
     agents_with_places = agents_in(model)
     space = space_of(model)
@@ -133,7 +130,7 @@ def draw_space(ax: Axes, model: "mesa.Model") -> None:
 # Time -------------------------------------------------------------------------------------------------
 
 
-def held_so_far(model: "AgreementModel") -> Trail | None:
+def held_so_far(model: AgreementModel) -> Trail | None:
     """Repeat a run up to its present step, and return what its parties held. Return None if they held no numbers."""
     if held(model) is None:
         return None
@@ -151,7 +148,7 @@ def held_so_far(model: "AgreementModel") -> Trail | None:
     return trail
 
 
-def draw_values(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
+def draw_values(trail: Trail, ax: Axes, model: AgreementModel) -> None:
     """Draw what each party held at each step, or for many parties how many held each value."""
     noun, unit = quantity(model)
     value_label = axis_label(noun[:1].upper() + noun[1:], unit)
@@ -179,7 +176,7 @@ def draw_values(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
     ax.set(xlabel=model.step_noun.capitalize(), ylabel=value_label)
 
 
-def _draw_party_lines(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
+def _draw_party_lines(trail: Trail, ax: Axes, model: AgreementModel) -> None:
     """Draw the values of each party as a line, which is dashed and red for a traitor."""
     traitors = set(traitors_of(model).tolist())
     for party, line in enumerate(np.array(trail.values).T):
@@ -211,7 +208,7 @@ def _is_yes_or_no(values: Any) -> bool:
     return {*np.unique(values).tolist()} == {0, 1}
 
 
-def _draw_rows(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
+def _draw_rows(trail: Trail, ax: Axes, model: AgreementModel) -> None:
     """Draw a row for each party, which is filled at the steps at which its value is 1."""
     values = np.array(trail.values).T
     colours = ListedColormap(["#f7f7f7", BLUE])
@@ -225,7 +222,7 @@ def _draw_rows(trail: Trail, ax: Axes, model: "AgreementModel") -> None:
     ax.set(xlabel=model.step_noun.capitalize() + selection, ylabel="Party")
 
 
-def draw_columns(ax: Axes, model: "AgreementModel") -> None:
+def draw_columns(ax: Axes, model: AgreementModel) -> None:
     """Draw the columns that a model records in each step."""
     recorded = dict(model.step_columns())
     steps = recorded.pop("step")
@@ -236,7 +233,7 @@ def draw_columns(ax: Axes, model: "AgreementModel") -> None:
     ax.set(xlabel=model.step_noun.capitalize(), ylabel=axis_label("Value", shared_unit))
 
 
-def draw_reporters(ax: Axes, model: "mesa.Model", noted_times: Sequence[float] = ()) -> None:
+def draw_reporters(ax: Axes, model: mesa.Model, noted_times: Sequence[float] = ()) -> None:
     """Draw the model reporters of a Mesa model, at the steps or times of their collection.
 
     `noted_times` are these times if accord has run the model. If nobody knows them, the axis counts the collections.
@@ -258,7 +255,7 @@ def draw_reporters(ax: Axes, model: "mesa.Model", noted_times: Sequence[float] =
 
 
 def _find_collection_times(
-    model: "mesa.Model", recorded: dict[str, Any], noted_times: Sequence[float]
+    model: mesa.Model, recorded: dict[str, Any], noted_times: Sequence[float]
 ) -> Sequence[float] | None:
     """Return the time of each value of the reporters; None if it is not known."""
     collector = getattr(model, "datacollector", None)
@@ -272,7 +269,7 @@ def _find_collection_times(
     return None
 
 
-def read_reporters(model: "mesa.Model") -> dict[str, Any]:
+def read_reporters(model: mesa.Model) -> dict[str, Any]:
     """Return the values of the model reporters that have collected numbers. None becomes NaN."""
     recorded = getattr(getattr(model, "datacollector", None), "model_vars", {})
     numeric = {}

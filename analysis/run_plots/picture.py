@@ -6,9 +6,10 @@ from dataclasses import replace
 from functools import partial
 from logging import getLogger
 from textwrap import fill
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard
+from typing import Any, NamedTuple, TypeGuard
 
 from matplotlib.axes import Axes
+lazy import mesa
 
 from ...core.errors import InputError, quote_value
 from ...core.fields import list_entry_names
@@ -45,9 +46,6 @@ from .sequences.chart import SequenceChart
 from .sequences.sheet import Sheet
 from .society import draw_society
 
-if TYPE_CHECKING:
-    import mesa
-
 __all__ = ["picture", "picture_on"]
 
 
@@ -72,7 +70,7 @@ class _Content(NamedTuple):
     chart: SequenceChart | None = None
 
 
-def picture(model: "mesa.Model", *, width: float | None = None, panel: int | None = None) -> Page:
+def picture(model: mesa.Model, *, width: float | None = None, panel: int | None = None) -> Page:
     """Return a picture of a run at its present step. `accord.models.AgreementModel.plot` explains the parameters.
 
     Many models have a main picture. Other runs with messages have a sequence chart. The rest have up to
@@ -115,7 +113,7 @@ def picture(model: "mesa.Model", *, width: float | None = None, panel: int | Non
     return page
 
 
-def picture_on(ax: Axes, model: "mesa.Model", panel: int | None = None) -> Axes:
+def picture_on(ax: Axes, model: mesa.Model, panel: int | None = None) -> Axes:
     """Draw the only panel of a run's picture, or the one with the number `panel`, on the given Axes.
 
     Raises InputError if the picture has two panels and none is chosen, or if the Axes are too low for a sequence chart.
@@ -138,7 +136,7 @@ def picture_on(ax: Axes, model: "mesa.Model", panel: int | None = None) -> Axes:
     return ax
 
 
-def _name_conducts(model: "mesa.Model") -> str:
+def _name_conducts(model: mesa.Model) -> str:
     """Return a sentence with the conduct of each kind of traitors; empty without traitors."""
     if not isinstance(model, AgreementModel):
         return ""
@@ -156,7 +154,7 @@ def _name_conducts(model: "mesa.Model") -> str:
     return " ".join(sentences)
 
 
-def _draw_diagram(plot: Plot, ax: Axes, model: "mesa.Model") -> None:
+def _draw_diagram(plot: Plot, ax: Axes, model: mesa.Model) -> None:
     """Draw a finished plot. The parameter `model` is there because every `Paint` takes it."""
     draw_plot(ax, plot)
 
@@ -171,7 +169,7 @@ def _rename_steps(plot: Plot, noun: str) -> Plot:
     return plot._replace(title=rename(plot.title), x=plot.x._replace(name=rename(plot.x.name)), marks=marks)
 
 
-def _choose_scale(model: "mesa.Model", plots: list[Plot]) -> tuple[float, float]:
+def _choose_scale(model: mesa.Model, plots: list[Plot]) -> tuple[float, float]:
     """Return factors for the usual width and height of a figure. Networks and rows with many names need more room."""
     first = plots[0]
     if first.scale:
@@ -186,14 +184,14 @@ def _choose_scale(model: "mesa.Model", plots: list[Plot]) -> tuple[float, float]
     return width_factor, 1.2 + 0.035 * extra_rows
 
 
-def _has_chart(model: "mesa.Model") -> TypeGuard[AgreementModel]:
+def _has_chart(model: mesa.Model) -> TypeGuard[AgreementModel]:
     """Return whether the picture is a sequence chart: the run has messages and has begun, and has no main diagram."""
     if not isinstance(model, AgreementModel) or Feature.MESSAGES not in features(model):
         return False
     return model.clock > 0 and not main_diagrams(model)
 
 
-def _choose_content(model: "mesa.Model", panel: int | None) -> _Content:
+def _choose_content(model: mesa.Model, panel: int | None) -> _Content:
     """Return all panels of a run's picture, or the one with the given number."""
     try:
         content = _build_content(model)
@@ -212,7 +210,7 @@ def _choose_content(model: "mesa.Model", panel: int | None) -> _Content:
     return content._replace(panels=[panels[panel]])
 
 
-def _build_content(model: "mesa.Model") -> _Content:
+def _build_content(model: mesa.Model) -> _Content:
     """Return all panels of a run's picture. This can repeat the run."""
     if _has_chart(model):
         chart = SequenceChart.of(model).cut()  # `cut` leaves out lines of a long chart
@@ -239,7 +237,7 @@ def _build_content(model: "mesa.Model") -> _Content:
     return _Content(panels, plots)
 
 
-def _draw_chart(chart: SequenceChart, ax: Axes, model: "mesa.Model") -> None:
+def _draw_chart(chart: SequenceChart, ax: Axes, model: mesa.Model) -> None:
     """Draw the sequence chart of a run. Its texts need a fixed height."""
     box = ax.get_window_extent()
     width, height = box.width / ax.figure.dpi, box.height / ax.figure.dpi
@@ -280,7 +278,7 @@ def _is_complete(network: Network) -> bool:
     return all(len(neighbours) == network.n - 1 for neighbours in neighbour_sets)
 
 
-def _choose_mesa_panels(model: "mesa.Model", noted_times: Sequence[float]) -> list[Paint]:
+def _choose_mesa_panels(model: mesa.Model, noted_times: Sequence[float]) -> list[Paint]:
     """Return the panels for a model that was written for Mesa. `draw_reporters` explains `noted_times`."""
     collector = getattr(model, "datacollector", None)
     has_reporters = bool(getattr(collector, "model_vars", {}))

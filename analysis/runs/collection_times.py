@@ -8,6 +8,7 @@ next collection of its run.
 import pandas as pd
 
 from ...core.errors import InputError
+from ...core.frame_types import FloatSeries
 from ...experiments.result import Result
 from .reporter_names import find_clock_column, list_model_reporters
 
@@ -82,7 +83,7 @@ def index_by_time(result: Result, steps: pd.DataFrame, name: str, clock: str) ->
 
 
 def _add_end_rows(
-    result: Result, collections: pd.DataFrame, name: str, end_times: "pd.Series[float]"
+    result: Result, collections: pd.DataFrame, name: str, end_times: FloatSeries
 ) -> pd.DataFrame:
     """Return the collections with rows that carry the last value of each run to its end."""
     runs = result.runs.set_index("run")

@@ -4,6 +4,7 @@ from math import nan
 
 import pandas as pd
 
+from ...core.frame_types import IntSeries
 from ...models.agreement import AgreementModel
 from ...models.messages.scenario import MessageScenario
 from .points import rebuild_run_scenario
@@ -12,7 +13,7 @@ from .setting_columns import Row, find_design_points, find_model_class, list_set
 __all__ = ["read_configured_thresholds"]
 
 
-def read_configured_thresholds(runs: pd.DataFrame) -> "pd.Series[int]":
+def read_configured_thresholds(runs: pd.DataFrame) -> IntSeries:
     """Return the `f` of each run. It is missing where it depends on a user's protocol that is not loaded.
 
     >>> runs = pd.DataFrame({"model": "generals", "f": [None, "traitors", 0], "traitors": 1, "nodes": 7})

@@ -7,15 +7,12 @@ The model's `result_rules` name these outcomes. A party's *due* is the gain that
 """
 
 from math import isfinite
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard
+from typing import Any, NamedTuple, TypeGuard
 
 from ...models.agreement import AgreementModel
 from ...models.records import find_price_column
 from ..labels import heading, party_name
-
-if TYPE_CHECKING:
-    from ...models.deals.base import DealingModel
-
+lazy from ...models.deals.base import DealingModel
 
 __all__ = ["Side", "collect_deal_numbers", "find_sides", "has_gains", "list_shares", "list_titles"]
 
@@ -70,12 +67,14 @@ def _select_shown_outcomes(model: AgreementModel) -> dict[str, Any]:
     return {name: outcomes[name] for name in names if name in outcomes and name not in misleading}
 
 
-def _summarise_gains(model: "DealingModel") -> dict[str, float]:
+def _summarise_gains(model: DealingModel) -> dict[str, float]:
     """Return the mean gain of each group. Without a recorded efficiency, add the share of the predicted gains."""
     gains = model.gains()
     nodes_by_group = {"honest": [*model.honest], "traitors": [*model.traitors]}
     nodes_by_group |= {side.title: side.nodes for side in find_sides(model)}
-    results = {group: gains[nodes].mean() for group, nodes in nodes_by_group.items() if len(nodes)}
+    results: dict[str, float] = {
+        group: gains[nodes].mean() for group, nodes in nodes_by_group.items() if len(nodes)
+    }
 
     if not model.result_rules.story_shares:
         predicted_total = model.dues().sum()
@@ -115,10 +114,10 @@ def find_sides(model: AgreementModel) -> list[Side]:
     return [Side(name, nodes) for name, nodes in sides.items()]
 
 
-def has_gains(model: AgreementModel) -> TypeGuard["DealingModel"]:
+def has_gains(model: AgreementModel) -> TypeGuard[DealingModel]:
     """Return whether a model computes the actual and the predicted gain of each party."""
     return "traitor_due" in model.outcomes
 
 
-def _has_sides(model: AgreementModel) -> TypeGuard["DealingModel"]:
+def _has_sides(model: AgreementModel) -> TypeGuard[DealingModel]:
     return bool(model.result_rules.side_gains)

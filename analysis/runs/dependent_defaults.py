@@ -20,6 +20,7 @@ import pandas as pd
 
 from ...core.assumptions import Assumption
 from ...core.by_party import walk_named_parts
+from ...core.frame_types import AnySeries, TextSeries
 from ...models.declarations import Assumptions
 from ...models.placements.given import Given
 from ...models.scenario import Scenario
@@ -44,7 +45,7 @@ class DependentDefault(NamedTuple):
     is_requested: bool = False  # as with f="traitors"
 
     @classmethod
-    def of(cls, assumption: Assumption) -> "DependentDefault":
+    def of(cls, assumption: Assumption) -> DependentDefault:
         """Return the default that an assumption describes. Its values are texts."""
         return cls(assumption.setting, assumption.factors, assumption.values, not assumption.is_default)
 
@@ -151,7 +152,7 @@ def _list_defaults(declared: Assumptions[Any], scenario: Scenario) -> Iterator[_
                 yield _Default(parameter, sources, fingerprint=str(value), value=value)
 
 
-def _find_deciding_factors(fingerprints: "pd.Series[str]", levels: pd.DataFrame) -> list[str]:
+def _find_deciding_factors(fingerprints: TextSeries, levels: pd.DataFrame) -> list[str]:
     """Return the factors that change a fingerprint while all other factors stay the same.
 
     >>> levels = pd.DataFrame({"traitors": [0, 0, 1, 1], "network": [0, 1, 0, 1]})
@@ -174,7 +175,7 @@ def _find_deciding_factors(fingerprints: "pd.Series[str]", levels: pd.DataFrame)
     return [factor for factor in levels.columns if _form_same_groups(levels[factor], fingerprints)]
 
 
-def _form_same_groups(first: "pd.Series[Any]", second: "pd.Series[Any]") -> bool:
+def _form_same_groups(first: AnySeries, second: AnySeries) -> bool:
     """Return whether two columns repeat their values in the same pattern, as 7, 3, 7 and "a", "b", "a" do."""
     first_groups, _ = first.factorize()
     second_groups, _ = second.factorize()

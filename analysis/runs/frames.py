@@ -5,16 +5,15 @@ many rows for each run. In the checks, `asker` names the measure or figure for t
 """
 
 from collections.abc import Collection, Iterable
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
 from ...core.errors import InputError, quote_value
-
-if TYPE_CHECKING:
-    from ...experiments.result import Result
+from ...core.frame_types import FloatSeries, IntSeries
+lazy from ...experiments.result import Result
 
 __all__ = [
     "as_floats",
@@ -55,7 +54,7 @@ def require_rows_and_columns(frame: pd.DataFrame, columns: Iterable[str], asker:
 
 
 def require_model_declarations(
-    result: "Result", features: Collection[str], theory: Collection[str], asker: str
+    result: Result, features: Collection[str], theory: Collection[str], asker: str
 ) -> None:
     """Check that the model of a result declares the given features and theories.
 
@@ -91,7 +90,7 @@ def select_marked_rows(frame: pd.DataFrame, marks: NDArray[np.bool_]) -> pd.Data
     return frame.iloc[block] if are_consecutive else frame[marks]
 
 
-def number_groups(frame: pd.DataFrame, by: Iterable[str]) -> "pd.Series[int]":
+def number_groups(frame: pd.DataFrame, by: Iterable[str]) -> IntSeries:
     """Return the number of each row's group: rows have the same number if they have equal values in the columns `by`.
 
     Groups are numbered in the order in which they first appear. Missing values are equal to each other. For frames with
@@ -113,6 +112,6 @@ def select_last_steps(recorded: pd.DataFrame) -> pd.DataFrame:
     return recorded[recorded["step"] == recorded.groupby("run")["step"].transform("max")]
 
 
-def as_floats(column: pd.Series) -> "pd.Series[float]":
+def as_floats(column: pd.Series) -> FloatSeries:
     """Return a column as plain floats, with NaN for missing values."""
     return pd.Series(column.to_numpy(dtype=float, na_value=np.nan), index=column.index)

@@ -7,7 +7,7 @@ from contextlib import suppress
 from math import inf
 from threading import Event
 from time import thread_time
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard
+from typing import Any, NamedTuple, TypeGuard
 
 from ...agents.language.speaker import find_language_model_parts
 from ...core.side_effects import guard_repeat
@@ -17,10 +17,7 @@ from ...models.limits import DEALING_STEPS
 from ...models.placements.given import Given
 from .deal_numbers import collect_deal_numbers, has_gains
 from .reached_limit import name_reached_limit
-
-if TYPE_CHECKING:
-    from ...models.settlement.scenario import SettlementScenario
-
+lazy from ...models.settlement.scenario import SettlementScenario
 
 __all__ = ["HonestRepeat", "find_honest_settings", "repeat_without_lies"]
 
@@ -97,7 +94,7 @@ def _find_honest_party_settings(model: AgreementModel) -> dict[str, Any]:
     return changes
 
 
-def _has_servers(scenario: object) -> TypeGuard["SettlementScenario"]:
+def _has_servers(scenario: object) -> TypeGuard[SettlementScenario]:
     """Return whether the deals are settled by servers, which can lie as well."""
     return hasattr(scenario, "server_conduct")
 

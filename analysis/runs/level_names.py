@@ -12,6 +12,7 @@ from typing import Any
 
 import pandas as pd
 
+from ...core.frame_types import AnySeries
 from ...experiments.designs.level_forms import level_to_label
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
@@ -20,7 +21,7 @@ from .spelling import spell_out_texts
 __all__ = ["find_level_names", "name_levels", "name_levels_in_table", "name_text_columns"]
 
 
-def name_levels(result: Result, factor: str, column: "pd.Series[Any]") -> "pd.Series[Any]":
+def name_levels(result: Result, factor: str, column: AnySeries) -> AnySeries:
     """Return a column of a factor with the names of its levels; the same column if they have none."""
     names = result._levels.get_names(factor)
     if not names:

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable
 
 import pandas as pd
 
+from ...core.frame_types import BoolSeries
 from ...experiments.frames.outcomes import marks
 from ...experiments.user_code.file_paths import without_folders
 from ...models.society.moves import list_acting_conducts, mark_runs_with_moves
@@ -55,7 +56,7 @@ def write_move_sentence(consequence: str, *, scope: str = "", is_running: bool =
     return f"The model {verb} the conduct of agents{scope}, and {consequence}."
 
 
-def _mark_runs_with_traitors(runs: pd.DataFrame) -> "pd.Series[bool]":
+def _mark_runs_with_traitors(runs: pd.DataFrame) -> BoolSeries:
     return marks(runs["traitor_nodes"].fillna("") != "")
 
 

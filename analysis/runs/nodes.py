@@ -14,6 +14,7 @@ from scipy.sparse.csgraph import dijkstra
 from ...agents.language.records import recorded_in
 from ...core.columns import choose_unused_column_names
 from ...core.errors import InputError
+from ...core.frame_types import FloatSeries
 from ...core.side_effects import guard_repeat
 from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.gain_changes import list_changes
@@ -177,7 +178,7 @@ def _join_last_values(nodes: pd.DataFrame, result: Result) -> pd.DataFrame:
     return nodes.join(last, on=_KEYS).fillna(dict(rules.idle_values))
 
 
-def _compute_changes(nodes: pd.DataFrame, result: Result) -> "pd.Series[float]":
+def _compute_changes(nodes: pd.DataFrame, result: Result) -> FloatSeries:
     """Return the change of each node's gain; NaN if its run has no baseline. A selection can lack the baselines."""
     baseline_of_run = result._find_baseline_runs()
     if not baseline_of_run:

@@ -13,11 +13,12 @@ The parameters of a prediction have the names of scenario fields, or of columns 
 
 from collections.abc import Callable, Collection, Iterable
 from functools import update_wrapper
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import numpy as np
 from pandas import DataFrame, Series
 
+from ...core.frame_types import AnySeries
 from ...core.signatures import read_signature
 from ...models.declarations import Theory
 from .frames import number_groups, require_rows_and_columns
@@ -28,10 +29,8 @@ from .stored_fields import UNKNOWN, read_field_values
 
 __all__ = ["Prediction", "prediction"]
 
-T = TypeVar("T")
 
-
-class Prediction(Generic[T]):
+class Prediction[T]:
     """A prediction for the runs of all models that declare its theory.
 
     Runs of other models get the result `otherwise`. So do runs with objects that accord does not know, such as a tactic
@@ -55,7 +54,7 @@ class Prediction(Generic[T]):
         """Return the prediction for one run."""
         return self._compute(*given, **named)
 
-    def of(self, runs: DataFrame) -> "Series[Any]":
+    def of(self, runs: DataFrame) -> AnySeries:
         """Return the prediction for each run. It is computed once for all runs with the same settings.
 
         Raises
@@ -103,13 +102,13 @@ class Prediction(Generic[T]):
         return self._compute(*arguments)
 
 
-def _build_series(predicted: list[Any], runs: DataFrame) -> "Series[Any]":
+def _build_series(predicted: list[Any], runs: DataFrame) -> AnySeries:
     series = Series([None] * len(runs), index=runs.index, dtype=object)
     for position, value in enumerate(predicted):  # one at a time, because pandas would unpack tuples
         series.iat[position] = value
     return series
 
 
-def prediction(theory: Theory, *, otherwise: Any) -> Callable[[Callable[..., T]], Prediction[T]]:
+def prediction[T](theory: Theory, *, otherwise: Any) -> Callable[[Callable[..., T]], Prediction[T]]:
     """Turn the decorated function into a `Prediction`. The parameters are those of `Prediction`."""
     return lambda compute: Prediction(compute, theory, otherwise)

@@ -8,13 +8,14 @@ from functools import partial
 import numpy as np
 from pandas import DataFrame, Series
 
+from ...core.frame_types import FloatSeries
 from ...experiments.frames.quantities import COMBINED, DECLARED, Quantity
 from .delay_bounds import find_stability
 
 __all__ = ["Quantity", "quantities"]
 
 
-def _count_from_stabilisation(quantity: Quantity, runs: DataFrame) -> "Series[float]":
+def _count_from_stabilisation(quantity: Quantity, runs: DataFrame) -> FloatSeries:
     """Return a time from the moment when message delays became bounded; NaN if they never do."""
     times = [delay_bound.since for delay_bound in find_stability.of(runs)]
     stable_since = Series(times, index=runs.index, dtype=float)

@@ -16,6 +16,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...core.errors import InputError
+from ...core.frame_types import BoolSeries
 from ...experiments.frames.honest_means import find_honest_mean
 from ...experiments.result import Result
 from ...experiments.storage.manifest import has_means
@@ -76,7 +77,7 @@ def _mark_counted_traitors(runs: pd.DataFrame, parties: pd.DataFrame) -> NDArray
     return pd.MultiIndex.from_frame(parties[["run", "label"]]).isin(traitors)
 
 
-def _mark_honest_parties(result: Result) -> "pd.Series[bool]":
+def _mark_honest_parties(result: Result) -> BoolSeries:
     """Mark the rows of honest parties. A traitor has the role "traitor" or, in models of deals, the flag `traitor`."""
     parties = result.parties
     is_honest = parties.get("role", pd.Series("", parties.index)) != "traitor"

@@ -15,6 +15,7 @@ from typing import Any
 import pandas as pd
 from pydantic.fields import FieldInfo
 
+from ...core.frame_types import AnySeries
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
 from ...models.scenario import Scenario
@@ -89,7 +90,7 @@ def _add_fields(
     return completed
 
 
-def _fill_failed_runs(column: "pd.Series[Any]", points: DesignPoints) -> "pd.Series[Any]":
+def _fill_failed_runs(column: AnySeries, points: DesignPoints) -> AnySeries:
     """Replace each missing value by that of another run of the same design point."""
     first_known_value = column.groupby(points.point_of_run).transform("first")
     return column.mask(column.isna(), first_known_value)

@@ -22,6 +22,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from ...core.frame_types import AnySeries
 from ...models.shares import SHARE
 from .frames import number_groups
 from .setting_columns import add_traitor_share, find_model_class, list_settings
@@ -88,7 +89,7 @@ class _Constraint(NamedTuple):
     """The demand that rows with equal values in all columns of `groups` have the same value in `levels`."""
 
     setting: str
-    levels: "pd.Series[Any]"
+    levels: AnySeries
     groups: pd.DataFrame
 
 
@@ -130,7 +131,7 @@ def _mark_first_levels(level_numbers: NDArray[Any], place_numbers: NDArray[Any])
     return np.asarray(level_numbers == first_at_place.to_numpy())
 
 
-def _number_levels(column: "pd.Series[Any]", rows: NDArray[Any]) -> NDArray[Any]:
+def _number_levels(column: AnySeries, rows: NDArray[Any]) -> NDArray[Any]:
     """Give the levels in some rows the numbers 0, 1, ... as they appear. A missing value is a level, too."""
     cells = cast("NDArray[Any]", column.values)[rows]
     numbers, _ = pd.factorize(cells, use_na_sentinel=False)

@@ -9,6 +9,7 @@ import re
 
 import pandas as pd
 
+from ...core.frame_types import IntSeries, TextSeries
 from .frames import number_groups
 
 __all__ = ["count_parties", "number_networks", "read_network_kinds", "separate_sizes"]
@@ -19,24 +20,23 @@ _SIZE = re.compile(
 )
 
 
-def count_parties(runs: pd.DataFrame) -> "pd.Series[int]":
+def count_parties(runs: pd.DataFrame) -> IntSeries:
     """Return the number of parties of each run. The frame must come from `described`.
 
     Failed runs do not record this number. For these runs, it is taken from another run on the same network, or is 0 if
     all runs on this network failed.
     """
-    # if runs failed, the dtype of this column is object, and pandas 2 would warn when missing values are filled
-    nodes = runs["nodes"].astype("Int64")
+    nodes = runs["nodes"].astype("Int64")  # if runs failed, the dtype of this column is object
     nodes_on_same_network = nodes.groupby(runs["network"]).transform("first")  # skips missing values
     return nodes.fillna(nodes_on_same_network).fillna(0).astype(int)
 
 
-def number_networks(runs: pd.DataFrame) -> "pd.Series[int]":
+def number_networks(runs: pd.DataFrame) -> IntSeries:
     """Return a number for each run, which is equal for runs with the same network and the same number of parties."""
     return number_groups(runs, runs.columns.intersection(["network", "nodes"]))
 
 
-def read_network_kinds(runs: pd.DataFrame) -> "pd.Series[str]":
+def read_network_kinds(runs: pd.DataFrame) -> TextSeries:
     """Return the name of each run's network, without its parameters.
 
     >>> read_network_kinds(pd.DataFrame({"network": ["grid(rows=2, columns=3)", "karate"]})).tolist()

@@ -26,7 +26,7 @@ from .rebuilding import rebuild_models
 __all__ = ["Start", "generate_starts"]
 
 
-def generate_starts(runs: pd.DataFrame) -> Iterator["Start"]:
+def generate_starts(runs: pd.DataFrame) -> Iterator[Start]:
     """Yield the initial state of each run: its model before the first step, or a `_Start` with the same numbers.
 
     A `_Start` is several times faster to build, because a model also prepares its simulation and its Mesa base class.

@@ -11,7 +11,7 @@ from dataclasses import replace
 from functools import lru_cache
 from itertools import islice, product
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import numpy as np
 
@@ -27,7 +27,6 @@ from .python_networks import prefer_own_networks
 
 __all__ = ["build_from_cells", "find_former_settings_of_row", "list_cell_levels", "warn_of_lost_types"]
 
-T = TypeVar("T")
 
 _MAX_READINGS = 64  # largest number of ways to read a row
 
@@ -100,7 +99,7 @@ def _index_former_settings(
     return factors, by_cells
 
 
-def build_from_cells(
+def build_from_cells[T](
     make: Callable[[dict[str, Any]], T], row: Mapping[Any, Any], columns: Sequence[str]
 ) -> T:
     """Return ``make({column: level, ...})`` for a row. If this raises InputError, try the other readings."""

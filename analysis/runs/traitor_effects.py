@@ -18,6 +18,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from ...core.frame_types import FloatSeries
 from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.gain_changes import (
     find_change,
@@ -204,7 +205,7 @@ def order_reporter_means(runs: pd.DataFrame, name: str) -> list[str]:
     return [honest_name, name]
 
 
-def _is_changed_only_by_traitors(means: "pd.Series[float]", honest_means: "pd.Series[float]") -> bool:
+def _is_changed_only_by_traitors(means: FloatSeries, honest_means: FloatSeries) -> bool:
     """Return whether a reporter, such as the loot, would look constant without the traitors."""
     value = honest_means.iloc[0]
     if not np.allclose(honest_means, value, rtol=1e-12, atol=0):

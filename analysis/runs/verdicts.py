@@ -4,8 +4,9 @@ Each property has a column with a verdict, such as "held" or "violated". A run i
 `JUDGED` held: agreement, validity, integrity and termination.
 """
 
-from pandas import DataFrame, Series
+from pandas import DataFrame
 
+from ...core.frame_types import BoolSeries
 from ...experiments.frames.quantities import JUDGED, is_blocked
 
 __all__ = ["ADVERSE_FACTORS", "ATTACK_FACTORS", "JUDGED", "is_blocked", "is_unsafe", "list_safety_properties"]
@@ -25,7 +26,7 @@ def list_safety_properties(runs: DataFrame) -> list[str]:
     return [*_SAFETY, *(name for name in _STORE_SAFETY if name in runs.columns)]
 
 
-def is_unsafe(runs: DataFrame) -> "Series[bool]":
+def is_unsafe(runs: DataFrame) -> BoolSeries:
     """Mark the runs that violated a safety property.
 
     These properties are agreement, validity and integrity. Runs of a store can also violate linearizability or

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 import pandas as pd
 
+from ...core.frame_types import BoolSeries, TextSeries
 from ...core.standard_attacks import WEAK_SPOTS
 from ...experiments.frames.outcomes import has_lost_quorum, is_cut, is_ok
 from ...experiments.frames.quantities import COMBINED
@@ -17,9 +18,9 @@ __all__ = ["can_judge_withstanding", "judge_withstanding", "list_success_columns
 class Withstanding(NamedTuple):
     """The judgement of each run by its model's `tolerance_criterion`. A run with an error is not tolerated or safe."""
 
-    is_tolerated: "pd.Series[bool]"
-    is_safe: "pd.Series[bool]"
-    is_undecided: "pd.Series[bool]"
+    is_tolerated: BoolSeries
+    is_safe: BoolSeries
+    is_undecided: BoolSeries
     """Whether the run is not tolerated, but may only have needed more steps."""
     violations: pd.DataFrame
     """Whether the run violated each safety property."""
@@ -48,7 +49,7 @@ def judge_withstanding(model: type[AgreementModel], runs: pd.DataFrame) -> Withs
     )
 
 
-def name_pooled_spots(model: type[AgreementModel], placements: "pd.Series[str]") -> str:
+def name_pooled_spots(model: type[AgreementModel], placements: TextSeries) -> str:
     """Return the name of a row or panel that pools some of the standard placements.
 
     >>> from accord.models import Averaging
@@ -60,7 +61,7 @@ def name_pooled_spots(model: type[AgreementModel], placements: "pd.Series[str]")
     return WEAK_SPOTS if len(names) == len(model.Scenario.standard_placements) else " or ".join(names)
 
 
-def _mark_successes(model: type[AgreementModel], finished: pd.DataFrame) -> "pd.Series[bool]":
+def _mark_successes(model: type[AgreementModel], finished: pd.DataFrame) -> BoolSeries:
     if success := model.Scenario.tolerance_criterion.success:
         return COMBINED[success].of(finished).astype(bool)
     return finished[list_success_columns(model)].isin(["held"]).all(axis=1)

@@ -2,6 +2,7 @@
 
 import pandas as pd
 
+from ...core.frame_types import BoolSeries, FloatSeries
 from ...models.openings.bits import Bits
 from ...models.openings.categories import Categories
 from ...models.openings.given import Given
@@ -11,7 +12,7 @@ from ..runs.stored_fields import read_field_values
 __all__ = ["mark_binary_opinions"]
 
 
-def mark_binary_opinions(runs: pd.DataFrame, opinions: "pd.Series[float]") -> "pd.Series[bool]":
+def mark_binary_opinions(runs: pd.DataFrame, opinions: FloatSeries) -> BoolSeries:
     """Mark the runs that began with only the opinions 0 and 1, and did not end with any other.
 
     >>> runs = pd.DataFrame({"model": "averaging", "initial": ["bits", "bits", "ramp"]})

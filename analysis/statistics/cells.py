@@ -274,7 +274,7 @@ def round_to_intervals(table: pd.DataFrame) -> pd.DataFrame:
         if len(ends.columns) == 2:
             margins = (ends.iloc[:, 1] - ends.iloc[:, 0]).astype(float) / 2
             for name in table.filter([column, f"{column}_upper", *ends.columns]).select_dtypes(float):
-                table[name] = list(map(round_to_margin, table[name].astype(float), margins))
+                table[name] = list(map(round_to_margin, table[name].astype(float), margins, strict=True))
     return table
 
 

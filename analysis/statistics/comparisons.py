@@ -13,8 +13,10 @@ from collections.abc import Callable
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
-from pandas import DataFrame, Series
+from pandas import DataFrame
 from scipy.special import bdtr
+
+from ...core.frame_types import BoolSeries
 
 __all__ = ["compute_sign_test", "mark_contradictions", "mark_significant_rows"]
 
@@ -77,7 +79,7 @@ def mark_significant_rows(
     return significant
 
 
-def mark_contradictions(table: DataFrame, name: str, theory: str) -> "Series[bool]":
+def mark_contradictions(table: DataFrame, name: str, theory: str) -> BoolSeries:
     """Return for each row of a table whether a value is too far from theory for a chance deviation.
 
     The column `within` says whether the value's interval agrees with theory. By chance, it is false in 5 % of the cases

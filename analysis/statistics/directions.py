@@ -20,6 +20,7 @@ import numpy as np
 import pandas as pd
 from scipy.special import stdtr
 
+from ...core.frame_types import AnySeries, BoolSeries, FloatSeries, IntSeries
 from ...experiments.frames.gain_changes import list_traitor_factors
 from ...experiments.frames.interval_choice import allows_padding
 from ...experiments.frames.outcomes import marks
@@ -112,7 +113,7 @@ def compute_directions(result: Result, outcome: Outcome, pairs: Pairs | None) ->
 
 
 def _summarise_outcome(
-    runs: pd.DataFrame, setting_of_run: "pd.Series[int]", name: str, outcome: Outcome
+    runs: pd.DataFrame, setting_of_run: IntSeries, name: str, outcome: Outcome
 ) -> pd.DataFrame:
     """Return the summary of one outcome. It has the same columns, however the runs ended."""
     # the column of the settings has an empty name, which cannot clash with a column of the runs
@@ -122,7 +123,7 @@ def _summarise_outcome(
 
 
 def _summarise_changes(
-    runs: pd.DataFrame, outcome: Outcome, pairs: Pairs, setting_of_pair: "pd.Series[int]"
+    runs: pd.DataFrame, outcome: Outcome, pairs: Pairs, setting_of_pair: IntSeries
 ) -> pd.DataFrame:
     """Return the columns from `change` to `is_clear`. Each setting has one row."""
     change = pairs.subtract_partners(outcome)
@@ -158,19 +159,15 @@ def _summarise_changes(
     return summary.join(setting_bounds.assign(way=directions, is_clear=is_significant))
 
 
-def _estimate_rounding_errors(
-    outcome: Outcome, pairs: Pairs, setting_of_pair: "pd.Series[int]"
-) -> "pd.Series[float]":
+def _estimate_rounding_errors(outcome: Outcome, pairs: Pairs, setting_of_pair: IntSeries) -> FloatSeries:
     """Return for each pair the greatest change that counts as a rounding error."""
     sizes = outcome.values.abs().replace(np.inf, np.nan).fillna(0).to_numpy()
     # a value of 0 can have a rounding error too, so it counts as a small positive value
-    smallest_size = 1e-3 * min(sizes.max(), 1)
+    smallest_size = 1e-3 * min(float(sizes.max()), 1)
     return pd.Series(_ROUNDING * np.maximum(sizes[pairs.treated], smallest_size), setting_of_pair.index)
 
 
-def _bound_changes(
-    outcome: Outcome, change: Outcome, pairs: Pairs, rounding: "pd.Series[float]"
-) -> pd.DataFrame:
+def _bound_changes(outcome: Outcome, change: Outcome, pairs: Pairs, rounding: FloatSeries) -> pd.DataFrame:
     """Return the `least` and the `most` by which each pair can have changed. Rounding errors count as no change."""
     least, most = (end.mask(end.abs() <= rounding, 0) for end in change.compute_range())
     # an unfinished duration could be arbitrarily long
@@ -181,7 +178,7 @@ def _bound_changes(
     return pd.DataFrame({"least": least, "most": most})
 
 
-def _name_directions(bounds: pd.DataFrame) -> "pd.Series[Any]":
+def _name_directions(bounds: pd.DataFrame) -> AnySeries:
     """Return the direction of each change, or a missing value if it has no bounds.
 
     >>> _name_directions(pd.DataFrame({"least": [1, -3, 0, -1], "most": [3, -1, 0, 3]})).tolist()
@@ -198,8 +195,8 @@ def _name_directions(bounds: pd.DataFrame) -> "pd.Series[Any]":
 
 
 def _convert_to_rises(
-    pair_bounds: pd.DataFrame, setting_of_pair: "pd.Series[int]", directions: "pd.Series[Any]"
-) -> "pd.Series[float]":
+    pair_bounds: pd.DataFrame, setting_of_pair: IntSeries, directions: AnySeries
+) -> FloatSeries:
     """Return how far each pair has certainly moved in the direction of its setting, so that one test serves both.
 
     - At a "higher" setting, a change between 1 and 3 gives 1.
@@ -212,11 +209,11 @@ def _convert_to_rises(
 
 
 def _run_t_tests(
-    rises: "pd.Series[float]",
-    setting_of_pair: "pd.Series[int]",
+    rises: FloatSeries,
+    setting_of_pair: IntSeries,
     padding: Padding | None,
-    has_interval: "pd.Series[bool]",
-) -> "pd.Series[float]":
+    has_interval: BoolSeries,
+) -> FloatSeries:
     """Return the two-sided p-value of the t test at each setting.
 
     A share can jump between 0 and 1 in rare pairs, which a few replicates may miss. Its confidence interval allows for
@@ -231,25 +228,25 @@ def _run_t_tests(
     return pd.Series(2 * stdtr(moments["count"] - 1, -t))  # `stdtr` is Student's distribution function
 
 
-def _mark_constant_rises(rises: "pd.Series[float]", setting_of_pair: "pd.Series[int]") -> "pd.Series[bool]":
+def _mark_constant_rises(rises: FloatSeries, setting_of_pair: IntSeries) -> BoolSeries:
     """Mark the settings at which all pairs rise equally. A t test alone would always call this significant."""
     groups = rises.groupby(setting_of_pair)
     return groups.std() <= _ROUNDING * groups.mean().abs()
 
 
-def _run_sign_tests(rises: "pd.Series[float]", setting_of_pair: "pd.Series[int]") -> "pd.Series[float]":
+def _run_sign_tests(rises: FloatSeries, setting_of_pair: IntSeries) -> FloatSeries:
     """Return the two-sided p-value of the exact sign test at each setting."""
     moves = (rises.abs() > 0).groupby(setting_of_pair).sum()
     falls = (rises < 0).groupby(setting_of_pair).sum()
     return pd.Series(compute_sign_test(moves, falls), moves.index)
 
 
-def _mark_significant(p_values: "pd.Series[float]", directions: "pd.Series[Any]") -> "pd.Series[bool]":
+def _mark_significant(p_values: FloatSeries, directions: AnySeries) -> BoolSeries:
     """Return for each setting with a change whether it is significant at 5 %, with Holm's correction."""
     p_values = p_values.fillna(1)  # no test was possible, as with a single pair
     p_values = p_values.mask(directions == "open", 1)  # counts as a test, but is never significant
     p_values = p_values[directions.isin(["higher", "lower", "open"])]
 
     # multiply the smallest of n p-values by n, the next by n - 1, and so on
-    corrected: pd.Series[float] = p_values.sort_values() * np.arange(len(p_values), 0, -1)
+    corrected: FloatSeries = p_values.sort_values() * np.arange(len(p_values), 0, -1)
     return corrected.cummax() < 0.05

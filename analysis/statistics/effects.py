@@ -15,6 +15,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from ...core.frame_types import AnySeries, FloatSeries, IntSeries
 from .by_factor import MAX_LISTED_LEVELS, assign_ranges
 
 __all__ = ["compute_effects", "group_levels"]
@@ -56,7 +57,7 @@ def compute_effects(runs: pd.DataFrame, factors: Sequence[str], outcomes: Mappin
     return table.sort_values("explains", ascending=False, kind="stable", ignore_index=True)
 
 
-def _has_nothing_to_explain(values: "pd.Series[float]", total_squares: float) -> bool:
+def _has_nothing_to_explain(values: FloatSeries, total_squares: float) -> bool:
     """Return whether an outcome has too few values, or varies too little, for an effect.
 
     - Two runs at different levels leave no variation within a level, so the factor would always explain everything.
@@ -67,9 +68,9 @@ def _has_nothing_to_explain(values: "pd.Series[float]", total_squares: float) ->
 
 
 def _compute_epsilon_squared(
-    values: "pd.Series[float]",
-    level_means: "pd.Series[float]",
-    run_counts: "pd.Series[int]",
+    values: FloatSeries,
+    level_means: FloatSeries,
+    run_counts: IntSeries,
     total_squares: float,
 ) -> float:
     """Return the share of the total sum of squares that lies between the levels, minus what chance would give."""
@@ -81,7 +82,7 @@ def _compute_epsilon_squared(
     return float(np.clip((squares_between - squares_by_chance) / total_squares, 0, 1))
 
 
-def group_levels(levels: "pd.Series[Any]") -> "pd.Series[Any]":
+def group_levels(levels: AnySeries) -> AnySeries:
     """Return the levels of a factor. Four ranges replace many numbers.
 
     >>> group_levels(pd.Series(range(17))).unique().tolist()

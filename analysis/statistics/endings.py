@@ -28,6 +28,7 @@ import numpy as np
 import pandas as pd
 
 from ...core.errors import InputError, UnknownNameError
+from ...core.frame_types import FloatSeries
 from ...core.parameters import is_of_accord
 from ...experiments.frames.bounds import find_bounds, find_declaration, has_declared_share, mark_bounded_runs
 from ...experiments.frames.column_owners import is_column_of_accord
@@ -80,8 +81,8 @@ MAX_CONVERGED_ERROR = 1e-6
 class ValueRange(NamedTuple):
     """The smallest and the greatest possible value of each run. They differ only in inconclusive runs."""
 
-    lower: "pd.Series[float]"
-    upper: "pd.Series[float]"
+    lower: FloatSeries
+    upper: FloatSeries
 
 
 class SpecialCase(NamedTuple):
@@ -122,25 +123,25 @@ class Outcome(NamedTuple):
         no value there.
     """
 
-    values: "pd.Series[float]"
+    values: FloatSeries
     is_share: bool = False
     gaps: Mapping[str, Marks] = {}
     bounds: tuple[float | None, float | None] = (None, None)
-    possible: "tuple[pd.Series[float] | float, pd.Series[float] | float] | None" = None
+    possible: tuple[FloatSeries | float, FloatSeries | float] | None = None
     padding: Padding | None = None
     special_case: SpecialCase | None = None
     unchanged: Marks | None = None
 
-    def add_special_case(self, case: SpecialCase) -> "Outcome":
+    def add_special_case(self, case: SpecialCase) -> Outcome:
         """Return the outcome with a special case. If this covers all runs, it also decides labels and axes."""
         outcome = self._replace(special_case=case)
         return outcome.apply_case(case) if case.runs.all() else outcome
 
-    def apply_case(self, case: SpecialCase) -> "Outcome":
+    def apply_case(self, case: SpecialCase) -> Outcome:
         """Return the outcome with the kind of interval of a special case."""
         return self._replace(is_share=case.is_share, bounds=case.bounds, padding=case.padding)
 
-    def pad_as_fraction(self) -> "Outcome":
+    def pad_as_fraction(self) -> Outcome:
         """Return the outcome with the padding 0 and 1, as for a fraction. This does not change `is_share`."""
         return self._replace(padding=SHARE)
 
@@ -269,7 +270,7 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
 
     try:
         values = as_floats(column).where(is_ok(runs)).rename(name)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         kind = "lists" if has_lists(column) else "strings"
         raise InputError(
             f"{name} contains {kind}, which have no mean", f"use one of {', '.join(_list_result_names(runs))}"
@@ -299,7 +300,7 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
     return outcome.add_special_case(SpecialCase(is_bounded, is_share=False, bounds=(0, 1), padding=padding))
 
 
-def _is_yes_or_no(runs: pd.DataFrame, name: str, values: "pd.Series[float]") -> bool:
+def _is_yes_or_no(runs: pd.DataFrame, name: str, values: FloatSeries) -> bool:
     """Return whether a column has truth values. Only a user's numbers count as such because they are 0 and 1."""
     if pd.api.types.is_bool_dtype(runs[name]):
         return True
@@ -335,7 +336,7 @@ def _read_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome
     return fraction.add_special_case(SpecialCase(is_yes_or_no, is_share=True, bounds=(0, 1), padding=SHARE))
 
 
-def _has_zeros_and_ones(values: "pd.Series[float]") -> bool:
+def _has_zeros_and_ones(values: FloatSeries) -> bool:
     """Return whether the values are 0 and 1, and both occur."""
     zeros = int((values == 0).sum())
     ones = int((values == 1).sum())

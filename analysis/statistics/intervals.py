@@ -21,11 +21,11 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 import numpy as np
-import pandas as pd
 from numpy.typing import ArrayLike, NDArray
 from scipy.special import stdtrit
 
 from ...core.errors import InputError, quote_value
+from ...core.frame_types import AnySeries, FloatSeries
 from ...experiments.frames.interval_choice import record_padding
 from ...experiments.frames.padding import Padding, compute_padding_weights, is_within
 from ...experiments.plans.precision import share_limits
@@ -134,7 +134,7 @@ def _find_group_extremes(
     return minima, maxima
 
 
-def compute_padded_interval(values: "pd.Series[float]", padding: Padding) -> tuple[float, float]:
+def compute_padded_interval(values: FloatSeries, padding: Padding) -> tuple[float, float]:
     """Return the 95 % t interval of some values, to which the two extremes in `padding` are added.
 
     NaN is ignored. Whole numbers, such as exactly 0 or 1, are a sign of an all-or-nothing result, so the extremes get
@@ -256,9 +256,7 @@ def combine_strata(
     return total, total - below, total + above
 
 
-def compute_ratio_terms(
-    part: "pd.Series[float]", whole: "pd.Series[float]", by: "Sequence[pd.Series[Any]]"
-) -> "pd.Series[float]":
+def compute_ratio_terms(part: FloatSeries, whole: FloatSeries, by: Sequence[AnySeries]) -> FloatSeries:
     """Write the ratio ``mean(part) / mean(whole)`` of each group as a mean of terms, and return the term of each run.
 
     The usual interval for a mean then gives an interval for the ratio. Terms are missing if the mean of `whole` is 0.
@@ -273,7 +271,7 @@ def compute_ratio_terms(
     ratio = mean_part / mean_whole
 
     # the delta method: `ratio`, plus the run's first-order effect on it, (part - ratio * whole) / mean_whole
-    terms: pd.Series[float] = (mean_part + part - ratio * whole) / mean_whole
+    terms: FloatSeries = (mean_part + part - ratio * whole) / mean_whole
     return terms.where(mean_whole != 0)
 
 

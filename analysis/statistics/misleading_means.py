@@ -5,6 +5,7 @@ from functools import cache, partial
 
 import pandas as pd
 
+from ...core.frame_types import BoolSeries
 from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.gain_changes import find_change
 from ...experiments.frames.honest_means import is_honest_mean
@@ -88,7 +89,7 @@ def _can_composition_change(runs: pd.DataFrame) -> bool:
     return bool(is_varied) and _has_chosen_traitors(runs[~_mark_baselines(runs)])
 
 
-def _mark_baselines(runs: pd.DataFrame) -> "pd.Series[bool]":
+def _mark_baselines(runs: pd.DataFrame) -> BoolSeries:
     return marks(runs.filter(["traitors", SHARE]).iloc[:, 0] == 0)
 
 

@@ -12,6 +12,7 @@ import pandas as pd
 
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
+from ...core.frame_types import BoolSeries, IntSeries
 from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.gain_changes import list_group_changes
 from ...experiments.frames.outcomes import find_quantity, is_ok, marks
@@ -159,9 +160,7 @@ def list_selection_cautions(
     return cautions
 
 
-def _find_uneven_coverage(
-    runs: pd.DataFrame, outcome: Outcome, settings: "pd.Series[int]"
-) -> _Coverage | None:
+def _find_uneven_coverage(runs: pd.DataFrame, outcome: Outcome, settings: IntSeries) -> _Coverage | None:
     """Return the shares of runs with a value if they differ much between the settings, and otherwise None."""
     has_value = ~_mark_missing(runs, outcome)
     finished = is_ok(runs)
@@ -205,7 +204,7 @@ def _suggest_baseline(
     return fix
 
 
-def _mark_missing(runs: pd.DataFrame, outcome: Outcome) -> "pd.Series[bool]":
+def _mark_missing(runs: pd.DataFrame, outcome: Outcome) -> BoolSeries:
     """Mark the finished runs without a value. Untested and inconclusive runs have their own notes, and do not count."""
     is_missing = pd.Series(False, index=runs.index)
     for reason in ("missing", "unfinished"):

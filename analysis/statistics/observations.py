@@ -18,6 +18,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from ...core.frame_types import BoolSeries, FloatSeries, IntSeries
 from ...experiments.frames.interval_choice import allows_padding, record_padding
 from ...experiments.frames.padding import Padding, compute_padding_weights
 from ..runs.frames import number_groups
@@ -52,7 +53,7 @@ class Observations:
     """
 
     def __init__(
-        self, runs: pd.DataFrame, groups: "pd.Series[int]", *, confidence: float, is_known_random: bool
+        self, runs: pd.DataFrame, groups: IntSeries, *, confidence: float, is_known_random: bool
     ) -> None:
         self._runs = runs
         self._confidence = confidence
@@ -67,7 +68,7 @@ class Observations:
         distinct_codes, self._observation_of_run = np.unique(codes, return_inverse=True)
         self._group_of_observation = distinct_codes // base
 
-    def count_runs(self, marks: "pd.Series[bool] | None" = None) -> Integers:
+    def count_runs(self, marks: BoolSeries | None = None) -> Integers:
         """Return the number of finished runs, or of the marked ones among them."""
         groups = self._group_of_run
         if marks is not None:
@@ -75,7 +76,7 @@ class Observations:
         return np.bincount(groups, minlength=self._group_count)
 
     def estimate_means(
-        self, column: "pd.Series[float]", outcome: Outcome, is_wanted: NDArray[np.bool_] | None = None
+        self, column: FloatSeries, outcome: Outcome, is_wanted: NDArray[np.bool_] | None = None
     ) -> Estimates:
         """Return the means of a column, with the kind of interval that suits the outcome.
 

@@ -13,6 +13,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ...core.errors import InputError, UnknownNameError, quote_value
+from ...core.frame_types import BoolSeries, FloatSeries
 from ...experiments.frames.padding import CHANGE, Padding
 from ...experiments.frames.populations import compute_pair_shifts
 from ...experiments.result import Result
@@ -52,14 +53,14 @@ class Pairs(NamedTuple):
     is_baseline: NDArray[np.bool_]
     treated: NDArray[np.intp]
     partners: NDArray[np.intp]
-    shifts: Mapping[Any, "pd.Series[float]"] = {}
+    shifts: Mapping[Any, FloatSeries] = {}
 
-    def drop_unpaired(self) -> "Pairs":
+    def drop_unpaired(self) -> Pairs:
         """Return the pairs without the runs that have no partner."""
         has_partner = self.partners >= 0
         return self._replace(treated=self.treated[has_partner], partners=self.partners[has_partner])
 
-    def restrict_to(self, places: NDArray[np.intp]) -> "Pairs":
+    def restrict_to(self, places: NDArray[np.intp]) -> Pairs:
         """Return the pairs within ``runs.iloc[places]``, with positions that refer to this smaller frame."""
         # `get_indexer` gives the new position of each run, or -1 if the run is not in `places`
         treated = pd.Index(places).get_indexer(pd.Index(self.treated))
@@ -103,7 +104,7 @@ class Pairs(NamedTuple):
         case = outcome.special_case
         return change if case is None else change.add_special_case(self._pair_special_case(case))
 
-    def _find_shift(self, values: "pd.Series[float]") -> "NDArray[Any] | int":
+    def _find_shift(self, values: FloatSeries) -> NDArray[Any] | int:
         """Return what lets both runs of each pair average a column over the same agents; usually 0."""
         if values.name not in self.shifts:
             return 0
@@ -119,13 +120,13 @@ class Pairs(NamedTuple):
             padding=_pad_difference(case),
         )
 
-    def _subtract(self, left: "pd.Series[float]", right: "pd.Series[float]") -> "pd.Series[float]":
+    def _subtract(self, left: FloatSeries, right: FloatSeries) -> FloatSeries:
         """Return `left` at each treated run minus `right` at its partner; NaN if it has no partner."""
         with np.errstate(invalid="ignore"):  # two infinite values have no difference
             changes = left.to_numpy()[self.treated] - right.to_numpy()[self.partners]
         return pd.Series(np.where(self.partners >= 0, changes, np.nan), index=left.index[self.treated])
 
-    def _combine_gaps(self, run_gaps: Mapping[str, pd.Series], is_known: "pd.Series[bool]") -> dict[str, Any]:
+    def _combine_gaps(self, run_gaps: Mapping[str, pd.Series], is_known: BoolSeries) -> dict[str, Any]:
         """Return for each reason, such as "untested", the mask of the pairs that lack a final value because of it.
 
         `run_gaps` has these masks for the runs. A pair counts under the first reason that applies to either run.

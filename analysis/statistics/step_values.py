@@ -11,6 +11,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import ArrayLike, NDArray
 
+from ...core.frame_types import FloatSeries
 from ...experiments.frames.outcomes import is_ok, is_stopped
 
 __all__ = [
@@ -78,7 +79,7 @@ def read_values_at_steps(
     return pd.DataFrame(table, index=runs.index, columns=wanted_steps)
 
 
-def drop_remainders(values: pd.DataFrame, last_steps: "pd.Series[float]") -> pd.DataFrame:
+def drop_remainders(values: pd.DataFrame, last_steps: FloatSeries) -> pd.DataFrame:
     """Return the result of `read_values_at_steps` with 0 in place of each remainder after the end of its run.
 
     A remainder is a small positive value that was still falling. A count, such as one last survivor, is exact.

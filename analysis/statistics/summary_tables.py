@@ -6,10 +6,10 @@ can have an interval (`x_low`, `x_high`), an *upper end* that counts inconclusiv
 """
 
 from collections.abc import Collection
-from typing import Any
 
 import pandas as pd
 
+from ...core.frame_types import AnySeries
 from ...models.shares import SHARE
 from ..labels import number, plural
 from ..runs.setting_columns import Row
@@ -39,9 +39,7 @@ def list_other_keys(table: pd.DataFrame, *varied: str) -> list[str]:
     return [name for name in keys if name not in omitted]
 
 
-def name_row(
-    table: pd.DataFrame, row: "Row | pd.Series[Any]", start: str = "", omit: Collection[str] = ()
-) -> str:
+def name_row(table: pd.DataFrame, row: Row | AnySeries, start: str = "", omit: Collection[str] = ()) -> str:
     """Return a name for a row of a summary: the settings that differ between the rows of the table.
 
     If `start` is given, the settings follow it in brackets. Columns in `omit` are left out.

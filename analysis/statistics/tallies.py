@@ -7,6 +7,7 @@ without a final value by their reason, such as "inconclusive".
 
 import pandas as pd
 
+from ...core.frame_types import IntSeries
 from ..runs.frames import as_floats
 from ..runs.verdicts import is_blocked, list_safety_properties
 from .endings import Outcome, is_cut, judge_properties
@@ -58,7 +59,7 @@ def judge_termination(runs: pd.DataFrame) -> Outcome:
     return judge_properties(runs, "termination", fails=is_blocked(runs))
 
 
-def count_gaps(table: pd.DataFrame, name: str, *kinds: str) -> "pd.Series[int]":
+def count_gaps(table: pd.DataFrame, name: str, *kinds: str) -> IntSeries:
     """Return for each row of a summary how many runs lack a result for one of some reasons.
 
     >>> table = pd.DataFrame({"price_missing": [1, 0], "price_untested": [2, 0]})

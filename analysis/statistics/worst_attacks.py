@@ -11,6 +11,7 @@ import numpy as np
 import pandas as pd
 
 from ...core.columns import Worse
+from ...core.frame_types import IntSeries
 from ...core.standard_attacks import SHORTHANDS
 from ...experiments.frames.declarations import find_declared_column
 from ...experiments.frames.outcomes import (
@@ -66,7 +67,7 @@ def _find_direction(runs: pd.DataFrame, name: str) -> Worse | None:
     return None if quantity is None else quantity.worse
 
 
-def find_worst_rows(summary: pd.DataFrame, column: str, groups: "pd.Series[int]", end: WorstEnd) -> list[int]:
+def find_worst_rows(summary: pd.DataFrame, column: str, groups: IntSeries, end: WorstEnd) -> list[int]:
     """Return the label of the row with the worst mean in each group. Of a range, the worse end counts.
 
     >>> find_worst_rows(pd.DataFrame({"x": [0.4, 0.2, None, 0.9]}), "x", pd.Series([0, 0, 1, 1]), "lowest")
@@ -93,9 +94,7 @@ def list_mergeable_attacks(runs: pd.DataFrame, factors: Sequence[str], summary: 
     return attacks if choices.groupby(settings).nunique().eq(choices.nunique()).all() else []
 
 
-def describe_valueless_attacks(
-    summary: pd.DataFrame, columns: Sequence[str], groups: "pd.Series[int]"
-) -> str:
+def describe_valueless_attacks(summary: pd.DataFrame, columns: Sequence[str], groups: IntSeries) -> str:
     """Return a sentence if the worst mean of some group could not take all its attacks into account; else empty."""
     shares = summary[list(columns)].notna().groupby(groups).mean()
     return "Attacks without a value do not count." if ((shares > 0) & (shares < 1)).any(axis=None) else ""

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import lru_cache
 from math import inf
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import networkx as nx
 import numpy as np
@@ -23,10 +23,7 @@ from .label_places import Label, label_places
 from .lettering import keep_as_text
 from .stress_layout import stress_layout
 from .style import SMALL, font_size
-
-if TYPE_CHECKING:
-    from ...models.agreement import AgreementModel
-
+lazy from ...models.agreement import AgreementModel
 
 __all__ = ["Labels", "draw_links", "ends_of_run", "layout", "name_nodes", "node_size"]
 

@@ -10,6 +10,7 @@ from matplotlib.figure import Figure
 
 from ...core.errors import InputError
 from ...core.files_in_use import retry_while_in_use
+from ...core.graph_types import DiGraphOf
 from .lettering import keep_as_text
 from .style import BLACK, BLUE, GREEN, GREY, ORANGE, PAGE, VERMILION, Page, style
 
@@ -20,7 +21,7 @@ _MAX_DRAWN_STATES = 2_000
 _COLOURS = (BLUE, ORANGE, GREEN, BLACK)
 
 
-def save_states(graph: "nx.DiGraph[int]", path: Path | str) -> Path:
+def save_states(graph: DiGraphOf[int], path: Path | str) -> Path:
     """Save the graph of states. The suffix of the file selects the format.
 
     A figure shows one dot for each state. The states at the same distance from the initial state are in one column.
@@ -58,7 +59,7 @@ def _is_single_value(decisions: str) -> bool:
     return bool(decisions) and " " not in decisions
 
 
-def _draw_graph(graph: "nx.DiGraph[int]") -> Figure:
+def _draw_graph(graph: DiGraphOf[int]) -> Figure:
     """Return the figure of a graph.
 
     Each state has the attributes `step`, its distance from the initial state, and `decisions`, a text with the decided

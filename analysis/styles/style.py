@@ -27,6 +27,7 @@ from matplotlib.lines import Line2D
 from matplotlib.patches import Patch
 from matplotlib.text import Text
 from matplotlib.typing import ColorType
+lazy from matplotlib.backends.backend_pdf import PdfPages
 
 from ...core.files_in_use import retry_while_in_use
 from .fonts import has_only_true_type_fonts
@@ -166,8 +167,6 @@ def _save_for_print(
     figure: Figure, savefig: Callable[..., None], keeps_resolution: bool, /, fname: Any, **options: Any
 ) -> None:
     """Call a figure's `savefig` with the settings for print, except where the user has chosen otherwise."""
-    from matplotlib.backends.backend_pdf import PdfPages
-
     settings = dict(_PRINT_RESOLUTION)
     # matplotlib embeds all fonts of a file in the same way, and would declare PostScript outlines as TrueType
     if has_only_true_type_fonts(figure):

@@ -210,7 +210,7 @@ class Game:
     def _random_starts(self, number: int) -> Floats:
         """Return all pure mixtures, and about this many random ones on the supports with several free shares."""
         freedom = self._freedom(self._supports)
-        copies = max(3, number // max((freedom > 1).sum(), 1))
+        copies = max(3, number // max(int((freedom > 1).sum()), 1))
         supports = self._supports.repeat(np.select([freedom == 0, freedom > 1], [1, copies]), axis=0)
         starts = supports * np.random.default_rng(0).exponential(size=supports.shape)
         return np.asarray(starts / (starts @ self._same))

@@ -14,7 +14,7 @@ References
 
 from collections.abc import Sequence
 from math import isnan, nan
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from pandas import DataFrame, Series
 from scipy.sparse import csr_array
@@ -22,6 +22,7 @@ from scipy.sparse import csr_array
 from ...agents.messages.base import Timing
 from ...agents.opinions.rules.w_msr import WMSR
 from ...core.errors import InputError
+from ...core.frame_types import AnySeries, IntSeries
 from ...models.declarations import Feature, Theory
 from ...models.messages.base import MessageModel
 from ...models.messages.guarantees import untimely
@@ -38,10 +39,8 @@ from . import prediction
 from .chains import double_spend
 from .model_types import has_mining_theory, has_robustness_theory
 from .robustness import provably_tolerated
-
-if TYPE_CHECKING:
-    from ...models.agreement import AgreementModel
-    from ...models.catalogue.averaging import Averaging
+lazy from ...models.agreement import AgreementModel
+lazy from ...models.catalogue.averaging import Averaging
 
 __all__ = ["expected_share", "guarantee_counts", "guaranteed", "is_outside_all_proofs"]
 
@@ -52,7 +51,7 @@ _LEDGER_PROPERTIES = ("conservation", "uniqueness")
 _SAFETY_PROPERTIES = ("agreement", "validity", "integrity")
 
 
-def guaranteed(runs: DataFrame) -> "Series[Any]":
+def guaranteed(runs: DataFrame) -> AnySeries:
     """Return the names of the properties that are guaranteed in each run, as a tuple.
 
     The tuple is empty if no proof applies to the run, or if accord does not know one.
@@ -72,7 +71,7 @@ def guaranteed(runs: DataFrame) -> "Series[Any]":
     return Series(guarantees, index=runs.index, dtype=object)
 
 
-def _list_covered_properties(runs: DataFrame, model_class: "type[AgreementModel]") -> list[tuple[str, ...]]:
+def _list_covered_properties(runs: DataFrame, model_class: type[AgreementModel]) -> list[tuple[str, ...]]:
     """Return the guarantees of runs whose column `covered` says whether they meet the assumptions of their proof."""
     if Feature.MESSAGES in (model_class.has or ()):
         safety = (declared.name for declared in model_class.properties if declared.kind is Kind.SAFETY)
@@ -104,12 +103,12 @@ def _resilient(network: Any, rule: Any, weights: Any, traitors: int) -> tuple[st
 
     try:
         tolerated = tolerated_traitors(built_network, equivocating=True, time_limit=_SECONDS)
-    except (InputError, TimeoutError):  # the network is disconnected, or too large to decide
+    except InputError, TimeoutError:  # the network is disconnected, or too large to decide
         tolerated = 0
     return ("validity", "agreement") if f <= tolerated else ("validity",)
 
 
-def expected_share(model: "AgreementModel", response: str) -> float:
+def expected_share(model: AgreementModel, response: str) -> float:
     """Return the share of runs with a response that theory guarantees or predicts for the settings of a model.
 
     - Message protocols and stores: the share of runs with agreement, validity or integrity is 1 if the run is within
@@ -142,14 +141,14 @@ def expected_share(model: "AgreementModel", response: str) -> float:
     return nan
 
 
-def _are_weights_proven(matrix: "EqualWeights | csr_array") -> bool:
+def _are_weights_proven(matrix: EqualWeights | csr_array) -> bool:
     """Return whether the proof for W-MSR covers the weights: none is negative, and those on oneself are positive."""
     if isinstance(matrix, EqualWeights):
         return bool(matrix.other >= 0 and matrix.own > 0)
     return bool(matrix.data.min() >= 0 and matrix.diagonal().min() > 0)
 
 
-def _expect_resilience(model: "Averaging") -> float:
+def _expect_resilience(model: Averaging) -> float:
     """Return 1 if W-MSR provably tolerates the traitors of a model, and otherwise 0; NaN if no theory applies."""
     tolerated = provably_tolerated(model)
     if isnan(tolerated):
@@ -163,7 +162,7 @@ def _expect_resilience(model: "Averaging") -> float:
     return float(max(scenario.traitors, f) <= tolerated)
 
 
-def is_outside_all_proofs(model: "AgreementModel") -> bool:
+def is_outside_all_proofs(model: AgreementModel) -> bool:
     """Return whether no proof covers the run of a message protocol, however many parties it had.
 
     This is so if the protocol has unproven thresholds, or does not tolerate this kind of faults or delays.
@@ -180,9 +179,7 @@ def is_outside_all_proofs(model: "AgreementModel") -> bool:
     return bool(protocol.unproven(n, scenario.choose_f_for_network(model.network)))
 
 
-def guarantee_counts(
-    runs: DataFrame, by: Sequence[str], kept: Outcome | None = None
-) -> dict[str, "Series[int]"]:
+def guarantee_counts(runs: DataFrame, by: Sequence[str], kept: Outcome | None = None) -> dict[str, IntSeries]:
     """Return the columns `covered` and `broken` for the rows of a summary, and the gaps of `covered` if there are any.
 
     `kept` says whether the guaranteed properties held. By default, these are safety and a guaranteed termination.

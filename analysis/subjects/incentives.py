@@ -13,6 +13,7 @@ import pandas as pd
 from scipy.stats import binom, norm, t
 
 from ...core.errors import InputError
+from ...core.frame_types import FloatSeries
 from ..runs.frames import select_last_steps
 from ..runs.scenarios import described
 from ..runs.verdicts import ATTACK_FACTORS
@@ -134,7 +135,7 @@ def too_few(pairs: pd.DataFrame) -> str:
     return f"{'all' if equal == len(values) else f'{equal} of'} {len(values)} replicates are equal"
 
 
-def _by_replicate(pairs: pd.DataFrame) -> "pd.Series[float]":
+def _by_replicate(pairs: pd.DataFrame) -> FloatSeries:
     return pairs.groupby(["seed", "replicate"])["temptation"].mean().dropna()
 
 

@@ -6,7 +6,7 @@ witnesses and traitors among a server's neighbours.
 
 from collections import Counter
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 
@@ -21,9 +21,7 @@ from ...agents.messages.machine import is_value
 from ...models.dissemination.evidence import Evidence
 from ...models.dissemination.rounds import Rounds
 from ..labels import join_names, number, party_name, plural
-
-if TYPE_CHECKING:
-    from ...models.catalogue.price_ledger import PriceLedger
+lazy from ...models.catalogue.price_ledger import PriceLedger
 
 __all__ = ["Reasons", "Vote"]
 
@@ -48,7 +46,7 @@ class Reasons:
         The liars that send nothing, because they neither have nor imitate the signature of a witness.
     """
 
-    def __init__(self, model: "PriceLedger") -> None:
+    def __init__(self, model: PriceLedger) -> None:
         self._model = model
         self._mechanism = model.scenario.mechanism
         self._traitors = set(model.traitors.tolist())
@@ -258,7 +256,7 @@ class Reasons:
         return f"{'server' if len(labels) == 1 else 'servers'} {_join_items(labels)}"
 
 
-def _read_entries(model: "PriceLedger") -> dict[int, list[Entry]]:
+def _read_entries(model: PriceLedger) -> dict[int, list[Entry]]:
     """Return the memories of the servers, if they follow a built-in mechanism or a subclass of one."""
     mechanism = model.scenario.mechanism
     if not model.prices or not isinstance(mechanism, Averaging | Merkle | Quorum | SignedQuorum):
@@ -266,12 +264,12 @@ def _read_entries(model: "PriceLedger") -> dict[int, list[Entry]]:
     return {} if _is_too_long_to_repeat(model) else dict(model.rounds.entries)
 
 
-def _is_too_long_to_repeat(model: "PriceLedger") -> bool:
+def _is_too_long_to_repeat(model: PriceLedger) -> bool:
     # The fast path keeps no memories, so `model.rounds` repeats its run. A figure must not wait long for that.
     return "rounds" not in vars(model) and model.outcome()["messages"] > _MAX_REPEATED_MESSAGES
 
 
-def _find_worst_deals(model: "PriceLedger") -> dict[int, int]:
+def _find_worst_deals(model: PriceLedger) -> dict[int, int]:
     """Return each learner's first deal with a false entry of the greatest error, or else with a missing one, or 0."""
     if not model.prices:
         return {}
@@ -281,7 +279,7 @@ def _find_worst_deals(model: "PriceLedger") -> dict[int, int]:
     return dict(zip(audit.learners, badness.argmax(axis=1).tolist(), strict=True))
 
 
-def _find_unsigned_liars(model: "PriceLedger") -> set[int]:
+def _find_unsigned_liars(model: PriceLedger) -> set[int]:
     if type(model.scenario.mechanism) not in (SignedQuorum, SignedMedian):
         return set()
     task = model.rounds.task

@@ -6,13 +6,15 @@ from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
-from pandas import DataFrame, Series
+from pandas import DataFrame
+lazy from scipy.stats import binom
 
 from ...agents.market.beliefs import Format, Private
 from ...agents.market.traders import Trader
 from ...agents.market.traders.equilibrium import Equilibrium
 from ...agents.market.traders.truthful import Truthful
 from ...agents.market.traders.zero_intelligence import ZeroIntelligence
+from ...core.frame_types import BoolSeries
 from ...models.agreement import AgreementModel
 from ...models.deals.deal import Deal, Ending
 from ...models.declarations import Theory
@@ -209,8 +211,6 @@ def auction_revenue(
 
 def _compute_revenue(beliefs: Private) -> float:
     """Return the expected revenue of one auction, by scaling the result for values on [0, 1]."""
-    from scipy.stats import binom
-
     n = beliefs.bidders
     units = beliefs.units
     width = beliefs.high - beliefs.low
@@ -253,7 +253,7 @@ class DealPrices(NamedTuple):
     closes: list[int] | None
 
     @classmethod
-    def of(cls, model: AgreementModel) -> "DealPrices":
+    def of(cls, model: AgreementModel) -> DealPrices:
         """Return the deals of a run that have a price. The run may still be in progress."""
         deals = [deal for deal in getattr(model, "deals", ()) if isinstance(deal.outcome, float)]
         return cls(
@@ -264,7 +264,7 @@ class DealPrices(NamedTuple):
         )
 
 
-def is_last(steps: DataFrame) -> "Series[bool]":
+def is_last(steps: DataFrame) -> BoolSeries:
     """Return whether each step is one of the last periods of its run."""
     final_step = steps.groupby("run")["step"].transform("max")
     return steps["step"] > final_step - LAST

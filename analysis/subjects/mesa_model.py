@@ -1,40 +1,37 @@
 """The space of a Mesa model: its grid, network or plane, the places of the agents, and what distinguishes them."""
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any, TypeGuard
+from typing import Any, TypeGuard
 
 import numpy as np
 from mesa.discrete_space import FixedAgent
 from numpy.typing import NDArray
+lazy import mesa
 
 from ...models.mesa_bridge.default_grid import find_own_space
 from ...models.society.society import Society
-
-if TYPE_CHECKING:
-    import mesa
-
-    from ...models.society.run import SocietyRun
+lazy from ...models.society.run import SocietyRun
 
 __all__ = ["agents_in", "find_ground", "is_society", "place_of", "scaled", "space_of", "trait_name", "traits"]
 
 
-def is_society(run: object) -> "TypeGuard[SocietyRun]":
+def is_society(run: object) -> TypeGuard[SocietyRun]:
     """Return whether the model of a run is a `Society`."""
     return isinstance(getattr(run, "mesa_model", None), Society)
 
 
-def space_of(model: "mesa.Model") -> Any:
+def space_of(model: mesa.Model) -> Any:
     """Return the space of a Mesa model: its attribute `grid` or `space`. Return None if it has none."""
     return find_own_space(model)
 
 
-def agents_in(model: "mesa.Model") -> "list[tuple[mesa.Agent, Any]]":
+def agents_in(model: mesa.Model) -> list[tuple[mesa.Agent, Any]]:
     """Return the agents that are in the space of a Mesa model, each with its place."""
     placed = ((agent, place_of(agent)) for agent in model.agents)
     return [(agent, place) for agent, place in placed if place is not None]
 
 
-def find_ground(model: "mesa.Model") -> set[type]:
+def find_ground(model: mesa.Model) -> set[type]:
     """Return the classes of agents that others stand on, such as grass: they are fixed, or have one in each cell."""
     cell_count = _count_cells(space_of(model))
     ground_classes = set()
@@ -61,7 +58,7 @@ def _count_cells(space: Any) -> Any:
     return getattr(space, "width", 0) * getattr(space, "height", 0)
 
 
-def place_of(agent: "mesa.Agent") -> Any:
+def place_of(agent: mesa.Agent) -> Any:
     """Return the node or the coordinates of an agent. Return None if the agent is not in the space."""
     cell = getattr(agent, "cell", None)
     if cell is not None:
@@ -83,7 +80,7 @@ def scaled(where: Any, places: NDArray[np.float64]) -> NDArray[np.float64]:
     return scaled_places
 
 
-def trait_name(model: "mesa.Model", agents: "Sequence[mesa.Agent]") -> str:
+def trait_name(model: mesa.Model, agents: Sequence[mesa.Agent]) -> str:
     """Return what distinguishes the agents: the first agent reporter, or else `state`, `type` or a society's `gain`.
 
     The result is empty if the agents have none of these.
@@ -99,7 +96,7 @@ def trait_name(model: "mesa.Model", agents: "Sequence[mesa.Agent]") -> str:
     return ""
 
 
-def traits(model: "mesa.Model", agents: "Sequence[mesa.Agent]") -> list[Any]:
+def traits(model: mesa.Model, agents: Sequence[mesa.Agent]) -> list[Any]:
     """Return the value of `trait_name` for each agent, or else the name of its class."""
     reporters = _get_agent_reporters(model)
     if reporters:
@@ -109,5 +106,5 @@ def traits(model: "mesa.Model", agents: "Sequence[mesa.Agent]") -> list[Any]:
     return [getattr(agent, name) if name else type(agent).__name__ for agent in agents]
 
 
-def _get_agent_reporters(model: "mesa.Model") -> Any:
+def _get_agent_reporters(model: mesa.Model) -> Any:
     return getattr(getattr(model, "datacollector", None), "agent_reporters", {})

@@ -6,9 +6,11 @@ from typing import Any, NamedTuple
 
 import numpy as np
 from pandas import DataFrame, Series
+lazy from scipy.stats import binom
 
 from ...agents.conducts import Conduct
 from ...agents.messages.base import Protocol
+from ...core.frame_types import BoolSeries, FloatSeries
 from ...models.declarations import Theory
 from ...models.openings import Opening
 from ...models.openings.bits import Bits
@@ -17,6 +19,7 @@ from ..runs.sizes import read_network_kinds
 from ..theory.bounds import least_parties
 from ..theory.connectivity import least_connectivity
 from . import prediction
+lazy from ..theory.ben_or import LARGEST, best_rounds, random_rounds, worst_rounds
 
 __all__ = [
     "Rounds",
@@ -80,7 +83,7 @@ def needed_connectivity(protocol: Protocol, faulty: int, f: int | str | None = N
     return float(least_connectivity(faulty, liars=protocol.relays_can_lie))
 
 
-def passed_from(table: DataFrame, by: Sequence[str], size: str, failures: "Series[float]") -> "Series[float]":
+def passed_from(table: DataFrame, by: Sequence[str], size: str, failures: FloatSeries) -> FloatSeries:
     """Return for each row the smallest tested size in its group from which no row had failures; NaN if there is none.
 
     A row whose `failures` are missing did not test its size.
@@ -98,7 +101,7 @@ def passed_from(table: DataFrame, by: Sequence[str], size: str, failures: "Serie
     return sizes.where(is_pass_after_last_failure).groupby(groups).transform("min")
 
 
-def is_lockstep(runs: DataFrame, **settings: Any) -> "Series[bool]":
+def is_lockstep(runs: DataFrame, **settings: Any) -> BoolSeries:
     """Mark the runs with these settings in which each message takes one round, as the formulas of costs assume."""
     assumed = Series({"channel": "constant", "scheduler": "earliest", "pace": 1, "relay": False, **settings})
     columns = assumed.index.intersection(runs.columns)
@@ -152,11 +155,6 @@ def rounds(protocol: Protocol, nodes: int, f: int | None, initial: Opening) -> R
     >>> round(rounds(BenOr(), 5, 2, Bits()).worst, 6)
     16.0
     """
-    # scipy.stats takes a second to import, and few reports need it
-    from scipy.stats import binom
-
-    from ..theory.ben_or import LARGEST, best_rounds, random_rounds, worst_rounds
-
     if str(protocol) != "ben-or" or not isinstance(initial, Bits):
         return Rounds()
     if f is None or isinstance(f, str) or not nodes > 2 * f:

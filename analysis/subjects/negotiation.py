@@ -7,10 +7,11 @@ from typing import Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
-from pandas import DataFrame, Series, to_numeric
+from pandas import DataFrame, to_numeric
 
 from ...agents.bargaining.profile import Profile
 from ...core.errors import InputError
+from ...core.frame_types import BoolSeries
 from ...experiments.result import Result
 from ...models.bargaining.deal_quality import POINTS, solve_bargain
 from ...models.bargaining.domains.trade import Trade
@@ -82,7 +83,7 @@ class OfferSpace(NamedTuple):
     no_deal: NDArray[np.float64]
 
     @classmethod
-    def of(cls, table: Table) -> "OfferSpace":
+    def of(cls, table: Table) -> OfferSpace:
         """Return the offer space of a session."""
         bargain = table.bargain
         theory = solve_bargain(bargain)
@@ -201,7 +202,7 @@ def with_prices(runs: DataFrame, parties: DataFrame, asker: str) -> DataFrame:
     # A cost or a value that is not a single number becomes NaN, so that its run is left out.
     numbers = DataFrame(costs_and_values, runs.index).apply(to_numeric, errors="coerce")
     cost, value = numbers.T.to_numpy(float)
-    is_suitable: Series[bool] = (cost < value) & runs["capacity"].notna()
+    is_suitable: BoolSeries = (cost < value) & runs["capacity"].notna()
     runs = runs.assign(cost=cost, surplus=value - cost)[is_suitable]
     if runs.empty:
         raise InputError(f"{asker} needs roles, a capacity and a domain such as 'trade(value=80, cost=30)'")

@@ -1,7 +1,7 @@
 """Opinions: the predicted speed of agreement, the opinions of a run as charts show them, and their final clusters."""
 
 from math import inf
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
@@ -25,10 +25,8 @@ from ..theory.matrix_cache import cached_by_matrix
 from ..theory.spectral import predicted_disagreement, spectral_rate, steps_to
 from ..theory.voter import consensus_time
 from .model_types import has_spectrum
-
-if TYPE_CHECKING:
-    from ...models.agreement import AgreementModel
-    from ..runs.starts import Start
+lazy from ...models.agreement import AgreementModel
+lazy from ..runs.starts import Start
 
 __all__ = [
     "Decay",
@@ -74,7 +72,7 @@ class Decay(NamedTuple):
         return predicted_disagreement(self.initial, self.rate, steps)
 
 
-def decay(model: "AgreementModel | Start") -> Decay | None:
+def decay(model: AgreementModel | Start) -> Decay | None:
     """Return the predicted decay of the disagreement in a run. The model must not have made a step yet.
 
     Without traitors, the rate is the largest absolute eigenvalue of the weight matrix W, not counting the eigenvalue of
@@ -139,7 +137,7 @@ def rate(matrix: csr_array, captors: NDArray[np.intp] | None = None) -> float:
     return _compute_decay_rate(matrix, () if captors is None else tuple(captors.tolist()))
 
 
-def stubborn_value(model: "Start") -> float | None:
+def stubborn_value(model: Start) -> float | None:
     """Return the value that all traitors of a model always state; None if there is no such value."""
     conduct = model.scenario.conduct
     if not isinstance(conduct, Stubborn) or not len(model.traitors):
@@ -162,13 +160,13 @@ def _compute_decay_rate(matrix: csr_array, captors: tuple[int, ...]) -> float:
     return spectral_rate(matrix)
 
 
-def traitors_of(model: "AgreementModel") -> NDArray[np.intp]:
+def traitors_of(model: AgreementModel) -> NDArray[np.intp]:
     """Return the nodes of a model's present traitors. The result is empty if the model has no traitors."""
     name = "present_traitors" if hasattr(type(model), "present_traitors") else "traitors"
     return np.asarray(getattr(model, name, ()), dtype=np.intp)
 
 
-def shown_opinions(model: "AgreementModel", opinions: Values) -> Values:
+def shown_opinions(model: AgreementModel, opinions: Values) -> Values:
     """Return the opinion of each party as its neighbours know it, (n,).
 
     If the model has `mean_quotes` or `quotes`, a traitor has the mean of the opinions that it sends, or NaN if

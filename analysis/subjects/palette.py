@@ -10,18 +10,16 @@ from enum import Enum
 from itertools import islice
 from math import isfinite
 from numbers import Real
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
+lazy import mesa
 
 from ...models.mesa_bridge.versions import agent_records
 from ...models.mesa_model.snapshots import agents_then
 from ...models.mesa_model.values import make_storable
 from ...models.society.society import Society
 from .mesa_model import agents_in, space_of, trait_name, traits
-
-if TYPE_CHECKING:
-    import mesa
 
 __all__ = ["Palette", "text_of"]
 
@@ -65,7 +63,7 @@ class Palette:
                 texts.update(map(text_of, (False, True)))
         return [*self.kinds, *sorted(texts.difference(self.kinds))]
 
-    def add_values(self, values: Sequence[Any]) -> "Palette":
+    def add_values(self, values: Sequence[Any]) -> Palette:
         """Return a palette that also covers these values."""
         types = {type(value) for value in values if value is not None}
         categorical = {kind for kind in types if issubclass(kind, bool | Enum)}
@@ -86,7 +84,7 @@ class Palette:
             has_texts=self.has_texts or types != numeric,
         )
 
-    def add_model(self, model: "mesa.Model") -> "Palette":
+    def add_model(self, model: mesa.Model) -> Palette:
         """Return a palette that also covers what a Mesa model has collected since, or else its present values."""
         if isinstance(model, Society):
             agents = list(model.at)
@@ -107,7 +105,7 @@ class Palette:
         return palette
 
 
-def _read_values(model: "mesa.Model", agents: "Sequence[mesa.Agent]") -> list[Any]:
+def _read_values(model: mesa.Model, agents: Sequence[mesa.Agent]) -> list[Any]:
     """Return the present values of some agents. If these are their classes, add the classes that have died out."""
     try:
         values = traits(model, agents)

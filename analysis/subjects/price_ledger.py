@@ -4,16 +4,17 @@ import re
 from collections import Counter
 from collections.abc import Callable
 
-from pandas import DataFrame, Series
+from pandas import DataFrame
 
 from ...agents.mechanisms.quorum import Quorum
+from ...core.frame_types import TextSeries
 from ..labels import plural
 from ..vocabulary.text_forms import find_name, level_labels, panel_title
 
 __all__ = ["mechanism_names", "topology_names"]
 
 
-def mechanism_names(runs: DataFrame) -> "Series[str]":
+def mechanism_names(runs: DataFrame) -> TextSeries:
     """Return the name of each row's mechanism.
 
     >>> mechanism_names(DataFrame({"mechanism": ["averaging", "quorum(size=3)", "merkle"]})).tolist()
@@ -28,7 +29,7 @@ def mechanism_names(runs: DataFrame) -> "Series[str]":
     return _names(runs["mechanism"], plain)
 
 
-def topology_names(runs: DataFrame) -> "Series[str]":
+def topology_names(runs: DataFrame) -> TextSeries:
     """Return the name of each row's network, followed by the placement of the traitors unless it is random.
 
     >>> runs = DataFrame({"network": ["karate", "barabasi-albert"], "placement": ["random", "highest-degree"]})
@@ -47,7 +48,7 @@ def topology_names(runs: DataFrame) -> "Series[str]":
     return networks + placements.map(endings | {"random": ""})
 
 
-def _names(column: "Series[str]", plain: Callable[[str], str | None]) -> "Series[str]":
+def _names(column: TextSeries, plain: Callable[[str], str | None]) -> TextSeries:
     """Return the user's name of each level, its words in the figure of a result, its plain name or its usual label."""
     levels = column.astype(str)
     labels = level_labels(levels)

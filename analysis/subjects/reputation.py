@@ -114,7 +114,7 @@ def with_rules(runs: DataFrame) -> DataFrame:
     distinct = runs.drop_duplicates(market_columns)
     valuations = read_field_values(distinct, "valuation")
     conducts = read_field_values(distinct, "conduct")
-    descriptions = map(_describe_market, valuations, distinct["periods"], conducts)
+    descriptions = map(_describe_market, valuations, distinct["periods"], conducts, strict=True)
     distinct_settings = distinct[market_columns].itertuples(index=False)
     description_by_setting = dict(zip(distinct_settings, descriptions, strict=True))
     markets = [description_by_setting[setting] for setting in runs[market_columns].itertuples(index=False)]

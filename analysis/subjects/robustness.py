@@ -1,7 +1,5 @@
 """Predictions for W-MSR: the number of traitors that it provably tolerates on a network."""
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 from scipy.sparse import csr_array
 
@@ -13,10 +11,8 @@ from ...models.networks.network import Network
 from ..theory.matrix_cache import cached_by_matrix
 from ..theory.robustness import tolerated_traitors
 from .model_types import has_robustness_theory
-
-if TYPE_CHECKING:
-    from ...models.agreement import AgreementModel
-    from ...models.catalogue.averaging import Averaging
+lazy from ...models.agreement import AgreementModel
+lazy from ...models.catalogue.averaging import Averaging
 
 __all__ = ["SAME_TO_ALL", "is_covered", "provably_tolerated", "tolerated_with"]
 
@@ -39,14 +35,14 @@ def tolerated_with(f: int | None, most: float) -> float:
     return float(f) if f <= most else 0.0
 
 
-def is_covered(model: "Averaging") -> bool:
+def is_covered(model: Averaging) -> bool:
     """Return whether the network is undirected, is the same in all runs and steps, and has no delays."""
     network = model.network
     is_constant = not model.scenario.network.is_random and network.changes is None
     return is_constant and not network.directed and network.delays is None
 
 
-def provably_tolerated(model: "AgreementModel") -> float:
+def provably_tolerated(model: AgreementModel) -> float:
     """Return the number of traitors that the rule of a model provably tolerates on its network.
 
     The result is NaN if the rule is not W-MSR, if the network is random, directed or changes, or if the computation

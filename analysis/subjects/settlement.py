@@ -7,10 +7,11 @@ from math import nan
 from typing import Any, NamedTuple
 
 import numpy as np
-from pandas import DataFrame, Series
+from pandas import DataFrame
 
 from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Rule
+from ...core.frame_types import FloatSeries, TextSeries
 from ...experiments.frames.controls import compute_lie_effect, do_controls_remove_lies, subtract_control_runs
 from ...models.declarations import Theory
 from ...models.market.valuations import Valuation
@@ -60,7 +61,7 @@ class Defences(NamedTuple):
     proofs: bool
 
     @classmethod
-    def of(cls, row: Mapping[str, Any]) -> "Defences":
+    def of(cls, row: Mapping[str, Any]) -> Defences:
         """Return the defences of a run. Traders do not average if w-msr ignores the prices of all others."""
         w_msr = _W_MSR.fullmatch(str(row["rule"]))
         averaging = "plain" if row["rule"] == "linear" else "trimmed"
@@ -114,7 +115,7 @@ def missing_defences(row: Mapping[str, Any]) -> str:
     return Defences.of(row).name
 
 
-def named_defences(runs: DataFrame) -> "Series[str]":
+def named_defences(runs: DataFrame) -> TextSeries:
     """Return the name of the defences of each run."""
     # failed runs lack the number of traders, which other runs in the same market have
     nodes = runs["nodes"].astype(float)
@@ -152,7 +153,7 @@ def with_lies(runs: DataFrame) -> DataFrame:
     return runs.assign(defences=named_defences(runs))
 
 
-def harms(runs: DataFrame) -> "dict[str, tuple[Series[float], Series[float]]]":
+def harms(runs: DataFrame) -> dict[str, tuple[FloatSeries, FloatSeries]]:
     """Return the effects of lies as pairs of numerators and denominators, given the runs of `with_lies`.
 
     `gain` is the gain of the honest traders, and `welfare` that of all traders, both compared with the same traders

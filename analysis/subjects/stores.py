@@ -9,6 +9,7 @@ from ...agents.conducts import Conduct, Joined
 from ...agents.conducts.crash import Crash
 from ...agents.messages.base import Protocol
 from ...agents.stores.protocols.merkle_disk import MerkleDisk
+from ...core.frame_types import TextSeries
 from ...core.parameters import get_public_name
 from ...models.declarations import Theory
 from ...models.messages.channels import Channel, Row
@@ -78,7 +79,7 @@ def by_protocol(table: DataFrame, *results: str) -> DataFrame:
     return DataFrame(columns)
 
 
-def nemeses(runs: DataFrame) -> "Series[str]":
+def nemeses(runs: DataFrame) -> TextSeries:
     """Return a short name for the faults of each run: the traitors' conduct, and channel faults other than delays.
 
     If runs of one protocol have different conducts or channels but the same short name, the name also contains these

@@ -7,6 +7,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from ...core.frame_types import AnySeries
 from ...experiments.result import Result
 from ..runs.collection_times import index_by_time, list_collections
 from ..statistics.pairs import Pairs
@@ -22,7 +23,7 @@ class Curves(ABC):
     """The curve of each run, from a column of `rows`. The curves have some of the `collection_steps`."""
 
     def __init__(
-        self, runs: pd.DataFrame, rows: pd.DataFrame, column: str, collection_steps: "pd.Series[Any]"
+        self, runs: pd.DataFrame, rows: pd.DataFrame, column: str, collection_steps: AnySeries
     ) -> None:
         self.all_steps = np.sort(collection_steps.unique())
         max_steps = int(np.clip(_MAX_VALUES // len(runs), 20, _MAX_STEPS))

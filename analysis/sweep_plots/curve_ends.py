@@ -14,6 +14,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from ...core.frame_types import FloatSeries, IntSeries
 from ...experiments.frames.outcomes import is_stopped
 from ..statistics.endings import is_cut
 from ..statistics.step_values import MAX_REMAINDER_SHARE, drop_remainders, mark_inflated_averages
@@ -31,9 +32,9 @@ class CurveEnds(NamedTuple):
 def find_curve_ends(
     runs: pd.DataFrame,
     values: pd.DataFrame,
-    last_steps: "pd.Series[float]",
-    groups: "pd.Series[int]",
-    joined_groups: "pd.Series[int]",
+    last_steps: FloatSeries,
+    groups: IntSeries,
+    joined_groups: IntSeries,
     *,
     can_decay: bool,
 ) -> CurveEnds:
@@ -69,10 +70,10 @@ def find_curve_ends(
 
 def _find_reliable_ends(
     values: pd.DataFrame,
-    last_steps: "pd.Series[float]",
-    groups: "pd.Series[int]",
-    curve_of_group: "pd.Series[int]",
-) -> "pd.Series[float]":
+    last_steps: FloatSeries,
+    groups: IntSeries,
+    curve_of_group: IntSeries,
+) -> FloatSeries:
     """Return for each curve the last step before remainders inflate its highest mean; infinity if they never do."""
 
     def find_highest_means(table: pd.DataFrame) -> pd.DataFrame:

@@ -3,10 +3,13 @@
 from collections.abc import Mapping, Sequence
 from logging import getLogger
 from math import ceil
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 import numpy as np
 import pandas as pd
+lazy from matplotlib.axes import Axes
+lazy from matplotlib.lines import Line2D
+lazy from seaborn import FacetGrid
 
 from ...experiments.frames.gain_changes import list_changes
 from ..styles.fitting import add_cautions, fit_axes
@@ -26,11 +29,6 @@ from .roles import MAX_LEVELS
 from .scales import LINEAR, set_scale
 from .seaborn_marks import observations, seaborn_marks
 
-if TYPE_CHECKING:
-    from matplotlib.axes import Axes
-    from matplotlib.lines import Line2D
-    from seaborn import FacetGrid
-
 __all__ = ["draw_picture"]
 
 _MAX_BARS = 30  # largest number of levels whose intervals are bars
@@ -45,10 +43,10 @@ def draw_picture(
     picture: Picture,
     cautions: Sequence[str],
     *,
-    ax: "Axes | None",
+    ax: Axes | None,
     width: float | None,
     options: Mapping[str, Any],
-) -> "FacetGrid | Axes":
+) -> FacetGrid | Axes:
     """Draw a picture on the user's Axes, or else on a new grid of panels. Either gets the attribute `caption`."""
     with style():
         look = choose_look(picture, options, ax)
@@ -65,7 +63,7 @@ def _draw_panels(
     look: Look,
     cautions: Sequence[str],
     *,
-    ax: "Axes | None",
+    ax: Axes | None,
     width: float | None,
     options: Mapping[str, Any],
 ) -> Any:
@@ -102,7 +100,7 @@ def _draw_panels(
     return ax
 
 
-def _locate_named_levels(ax: "Axes") -> set[tuple[str, float]]:
+def _locate_named_levels(ax: Axes) -> set[tuple[str, float]]:
     """Return the ticks of the horizontal axis that have words instead of numbers, each with its coordinate."""
     ticks = [(label.get_text(), label.get_position()[0]) for label in ax.get_xticklabels()]
     return {(text, x) for text, x in ticks if text[:1].isalpha()}
@@ -154,7 +152,7 @@ def _fill_grid(
 
 
 def _fill_panel(
-    ax: "Axes", picture: Picture, look: Look, y: str, frame: pd.DataFrame, rows: Any
+    ax: Axes, picture: Picture, look: Look, y: str, frame: pd.DataFrame, rows: Any
 ) -> dict[str, Any]:
     """Draw some rows of a result's frame, and return the mark of each group by its label."""
     estimates = picture.estimates[y]
@@ -175,11 +173,11 @@ def _fill_panel(
     return key | marks.explain_rings(ax)
 
 
-def _draw_zero_line(ax: "Axes") -> "Line2D":
+def _draw_zero_line(ax: Axes) -> Line2D:
     return ax.axhline(0, color=GREY, linewidth=0.6, zorder=0)
 
 
-def _widen_narrow_range(ax: "Axes") -> None:
+def _widen_narrow_range(ax: Axes) -> None:
     """Keep a tiny change, such as one from 0.4998 to 0.4991, from filling the vertical axis."""
     low, high = ax.dataLim.intervaly
     if low > high:  # the panel is empty
@@ -222,7 +220,7 @@ def _shows_runs(x: str, estimates: Estimates) -> bool:
 
 
 def _draw_estimates(
-    ax: "Axes", estimates: Estimates, rows: Any, look: Look, *, is_sample: bool
+    ax: Axes, estimates: Estimates, rows: Any, look: Look, *, is_sample: bool
 ) -> dict[str, Any]:
     """Draw some rows of the estimates, and return the mark of each group by its label."""
     along, hue = look.along, look.hue
@@ -258,7 +256,7 @@ def _draw_estimates(
     return key if along is None else key | marks.explain_unusual_marks(numbers[is_shown])
 
 
-def _scale_vertical_axis(ax: "Axes", estimates: Estimates) -> None:
+def _scale_vertical_axis(ax: Axes, estimates: Estimates) -> None:
     """Set the range and the ticks of a panel with accord's marks."""
     ax.update_datalim([(1, value) for value in estimates.span], updatex=False)
     if estimates.is_share:

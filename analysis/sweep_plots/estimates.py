@@ -9,6 +9,7 @@ from numpy.typing import NDArray
 
 from ...core.columns import Column
 from ...core.errors import InputError
+from ...core.frame_types import BoolSeries, IntSeries
 from ...experiments.frames.bounds import find_bounds, find_declaration, is_declared_share
 from ...experiments.frames.gain_changes import list_changes, mark_unchanged_runs
 from ...experiments.frames.outcomes import (
@@ -326,14 +327,14 @@ def _find_bounded_case(runs: pd.DataFrame, steps: pd.DataFrame, name: str) -> Sp
     return SpecialCase(~runs["run"].isin(unbounded_runs), is_share=False, bounds=(0, 1), padding=SHARE)
 
 
-def _mark_inapplicable_runs(runs: pd.DataFrame, name: str) -> "pd.Series[bool]":
+def _mark_inapplicable_runs(runs: pd.DataFrame, name: str) -> BoolSeries:
     """Mark the runs without traitors if the result is a change of the traitors' gains, and otherwise none."""
     if name in list_changes(runs) and name.startswith("traitor_change"):
         return mark_unchanged_runs(runs)
     return pd.Series(False, index=runs.index)
 
 
-def _mark_uncovered_groups(runs: pd.DataFrame, groups: "pd.Series[int]") -> NDArray[np.bool_]:
+def _mark_uncovered_groups(runs: pd.DataFrame, groups: IntSeries) -> NDArray[np.bool_]:
     """Return for each group whether one of its runs lies outside the proven bounds of its protocol."""
     if "covered" not in runs.columns or not has_built_in_covered_column(runs):
         return np.zeros(groups.nunique(), dtype=bool)

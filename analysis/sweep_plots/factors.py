@@ -39,7 +39,7 @@ class Factor(NamedTuple):
     values: Sequence[float] = ()  # the levels on an axis with numbers; a last level None or infinity has none
 
     @classmethod
-    def of(cls, result: Result, name: str, order: Sequence[Any] | None = None) -> "Factor":
+    def of(cls, result: Result, name: str, order: Sequence[Any] | None = None) -> Factor:
         """Return the levels that the runs have, or those in `order`. Numbers are sorted."""
         is_factor = name in result.factors
         key_by_level = factor_labels(result, name) if is_factor else {}

@@ -12,6 +12,7 @@ from matplotlib.lines import Line2D
 from matplotlib.text import Text
 from numpy.typing import NDArray
 
+from ...core.frame_types import FloatSeries
 from ..styles.style import GREY, SMALL, font_size, marker_of
 from ..styles.undecided import mark_range
 
@@ -267,7 +268,7 @@ def explain_unusual_marks(numbers: pd.DataFrame) -> dict[str, Line2D]:
     return {label: Line2D([], [], linestyle="none", color=GREY, **look) for label, look in looks.items()}
 
 
-def single_runs(ax: Axes, values: "pd.Series[float]") -> Any:
+def single_runs(ax: Axes, values: FloatSeries) -> Any:
     """Draw the values of single runs in ascending order, around the place 0. Of many runs, quantiles are drawn."""
     run_values = values.dropna().to_numpy()
     dot_count = min(len(run_values), _MAX_SINGLE_RUNS)

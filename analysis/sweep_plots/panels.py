@@ -146,11 +146,11 @@ class Panels(sns.FacetGrid):
         self.figure.set_figwidth(width)
         self.figure.set_layout_engine("constrained")
 
-    def tight_layout(self, *args: Any, **kwargs: Any) -> "Panels":
+    def tight_layout(self, *args: Any, **kwargs: Any) -> Panels:
         """Do nothing, because the figure arranges its panels whenever it is drawn."""
         return self
 
-    def set_titles(self, *args: Any, **kwargs: Any) -> "Panels":
+    def set_titles(self, *args: Any, **kwargs: Any) -> Panels:
         """Replace the titles of the panels, including those in the right margin."""
         while self._margin_titles_texts:
             self._margin_titles_texts.pop().remove()

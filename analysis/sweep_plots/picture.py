@@ -6,7 +6,11 @@ means, `look` chooses the colours and scales, `drawing` fills the panels, and `c
 
 from collections.abc import Mapping, Sequence
 from logging import getLogger
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy from matplotlib.axes import Axes
+lazy from matplotlib.figure import Figure
+lazy from seaborn import FacetGrid
 
 from ...core.errors import InputError
 from ...experiments.frames.outcomes import issues
@@ -29,11 +33,6 @@ from .content import list_step_columns, plan_picture
 from .drawing import draw_picture
 from .roles import Choice, assign_roles, choose_factors
 
-if TYPE_CHECKING:
-    from matplotlib.axes import Axes
-    from matplotlib.figure import Figure
-    from seaborn import FacetGrid
-
 __all__ = ["draw", "draw_for_report", "without_pooling"]
 
 _LOG = getLogger(__name__)
@@ -47,11 +46,11 @@ def draw(
     by: str = "",
     against: Mapping[str, Any] | None = None,
     figure: str = "",
-    ax: "Axes | None" = None,
+    ax: Axes | None = None,
     width: float | None = None,
     shows_cautions: bool = True,
     **options: Any,
-) -> "FacetGrid | Figure | Axes":
+) -> FacetGrid | Figure | Axes:
     """Draw a result of a sweep against its factors. `accord.Result.plot` explains the parameters.
 
     Even without `shows_cautions`, the cautions about the drawn results appear. Hints go to the log.
@@ -105,8 +104,8 @@ def draw_for_report(result: Result, y: str, x: str) -> Any:
 
 
 def _draw_from_catalogue(
-    result: Result, name: str, *, ax: "Axes | None", width: float | None, shows_cautions: bool
-) -> "Figure | Axes":
+    result: Result, name: str, *, ax: Axes | None, width: float | None, shows_cautions: bool
+) -> Figure | Axes:
     drawn = figures[name](result, ax=ax, width=width)
     cautions = list_paper_cautions(result, figures[name].needs) if shows_cautions else []
     cautions += list_result_captions(result, figures[name].needs)

@@ -4,11 +4,12 @@ from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
 import numpy as np
-import pandas as pd
 from matplotlib.axes import Axes
 from matplotlib.ticker import ScalarFormatter
 from numpy.typing import NDArray
 from scipy.interpolate import make_interp_spline
+
+from ...core.frame_types import FloatSeries
 
 __all__ = ["LINEAR", "MAX_TICKS", "Scale", "choose_level_scale", "choose_result_scale", "set_scale"]
 
@@ -118,7 +119,7 @@ def _interpolate_scale(values: Numbers, places: NDArray[Any], description: str) 
     return Scale("function", {"functions": functions}, description)
 
 
-def choose_result_scale(means: "pd.Series[float]") -> Scale:
+def choose_result_scale(means: FloatSeries) -> Scale:
     """Return a logarithmic scale if a linear one would flatten many different means, none of which is negative.
 
     The scale is linear below the smallest mean, so that it can also show 0.

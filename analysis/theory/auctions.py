@@ -26,6 +26,7 @@ References
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
+lazy from scipy.stats import binom
 
 from ...core.errors import InputError, UnknownNameError
 
@@ -60,8 +61,6 @@ def revenue(bidders: int, units: int = 1, reserve: float = 0.0) -> float:
     _check_auction(bidders, units, reserve)
     if not reserve:
         return units * max(bidders - units, 0) / (bidders + 1)
-    from scipy.stats import binom
-
     # The values above the reserve price are uniform, and the highest losing one is the price.
     above = np.arange(bidders + 1)
     price = reserve + (1 - reserve) * np.maximum(above - units, 0) / (above + 1)
@@ -84,8 +83,6 @@ def surplus(bidders: int, units: int = 1, reserve: float = 0.0) -> float:
     (0.666667, 0.875)
     """
     _check_auction(bidders, units, reserve)
-    from scipy.stats import binom
-
     # Of k values above the reserve price, the mean of the m highest is (m + 1) / 2 of k + 1 equal gaps below 1.
     above = np.arange(bidders + 1)
     sold = np.minimum(above, units)

@@ -16,6 +16,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import ArrayLike
 from scipy.sparse import csr_array
+lazy from scipy.sparse.linalg import eigs, eigsh
 
 from ...models.networks.spectrum import DENSE_LIMIT
 
@@ -54,8 +55,6 @@ def captured_rate(W: csr_array, stubborn: ArrayLike) -> float:  # noqa: N803
     if len(others) <= DENSE_LIMIT:
         dense = block if isinstance(block, np.ndarray) else block.toarray()
         return float(np.abs(np.linalg.eigvalsh(dense) if symmetric else np.linalg.eigvals(dense)).max())
-    from scipy.sparse.linalg import eigs, eigsh
-
     find = eigsh if symmetric else eigs
     return float(
         np.abs(find(block, k=1, which="LM", v0=np.ones(len(others)), return_eigenvectors=False)).max()

@@ -2,16 +2,14 @@
 
 from collections.abc import Callable
 from functools import lru_cache, wraps
-from typing import Any, TypeVar
+from typing import Any
 
 from scipy.sparse import csr_array
 
 __all__ = ["cached_by_matrix"]
 
-T = TypeVar("T")
 
-
-def cached_by_matrix(function: Callable[..., T]) -> Callable[..., T]:
+def cached_by_matrix[T](function: Callable[..., T]) -> Callable[..., T]:
     """Store the last 64 results of a function whose first argument is a CSR matrix.
 
     All other arguments must be hashable. Matrices with the same numbers are equal.

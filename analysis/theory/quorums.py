@@ -19,6 +19,8 @@ References
 from collections.abc import Callable, Mapping
 from math import comb, fsum
 
+lazy from scipy.stats import binom
+
 from ...core.errors import InputError
 
 __all__ = [
@@ -107,8 +109,6 @@ def availability(n: int, quorum: int, p: float) -> float:
     try:
         return fsum(comb(n, up) * (1 - p) ** up * p ** (n - up) for up in range(max(0, quorum), n + 1))
     except OverflowError:  # from 1,030 parties on, a binomial coefficient can exceed the greatest float
-        from scipy.stats import binom
-
         return float(binom.cdf(n - quorum, n, p))
 
 

@@ -14,6 +14,8 @@ References
 
 from math import comb, fsum
 
+lazy from scipy.stats import binom
+
 from ...core.errors import InputError
 
 __all__ = ["approval", "most_borne", "most_safe", "passes"]
@@ -102,6 +104,4 @@ def passes(n: int, quorum: int, p: float, *, silent: int = 0, willing: int = 0) 
     try:
         return fsum(comb(drawn, votes) * p**votes * (1 - p) ** (drawn - votes) for votes in enough)
     except OverflowError:  # from 1,030 parties on, a binomial coefficient can exceed the greatest float
-        from scipy.stats import binom
-
         return float(binom.sf(enough.start - 1, drawn, p))

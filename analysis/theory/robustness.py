@@ -32,6 +32,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array, diags_array, eye_array, hstack, kron
+lazy from scipy.optimize import Bounds, LinearConstraint, milp
 
 from ...core.errors import InputError
 from ...models.networks.arguments import as_network
@@ -241,8 +242,6 @@ def _minimise(
     product with the variables. All variables are integers from 0 to `largest`. The result is n if no two sets satisfy
     the constraints.
     """
-    from scipy.optimize import Bounds, LinearConstraint, milp
-
     n = network.n
     rest = csr_array((n, len(cost) - 2 * n))
     disjoint = (hstack([eye_array(n), eye_array(n), rest]), -np.inf, 1.0)

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 import numpy as np
 import pandas as pd
 
+from ...core.frame_types import BoolSeries
 from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.failures import lacks_placement
 from ...experiments.frames.outcomes import has_lost_quorum, is_ok, is_stopped
@@ -90,15 +91,13 @@ def judge_by_criterion(result: Result, criterion: str) -> pd.DataFrame:
     return verdicts
 
 
-def _mark_dead_runs(runs: pd.DataFrame, names: Sequence[str]) -> "pd.Series[bool]":
+def _mark_dead_runs(runs: pd.DataFrame, names: Sequence[str]) -> BoolSeries:
     """Mark the runs that lack one of the named values, because they have achieved nothing and never will."""
     lacks_value = runs.filter(list(names)).isna().any(axis=1)
     return lacks_value & find_result_rules(runs).mark_dead_runs(runs)
 
 
-def _tabulate_failures(
-    runs: pd.DataFrame, causes: Sequence[tuple[object, "pd.Series[bool]"]]
-) -> pd.DataFrame:
+def _tabulate_failures(runs: pd.DataFrame, causes: Sequence[tuple[object, BoolSeries]]) -> pd.DataFrame:
     """Return the first of the causes that applies to each run, and mark the runs whose traitors found no room."""
     names = [str(name) for name, _ in causes]
     conditions = [condition for _, condition in causes]

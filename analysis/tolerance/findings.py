@@ -24,6 +24,6 @@ class Finding(NamedTuple):
         """Return the clause with any fix."""
         return f"{self.clause}; {self.fix}" if self.fix else self.clause
 
-    def drop_fix(self) -> "Finding":
+    def drop_fix(self) -> Finding:
         """Return the finding without its fix."""
         return Finding(self.clause)

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 import pandas as pd
 
 from ...agents.conducts import conducts
+from ...core.frame_types import TextSeries
 from ...core.standard_attacks import BYZANTINE, WEAK_SPOTS
 from ...models.declarations import Feature
 from ...models.placements import placements
@@ -59,7 +60,7 @@ def define_attacks_and_placements(trials: Trials, words: Words) -> list[str]:
 
 
 def _define_attacks(
-    trials: Trials, runs: pd.DataFrame, labels: "pd.Series[str]", names: Mapping[str, str]
+    trials: Trials, runs: pd.DataFrame, labels: TextSeries, names: Mapping[str, str]
 ) -> Iterator[str]:
     if labels.eq(UNKNOWN_CONDUCT).all():
         return

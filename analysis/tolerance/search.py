@@ -5,6 +5,7 @@ from typing import Any
 
 import pandas as pd
 
+from ...core.frame_types import IntSeries
 from ...experiments.added_runs.extension import Extension
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
@@ -43,7 +44,7 @@ def search_for_failures(
     return tried, rows
 
 
-def _list_undecided_runs(result: Result, rows: Sequence[Row]) -> "pd.Series[int]":
+def _list_undecided_runs(result: Result, rows: Sequence[Row]) -> IntSeries:
     """Return the numbers of the runs whose rows more traitors could still change."""
     undecided = filter(_can_row_change, rows)
     indices: list[Any] = [index for row in undecided for index in (*row.runs.index, *row.untried)]

@@ -106,7 +106,7 @@ def write_value(runs: pd.DataFrame, parameter: str, value: object) -> str:
     return _write_level(value, number(value), list_catalogue_names(runs, parameter))
 
 
-def show_level_words(result: Result) -> AbstractContextManager[None]:
+def show_level_words(result: Result) -> AbstractContextManager[object]:
     """Return a context in which the labels of a result's levels are the user's names, or the vocabulary's words."""
     names = find_level_names(result)
     # A figure can write a name such as "near-by" into a column of titles, where it must keep its spelling.

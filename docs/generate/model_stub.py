@@ -25,7 +25,7 @@ _BEGINNING = '''\
 
 from collections.abc import Iterable, Mapping
 from os import PathLike
-from typing import Any, ClassVar, Literal, Protocol, Self, TypeVar, overload
+from typing import Any, ClassVar, Literal, Protocol, Self, overload
 
 from pandas import DataFrame
 
@@ -35,10 +35,8 @@ __all__ = [
 {names}
 ]
 
-_Made = TypeVar("_Made", covariant=True)
-
-class _Makes(Protocol[_Made]):
-    def _checked_type(self) -> _Made: ...
+class _Makes[Made](Protocol):
+    def _checked_type(self) -> Made: ...
 '''
 # A subclass can have a scenario with more parameters. Pyright does not check the arguments of `__init__` if `__new__`
 # may return Any. Only the model itself fits the protocol, because the method of a subclass takes only this subclass.
@@ -56,7 +54,7 @@ class {name}(_{name}):
     def _checked_type(self: _Exactly{name}) -> {name}: ...
     @overload
     def _checked_type(self) -> Self | Any: ...
-    def __new__(cls: type[_Makes[_Made]], *args: Any, **kwargs: Any) -> _Made: ...
+    def __new__[Made](cls: type[_Makes[Made]], *args: Any, **kwargs: Any) -> Made: ...
     def __init__(
         self,
 {parameters}

@@ -18,6 +18,7 @@ from typing import Any
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
+lazy import pandas as pd
 
 from ...core.errors import InputError, quote_value
 from ...models.networks.topologies import topologies
@@ -25,6 +26,9 @@ from ...models.seeds import derive_seeds
 from .labelled_levels import Level, adopt_label, join_levels, list_levels, parse_levels
 from .level_forms import PLAIN, are_equivalent_levels, level_to_key, level_to_label, levels_to_cells
 from .named_levels import NamedLevels, select_factors_with_named_levels
+lazy from ...models.spreadsheets.conditions import evaluate_condition
+lazy from ..user_code.own_parts import import_named_negmas_negotiators
+lazy from .own_levels import import_classes_and_rename_levels
 
 __all__ = ["Design", "grid", "paired", "replace_network_synonyms"]
 
@@ -117,7 +121,7 @@ class Design:
             seed, (self.find_control_points(numbers) if self.control else numbers) // self.block
         )
 
-    def merge_equal_levels(self) -> "Design":
+    def merge_equal_levels(self) -> Design:
         """Return a design with the same points, in which no factor has a level twice. Numbers are sorted.
 
         >>> design = paired({"rule": ["linear", "median", "linear"], "traitors": [0, 1, 2]}).merge_equal_levels()
@@ -145,7 +149,7 @@ class Design:
             chosen[factor] = np.array([ranks[name] for name in names], dtype=np.intp)[points[factor]]
         return replace(self, levels=levels, chosen=chosen)
 
-    def repeat_levels(self) -> "Design":
+    def repeat_levels(self) -> Design:
         """Return a design with the same points, in which level k belongs to point k. It reverses `distinct`.
 
         >>> design = paired({"rule": ["linear", "median", "linear"], "traitors": [0, 1, 2]})
@@ -240,10 +244,6 @@ class Design:
 
     def _evaluate_condition(self, where: str) -> NDArray[np.bool_]:
         """Return whether an expression is true, for every point of the full design."""
-        import pandas as pd
-
-        from ...models.spreadsheets.conditions import evaluate_condition
-
         if self._size * len(where) > _MAX_WORK_FOR_WHERE:
             raise InputError(
                 f"where has {len(where)} characters, which is too long for a design of {self._size} points",
@@ -425,9 +425,6 @@ def _import_named_classes(factor: str, given: tuple[Any, ...]) -> tuple[Any, ...
     text = repr(given)
     if ".py:" not in text and "negmas" not in text and not factor.endswith(".agent"):
         return given
-    from ..user_code.own_parts import import_named_negmas_negotiators
-    from .own_levels import import_classes_and_rename_levels
-
     named: tuple[Any, ...] = import_classes_and_rename_levels(given)
     import_named_negmas_negotiators(factor, named)
     return named

@@ -295,7 +295,7 @@ def build_part(field: FieldInfo, level: Any) -> Any:
     try:
         with allow_incomplete_parts():  # another factor, such as valuation.sheet, can change the part
             made = _build_validator(field).validate_python(level)
-    except (ValueError, PydanticUserError):  # the scenario later raises an error with a clearer message
+    except ValueError, PydanticUserError:  # the scenario later raises an error with a clearer message
         return level
     return made if isinstance(made, Parameters | ClassAddress) else level
 
@@ -310,7 +310,7 @@ def accepts_level(field: FieldInfo, level: Any) -> bool:
     """Return whether a level has the type and the bounds of a field."""
     try:
         _build_validator(field).validate_python(level)
-    except (ValueError, PydanticUserError):
+    except ValueError, PydanticUserError:
         return False
     return True
 

@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import pairwise
-from typing import Any, TypeVar
+from typing import Any
 
 import numpy as np
 
@@ -26,8 +26,6 @@ __all__ = ["describe_lost_levels"]
 
 _MAX_GROUPS = 10  # combinations of the other entries at which a factor is checked
 _MAX_LEVELS = 20  # levels that are compared at each of these combinations
-
-_Item = TypeVar("_Item")
 
 
 def describe_lost_levels(scenario_class: type[Scenario], design: Design) -> list[Caution]:
@@ -108,7 +106,7 @@ def _swap_levels(design: Design, factor: str, codes: list[int]) -> Iterator[list
         yield [second, second | {factor: first[factor]}]
 
 
-def _pick_evenly(items: Sequence[_Item], limit: int) -> list[_Item]:
+def _pick_evenly[Item](items: Sequence[Item], limit: int) -> list[Item]:
     places = np.linspace(0, len(items) - 1, min(limit, len(items))).round()
     return [items[int(place)] for place in places]
 

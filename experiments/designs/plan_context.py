@@ -2,14 +2,15 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, TypedDict
+from typing import Any, TypedDict
 
 from .reach import Reach
-
-if TYPE_CHECKING:
-    from ..user_code.read_values import ReadValues
+lazy from ..user_code.read_values import ReadValues
 
 __all__ = ["FolderHistory", "Origin", "Variants"]
+
+# A dataclass evaluates its hints, which would import this class at once.
+type _ReadValues = ReadValues
 
 
 class Variants(TypedDict):
@@ -45,5 +46,5 @@ class FolderHistory:
 
     opened: set[str] = field(default_factory=set)
     """The folders to which the plan has written, for example in an earlier round."""
-    searches: "dict[int, ReadValues]" = field(default_factory=dict)
+    searches: dict[int, _ReadValues] = field(default_factory=dict)
     """The search of the user's code that `Plan.search_code_once` keeps, by the id of the design."""

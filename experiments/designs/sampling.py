@@ -13,6 +13,7 @@ from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
+lazy from scipy.stats import qmc
 
 from ...core.errors import InputError, quote_value
 from .labelled_levels import parse_levels, pick_levels
@@ -29,15 +30,11 @@ def _random(rng: np.random.Generator, points: int, dimensions: int) -> NDArray[n
 
 
 def _latin_hypercube(rng: np.random.Generator, points: int, dimensions: int) -> NDArray[np.float64]:
-    from scipy.stats import qmc
-
     sample: NDArray[np.float64] = qmc.LatinHypercube(dimensions, rng=rng).random(points)
     return sample
 
 
 def _sobol(rng: np.random.Generator, points: int, dimensions: int) -> NDArray[np.float64]:
-    from scipy.stats import qmc
-
     is_power_of_two = (points & (points - 1)) == 0
     if not is_power_of_two:
         next_power = 2 ** points.bit_length()
@@ -128,7 +125,7 @@ def read_range(factor: str, given: Any, is_whole: bool | None = None) -> Range |
     # `first` and `last` are the ends as the user wrote them, and `low` and `high` are their numbers
     try:
         low, high = float(first), float(last)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         low = high = np.nan  # refused below
     setting = f"{factor}={first}..{last}"
     if not np.isfinite([low, high]).all():

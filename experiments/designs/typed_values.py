@@ -17,6 +17,7 @@ from enum import Enum
 from typing import Any
 
 import numpy as np
+lazy import pandas as pd
 
 from ...core.errors import InputError
 from ...models.mesa_model.constructor import ClassAddress
@@ -131,8 +132,6 @@ def name_value_class(kind: type) -> str:
 
 
 def _restore_series(form: Mapping[str, Any]) -> Any:
-    import pandas as pd
-
     series = pd.Series(form["series"], form["index"])
     series.attrs[RECORDED_LEVEL] = form["recorded"]
     return series

@@ -11,6 +11,7 @@ from .design import Design, replace_network_synonyms
 from .factors import accepts_level, build_part, find_field_of_factor
 from .labelled_levels import list_levels
 from .level_forms import levels_to_cells
+lazy from ...models.spreadsheets.conditions import list_compared_texts
 
 __all__ = ["reject_unmatched_levels"]
 
@@ -25,8 +26,6 @@ def reject_unmatched_levels(model: type[AgreementModel], design: Design) -> None
     """
     if not design.where:
         return
-    from ...models.spreadsheets.conditions import list_compared_texts  # it imports pandas
-
     where = replace_network_synonyms(design.where, design.levels.get("network", ()))
     compared = list_compared_texts(where)
     for factor, text in compared:

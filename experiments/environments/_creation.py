@@ -8,6 +8,7 @@ from typing import Any
 
 from ...core.errors import InputError, optional, quote_value
 from ..designs.own_levels import import_classes_and_rename_levels
+lazy from ._single_seat import SingleSeat
 
 __all__ = ["environment"]
 
@@ -48,6 +49,4 @@ def environment(
         return env
     if len(env.possible_agents) > 1:
         raise InputError(f"seats={quote_value(seats)} has several seats", "use one, or omit gymnasium=True")
-    from ._single_seat import SingleSeat
-
     return SingleSeat(env, {"model": model, "seats": seats, "gymnasium": True, **parameters})

@@ -4,7 +4,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from contextlib import suppress
 from itertools import product
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import Any
 
 import numpy as np
 
@@ -13,11 +13,9 @@ from ...core.errors import InputError, NoEffectWarning, quote_value
 from ...core.user_line import warn_at_user_line
 from ...models.placements.given import Given
 from ...models.seeds import Purpose, Seed
-
-if TYPE_CHECKING:
-    from ...models.catalogue.market import Market
-    from ...models.catalogue.negotiation import Negotiation
-    from ...models.deals.base import DealingScenario
+lazy from ...models.catalogue.market import Market
+lazy from ...models.catalogue.negotiation import Negotiation
+lazy from ...models.deals.base import DealingScenario
 
 __all__ = ["Episodes", "checked_seats"]
 
@@ -42,10 +40,7 @@ def _pool(name: str, given: Any) -> list[tuple[str, Any]]:
     return [(name, value) for value in (given if is_pool else [given])]
 
 
-ScenarioT = TypeVar("ScenarioT", bound="DealingScenario")
-
-
-class Episodes(ABC, Generic[ScenarioT]):
+class Episodes[ScenarioT: DealingScenario](ABC):
     """Base of the environments, with the arguments of `environment`. `model` is the run of the current episode.
 
     ``reset(seed=s)`` starts replicate 0 of the seed s, and each ``reset()`` starts the next replicate. Unless
@@ -53,7 +48,7 @@ class Episodes(ABC, Generic[ScenarioT]):
     """
 
     render_mode = None
-    model: "Market | Negotiation"
+    model: Market | Negotiation
     scenario: ScenarioT
     observation_spaces: dict[str, Any]
     action_spaces: dict[str, Any]
@@ -121,5 +116,5 @@ class Episodes(ABC, Generic[ScenarioT]):
         """Return the space of the actions."""
         return self.action_spaces[agent]
 
-    def render(self) -> None:  # no environment draws
+    def render(self) -> None:  # noqa: B027 (no environment draws)
         """Draw nothing. ``env.model.plot()`` draws the episode."""

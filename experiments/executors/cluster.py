@@ -13,7 +13,9 @@ from logging import CRITICAL, getLogger
 from pathlib import Path
 from queue import Empty, SimpleQueue
 from time import monotonic
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy from distributed import CancelledError, Client, Future, KilledWorker
 
 from ...core.errors import InputError, optional
 from ...core.files_in_use import retry_while_in_use
@@ -24,13 +26,14 @@ from ..storage.packet import Outcome, Packet, RunStatus
 from .block import Block
 from .parcel import parcels
 from .processes import packed, search_path, warn_of_differing
-
-if TYPE_CHECKING:
-    from distributed import Client, Future
-
-    from .cluster_task import Order, StoredPacket
+lazy from .cluster_task import DRAFTS, Order, StoredPacket, compute, difference, software
 
 __all__ = ["ClusterError", "compute_on_cluster", "connect_to_cluster", "count_worker_slots"]
+
+# A dataclass evaluates its hints, which would import these classes at once.
+type _Client = Client
+type _Future = Future
+type _Order = Order
 
 _LOG = getLogger(__name__)
 _SECONDS = 1.0  # shortest duration of a task, if there are enough runs
@@ -45,7 +48,7 @@ class ClusterError(InputError, ConnectionError):
 
 
 @contextmanager
-def connect_to_cluster(cluster: Any) -> Iterator["Client"]:
+def connect_to_cluster(cluster: Any) -> Iterator[Client]:
     """Connect to a cluster, and check the versions on its workers.
 
     `cluster` is the address of a Dask scheduler, a Client, or a cluster object such as a LocalCluster.
@@ -100,7 +103,7 @@ def _reaching(cluster: Any) -> Iterator[None]:
         ) from None
 
 
-def count_worker_slots(client: "Client") -> int:
+def count_worker_slots(client: Client) -> int:
     """Return the number of runs that the workers can compute at the same time, or a guess if there are no workers."""
     return sum(client.nthreads().values()) or 16
 
@@ -109,12 +112,12 @@ def compute_on_cluster(
     job: Job,
     blocks: Iterable[Block],
     *,
-    client: "Client",
+    client: Client,
     time_limit: float | None,
     manifest: Path,
     files: Mapping[str, str],
     levels: Collection[Any] = (),
-) -> Generator[Packet, None, None]:
+) -> Generator[Packet]:
     """Yield the packet of each block when its task is finished. The order can vary.
 
     Failed runs, time limits, crashes and `levels` have the same effects as in `processes`. If a run ends the Dask
@@ -127,8 +130,6 @@ def compute_on_cluster(
     Raises InputError if a worker cannot load the model or read a file, or has other versions than this process. Raises
     ClusterError if the scheduler does not answer any more.
     """
-    from .cluster_task import DRAFTS, Order, software
-
     folder = manifest.absolute().parent
     named = named_in(levels, job.model)
     order = Order(
@@ -168,8 +169,8 @@ def compute_on_cluster(
 class _Tasks:
     """The tasks that Dask has not finished yet, and the blocks that are in no task."""
 
-    _client: "Client"
-    _order: "Order"
+    _client: _Client
+    _order: _Order
     _blocks: Iterator[Block]
     _time_limit: float | None
     _named: Collection[int]
@@ -182,8 +183,8 @@ class _Tasks:
     _suspects: deque[Block] = field(default_factory=deque)
     _suspected_runs: set[int] = field(default_factory=set)
     _pace: float = _SECONDS  # duration of a run, a guess until the first task is finished
-    _tasks: "dict[str, tuple[Future, list[Block]]]" = field(default_factory=dict)
-    _ended: "SimpleQueue[Future]" = field(default_factory=SimpleQueue)
+    _tasks: dict[str, tuple[_Future, list[Block]]] = field(default_factory=dict)
+    _ended: SimpleQueue[_Future] = field(default_factory=SimpleQueue)
     _differing: set[str] = field(default_factory=set)
     _slots: int = 0
     _counted: float = -1.0  # time of the last count of the slots
@@ -193,7 +194,7 @@ class _Tasks:
         """The duration of a task, if there are enough runs."""
         return max(_SECONDS, self._slots / _MOST)
 
-    def packets(self) -> "Iterator[Packet | StoredPacket]":
+    def packets(self) -> Iterator[Packet | StoredPacket]:
         """Yield packets until all blocks are finished."""
         self._submit_task([], priority=1)  # it reports what differs in a worker, without waiting for a run
         self._submit()
@@ -221,8 +222,6 @@ class _Tasks:
             self._submit_task([self._suspects.popleft()])
 
     def _submit_task(self, blocks: list[Block], priority: int = 0) -> None:
-        from .cluster_task import compute
-
         sent = list(parcels(blocks, self._named))
         future = self._client.submit(
             compute, self._order, sent, self._time_limit, 2 * self._seconds, pure=False, priority=priority
@@ -248,10 +247,8 @@ class _Tasks:
             seconds += self._pace * len(block.runs)
         return chosen
 
-    def _packets_of(self, future: "Future") -> "Iterator[Packet | StoredPacket]":
+    def _packets_of(self, future: Future) -> Iterator[Packet | StoredPacket]:
         """Yield the packets of a finished task. Blocks without a packet become part of another task."""
-        from distributed import CancelledError, KilledWorker
-
         _, blocks = self._tasks.pop(future.key)
         try:
             packets, seconds, differing = future.result()
@@ -263,7 +260,7 @@ class _Tasks:
                 f"a Dask worker cannot use accord ({error})",
                 "install accord in the environment of all workers",
             ) from None
-        except (CancelledError, OSError):
+        except CancelledError, OSError:
             if future.status == "error":  # the worker itself has raised the exception
                 raise
             self._check_connection()  # otherwise, the connection to the scheduler was lost for a moment
@@ -311,10 +308,8 @@ class _Tasks:
             self._slots, self._counted = found, monotonic()
 
 
-def _check_versions(client: "Client") -> None:
+def _check_versions(client: Client) -> None:
     """Raise InputError if the scheduler or a worker cannot import accord, or if a worker has other versions."""
-    from .cluster_task import difference, software
-
     try:
         client.run_on_scheduler(software)  # it reads the tasks, but does not compute them
     except ImportError as error:

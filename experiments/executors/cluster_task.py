@@ -15,6 +15,8 @@ from time import perf_counter
 from typing import Any
 from uuid import uuid4
 
+lazy from distributed import get_worker
+
 from ...core.errors import InputError
 from ...models.files import has_checksum
 from ..storage.packet import Packet
@@ -175,8 +177,6 @@ class _Pool(Pool):
 
     def wait(self) -> Any:
         """Return the next message of the process, or None after a short wait. Raises `_Cancelled` to end the task."""
-        from distributed import get_worker
-
         worker = get_worker()
         task = worker.state.tasks.get(worker.get_current_task())
         if task is None or task.state == "cancelled":
@@ -190,8 +190,6 @@ _idle_pools: list[_Pool] = []
 
 def _take_pool(order: Order) -> _Pool:
     """Return a pool that an earlier task has left, or a new one if this worker has the right versions and files."""
-    from distributed import get_worker
-
     with _idle_pools_lock:
         for pool in _idle_pools:
             if pool.program == order.program and pool.closing_timer is not None:

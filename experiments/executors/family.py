@@ -7,18 +7,19 @@ runs with one seed are equal if their placements choose the same nodes.
 
 from collections.abc import Callable, Hashable, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING
 from uuid import UUID, uuid4
 
 from ...core.errors import InputError
 from ...models.seeds import Seed
-
-if TYPE_CHECKING:  # a Dask worker also uses this module, and starts faster without all models
-    from ...models.agreement import AgreementModel
-    from ...models.scenario import Scenario
-    from ..storage.packet import Outcome
+lazy from ...models.agreement import AgreementModel
+lazy from ...models.scenario import Scenario
+lazy from ..storage.packet import Outcome
 
 __all__ = ["Family"]
+
+# A dataclass evaluates its hints, which would import these classes at once.
+type _AgreementModel = AgreementModel
+type _Outcome = Outcome
 
 
 @dataclass(frozen=True)
@@ -27,9 +28,9 @@ class Family:
 
     has_traitors: bool
     identity: UUID = field(default_factory=uuid4)
-    _outcomes: dict[Hashable, "Outcome"] = field(default_factory=dict, compare=False, repr=False)
+    _outcomes: dict[Hashable, _Outcome] = field(default_factory=dict, compare=False, repr=False)
     # for each seed, a model before its first step, which tells where a placement puts the traitors
-    _models: dict[Seed, "AgreementModel"] = field(default_factory=dict, compare=False, repr=False)
+    _models: dict[Seed, _AgreementModel] = field(default_factory=dict, compare=False, repr=False)
 
     @property
     def is_finished(self) -> bool:
@@ -38,11 +39,11 @@ class Family:
 
     def complete_runs(
         self,
-        model: "type[AgreementModel]",
-        scenario: "Scenario",
+        model: type[AgreementModel],
+        scenario: Scenario,
         seeds_by_run: dict[int, Seed],
-        compute: "Callable[[dict[int, Seed]], Sequence[Outcome]]",
-    ) -> list["Outcome"]:
+        compute: Callable[[dict[int, Seed]], Sequence[Outcome]],
+    ) -> list[Outcome]:
         """Return the outcomes of a block's runs. `compute` gets only those runs that equal no known one."""
         keys = {run: self._identify_run(model, scenario, seed) for run, seed in seeds_by_run.items()}
         new = {run: seed for run, seed in seeds_by_run.items() if keys[run] not in self._outcomes}
@@ -50,7 +51,7 @@ class Family:
             self._outcomes.update({keys[outcome.run]: outcome for outcome in compute(new)})
         return [replace(self._outcomes[key], run=run) for run, key in keys.items()]
 
-    def _identify_run(self, model: "type[AgreementModel]", scenario: "Scenario", seed: Seed) -> Hashable:
+    def _identify_run(self, model: type[AgreementModel], scenario: Scenario, seed: Seed) -> Hashable:
         """Return a value that two runs of the family share only if they are equal."""
         if not self.has_traitors:
             return seed

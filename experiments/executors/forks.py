@@ -58,7 +58,7 @@ class Fork:
         self.stdin, self.stdout = os.fdopen(stdin, "wb"), os.fdopen(stdout, "rb")
         _forks.add(self)
         self._process = get_context("fork").Process(target=_live, args=(work, source, sink), daemon=True)
-        # Python 3.12 warns of native threads
+        # Python warns of native threads
         with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
             self._process.start()
         self.pid = self._process.pid or 0

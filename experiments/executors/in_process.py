@@ -17,7 +17,7 @@ __all__ = ["compute_in_process"]
 
 def compute_in_process(
     job: Job, blocks: Iterable[Block], waiting: Iterable[Block] = (), threads: int = 1
-) -> Generator[Packet, None, None]:
+) -> Generator[Packet]:
     """Yield the packets of the blocks, in the order of the blocks.
 
     The blocks in `waiting` follow in any order. Each has one run with speakers, and `threads` of them run at once.

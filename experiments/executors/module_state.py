@@ -82,7 +82,7 @@ class ModuleState:
     finder: object = FINDER
 
     @classmethod
-    def of(cls, roots: Iterable[Any], largest: int, named: Collection[int] = ()) -> "ModuleState":
+    def of(cls, roots: Iterable[Any], largest: int, named: Collection[int] = ()) -> ModuleState:
         """Return the state that some objects need. Members of more than `largest` bytes are only compared."""
         # The search collects the user's modules that are met while values are pickled or their checksums computed.
         # The pickles of the roots serve only this purpose.

@@ -20,6 +20,7 @@ from ..recording.store import Store
 from ..storage.packet import Packet, RunStatus
 from .block import Block
 from .in_process import compute_in_process
+lazy from .processes import compute_in_workers
 
 __all__ = ["compute_with_one_worker"]
 
@@ -32,7 +33,7 @@ def compute_with_one_worker(
     *,
     threads: int,
     is_retry: bool,
-) -> Generator[Packet, None, None]:
+) -> Generator[Packet]:
     """Yield the packets of the missing runs. The caller must store each packet before it asks for the next one.
 
     `split_missing_runs` returns the blocks that the store still lacks. `waiting` and `threads` are as in
@@ -72,10 +73,8 @@ def _try_suspect(plan: Plan, job: Job, blocks: Iterator[Block]) -> Generator[Pac
     return has_batch_crashed or (RunStatus.CRASHED,) in statuses
 
 
-def _compute_in_worker(plan: Plan, job: Job, blocks: Iterator[Block]) -> Generator[Packet, None, None]:
+def _compute_in_worker(plan: Plan, job: Job, blocks: Iterator[Block]) -> Generator[Packet]:
     """Yield packets from one worker process. Raise InputError if it cannot compute the runs as this process would."""
-    from .processes import compute_in_workers
-
     first = next(blocks, None)
     if first is None:
         return

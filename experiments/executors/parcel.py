@@ -5,19 +5,19 @@ Only the process that runs the model unpacks the values.
 
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING
 
 from ...core.calls import identify_call
 from ...core.errors import InputError
 from ...core.pickling import Pickler
 from ...models.seeds import Seed
 from .family import Family
-
-if TYPE_CHECKING:  # a Dask worker also uses this module, and starts faster without all models
-    from ...models.records import Record
-    from .block import Block
+lazy from ...models.records import Record
+lazy from .block import Block
 
 __all__ = ["LEVEL_ADVICE", "Parcel", "parcels"]
+
+# A dataclass evaluates its hints, which would import this class at once.
+type _Record = Record
 
 LEVEL_ADVICE = "use workers=1 without a time limit or a cluster, or let the model create this object"
 
@@ -29,19 +29,19 @@ class Parcel:
     values: bytes | None
     runs: tuple[int, ...]
     seeds: tuple[Seed, ...]
-    record: "Record | None" = None
+    record: _Record | None = None
     """What is known of a run whose process dies."""
     call_id: str = field(default_factory=identify_call)
     """The call to which the runs belong. The process of a Dask worker can serve several calls."""
     family: Family | None = None
 
-    def split(self) -> list["Parcel"]:
+    def split(self) -> list[Parcel]:
         """Return one parcel for each run."""
         pairs = zip(self.runs, self.seeds, strict=True)
         return [replace(self, runs=(run,), seeds=(seed,), family=None) for run, seed in pairs]
 
 
-def parcels(blocks: "Iterable[Block]", named: Collection[int] = ()) -> Iterator[Parcel]:
+def parcels(blocks: Iterable[Block], named: Collection[int] = ()) -> Iterator[Parcel]:
     """Pack blocks. Neighbouring parcels share their values, if those of the blocks are the same object.
 
     `named` has the ids of the objects in the levels that the code of the model can refer to.

@@ -14,6 +14,9 @@ from threading import Event, Thread
 from time import monotonic
 from typing import Any
 
+lazy from rich.console import Console
+lazy from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
+
 __all__ = ["Clock", "open_progress_bar"]
 
 _MINUTE = 60.0
@@ -136,9 +139,6 @@ def _open_notebook_bar(name: str, total: int, done_before: int) -> Iterator[_Sho
 
 @contextmanager
 def _open_terminal_bar(name: str, total: int, done_before: int) -> Iterator[_ShowProgress]:
-    from rich.console import Console
-    from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
-
     columns = (
         TextColumn("{task.description}", markup=False),
         BarColumn(),

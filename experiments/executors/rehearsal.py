@@ -20,6 +20,7 @@ from ...core.debugging import interrupt_on_quit
 from ...core.errors import InputError, quote_value
 from ...core.side_effects import SideEffectError
 from ..plans.plan import Plan
+lazy from ...agents.language.scripted import any_valid
 
 __all__ = ["check_workers_suit_language_models", "preview_requests", "rehearse_requests"]
 
@@ -251,7 +252,6 @@ def _extract_request(answer: Answer) -> Request:
 
 def _make_stand_in(request: Request) -> str:
     """Return a random valid answer. It ends a negotiation only if no other move is allowed."""
-    from ...agents.language.scripted import any_valid  # other sweeps start faster without its HTTP server
 
     def remove_ending_moves(schema: dict[str, Any]) -> dict[str, Any]:
         # in a JSON schema, "enum" lists the allowed values

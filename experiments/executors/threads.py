@@ -3,21 +3,18 @@
 from collections.abc import Callable, Generator, Iterable
 from queue import Empty, SimpleQueue
 from threading import Thread
-from typing import TypeVar
 
 from ...agents.language.waiting import Team
 from ...core.calls import enter_call, identify_call
 
 __all__ = ["in_threads"]
 
-_Task = TypeVar("_Task")
-_Done = TypeVar("_Done")
 _PATIENCE = 1.0  # longest wait in seconds; on Windows, Ctrl-C has no effect during a wait
 
 
-def in_threads(
-    work: Callable[[_Task], _Done], tasks: Iterable[_Task], threads: int
-) -> Generator[_Done, None, None]:
+def in_threads[Task, Done](
+    work: Callable[[Task], Done], tasks: Iterable[Task], threads: int
+) -> Generator[Done]:
     """Yield the result of each task as soon as it is finished. At most `threads` tasks are in progress.
 
     After Ctrl-C, the generator does not wait for open requests. Their threads end when the answers arrive.
@@ -27,16 +24,16 @@ def in_threads(
     """
     team, running = Team(), 0
     call_id = identify_call()
-    results: SimpleQueue[tuple[_Done] | BaseException] = SimpleQueue()
+    results: SimpleQueue[tuple[Done] | BaseException] = SimpleQueue()
 
-    def perform(task: _Task) -> None:
+    def perform(task: Task) -> None:
         try:
             with team.member(), enter_call(call_id):
                 results.put((work(task),))
         except BaseException as error:
             results.put(error)
 
-    def finished() -> _Done:
+    def finished() -> Done:
         while True:
             try:
                 result = results.get(timeout=_PATIENCE)

@@ -32,7 +32,7 @@ ARROW: Final = {
 class Growth(NamedTuple):
     """The layout that a folder has now, and the numbers of those runs in it that belong to an earlier layout."""
 
-    layout: "Layout"
+    layout: Layout
     earlier_runs: NDArray[np.int64]
 
 

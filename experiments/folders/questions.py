@@ -69,7 +69,7 @@ def read_search_file(path: Path) -> Any:
     """Return the content of a JSON file of a search. A damaged file raises InputError."""
     try:
         return json.loads(path.read_text(encoding="utf-8"))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise CannotContinueError(
             f"{path} is damaged", "delete this file, and repeat the search to write it again", path
         ) from None

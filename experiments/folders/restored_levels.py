@@ -9,7 +9,7 @@ import sys
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import lru_cache
-from typing import Any, TypeVar
+from typing import Any
 
 from ...core.errors import InputError
 from ...core.parameters import is_of_accord
@@ -32,7 +32,6 @@ __all__ = [
     "restore_typed_level",
 ]
 
-T = TypeVar("T")
 
 _NEEDS_FILE = re.compile(r"\b(?:file|given)\(|\.py:")
 
@@ -86,7 +85,7 @@ def read_former_settings(manifest: Manifest, point: int) -> dict[str, Any]:
     return by_point[point] if by_point else {}
 
 
-def keep_known_parameters(model: type[AgreementModel], settings: Mapping[str, T]) -> dict[str, T]:
+def keep_known_parameters[T](model: type[AgreementModel], settings: Mapping[str, T]) -> dict[str, T]:
     """Return stored settings without those parameters that a built-in model no longer has."""
     if not is_of_accord(model):
         return dict(settings)

@@ -3,15 +3,14 @@
 from collections.abc import Callable
 from contextlib import suppress
 from logging import getLogger
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy import pandas as pd
 
 from ...agents.language.asking import only_records
 from ...agents.language.records import Usage
 from ...core.errors import InputError
 from ...core.side_effects import SideEffectError, forbid_side_effects
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["build_answers_frame"]
 
@@ -30,12 +29,8 @@ _COLUMNS = (
 )
 
 
-def build_answers_frame(
-    runs: "pd.DataFrame", repetition: Callable[[int], Callable[[], Any]]
-) -> "pd.DataFrame":
+def build_answers_frame(runs: pd.DataFrame, repetition: Callable[[int], Callable[[], Any]]) -> pd.DataFrame:
     """Return one row for each answer that a party got in a run. `repetition` returns a function that repeats a run."""
-    import pandas as pd
-
     if "requests" not in runs.columns or "invalid_answers" not in runs.columns:
         raise InputError("these runs have no answers, because they have no language model and no person")
     rows = []

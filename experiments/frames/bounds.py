@@ -1,18 +1,16 @@
 """Bounds: where the interval of a mean ends, in summaries, plots and the estimates of `until`."""
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
+lazy import pandas as pd
 
 from ...core.columns import Column
+from ...core.frame_types import BoolSeries
 from .column_owners import is_column_of_accord, is_issue_column
 from .outcomes import find_model_of_runs, find_quantity, is_count
 from .padding import is_within, mark_within
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = [
     "clip_limits",
@@ -25,7 +23,7 @@ __all__ = [
 ]
 
 
-def find_bounds(frame: "pd.DataFrame", name: str, column: Column | None) -> tuple[float | None, float | None]:
+def find_bounds(frame: pd.DataFrame, name: str, column: Column | None) -> tuple[float | None, float | None]:
     """Return the smallest and the greatest possible mean of a column with numbers; None if there is none.
 
     `column` is the model's declaration. A reporter declares nothing, so only its values can show that it is a share.
@@ -52,7 +50,7 @@ def find_bounds(frame: "pd.DataFrame", name: str, column: Column | None) -> tupl
     return (0 if is_count(frame, name) else None), None
 
 
-def mark_bounded_runs(runs: "pd.DataFrame", name: str) -> "pd.Series[bool] | None":
+def mark_bounded_runs(runs: pd.DataFrame, name: str) -> BoolSeries | None:
     """Mark the runs in which a share or an issue lies between 0 and 1. Return None for other columns.
 
     Some shares can leave this range, as the efficiency does after bad trades. The interval of a setting ends at 0 and 1
@@ -64,7 +62,7 @@ def mark_bounded_runs(runs: "pd.DataFrame", name: str) -> "pd.Series[bool] | Non
 
 
 def clip_limits(
-    limits: NDArray[np.float64], runs: "pd.DataFrame", name: str, points: NDArray[np.int64]
+    limits: NDArray[np.float64], runs: pd.DataFrame, name: str, points: NDArray[np.int64]
 ) -> NDArray[np.float64]:
     """Return the limits of a column's mean, (2, points), within their bounds. `points` has the point of each run."""
     clipped = np.clip(limits, *find_bounds(runs, name, find_declaration(runs, name)))
@@ -82,20 +80,20 @@ def is_declared_share(name: str, column: Column | None) -> bool:
     return column.dtype == "float64" and column.unit == "1" and "share of" in column.meaning
 
 
-def declare_shares(runs: "pd.DataFrame", columns: Mapping[str, Column]) -> None:
+def declare_shares(runs: pd.DataFrame, columns: Mapping[str, Column]) -> None:
     """Note the declared shares in a frame of runs, for the case that its model cannot be looked up."""
     if shares := [name for name, column in columns.items() if is_declared_share(name, column)]:
         runs.attrs["shares"] = shares
 
 
-def has_declared_share(runs: "pd.DataFrame", name: str) -> bool:
+def has_declared_share(runs: pd.DataFrame, name: str) -> bool:
     """Return whether a column of the runs is a share that the model declares, or that accord has derived."""
     if quantity := find_quantity(runs, name):
         return quantity.is_fraction
     return name in runs.attrs.get("shares", ()) or is_declared_share(name, find_declaration(runs, name))
 
 
-def find_declaration(runs: "pd.DataFrame", name: str) -> Column | None:
+def find_declaration(runs: pd.DataFrame, name: str) -> Column | None:
     """Return the declaration of an outcome, if the model of the runs is known and has one."""
     kind = find_model_of_runs(runs)
     return None if kind is None else kind.outcomes.get(name)

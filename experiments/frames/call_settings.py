@@ -3,10 +3,9 @@
 import json
 from collections import defaultdict
 from collections.abc import Iterable
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-if TYPE_CHECKING:
-    from ..result import Result
+lazy from ..result import Result
 
 __all__ = ["CallSetting", "read_call_settings"]
 
@@ -20,7 +19,7 @@ class CallSetting(NamedTuple):
     """Whether some call has omitted it."""
 
 
-def read_call_settings(*results: "Result") -> dict[str, CallSetting]:
+def read_call_settings(*results: Result) -> dict[str, CallSetting]:
     """Return the settings of some results, by names such as "spread.head_start"; none for other models."""
     texts = {text for result in results for text in result._list_call_logs()}
     entries_by_name: defaultdict[str, list[dict[str, Any]]] = defaultdict(list)

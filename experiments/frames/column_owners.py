@@ -5,7 +5,8 @@ values in all runs, because a reporter cannot say that its 0 and 1 stand for no 
 """
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from ...core.columns import Column
 from ...core.parameters import is_of_accord
@@ -15,14 +16,13 @@ from ...models.shares import SHARE
 from .gain_changes import list_changes
 from .outcomes import find_deal_counts, find_model_of_runs, is_property
 from .trade_names import TRADE_NAMES
-
-if TYPE_CHECKING:
-    import pandas as pd
+lazy from ...models.society.class_gains import is_class_column, list_class_gains
+lazy from ...models.society.moves import MOVES_COLUMN
 
 __all__ = ["is_column_of_accord", "is_issue_column", "note_inherited_columns"]
 
 
-def is_column_of_accord(runs: "pd.DataFrame", name: str) -> bool:
+def is_column_of_accord(runs: pd.DataFrame, name: str) -> bool:
     """Return whether accord computes a column. This includes the columns that a user's model inherits.
 
     >>> import pandas as pd
@@ -40,12 +40,12 @@ def is_column_of_accord(runs: "pd.DataFrame", name: str) -> bool:
     return model.outcomes[name] in built_in
 
 
-def is_issue_column(runs: "pd.DataFrame", name: str) -> bool:
+def is_issue_column(runs: pd.DataFrame, name: str) -> bool:
     """Return whether a column has the agreed value of an issue of negotiations, such as the price."""
     return "outcome_count" in runs.columns and (name == "price" or name.startswith("issue_"))
 
 
-def note_inherited_columns(runs: "pd.DataFrame", columns: Mapping[str, Column]) -> None:
+def note_inherited_columns(runs: pd.DataFrame, columns: Mapping[str, Column]) -> None:
     """Note accord's columns in the runs of a user's model that cannot be looked up, given the stored declarations."""
     inherited = [name for name, column in columns.items() if column.meaning != name]
     if "model_seed" not in columns:  # unlike a Mesa model, this model can declare columns of its own
@@ -57,11 +57,8 @@ def note_inherited_columns(runs: "pd.DataFrame", columns: Mapping[str, Column]) 
         runs.attrs["inherited"] = inherited
 
 
-def _is_added_to_outcomes(runs: "pd.DataFrame", name: str) -> bool:
+def _is_added_to_outcomes(runs: pd.DataFrame, name: str) -> bool:
     """Return whether a column is one of those that accord adds to the declared outcomes of a model."""
-    from ...models.society.class_gains import is_class_column, list_class_gains  # it loads pandas
-    from ...models.society.moves import MOVES_COLUMN
-
     if name.endswith("_step") and is_property(runs, name.removesuffix("_step")):
         return True
     if is_issue_column(runs, name) or name in list_changes(runs):

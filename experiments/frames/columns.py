@@ -7,7 +7,7 @@ verdict, and the step that decided it. Each factor of the design also has a colu
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 
 from ...core.columns import Column, choose_unused_column_names
 from ...core.parameters import Parameters
@@ -85,7 +85,6 @@ _STEP = Column("int64", "steps", "number of the step; 0 is the state before the 
 _NULLABLE_DTYPES = {"int64": "Int64", "bool": "boolean", "string": "str", "object": "str"}
 # the columns of the runs that no model computes
 _SWEEP_COLUMN_NAMES = frozenset(("run", *_LEADING_COLUMNS, *_FINAL_COLUMNS))
-_Value = TypeVar("_Value")
 
 
 def schema(
@@ -137,7 +136,7 @@ def schema(
     return frames
 
 
-def without_own_names(columns: Mapping[str, _Value], frame: str) -> Mapping[str, _Value]:
+def without_own_names[Value](columns: Mapping[str, Value], frame: str) -> Mapping[str, Value]:
     """Return a model's columns of a frame. If the sweep itself fills a column, that of the model ends in `_reported`.
 
     >>> without_own_names({"error": 0.5, "gini": 0.2}, "runs")

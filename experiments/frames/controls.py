@@ -8,15 +8,15 @@ and is no baseline for them.
 
 from collections.abc import Iterable
 from math import nan
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy import pandas as pd
 
 from ...core.errors import InputError
+from ...core.frame_types import BoolSeries, FloatSeries
 from ...models.shares import SHARE
 from .gain_changes import find_change, list_changes, mark_unchanged_runs
 from .outcomes import find_model_of_runs, is_cut
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["compute_lie_effect", "do_controls_remove_lies", "honest_gains", "subtract_control_runs"]
 
@@ -26,7 +26,7 @@ _SETTINGS_OF_LIARS = {*_LIARS, *_LIARS.values(), SHARE, "placement", "server_pla
 _DEFENCES = {"reputation", "escrow"}  # a control without lies can do without them
 
 
-def subtract_control_runs(runs: "pd.DataFrame", outcomes: Iterable[str]) -> "pd.DataFrame":
+def subtract_control_runs(runs: pd.DataFrame, outcomes: Iterable[str]) -> pd.DataFrame:
     """Return the given outcomes of each run minus those of its control run, with the index of `runs`.
 
     A difference is missing if the run or its control run did not finish, or if the frame lacks the control run. Raises
@@ -52,7 +52,7 @@ def subtract_control_runs(runs: "pd.DataFrame", outcomes: Iterable[str]) -> "pd.
     return changes
 
 
-def do_controls_remove_lies(runs: "pd.DataFrame") -> bool:
+def do_controls_remove_lies(runs: pd.DataFrame) -> bool:
     """Return whether the control runs lack the lies of some group, if any group lies, and have all other settings.
 
     The runs must have control runs, and a column for each setting. Only the conduct `honest` counts as honest.
@@ -73,7 +73,7 @@ def do_controls_remove_lies(runs: "pd.DataFrame") -> bool:
     return not has_lies
 
 
-def _do_controls_change_other_settings(runs: "pd.DataFrame") -> bool:
+def _do_controls_change_other_settings(runs: pd.DataFrame) -> bool:
     """Return whether a control run differs from its run in a setting that concerns neither liars nor defences."""
     model = find_model_of_runs(runs)
     if model is None:
@@ -85,7 +85,7 @@ def _do_controls_change_other_settings(runs: "pd.DataFrame") -> bool:
     return not settings[has_control].equals(_of_controls(runs, settings)[has_control])
 
 
-def compute_lie_effect(runs: "pd.DataFrame", side: str) -> "pd.Series[float]":
+def compute_lie_effect(runs: pd.DataFrame, side: str) -> FloatSeries:
     """Return the mean gain of the side "honest" or "traitor", minus that of the same parties without the lies.
 
     The runs must have control runs, and a column for each setting. A control run is the baseline only if it has the
@@ -104,7 +104,7 @@ def compute_lie_effect(runs: "pd.DataFrame", side: str) -> "pd.Series[float]":
     return difference.where(_mark_honest_baselines(runs), fallback)
 
 
-def honest_gains(runs: "pd.DataFrame") -> "pd.Series[float]":
+def honest_gains(runs: pd.DataFrame) -> FloatSeries:
     """Return the mean gain that the traitors of each run would have without their lies.
 
     It is their gain in the control run, or missing if the control run reached its step limit before it ended. If this
@@ -114,13 +114,13 @@ def honest_gains(runs: "pd.DataFrame") -> "pd.Series[float]":
     if "control" not in runs.columns:
         return runs["traitor_due"]
     gains = runs["traitor_gain"].astype(float)
-    in_controls: pd.Series[float] = _of_controls(runs, gains.mask(is_cut(runs)))
+    in_controls: FloatSeries = _of_controls(runs, gains.mask(is_cut(runs)))
     recorded = find_change(runs, "traitor_gain")
     fallback = gains - runs[recorded].astype(float) if recorded else nan
     return in_controls.where(_mark_honest_baselines(runs), fallback)
 
 
-def _mark_honest_baselines(runs: "pd.DataFrame") -> "pd.Series[bool]":
+def _mark_honest_baselines(runs: pd.DataFrame) -> BoolSeries:
     """Mark the runs whose control run has the same traitors, but not their lies."""
     is_baseline = runs["control"].isin(runs["run"]) & do_controls_remove_lies(runs)
     is_baseline &= ~_mark_differences_from_controls(runs, "traitors")
@@ -133,14 +133,14 @@ def _mark_honest_baselines(runs: "pd.DataFrame") -> "pd.Series[bool]":
     return is_baseline & ~has_moved
 
 
-def _mark_differences_from_controls(runs: "pd.DataFrame", column: str) -> "pd.Series[bool]":
+def _mark_differences_from_controls(runs: pd.DataFrame, column: str) -> BoolSeries:
     """Mark the runs that differ from their control run in a column. A failed run has not recorded its traitors."""
     values = runs.reindex(columns=[column])[column]
     in_controls = _of_controls(runs, values)
-    differs: pd.Series[bool] = values.notna() & in_controls.notna() & (values != in_controls)
+    differs: BoolSeries = values.notna() & in_controls.notna() & (values != in_controls)
     return differs.astype(bool)
 
 
-def _of_controls(runs: "pd.DataFrame", values: Any) -> Any:
+def _of_controls(runs: pd.DataFrame, values: Any) -> Any:
     """Return the values that belong to the control runs, in the order of the runs."""
     return values.set_axis(runs["run"]).reindex(runs["control"]).set_axis(runs.index)

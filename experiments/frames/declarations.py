@@ -5,16 +5,14 @@ from which it has its columns.
 """
 
 from collections.abc import Collection
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from ...core.columns import Column, Duration, Endings
 from ...models.agreement import AgreementModel
 from ...models.catalogue import models
 from ...models.declarations import ResultRules
 from ..user_code.loading import find_known_model
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = [
     "find_declared_column",
@@ -26,17 +24,17 @@ __all__ = [
 ]
 
 
-def find_model_of_runs(runs: "pd.DataFrame") -> type[AgreementModel] | None:
+def find_model_of_runs(runs: pd.DataFrame) -> type[AgreementModel] | None:
     """Return the model of the first run, if this process knows it."""
     return find_known_model(str(runs["model"].iloc[0])) if "model" in runs.columns and len(runs) else None
 
 
-def find_model_or_base(runs: "pd.DataFrame") -> type[AgreementModel] | None:
+def find_model_or_base(runs: pd.DataFrame) -> type[AgreementModel] | None:
     """Return the model of the runs, or else the built-in model whose columns they have."""
     return find_model_of_runs(runs) or _find_similar_model(runs.columns)
 
 
-def find_declared_column(runs: "pd.DataFrame", name: str) -> Column | None:
+def find_declared_column(runs: pd.DataFrame, name: str) -> Column | None:
     """Return the declaration of a result of the runs, or else of their steps; None if their model has none.
 
     If a user's model is not loaded, only the columns that it has inherited from accord have declarations.
@@ -51,7 +49,7 @@ def find_declared_column(runs: "pd.DataFrame", name: str) -> Column | None:
     return model.outcomes.get(name) or model.step_outcomes.get(name)
 
 
-def find_duration(runs: "pd.DataFrame", name: str) -> Duration | None:
+def find_duration(runs: pd.DataFrame, name: str) -> Duration | None:
     """Return the declaration that makes a result of the runs a duration; None for other results."""
     if name == "steps":
         return Duration(ends_with_agreement=True)
@@ -60,7 +58,7 @@ def find_duration(runs: "pd.DataFrame", name: str) -> Duration | None:
     return None if column is None else column.duration
 
 
-def find_endings(runs: "pd.DataFrame") -> tuple[str, Endings]:
+def find_endings(runs: pd.DataFrame) -> tuple[str, Endings]:
     """Return the column that says why the runs ended, and its declaration. Both are empty if the runs have none."""
     model = find_model_or_base(runs) or AgreementModel
     for name, column in model.outcomes.items():
@@ -69,7 +67,7 @@ def find_endings(runs: "pd.DataFrame") -> tuple[str, Endings]:
     return "", Endings(cut=())
 
 
-def find_result_rules(runs: "pd.DataFrame") -> ResultRules:
+def find_result_rules(runs: pd.DataFrame) -> ResultRules:
     """Return the result rules of the model of some runs, or the default ones."""
     model = find_model_or_base(runs) or AgreementModel
     return model.result_rules

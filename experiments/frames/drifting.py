@@ -1,24 +1,20 @@
 """The runs that never come to rest, because their parties keep averaging with a traitor whose quote drifts."""
 
-from typing import TYPE_CHECKING
+lazy import pandas as pd
 
 from ...agents.conducts import conducts
 from ...agents.conducts.drift import Drift
 from ...core.errors import InputError
+from ...core.frame_types import BoolSeries
 from ..user_code.loading import find_known_model
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["mark_drifting_runs"]
 
 _STEPS_TO_LEAVE_RANGE = 100  # for the default rate, and opinions from 0 to 1
 
 
-def mark_drifting_runs(runs: "pd.DataFrame") -> "pd.Series[bool]":
+def mark_drifting_runs(runs: pd.DataFrame) -> BoolSeries:
     """Mark the runs that a drift keeps going, if they have not ended."""
-    import pandas as pd
-
     if runs.empty or not {"model", "conduct", "traitor_nodes", "validity", "steps"} <= set(runs.columns):
         return pd.Series(False, index=runs.index)
 

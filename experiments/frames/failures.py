@@ -4,15 +4,14 @@ Scripts, notebooks and commands all use these texts. As in summaries, a run has 
 """
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+
+lazy import pandas as pd
 
 from ...core.error_places import place_in
 from ...core.errors import escape_control_characters, shorten_text
+from ...core.frame_types import AnySeries, BoolSeries
 from ...models.placements._base import NoRoomError
 from .outcomes import is_ok
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["describe_failed_settings", "describe_first_error", "format_failed_share", "lacks_placement"]
 
@@ -22,12 +21,12 @@ Words = Mapping[str, Mapping[str, str]]
 """For each factor that a message names, the user's words for its levels."""
 
 
-def format_failed_share(runs: "pd.DataFrame") -> str:
+def format_failed_share(runs: pd.DataFrame) -> str:
     """Return words such as "1 of 4 runs" for the runs that failed."""
     return f"{(~is_ok(runs)).sum():,} of {len(runs):,} {'run' if len(runs) == 1 else 'runs'}"
 
 
-def describe_failed_settings(runs: "pd.DataFrame", words: Words, replicates: int) -> str:
+def describe_failed_settings(runs: pd.DataFrame, words: Words, replicates: int) -> str:
     """Return how many runs failed, in all and at each setting. At least one run must have failed.
 
     >>> import pandas as pd
@@ -48,20 +47,20 @@ def describe_failed_settings(runs: "pd.DataFrame", words: Words, replicates: int
     return escape_control_characters(text)
 
 
-def describe_first_error(runs: "pd.DataFrame") -> str:
+def describe_first_error(runs: pd.DataFrame) -> str:
     """Return the number and the error of the first failed run, with the line of the user's code if it has one."""
     first = runs[~is_ok(runs)].iloc[0]
     error = first["error"] if isinstance(first["error"], str) else first["status"]
     return escape_control_characters(f"run {first['run']}: {error}{place_in(first['traceback'])}")
 
 
-def lacks_placement(runs: "pd.DataFrame") -> "pd.Series[bool]":
+def lacks_placement(runs: pd.DataFrame) -> BoolSeries:
     """Return for each run whether it failed before its first step, because `local` found no room for the traitors."""
     errors = runs.reindex(columns=["error"])["error"].astype("string")  # a plain frame can lack this column
     return errors.str.startswith(f"{NoRoomError.__name__}: ", na=False).astype(bool)
 
 
-def _list_settings(runs: "pd.DataFrame", failed: "pd.DataFrame", words: Words, replicates: int) -> str:
+def _list_settings(runs: pd.DataFrame, failed: pd.DataFrame, words: Words, replicates: int) -> str:
     """Return the first settings with failed runs. If there are more, say which levels all of them share."""
     points = runs["run"] // replicates
     if points.nunique() == 1:
@@ -84,7 +83,7 @@ def _list_settings(runs: "pd.DataFrame", failed: "pd.DataFrame", words: Words, r
     return f"{scope}, including {'; '.join(listed)}"
 
 
-def _describe_setting(run: "pd.Series[Any]", words: Words) -> str:
+def _describe_setting(run: AnySeries, words: Words) -> str:
     """Return the levels of a run, such as "network=ring, traitors=2"."""
     is_missing = run.isna()
     levels = []

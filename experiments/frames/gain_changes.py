@@ -7,13 +7,14 @@ but computed from the texts of `models/deals/party_gains.py` when the runs are r
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING
 
 import numpy as np
+lazy import pandas as pd
 
 from ...core.array_types import Flags, Indices
 from ...core.columns import Column
 from ...core.errors import InputError
+from ...core.frame_types import BoolSeries
 from ...models.agreement import AgreementModel
 from ...models.deals.base import DealingModel
 from ...models.deals.party_gains import (
@@ -27,9 +28,6 @@ from ...models.deals.party_gains import (
 )
 from ...models.shares import SHARE
 from .outcomes import is_ok, marks
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = [
     "add_gain_changes",
@@ -56,7 +54,7 @@ def has_gain_changes(model: str, columns: Collection[str]) -> bool:
     return is_society or model in _BUILT_IN
 
 
-def list_changes(runs: "pd.DataFrame") -> list[str]:
+def list_changes(runs: pd.DataFrame) -> list[str]:
     """Return the columns of the runs that are accord's changes. They can be empty."""
     return [name for name in runs.attrs.get(_NOTED, ()) if name in runs.columns]
 
@@ -85,7 +83,7 @@ def refuse_changes(names: Collection[str], changes: Iterable[str], tool: str) ->
         )
 
 
-def find_change(runs: "pd.DataFrame", gain: str) -> str | None:
+def find_change(runs: pd.DataFrame, gain: str) -> str | None:
     """Return the change that belongs to `honest_gain`, `traitor_gain` or `honest_gain_CLASS`; otherwise None.
 
     >>> from accord import sweep
@@ -99,12 +97,12 @@ def find_change(runs: "pd.DataFrame", gain: str) -> str | None:
     return change if change in list_changes(runs) else None
 
 
-def list_group_changes(runs: "pd.DataFrame", change: str) -> list[str]:
+def list_group_changes(runs: pd.DataFrame, change: str) -> list[str]:
     """Return the columns that divide `honest_change` or `traitor_change` by class or role."""
     return [name for name in list_changes(runs) if name.startswith(f"{change}_")]
 
 
-def mark_unchanged_runs(runs: "pd.DataFrame") -> "pd.Series[bool]":
+def mark_unchanged_runs(runs: pd.DataFrame) -> BoolSeries:
     """Mark the finished runs without traitors.
 
     If such a run is subtracted from another, all its changes count as 0, although `traitor_change` has no value in it.
@@ -113,7 +111,7 @@ def mark_unchanged_runs(runs: "pd.DataFrame") -> "pd.Series[bool]":
     return marks(runs["traitor_nodes"] == "") & is_ok(runs)
 
 
-def describe_changes(runs: "pd.DataFrame") -> dict[str, Column]:
+def describe_changes(runs: pd.DataFrame) -> dict[str, Column]:
     """Return the dtype, the unit and the meaning of each change that the runs have."""
     columns = {}
     for name in list_changes(runs):
@@ -154,7 +152,7 @@ def _list_count_factors(factors: Collection[str]) -> list[str]:
 
 
 def find_baselines(
-    runs: "pd.DataFrame", texts: Sequence[str | None], factors: Collection[str], model: str
+    runs: pd.DataFrame, texts: Sequence[str | None], factors: Collection[str], model: str
 ) -> Indices:
     """Return the position of each run's baseline in the frame, or -1 if it has none with the same parties.
 
@@ -184,7 +182,7 @@ def find_baselines(
     return baselines
 
 
-def _mark_runs_without_traitors(runs: "pd.DataFrame", factors: Collection[str]) -> Flags:
+def _mark_runs_without_traitors(runs: pd.DataFrame, factors: Collection[str]) -> Flags:
     """Mark the runs that have no traitors. For a failed run, only its factors can show this."""
     has_none = marks(runs["traitor_nodes"] == "")
     for factor in _list_count_factors(factors):
@@ -193,7 +191,7 @@ def _mark_runs_without_traitors(runs: "pd.DataFrame", factors: Collection[str]) 
 
 
 def _match_runs(
-    runs: "pd.DataFrame", factors: Sequence[str], is_candidate: Flags, texts: Sequence[str | None]
+    runs: pd.DataFrame, factors: Sequence[str], is_candidate: Flags, texts: Sequence[str | None]
 ) -> list[int | None]:
     """Return for each run the position of a candidate with the same seed and the same levels of some factors.
 
@@ -208,13 +206,11 @@ def _match_runs(
     return [candidate_of_key.get(key) for key in keys]
 
 
-def add_gain_changes(runs: "pd.DataFrame", texts: Sequence[str | None], baselines: Indices) -> "pd.DataFrame":
+def add_gain_changes(runs: pd.DataFrame, texts: Sequence[str | None], baselines: Indices) -> pd.DataFrame:
     """Return the runs with the changes as their last columns. A column that the runs already have stays as it is.
 
     `texts` has the stored gains of each run, and `baselines` is the result of `find_baselines`.
     """
-    import pandas as pd
-
     text_of_row = {row: text for row, text in enumerate(texts) if text is not None}
     rows = np.array([*text_of_row], dtype=np.intp)
     places, group_lists = find_distinct_groups(text_of_row.values())

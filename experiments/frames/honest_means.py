@@ -5,12 +5,10 @@ known whether another run has a reporter with the same name, and which columns t
 """
 
 from collections.abc import Collection
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from ...models.records import HONEST_MEAN_PREFIX
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = [
     "append_honest_means",
@@ -27,24 +25,24 @@ _NOTED = "honest_means"  # the key in the `attrs` of a frame that lists accord's
 class _Names(list[str]):
     """A constant list for `attrs`. pandas would copy a plain one, name by name, in each operation on a column."""
 
-    def __deepcopy__(self, _memo: object) -> "_Names":
+    def __deepcopy__(self, _memo: object) -> _Names:
         return self
 
     def __reduce__(self) -> tuple[type, tuple[list[str]]]:
         return list, ([*self],)  # a pickled frame must open without accord
 
 
-def is_honest_mean(frame: "pd.DataFrame", name: str) -> bool:
+def is_honest_mean(frame: pd.DataFrame, name: str) -> bool:
     """Return whether a column is one of `list_honest_means`."""
     return name in frame.columns and name in frame.attrs.get(_NOTED, ())
 
 
-def list_honest_means(frame: "pd.DataFrame") -> list[str]:
+def list_honest_means(frame: pd.DataFrame) -> list[str]:
     """Return the columns `honest_NAME` that accord has added to a frame of runs or of steps."""
     return [name for name in frame.attrs.get(_NOTED, ()) if name in frame.columns]
 
 
-def find_honest_mean(frame: "pd.DataFrame", name: str) -> str | None:
+def find_honest_mean(frame: pd.DataFrame, name: str) -> str | None:
     """Return the column with the honest agents' mean of a result; None if the frame has none."""
     honest_name = f"honest_{name}"
     return honest_name if is_honest_mean(frame, honest_name) else None
@@ -67,10 +65,8 @@ def list_stored_names(columns: Collection[str]) -> list[str]:
     return [*columns, *(HONEST_MEAN_PREFIX + name for name in reporters)]
 
 
-def append_honest_means(frame: "pd.DataFrame", hidden: "pd.DataFrame") -> "pd.DataFrame":
+def append_honest_means(frame: pd.DataFrame, hidden: pd.DataFrame) -> pd.DataFrame:
     """Return a frame with the honest means among its hidden columns, as its last columns."""
-    import pandas as pd
-
     names = name_honest_means([*frame.columns, *hidden.columns])
     if not names:
         return frame

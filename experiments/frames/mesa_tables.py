@@ -2,23 +2,20 @@
 
 import json
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy import pandas as pd
 
 from ...core.columns import choose_unused_column_names
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["unpack_tables"]
 
 
-def unpack_tables(stored: "pd.DataFrame") -> dict[str, "pd.DataFrame"]:
+def unpack_tables(stored: pd.DataFrame) -> dict[str, pd.DataFrame]:
     """Return each table with the rows of all runs. `stored` has one row for each run and table.
 
     The column `run` comes first. If a table has a column with this name, it becomes `run_reported`.
     """
-    import pandas as pd
-
     names: dict[str, dict[str, None]] = defaultdict(lambda: {"run": None})  # also of tables without rows
     rows: dict[str, list[dict[str, Any]]] = defaultdict(list)
     for run, table, text in zip(stored["run"].tolist(), stored["table"], stored["columns"], strict=True):

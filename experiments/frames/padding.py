@@ -11,13 +11,13 @@ Summaries, plots, tests of significance, comparisons, `until` and `attack` all u
 method. The benchmark `coverage` measures how often its intervals miss the mean, and how often they find an effect.
 """
 
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
+lazy import pandas as pd
 
-if TYPE_CHECKING:
-    import pandas as pd
+from ...core.frame_types import AnySeries, BoolSeries
 
 __all__ = [
     "CHANGE",
@@ -55,14 +55,12 @@ def compute_padding_weights(
     return np.where(counts > 1, fractions**2, 0.0)  # a single value has no interval
 
 
-def describe_samples(values: "pd.Series[Any]", groups: ArrayLike, padding: Padding | None) -> "pd.DataFrame":
+def describe_samples(values: AnySeries, groups: ArrayLike, padding: Padding | None) -> pd.DataFrame:
     """Return the `mean`, its standard error `sem`, and the `count` of each group's sample, including any padding.
 
     The values are independent, and `groups` has the number of each one's group. The column `is_padded` marks the groups
     whose added values have a weight.
     """
-    import pandas as pd
-
     numbers = values.to_numpy(dtype=float, na_value=np.nan)
     labels, places = np.unique(np.asarray(groups, dtype=np.int64), return_inverse=True)
     plain = pd.Series(numbers).groupby(places).agg(["mean", "sem", "count", "var"]).set_axis(labels)
@@ -80,12 +78,12 @@ def describe_samples(values: "pd.Series[Any]", groups: ArrayLike, padding: Paddi
     return pd.DataFrame({"mean": mean, "sem": error, "count": count, "is_padded": weights > 0})
 
 
-def is_within(values: "pd.Series[Any]", bounds: tuple[float, float]) -> bool:
+def is_within(values: AnySeries, bounds: tuple[float, float]) -> bool:
     """Return whether all known values lie between two bounds, apart from rounding errors."""
     return bool(mark_within(values, bounds).all())
 
 
-def mark_within(values: "pd.Series[Any]", bounds: tuple[float, float]) -> "pd.Series[bool]":
+def mark_within(values: AnySeries, bounds: tuple[float, float]) -> BoolSeries:
     """Mark the values that are missing or lie between two bounds, apart from rounding errors."""
     low, high = bounds
     return (values.isna() | values.between(low - _ROUNDING, high + _ROUNDING)).astype(bool)

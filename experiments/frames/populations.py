@@ -6,11 +6,12 @@ notes on means need both facts.
 
 from collections.abc import Collection, Mapping
 from sys import intern
-from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
+lazy import pandas as pd
 
+from ...core.frame_types import FloatSeries, TextSeries
 from ...models.deals.party_gains import GAINS_COLUMN, NODE_GAINS_COLUMN, count_group_members, read_header
 from ...models.records import OBSERVERS_COLUMN
 from ...models.society.class_gains import list_class_gains
@@ -18,11 +19,7 @@ from .gain_changes import list_changes
 from .honest_means import is_honest_mean
 from .outcomes import is_ok
 from .regrouping import compute_shifts
-
-if TYPE_CHECKING:
-    import pandas as pd
-
-    from ..result import Result
+lazy from ..result import Result
 
 __all__ = ["Populations", "compute_pair_shifts", "describe_observers", "list_gains"]
 
@@ -40,9 +37,7 @@ class Populations:
 
     _node_gains: Mapping[int, str] = {}  # by run; old pickles lack it
 
-    def __init__(self, numbers: NDArray[np.int64], hidden: "pd.DataFrame", replicates: int) -> None:
-        import pandas as pd
-
+    def __init__(self, numbers: NDArray[np.int64], hidden: pd.DataFrame, replicates: int) -> None:
         self._replicates = replicates
         has_observers = hidden.filter([OBSERVERS_COLUMN]).notna().any(axis=1)
         self._runs_with_observers = numbers[has_observers.to_numpy()]
@@ -55,19 +50,19 @@ class Populations:
             self._node_gains = {run: text for run, text in cells if isinstance(text, str)}
 
     def regroup_controls(
-        self, runs: "pd.DataFrame", treated: NDArray[np.intp], partners: NDArray[np.intp]
-    ) -> "pd.DataFrame | None":
+        self, runs: pd.DataFrame, treated: NDArray[np.intp], partners: NDArray[np.intp]
+    ) -> pd.DataFrame | None:
         """Return the shifts that give each honest control the groups of its partner; None without such controls."""
         if not self._node_gains:
             return None
         headers = dict(zip(self._header_by_run.index.tolist(), self._header_by_run.tolist(), strict=True))
         return compute_shifts(runs, (treated, partners), headers, self._node_gains)
 
-    def read_texts(self, runs: "pd.DataFrame") -> "tuple[pd.Series[str], pd.Series[str]]":
+    def read_texts(self, runs: pd.DataFrame) -> tuple[TextSeries, TextSeries]:
         """Return the header of each run, and the gains of its nodes if it is an honest control; otherwise NaN."""
         return runs["run"].map(self._header_by_run), runs["run"].map(self._node_gains)
 
-    def describe_observers(self, runs: "pd.DataFrame", names: Collection[str]) -> list[str]:
+    def describe_observers(self, runs: pd.DataFrame, names: Collection[str]) -> list[str]:
         """Return sentences on whom some results cover, if a run has recorded observers."""
         if not runs["run"].isin(self._runs_with_observers).any():
             return []
@@ -79,7 +74,7 @@ class Populations:
             sentences.append(_MEANS_INCLUDE_OBSERVERS)
         return sentences
 
-    def can_size_vary(self, runs: "pd.DataFrame", group: str, *, of_traitors: bool) -> bool:
+    def can_size_vary(self, runs: pd.DataFrame, group: str, *, of_traitors: bool) -> bool:
         """Return whether the replicates of some setting can differ in the number of a group's honest members.
 
         A group is a role or a class. With `of_traitors`, its traitors are counted instead. If the numbers are unknown,
@@ -99,21 +94,21 @@ class Populations:
         return bool((varies["size"] | may_vary).any())
 
 
-def describe_observers(result: "Result", names: Collection[str]) -> list[str]:
+def describe_observers(result: Result, names: Collection[str]) -> list[str]:
     """Return the sentences that say whether some columns of a sweep cover its observers; usually none."""
     populations = result._find_populations()
     return [] if populations is None else populations.describe_observers(result.runs, names)
 
 
 def compute_pair_shifts(
-    result: "Result", treated: NDArray[np.intp], partners: NDArray[np.intp]
-) -> "dict[str, pd.Series[float]]":
+    result: Result, treated: NDArray[np.intp], partners: NDArray[np.intp]
+) -> dict[str, FloatSeries]:
     """Return by column what must be added to some differences, so that both runs of a pair have the same groups."""
     populations = result._find_populations()
     shifts = None if populations is None else populations.regroup_controls(result.runs, treated, partners)
     return {} if shifts is None else {name: shifts[name] for name in shifts.columns}
 
 
-def list_gains(runs: "pd.DataFrame") -> list[str]:
+def list_gains(runs: pd.DataFrame) -> list[str]:
     """Return the names of the mean gains and of their changes."""
     return ["honest_gain", "traitor_gain", *list_changes(runs), *list_class_gains(runs)]

@@ -4,12 +4,12 @@ Only settings count. A condition that merely held in all runs, such as honest wi
 """
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+lazy import pandas as pd
+
+from ...core.frame_types import BoolSeries
 from .outcomes import marks
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["LEDGER_MODEL", "mark_proven_zeros", "note_ledger_code"]
 
@@ -20,12 +20,12 @@ _DEFAULT_MECHANISM = "quorum"
 _VOTING_MECHANISMS = ("quorum", "signed-quorum", "signed-median")
 
 
-def note_ledger_code(runs: "pd.DataFrame", code: Mapping[str, Any]) -> None:
+def note_ledger_code(runs: pd.DataFrame, code: Mapping[str, Any]) -> None:
     """Note in the runs of `price-ledger` whether all their code is accord's own. `code` has the sweep's checksums."""
     runs.attrs[_NOTED] = not code.get("model")  # this checksum covers all definitions of the user
 
 
-def mark_proven_zeros(runs: "pd.DataFrame", name: str) -> "pd.Series[bool] | None":
+def mark_proven_zeros(runs: pd.DataFrame, name: str) -> BoolSeries | None:
     """Mark the runs whose settings prove that `false_share` is 0. Return None for other results and models."""
     if name != "false_share" or _NOTED not in runs.attrs or "traitor_nodes" not in runs:
         return None

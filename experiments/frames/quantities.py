@@ -5,15 +5,14 @@ This module declares those that need only verdicts. It collects the others from 
 
 from importlib import import_module
 from pathlib import Path
-from typing import TYPE_CHECKING
+
+lazy from pandas import DataFrame
 
 from ... import models
 from ...core.columns import Quantity, combine_properties
+from ...core.frame_types import BoolSeries
 from ...models.messages.quantities import JUDGED, SOLVED, is_solved
 from .declarations import find_endings
-
-if TYPE_CHECKING:
-    from pandas import DataFrame, Series
 
 __all__ = [
     "COMBINED",
@@ -27,7 +26,7 @@ __all__ = [
 ]
 
 
-def is_blocked(runs: "DataFrame") -> "Series[bool]":
+def is_blocked(runs: DataFrame) -> BoolSeries:
     """Mark the runs in which honest parties wait forever. The verdict leaves them open if nothing was guaranteed."""
     name, endings = find_endings(runs)
     has_blocked_ending = runs[name] == endings.blocked if endings.blocked else False

@@ -5,35 +5,30 @@ conduct to pass on. The plain difference of the two means would then show who ha
 """
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
+lazy import pandas as pd
 
 from ...models.deals.party_gains import decode_gains, read_traitors, sum_gains_by_group
 from ...models.society.moves import mark_runs_with_moves
 from .gain_changes import find_change
 
-if TYPE_CHECKING:
-    import pandas as pd
-
 __all__ = ["compute_shifts"]
 
 
 def compute_shifts(
-    runs: "pd.DataFrame",
+    runs: pd.DataFrame,
     pairs: tuple[NDArray[np.intp], NDArray[np.intp]],
     headers: Mapping[int, str],
     node_gains: Mapping[int, str],
-) -> "pd.DataFrame":
+) -> pd.DataFrame:
     """Return what must be added to the differences of some pairs, so that both runs have the liars' groups.
 
     `pairs` has the positions of the treated runs and of their partners, or -1. The two mappings have the stored texts
     by the number of the run. The result has the labels of the treated runs that need a shift. The shift is NaN if the
     honest run has further traitors.
     """
-    import pandas as pd
-
     has_moves = mark_runs_with_moves(runs).to_numpy()
     numbers = runs["run"].to_numpy()
     shifts = {}
@@ -74,7 +69,7 @@ def _average_by_side(text: str, traitors: list[int]) -> dict[str, float]:
 
 
 def _shift_columns(
-    runs: "pd.DataFrame", pair: tuple[int, int], means: Mapping[str, float], are_comparable: bool
+    runs: pd.DataFrame, pair: tuple[int, int], means: Mapping[str, float], are_comparable: bool
 ) -> dict[str, float]:
     """Return the shifts of one pair. Among the same agents, a change differs by as much as its gain."""
     treated, partner = pair

@@ -1,15 +1,14 @@
 """The column `rivals` of negotiations. With a capacity and without roles, all parties play `tactic`."""
 
 from collections.abc import Iterable, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-if TYPE_CHECKING:
-    import pandas as pd
+lazy import pandas as pd
 
 __all__ = ["drop_replaced_runs", "fill_played_rivals", "list_played_levels"]
 
 
-def fill_played_rivals(runs: "pd.DataFrame", replicates: int) -> "pd.DataFrame":
+def fill_played_rivals(runs: pd.DataFrame, replicates: int) -> pd.DataFrame:
     """Return the frame of runs in which `rivals` is the tactic that played, and not a level that was replaced.
 
     Factors such as `rivals.beta` are empty in these runs.
@@ -32,7 +31,7 @@ def fill_played_rivals(runs: "pd.DataFrame", replicates: int) -> "pd.DataFrame":
 
 
 def list_played_levels(
-    runs: "pd.DataFrame", factors: Mapping[str, tuple[Any, ...]]
+    runs: pd.DataFrame, factors: Mapping[str, tuple[Any, ...]]
 ) -> dict[str, tuple[Any, ...]]:
     """Return the planned and the played levels of each factor whose column can differ from the design."""
     if "rivals" not in factors:
@@ -40,7 +39,7 @@ def list_played_levels(
     return {"rivals": tuple(dict.fromkeys([*factors["rivals"], *runs["rivals"]]))}
 
 
-def drop_replaced_runs(runs: "pd.DataFrame", factors: Iterable[str]) -> "pd.DataFrame":
+def drop_replaced_runs(runs: pd.DataFrame, factors: Iterable[str]) -> pd.DataFrame:
     """Return the runs without those in which one of the factors belongs to a tactic that did not play."""
     return runs.dropna(subset=[name for name in factors if name.startswith("rivals.")])
 

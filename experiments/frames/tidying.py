@@ -2,15 +2,14 @@
 
 import re
 from collections.abc import Iterable, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy import pandas as pd
 
 from ...core.columns import choose_unused_column_names
 from ...models.verdict import Status
 from ..designs.level_forms import level_to_label
 from .outcomes import is_property
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["tidy_runs_frame"]
 
@@ -19,7 +18,7 @@ _PLAIN_DTYPES = {"Int64": "int64", "boolean": "bool"}
 _VERDICTS = [str(status) for status in (Status.VIOLATED, Status.INCONCLUSIVE, Status.HELD)]
 
 
-def tidy_runs_frame(runs: "pd.DataFrame", levels: Mapping[str, Iterable[Any]]) -> "pd.DataFrame":
+def tidy_runs_frame(runs: pd.DataFrame, levels: Mapping[str, Iterable[Any]]) -> pd.DataFrame:
     """Return a copy of the frame of runs with ordered categories, plain dtypes and plain names.
 
     Examples
@@ -30,8 +29,6 @@ def tidy_runs_frame(runs: "pd.DataFrame", levels: Mapping[str, Iterable[Any]]) -
     >>> tidy.dtypes.astype(str).to_dict()
     {'rule': 'category', 'network_n': 'int64', 'rounds': 'float64'}
     """
-    import pandas as pd
-
     # The categories of a factor are its levels, and those of a property are the verdicts, from the worst to the best.
     categories_by_name = {}
     for factor, factor_levels in levels.items():

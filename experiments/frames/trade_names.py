@@ -1,13 +1,12 @@
 """Further names for results of negotiations: `price`, and in the domain `trade` `buyer_gain` and `seller_gain`."""
 
 from collections.abc import Collection, Iterable
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from ...core.errors import InputError
+from ...core.frame_types import BoolSeries, FloatSeries
 from ...models.records import find_price_column
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = [
     "ROLE_GAINS",
@@ -32,7 +31,7 @@ def depends_on_domain(name: str, columns: Collection[str]) -> bool:
     return name in TRADE_NAMES or name.startswith("issue_")
 
 
-def add_trade_names(runs: "pd.DataFrame") -> "pd.DataFrame":
+def add_trade_names(runs: pd.DataFrame) -> pd.DataFrame:
     """Return the runs with the further names that apply to some of them. A column of the user keeps its name.
 
     The gains are missing in domains other than `trade`, whose first party need not be a buyer.
@@ -55,18 +54,18 @@ def add_trade_names(runs: "pd.DataFrame") -> "pd.DataFrame":
     return runs.assign(**{name: column for name, column in columns.items() if name not in runs})
 
 
-def find_trade_side(runs: "pd.DataFrame", name: str) -> str:
+def find_trade_side(runs: pd.DataFrame, name: str) -> str:
     """Return "buyer" or "seller" for the stored column with that side's gain, if all runs are trades; else ""."""
     sides = [alias for alias in ROLE_GAINS if name in (ROLE_GAINS[alias], TRADE_NAMES[alias])]
     are_trades = bool(sides) and "outcome_count" in runs and _mark_trades(runs).all()
     return sides[0].removesuffix("_gain") if are_trades else ""
 
 
-def _mark_trades(runs: "pd.DataFrame") -> "pd.Series[bool]":
+def _mark_trades(runs: pd.DataFrame) -> BoolSeries:
     return runs.reindex(columns=["domain"])["domain"].astype(str).str.match(r"trade(?:\(|$)", na=False)
 
 
-def add_needed_trade_names(runs: "pd.DataFrame", names: Iterable[str]) -> "pd.DataFrame":
+def add_needed_trade_names(runs: pd.DataFrame, names: Iterable[str]) -> pd.DataFrame:
     """Add the further names if one of them is needed. Raise InputError if it applies to none of the negotiations."""
     needed = [name for name in names if name in TRADE_NAMES and depends_on_domain(name, runs.columns)]
     if not needed:
@@ -87,7 +86,7 @@ def add_needed_trade_names(runs: "pd.DataFrame", names: Iterable[str]) -> "pd.Da
     return runs
 
 
-def _read_prices(runs: "pd.DataFrame") -> "pd.Series[float]":
+def _read_prices(runs: pd.DataFrame) -> FloatSeries:
     """Return the price of each run. Its column depends on the run's domain: the price of a flat is its rent."""
     candidates = runs[[name for name in runs.columns if find_price_column([name])]].astype("float64")
     prices = candidates.sum(axis=1).where(candidates.count(axis=1) == 1)

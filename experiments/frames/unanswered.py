@@ -5,13 +5,12 @@ The frames apply the rule when they are read, so it holds for all folders, and n
 """
 
 from collections.abc import Collection, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy import pandas as pd
 
 from ...models.agreement import USAGE
 from ...models.deals.deal import UNANSWERED
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["has_llm_negotiation_columns", "status_by_ending", "without_unanswered"]
 
@@ -35,10 +34,8 @@ def status_by_ending(row: Mapping[Any, Any]) -> str | None:
     return next((ending.value for ending in UNANSWERED if ending in endings), None)
 
 
-def without_unanswered(runs: "pd.DataFrame") -> "pd.DataFrame":
+def without_unanswered(runs: pd.DataFrame) -> pd.DataFrame:
     """Return a frame of runs in which these runs have their status, an error, and no results apart from `ended`."""
-    import pandas as pd
-
     statuses = pd.Series([*map(status_by_ending, runs.to_dict("records"))], index=runs.index, dtype=object)
     is_unanswered = statuses.notna()
     if not is_unanswered.any():

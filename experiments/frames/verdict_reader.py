@@ -1,13 +1,13 @@
 """Decide in which runs several properties held together."""
 
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
+lazy import pandas as pd
 
-if TYPE_CHECKING:
-    import pandas as pd
+from ...core.frame_types import BoolSeries
 
 __all__ = ["JointVerdicts", "VerdictReader"]
 
@@ -31,12 +31,12 @@ class VerdictReader:
         Marks the runs that did not fail.
     """
 
-    def __init__(self, runs: "pd.DataFrame", is_ok: "pd.Series[bool]") -> None:
+    def __init__(self, runs: pd.DataFrame, is_ok: BoolSeries) -> None:
         self._runs = runs
         self._is_ok = is_ok.to_numpy()
         self._factorised: dict[str, tuple[NDArray[np.intp], list[Any]]] = {}
 
-    def combine_verdicts(self, properties: Sequence[str], fails: "pd.Series[bool] | None") -> JointVerdicts:
+    def combine_verdicts(self, properties: Sequence[str], fails: BoolSeries | None) -> JointVerdicts:
         """Return whether the properties held together, by the rule that `outcomes.decide_properties` states."""
         has_failed = np.zeros(len(self._runs), dtype=bool)
         if fails is not None:

@@ -7,9 +7,10 @@ The identity of a sweep has its levels, but not the sizes that a model derives f
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard
+from typing import Any, NamedTuple, TypeGuard
 
 import numpy as np
+lazy import pandas as pd
 
 from ...core.errors import InputError, SettingWarning
 from ...core.parameters import has_own_code, is_of_accord
@@ -31,9 +32,6 @@ from ..migration.network_summaries import read_network_sizes
 from ..storage.revisions import advise_first_version, has_other_revision
 from ..storage.shards import read_run_numbers_and_statuses, read_table
 from ..user_code.provenance import read_package_versions
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["StoredNetworks"]
 

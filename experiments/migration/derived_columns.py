@@ -1,18 +1,15 @@
 """Keep the derived columns of old folders as their versions showed them, because papers may quote these frames."""
 
-from typing import TYPE_CHECKING
+lazy import pandas as pd
 
 from ..frames.outcomes import has_lost_quorum, is_cut
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["restore_derived_columns"]
 
 _LAST_REVISION_WITH_OPEN_ANSWERS = 2
 
 
-def restore_derived_columns(runs: "pd.DataFrame", revision: int) -> "pd.DataFrame":
+def restore_derived_columns(runs: pd.DataFrame, revision: int) -> pd.DataFrame:
     """Return the runs, with `all_answered` missing where the folder's version left it open.
 
     That version did so in every cut run with open commands. Summaries and figures derive the column again, so they

@@ -7,6 +7,7 @@ from math import inf, isfinite
 import networkx as nx
 
 from ...agents.messages.machine import Value
+from ...core.graph_types import DiGraphOf
 from ...core.printing import escape_unprintable_text
 from ...models.catalogue.generals import Generals
 
@@ -91,13 +92,13 @@ class Exploration(Mapping[str, Answer]):
     expected_states: float = inf
     decisions: frozenset[Value] = frozenset()
     expected_rounds: float | None = None
-    graph: Callable[[], "nx.DiGraph[int]"] = field(default=nx.DiGraph, repr=False, compare=False)
+    graph: Callable[[], DiGraphOf[int]] = field(default=nx.DiGraph, repr=False, compare=False)
     inputs: tuple[tuple[Value, ...], ...] = ()
     all_inputs: bool = False
     conditions: str = ""
 
     @classmethod
-    def joined(cls, parts: Sequence["Exploration"], *, all_inputs: bool) -> "Exploration":
+    def joined(cls, parts: Sequence[Exploration], *, all_inputs: bool) -> Exploration:
         """Return the answers for several vectors of inputs. A property that fails has its shortest counterexample."""
         if len(parts) == 1:
             return replace(parts[0], all_inputs=all_inputs)

@@ -68,6 +68,7 @@ from .draws import check_random_network_can_fit
 from .listed_seeds import add_listed_seeds, read_listed_seeds
 from .plan import Plan, check_integer, check_seed
 from .precision import Precision
+lazy from ..designs.own_levels import import_classes_and_rename_levels
 
 __all__ = ["DESIGNS", "build_plan"]
 
@@ -255,8 +256,6 @@ def _import_classes(space: _Space) -> _Space:
     """Import the classes that levels name, because only a class shows which parameters it has."""
     if ".py:" not in repr((space.factors, space.nested, space.control)):
         return space
-    from ..designs.own_levels import import_classes_and_rename_levels  # this module needs designs itself
-
     # the import shortens the paths, so the typed texts must be read first
     factors = import_classes_and_rename_levels(_parse_factors(space.factors))
     nested = {condition: _parse_factors(below) for condition, below in space.nested.items()}

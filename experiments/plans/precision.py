@@ -19,23 +19,22 @@ References
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Final, Self
+from typing import Any, Final, Self
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from scipy.special import betaincinv, stdtrit
+lazy import pandas as pd
 
 from ...core.array_types import Flags, Values
 from ...core.columns import Column
 from ...core.errors import InputError, UnknownNameError, quote_value
+from ...core.frame_types import AnySeries
 from ..frames.bounds import clip_limits, has_declared_share
 from ..frames.derived import list_derived_quantities
 from ..frames.outcomes import find_quantity, gaps_of, may_end_later, outcome_ends
 from ..frames.padding import SHARE, Padding, describe_samples
 from ..frames.trade_names import depends_on_domain
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["Precision", "intervals", "share_limits"]
 
@@ -105,7 +104,7 @@ class Precision:
             found.append(min(2 * found[-1], self.most))
         return tuple(found)
 
-    def next(self, runs: "pd.DataFrame", points: Integers, done: Integers) -> Integers:
+    def next(self, runs: pd.DataFrame, points: Integers, done: Integers) -> Integers:
         """Return the number of replicates that each point needs.
 
         `points` has the point of each run, and `done` has the number of finished replicates at each point. A point that
@@ -120,7 +119,7 @@ class Precision:
         return np.maximum(following, done)
 
     def compute_intervals(
-        self, runs: "pd.DataFrame", outcome: str, points: Integers, size: int
+        self, runs: pd.DataFrame, outcome: str, points: Integers, size: int
     ) -> list[tuple[Values, Values]]:
         """Return the limits of an outcome's mean at each point, for the lower and for the upper end of its range."""
         ends = outcome_ends(runs, outcome)
@@ -130,7 +129,7 @@ class Precision:
         return [self._compute_share_limits(runs, outcome, end, points, size) for end in ends]
 
     def _compute_share_limits(
-        self, runs: "pd.DataFrame", outcome: str, values: "pd.Series[Any]", points: Integers, size: int
+        self, runs: pd.DataFrame, outcome: str, values: AnySeries, points: Integers, size: int
     ) -> tuple[Values, Values]:
         """Return the padded limits of a share, or exact ones at the points where it is a yes or no in all runs."""
         padded = intervals(values, points, size, len(self.rounds), SHARE)
@@ -144,7 +143,7 @@ class Precision:
             )
         return limits[0], limits[1]
 
-    def wide(self, runs: "pd.DataFrame", points: Integers, size: int) -> dict[str, Flags]:
+    def wide(self, runs: pd.DataFrame, points: Integers, size: int) -> dict[str, Flags]:
         """Return for each outcome whether its interval at each point is too wide. Each end of a range has its own."""
         found = {}
         for outcome, width in self.widths.items():
@@ -159,7 +158,7 @@ class Precision:
             found[outcome] = ~np.all(narrow, axis=0)
         return found
 
-    def describe_uncertain_outcomes(self, runs: "pd.DataFrame", points: Integers, size: int) -> list[str]:
+    def describe_uncertain_outcomes(self, runs: pd.DataFrame, points: Integers, size: int) -> list[str]:
         """Return a line for each outcome that is still uncertain, or that some runs did not decide or finish."""
         lines = []
         for outcome, wide in self.wide(runs, points, size).items():
@@ -185,7 +184,7 @@ class Precision:
 
 
 def intervals(
-    values: "pd.Series[Any]", points: Integers, size: int, rounds: int = 1, padding: Padding | None = None
+    values: AnySeries, points: Integers, size: int, rounds: int = 1, padding: Padding | None = None
 ) -> tuple[Values, Values]:
     """Return the lower and upper limits of the mean at each point.
 

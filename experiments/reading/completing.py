@@ -1,6 +1,6 @@
 """Completing the frame of runs with the values that follow from the stored columns."""
 
-from typing import TYPE_CHECKING
+lazy import pandas as pd
 
 from ..folders.layout import Layout
 from ..folders.manifest_keys import Manifest
@@ -14,13 +14,10 @@ from ..storage.manifest import has_means
 from ..storage.revisions import get_revision
 from ..user_code.loading import find_known_model
 
-if TYPE_CHECKING:
-    import pandas as pd
-
 __all__ = ["complete_runs_frame", "needs_legacy_witnesses_column"]
 
 
-def complete_runs_frame(runs: "pd.DataFrame", manifest: Manifest, layout: Layout) -> "pd.DataFrame":
+def complete_runs_frame(runs: pd.DataFrame, manifest: Manifest, layout: Layout) -> pd.DataFrame:
     """Return the stored frame of runs as users see it."""
     runs = fill_idle_runs(runs, has_means=has_means(manifest))
     runs = fill_played_rivals(runs, layout.replicates)

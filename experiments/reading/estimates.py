@@ -1,8 +1,9 @@
 """Estimates: the means that ended the replicates of a sweep, with their intervals."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
+lazy import pandas as pd
 
 from ...core.errors import InputError
 from ..frames.bounds import clip_limits
@@ -10,16 +11,12 @@ from ..frames.outcomes import gaps_of, is_cut, is_ok, outcome_ends
 from ..frames.summary_names import summary_names
 from ..frames.trade_names import add_needed_trade_names
 from ..plans.precision import Precision
-
-if TYPE_CHECKING:
-    import pandas as pd
-
-    from ..result import Result
+lazy from ..result import Result
 
 __all__ = ["estimates"]
 
 
-def estimates(result: "Result") -> "pd.DataFrame":
+def estimates(result: Result) -> pd.DataFrame:
     """Return the means that ended the replicates of a sweep, with their 95 % intervals.
 
     Parameters
@@ -44,8 +41,6 @@ def estimates(result: "Result") -> "pd.DataFrame":
     InputError
         If the number of replicates did not depend on a precision.
     """
-    import pandas as pd
-
     if "until" not in result.manifest:
         raise InputError(
             f"{result.folder} has a fixed number of replicates", "repeat the sweep with until=..."

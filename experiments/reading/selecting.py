@@ -5,7 +5,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from math import isclose, isfinite
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -26,16 +26,14 @@ from ..frames.rivals import drop_replaced_runs, list_played_levels
 from ..storage.manifest import get_stored_files
 from ..stored_code.stored_files import NO_FILES, StoredFiles
 from ..user_code.loading import find_known_model
-
-if TYPE_CHECKING:
-    from ..result import Result
+lazy from ..result import Result
 
 __all__ = ["mark_points_with_levels", "select_run_numbers"]
 
 _ROUNDING = 1e-13  # relative size of the rounding errors of levels, as in those of `np.linspace`
 
 
-def select_run_numbers(result: "Result", given: Mapping[str, Any]) -> NDArray[np.int64]:
+def select_run_numbers(result: Result, given: Mapping[str, Any]) -> NDArray[np.int64]:
     """Return the numbers of the runs that have one of the given levels of each factor."""
     files = get_stored_files(result.folder, result.manifest)
     model = find_known_model(result.model)
@@ -60,7 +58,7 @@ def select_run_numbers(result: "Result", given: Mapping[str, Any]) -> NDArray[np
 
 
 def _expand_shorthands(
-    scenario_class: type[Scenario], result: "Result", wanted: dict[str, Any]
+    scenario_class: type[Scenario], result: Result, wanted: dict[str, Any]
 ) -> dict[str, Any]:
     """Return the wanted levels, in which the shorthands "byzantine" and "weak-spots" have become several levels.
 
@@ -77,7 +75,7 @@ def _expand_shorthands(
     return {**wanted, **expand_attacks(scenario_class, expandable, without=excluded)}
 
 
-def _resolve_level_names(result: "Result", factor: str, wanted: Any) -> Any:
+def _resolve_level_names(result: Result, factor: str, wanted: Any) -> Any:
     """Return the wanted level or levels of a factor. A name that the user gave to a level is replaced by the level."""
     if isinstance(wanted, Iterator):  # an iterator can be read only once
         wanted = expand_levels(wanted, factor, distinct=False)

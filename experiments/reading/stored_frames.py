@@ -9,15 +9,17 @@ from collections.abc import Collection, Iterable, Mapping
 from copy import copy
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Self
+from typing import Self
 
 import numpy as np
 from numpy.typing import NDArray
+lazy import pandas as pd
 
 from ...core.cautions import Caution
 from ...core.columns import Column
 from ...core.errors import InputError
 from ...core.frame_copies import ReturnsFrameCopies
+from ...core.frame_types import AnySeries
 from ...models.agreement import AgreementModel
 from ...models.deals.base import DealingScenario
 from ...models.deals.party_gains import GAINS_COLUMN
@@ -41,9 +43,6 @@ from ..user_code.loading import find_known_model
 from .completing import complete_runs_frame, needs_legacy_witnesses_column
 from .open_folder import OpenFolder, PickledState
 
-if TYPE_CHECKING:
-    import pandas as pd
-
 __all__ = ["StoredFrames"]
 
 # `del` copies no values, unlike `drop`, but each use takes longer the more columns a frame has
@@ -56,7 +55,7 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
     _baselines: NDArray[np.int64] = np.zeros((0, 2), dtype=np.int64)
     """The number of each run that has a baseline, and the number of this baseline. Reading the runs sets it."""
     _populations: Populations | None = None
-    _call_logs: "pd.Series[Any] | None" = None
+    _call_logs: AnySeries | None = None
     """The settings of `spread` and `bargain`, by the number of each run that has any. Reading the runs sets them."""
     _has_events_column = False
     """Whether a run has collected data in an event. Reading the runs sets it."""
@@ -116,7 +115,7 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
         return part
 
     @cached_property
-    def runs(self) -> "pd.DataFrame":
+    def runs(self) -> pd.DataFrame:
         """The frame of runs, sorted by run."""
         if self._whole is not None:
             runs = self._read_frame("runs")
@@ -137,7 +136,7 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
                 note_inherited_columns(runs, self._layout.columns["runs"])
         return runs
 
-    def _append_gain_changes(self, runs: "pd.DataFrame", hidden: "pd.DataFrame") -> "pd.DataFrame":
+    def _append_gain_changes(self, runs: pd.DataFrame, hidden: pd.DataFrame) -> pd.DataFrame:
         """Return all runs of the folder with the changes of their gains, and note their baselines."""
         if GAINS_COLUMN in hidden:
             texts = [text if isinstance(text, str) else None for text in hidden[GAINS_COLUMN].tolist()]
@@ -167,7 +166,7 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
         has_run = np.isin(whole._baselines[:, 0], numbers)
         return dict(whole._baselines[has_run].tolist())
 
-    def _note_populations(self, runs: "pd.DataFrame", hidden: "pd.DataFrame") -> None:
+    def _note_populations(self, runs: pd.DataFrame, hidden: pd.DataFrame) -> None:
         if "honest_gain" in runs and "traitor_nodes" in runs:
             self._populations = Populations(runs["run"].to_numpy(), hidden, self._layout.replicates)
 
@@ -176,7 +175,7 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
         _ = self.runs  # reading the runs notes them
         return self._find_whole()._populations
 
-    def _note_call_logs(self, runs: "pd.DataFrame", hidden: "pd.DataFrame") -> None:
+    def _note_call_logs(self, runs: pd.DataFrame, hidden: pd.DataFrame) -> None:
         if CALLS_COLUMN in hidden:  # many runs share one text
             self._call_logs = (
                 hidden[CALLS_COLUMN].set_axis(runs["run"].to_numpy()).dropna().astype("category")
@@ -203,11 +202,11 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
         return needs_legacy_witnesses_column(self._layout)
 
     @cached_property
-    def steps(self) -> "pd.DataFrame":
+    def steps(self) -> pd.DataFrame:
         """The frame of steps, sorted by run and step."""
         return self._read_detail_frame("steps", {Detail.STEPS})
 
-    def steps_with(self, columns: Collection[str]) -> "pd.DataFrame":
+    def steps_with(self, columns: Collection[str]) -> pd.DataFrame:
         """Return the frame of steps with only `run`, `step`, and those of the given columns that it has.
 
         The other columns are not read, which saves time and memory if a sweep is large.
@@ -219,47 +218,47 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
         return self._read_detail_frame("steps", {Detail.STEPS}, {"run", "step", *columns})
 
     @cached_property
-    def parties(self) -> "pd.DataFrame":
+    def parties(self) -> pd.DataFrame:
         """The frame of parties, sorted by run, step and party."""
         return self._read_detail_frame("parties", {Detail.PARTIES, Detail.TRAJECTORIES})
 
     @cached_property
-    def operations(self) -> "pd.DataFrame":
+    def operations(self) -> pd.DataFrame:
         """The frame of clients' commands, sorted by run."""
         return self._read_detail_frame("operations", {Detail.OPERATIONS})
 
     @cached_property
-    def leaders(self) -> "pd.DataFrame":
+    def leaders(self) -> pd.DataFrame:
         """The frame of new leaders, sorted by run and time."""
         return self._read_detail_frame("leaders", {Detail.LEADERS})
 
     @cached_property
-    def evidence(self) -> "pd.DataFrame":
+    def evidence(self) -> pd.DataFrame:
         """The frame of convicted parties, sorted by run and party."""
         return self._read_detail_frame("evidence", {Detail.EVIDENCE})
 
     @cached_property
-    def deals(self) -> "pd.DataFrame":
+    def deals(self) -> pd.DataFrame:
         """The frame of deals, sorted by run and order."""
         return self._read_detail_frame("deals", {Detail.DEALS})
 
     @cached_property
-    def offers(self) -> "pd.DataFrame":
+    def offers(self) -> pd.DataFrame:
         """The frame of offers and answers with their texts, or of bids and asks, sorted by run, session and time."""
         return self._read_detail_frame("offers", {Detail.OFFERS})
 
     @cached_property
-    def accusations(self) -> "pd.DataFrame":
+    def accusations(self) -> pd.DataFrame:
         """The frame of a market's accusations, sorted by run and period."""
         return self._read_detail_frame("accusations", {Detail.ACCUSATIONS})
 
     @cached_property
-    def tables(self) -> dict[str, "pd.DataFrame"]:
+    def tables(self) -> dict[str, pd.DataFrame]:
         """The tables of a Mesa model's DataCollector, by name. Each has the rows of all runs, and the column `run`."""
         return unpack_tables(self._read_detail_frame("tables", {Detail.TABLES}))
 
     @property
-    def failed(self) -> "pd.DataFrame":
+    def failed(self) -> pd.DataFrame:
         """The rows of runs that failed, crashed, got no valid answer, or were killed at the time limit."""
         return self.runs[self.runs["status"] != "ok"]
 
@@ -305,7 +304,7 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
 
     def _read_detail_frame(
         self, frame: str, details: set[Detail], columns: Collection[str] | None = None
-    ) -> "pd.DataFrame":
+    ) -> pd.DataFrame:
         if not details & set(self.manifest["plan"]["record"]):
             raise InputError(
                 f"{frame} were not recorded", f"repeat the sweep with record=({min(details).value!r},)"
@@ -314,7 +313,7 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
 
     def _read_frame(
         self, frame: str, kept: NDArray[np.int64] | None = None, columns: Collection[str] | None = None
-    ) -> "pd.DataFrame":
+    ) -> pd.DataFrame:
         """Return a frame with all runs, or with those in `kept`. It is read from the folder if it is not in memory."""
         if self._whole is None:
             return append_honest_means(*self._read_stored_frame(frame, kept, columns))
@@ -332,7 +331,7 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
 
     def _read_stored_frame(
         self, frame: str, kept: NDArray[np.int64] | None = None, columns: Collection[str] | None = None
-    ) -> "tuple[pd.DataFrame, pd.DataFrame]":
+    ) -> tuple[pd.DataFrame, pd.DataFrame]:
         """Read a frame from the folder. Return its visible columns and its hidden columns."""
         names = None if columns is None else list_stored_names(columns)
         stored = read_frame(self._require_folder(), frame, self._layout, kept, names, keeps_hidden=True)

@@ -13,7 +13,6 @@ from logging import getLogger
 from pathlib import Path
 from shutil import rmtree
 from types import ModuleType
-from typing import TypeVar
 
 from ...core.errors import InputError
 from ...core.files_in_use import FileInUseError, retry_while_in_use
@@ -34,8 +33,6 @@ __all__ = ["continue_or_restart_folder", "has_results", "refuse_earlier_results"
 _LOG = getLogger(__name__)
 _OPTION = "use overwrite=True (--overwrite) to rename the old folder and start afresh"
 
-Found = TypeVar("Found")
-
 
 def has_results(folder: Path) -> bool:
     """Return whether a sweep, its parts or a search have begun in a folder. Recorded answers alone do not count."""
@@ -54,7 +51,7 @@ def refuse_earlier_results(folder: Path) -> None:
         raise CannotContinueError(f"{folder} has earlier results", ANOTHER_FOLDER, folder)
 
 
-def continue_or_restart_folder(
+def continue_or_restart_folder[Found](
     attempt: Callable[[], Found],
     folder: Path,
     overwrite: bool,
@@ -89,7 +86,7 @@ def continue_or_restart_folder(
             extra={"stderr": True},
         )
         return attempt()
-    except (InputError, OSError):
+    except InputError, OSError:
         if copies and copies == set(folder.rglob("*")):
             rmtree(folder)  # it has only copies
         if not os.path.lexists(folder):  # for example, the server of a language model does not answer

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from logging import getLogger
 from math import isclose
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ...core.debugging import interrupt_on_quit
 from ...core.errors import shorten_text
@@ -20,9 +20,7 @@ from ..stored_code.fingerprints import list_changed_builders
 from ..user_code.built_parts import Builder
 from ..user_code.model_types import has_network
 from ..user_code.origins import describe_differing_versions
-
-if TYPE_CHECKING:
-    from ...models.messages.base import MessageModel
+lazy from ...models.messages.base import MessageModel
 
 __all__ = [
     "VersionWarning",
@@ -151,7 +149,7 @@ def warn_of_changed_builders(manifest: Manifest, builders: Iterable[Builder]) ->
     return bool(labels)
 
 
-def warn_of_skipped_events(model: "MessageModel", name: str) -> None:
+def warn_of_skipped_events(model: MessageModel, name: str) -> None:
     """Warn if a run has departed from the schedule that other code recorded. The verdict need not show this."""
     if model.script is not None and model.script.skipped:
         warn_at_user_line(
@@ -260,7 +258,7 @@ def _same(recorded: Any, repeated: Any) -> bool:
     if _is_missing_value(recorded) or _is_missing_value(repeated):
         return _is_missing_value(recorded) and _is_missing_value(repeated)
     if isinstance(recorded, list) and isinstance(repeated, list):
-        return len(recorded) == len(repeated) and all(map(_same, recorded, repeated))
+        return len(recorded) == len(repeated) and all(map(_same, recorded, repeated, strict=True))
     if isinstance(recorded, float) and isinstance(repeated, float):
         return isclose(recorded, repeated, rel_tol=1e-9, abs_tol=1e-12)
 

@@ -14,7 +14,7 @@ from functools import cache
 from pathlib import Path
 from shutil import rmtree
 from tempfile import mkdtemp
-from typing import TYPE_CHECKING, Any, TypeGuard
+from typing import Any, TypeGuard
 
 from pydantic import ValidationError
 
@@ -48,9 +48,7 @@ from ..user_code.loading import get_model_address, load_model, make_address_abso
 from ..user_code.own_parts import collect_part_origins, import_trusted_parts
 from .replaying import replay_and_compare_run, warn_of_skipped_events
 from .run_file_format import FORMAT, RunFile, choice_to_json, run_text
-
-if TYPE_CHECKING:
-    from ...models.messages.base import MessageModel
+lazy from ...models.messages.base import MessageModel
 
 __all__ = ["format_run", "read_run", "write_run"]
 
@@ -279,7 +277,7 @@ def _unpack_files_and_networks(run: RunFile) -> StoredFiles:
     return files
 
 
-def _has_scheduler(model_class: type[AgreementModel]) -> TypeGuard[type["MessageModel"]]:
+def _has_scheduler(model_class: type[AgreementModel]) -> TypeGuard[type[MessageModel]]:
     return hasattr(model_class, "simulation")
 
 

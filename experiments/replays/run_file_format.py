@@ -58,7 +58,7 @@ class _Listed(BaseModel):
     value: str | None = None
 
     @model_validator(mode="after")
-    def _check_keys(self) -> "_Listed":
+    def _check_keys(self) -> _Listed:
         present = {name for name in ("sender", "what", "value") if getattr(self, name) is not None}
         wanted = {"start": set(), "timer": {"what"}, "message": {"sender", "what"}, "coin": {"what", "value"}}
         if present != wanted[self.event]:

@@ -366,7 +366,7 @@ class BundleContent:
             if "parts" in content:
                 content["parts"] = self._move_parts(content["parts"], path.parent, to_sweep)
             return run_text(content)
-        except (ValueError, KeyError, TypeError, AttributeError):
+        except ValueError, KeyError, TypeError, AttributeError:
             raise InputError(
                 f"{path} is not a run file of these results", "move it to another folder"
             ) from None

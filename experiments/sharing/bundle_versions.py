@@ -44,7 +44,7 @@ def list_imported_packages(code: Mapping[str, bytes]) -> list[str]:
     for content in code.values():
         try:
             names |= {module.partition(".")[0] for module in imported_names(ast.parse(content), "")}
-        except (SyntaxError, ValueError):  # a compiled module
+        except SyntaxError, ValueError:  # a compiled module
             continue
     names -= {"accord", *sys.stdlib_module_names}
     known = packages_distributions() if names else {}  # it reads the list of files of each installed package

@@ -7,9 +7,10 @@ levels, or the same levels in another order.
 from collections.abc import Collection, Mapping, Sequence
 from logging import getLogger
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
+lazy import pandas as pd
 
 from ...core.columns import choose_unused_column_names
 from ...core.errors import InputError
@@ -39,9 +40,6 @@ from .run_pairs import (
     with_defaults,
     without_paths,
 )
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["SUBFOLDER", "compare"]
 
@@ -75,7 +73,7 @@ _COUNTS = ("untested_a", "untested_b", "inconclusive_a", "inconclusive_b", "unfi
 
 def compare(
     first: Result | Path | str, second: Result | Path | str, *, interval: str = "auto"
-) -> "pd.DataFrame":
+) -> pd.DataFrame:
     """Return the differences between two results of the same model. The table is empty if they are equal.
 
     Two runs match if they have the same settings, replicate and seed. Parameters that are not factors have their
@@ -151,10 +149,8 @@ def compare(
 
 def _compare_results(
     first: Result | Path | str, second: Result | Path | str, notes: set[str]
-) -> "pd.DataFrame":
+) -> pd.DataFrame:
     """Return the table that `compare` describes, and add the sentences on whom its means cover to `notes`."""
-    import pandas as pd
-
     folders = [source.folder if isinstance(source, Result) else Path(source) for source in (first, second)]
     if any(map(is_question, folders)):  # a question is an attack, a fit or a threshold, and has many sweeps
         return _compare_questions(folders, notes)
@@ -215,11 +211,9 @@ def _number_levels(
 
 
 def _number_points(
-    runs: Sequence["pd.DataFrame"], numbers_by_parameter: Mapping[str, tuple[Places, Places]]
+    runs: Sequence[pd.DataFrame], numbers_by_parameter: Mapping[str, tuple[Places, Places]]
 ) -> Places:
     """Return the number of each run's point, for the runs of a and then those of b."""
-    import pandas as pd
-
     if not numbers_by_parameter:  # all runs belong to the same point
         return np.zeros(len(runs[0]) + len(runs[1]), int)
     numbers = pd.DataFrame({name: np.concatenate(pair) for name, pair in numbers_by_parameter.items()})
@@ -228,17 +222,15 @@ def _number_points(
 
 
 def _tabulate_differences(
-    runs: Sequence["pd.DataFrame"],
+    runs: Sequence[pd.DataFrame],
     points: Sequence[Places],
     differing_constants: Mapping[str, Sequence[Any]],
     factors: Collection[str],
-) -> "pd.DataFrame":
+) -> pd.DataFrame:
     """Return a row for each point and each column that differs there. The index is the number of the point.
 
     `differing_constants` has the two values of each parameter whose level was swapped, and the seeds if they differ.
     """
-    import pandas as pd
-
     pairs = matching_places(runs, points)
     point_of_pair = points[0][pairs[0]]
     missing = missing_runs(runs, points, pairs)
@@ -270,8 +262,8 @@ def _tabulate_differences(
 
 
 def _compare_unpaired_means(
-    runs: Sequence["pd.DataFrame"], name: str, points: Sequence[Places]
-) -> "pd.DataFrame":
+    runs: Sequence[pd.DataFrame], name: str, points: Sequence[Places]
+) -> pd.DataFrame:
     """Return a row for each point at which the means of a column differ, for results with different seeds."""
     all_rows = [np.arange(len(frame)) for frame in runs]
     means = mean_differences(runs, name, points, all_rows)
@@ -283,7 +275,7 @@ def _compare_unpaired_means(
     return means[differs].assign(column=name, runs=0, differing=0)
 
 
-def _select_comparable_columns(results: Sequence[Result]) -> list["pd.DataFrame"]:
+def _select_comparable_columns(results: Sequence[Result]) -> list[pd.DataFrame]:
     """Return the runs without derived columns, and without the model's columns that only one result has."""
     # derived columns would only repeat the differences of the stored ones
     runs = []
@@ -312,7 +304,7 @@ def _select_comparable_columns(results: Sequence[Result]) -> list["pd.DataFrame"
     return comparable_runs
 
 
-def _collect_model_columns(model: str, runs: Sequence["pd.DataFrame"]) -> set[str]:
+def _collect_model_columns(model: str, runs: Sequence[pd.DataFrame]) -> set[str]:
     """Return the names of the columns with a model's outcomes and properties."""
     columns: set[str] = set()
     model_class = find_known_model(model)
@@ -330,7 +322,7 @@ def _collect_model_columns(model: str, runs: Sequence["pd.DataFrame"]) -> set[st
     return columns
 
 
-def _compare_questions(folders: Sequence[Path], notes: set[str]) -> "pd.DataFrame":
+def _compare_questions(folders: Sequence[Path], notes: set[str]) -> pd.DataFrame:
     """Return the differences between two questions, and between their sweeps."""
     _check_question_folders(folders)
     sweeps_a, sweeps_b = (
@@ -428,10 +420,8 @@ def _describe_unmatched_sweep(name: str, sweep: Result, run_column: str) -> dict
     return {SUBFOLDER: name, "column": "run", "runs": count, "differing": count, run_column: runs.min()}
 
 
-def _combine_question_tables(rows: list[dict[str, Any]], tables: Sequence["pd.DataFrame"]) -> "pd.DataFrame":
+def _combine_question_tables(rows: list[dict[str, Any]], tables: Sequence[pd.DataFrame]) -> pd.DataFrame:
     """Return single rows and the comparisons of sweeps as one table, with the columns in their usual order."""
-    import pandas as pd
-
     # columns without values would change the types of the others
     nonempty_tables = [
         table.dropna(axis=1, how="all") for table in (pd.DataFrame(rows), *tables) if len(table)

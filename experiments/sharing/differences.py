@@ -1,12 +1,15 @@
 """Differences between the matching runs of two results: missing runs, single values, and means."""
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
+lazy import pandas as pd
+lazy from scipy.stats import t
 
 from ...core.errors import InputError
+from ...core.frame_types import AnySeries
 from ...models.mesa_model.values import is_same
 from ..frames.bounds import has_declared_share
 from ..frames.interval_choice import allows_padding
@@ -14,9 +17,6 @@ from ..frames.outcomes import gaps_of, has_lists, has_status, outcome_values, wi
 from ..frames.padding import CHANGE, SHARE, describe_samples, mark_within
 from ..storage.packet import RunStatus
 from .run_pairs import Places
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["exact_differences", "mean_differences", "missing_runs"]
 
@@ -28,11 +28,9 @@ _ROUNDING = 1e-12  # smaller relative differences between replicates are roundin
 
 
 def missing_runs(
-    runs: Sequence["pd.DataFrame"], points: Sequence[Places], pairs: Sequence[Places]
-) -> "pd.DataFrame":
+    runs: Sequence[pd.DataFrame], points: Sequence[Places], pairs: Sequence[Places]
+) -> pd.DataFrame:
     """Return a row for each setting at which one result lacks runs that the other one has."""
-    import pandas as pd
-
     unmatched = []
     for run_column, frame, point, matched_rows in zip(("run_a", "run_b"), runs, points, pairs, strict=True):
         rows = np.delete(np.arange(len(frame)), matched_rows)
@@ -51,14 +49,12 @@ def missing_runs(
 
 def exact_differences(
     name: str,
-    columns: Sequence["pd.Series[Any]"],
-    runs: Sequence["pd.DataFrame"],
+    columns: Sequence[AnySeries],
+    runs: Sequence[pd.DataFrame],
     pairs: Sequence[Places],
     point: Places,
-) -> "pd.DataFrame":
+) -> pd.DataFrame:
     """Return a row for each setting at which values of matching runs differ. `point` is the setting of each pair."""
-    import pandas as pd
-
     (column_a, column_b), (rows_a, rows_b) = columns, pairs
     values_a = column_a.iloc[rows_a].reset_index(drop=True)
     values_b = column_b.iloc[rows_b].reset_index(drop=True)
@@ -67,7 +63,7 @@ def exact_differences(
     if is_a_numeric != is_b_numeric:
         values_a, values_b = values_a.astype(object), values_b.astype(object)
     if has_lists(values_a) or has_lists(values_b):
-        equal = pd.Series([*map(is_same, values_a, values_b)], dtype=bool)
+        equal = pd.Series([*map(is_same, values_a, values_b, strict=True)], dtype=bool)
     else:
         are_both_missing = values_a.isna() & values_b.isna()
         equal = (values_a == values_b).fillna(False).astype(bool) | are_both_missing
@@ -98,13 +94,13 @@ def exact_differences(
 class _Estimate(NamedTuple):
     """What the confidence interval of a difference needs, at each setting."""
 
-    centre: "pd.Series[Any]"  # with padding, this is not the plain difference of the means
-    error: "pd.Series[Any]"  # the standard error
-    freedom: "pd.Series[Any]"  # the degrees of freedom
-    is_padded: "pd.Series[Any]"
+    centre: AnySeries  # with padding, this is not the plain difference of the means
+    error: AnySeries  # the standard error
+    freedom: AnySeries  # the degrees of freedom
+    is_padded: AnySeries
 
 
-def _read_numbers(runs: "pd.DataFrame", name: str) -> NDArray[np.float64]:
+def _read_numbers(runs: pd.DataFrame, name: str) -> NDArray[np.float64]:
     """Return a column as numbers. For verdicts and the status, they are 1 for success and 0 for failure."""
     try:
         if name == "status":
@@ -117,21 +113,18 @@ def _read_numbers(runs: "pd.DataFrame", name: str) -> NDArray[np.float64]:
 
 
 def mean_differences(
-    runs: Sequence["pd.DataFrame"],
+    runs: Sequence[pd.DataFrame],
     name: str,
     points: Sequence[Places],
     places: Sequence[Places],
     *,
     paired: bool = False,
-) -> "pd.DataFrame":
+) -> pd.DataFrame:
     """Return the means of a column at each setting, their difference and its confidence interval.
 
     `places` selects the runs of each frame. Missing values are ignored. Runs without a clear result are counted.
     The column `is_padded` marks the padded intervals.
     """
-    import pandas as pd
-    from scipy.stats import t
-
     values = [pd.Series(_read_numbers(frame, name)[rows]) for frame, rows in zip(runs, places, strict=True)]
     points = [point[rows] for point, rows in zip(points, places, strict=True)]
     # A column without integers or floats has truth values or verdicts, whose mean is the share of successes.
@@ -165,11 +158,9 @@ def mean_differences(
 
 
 def _compare_paired_means(
-    values: Sequence["pd.Series[Any]"], points: Sequence[Places], can_pad: bool
-) -> tuple["pd.DataFrame", _Estimate]:
+    values: Sequence[AnySeries], points: Sequence[Places], can_pad: bool
+) -> tuple[pd.DataFrame, _Estimate]:
     """Return a table of the means and their difference, and its estimate. Only pairs with both values count."""
-    import pandas as pd
-
     values_a, values_b = values
     point_of_pair = points[0]
     frame = pd.DataFrame({"mean_a": values_a, "mean_b": values_b, "difference": values_b - values_a})
@@ -187,11 +178,9 @@ def _compare_paired_means(
 
 
 def _compare_independent_means(
-    values: Sequence["pd.Series[Any]"], points: Sequence[Places], can_pad: bool
-) -> tuple["pd.DataFrame", _Estimate]:
+    values: Sequence[AnySeries], points: Sequence[Places], can_pad: bool
+) -> tuple[pd.DataFrame, _Estimate]:
     """Return a table of the means and their difference, and its estimate from two independent samples."""
-    import pandas as pd
-
     values_a, values_b = values
     points_a, points_b = points
     mean_a, mean_b = values_a.groupby(points_a).mean(), values_b.groupby(points_b).mean()

@@ -2,10 +2,11 @@
 
 from collections.abc import Container, Hashable, Mapping, Sequence
 from itertools import product
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
+lazy import pandas as pd
 
 from ...core.parameters import Parameters
 from ..designs.factors import build_part
@@ -17,9 +18,6 @@ from ..stored_code.class_labels import rename_content
 from ..stored_code.given_classes import read_given_classes
 from ..user_code.loading import find_known_model
 from ..user_code.separators import unify_paths
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = [
     "Places",
@@ -132,7 +130,7 @@ def _read_default(result: Result, field: str) -> Any:
     return default.canonical() if isinstance(default, Parameters) else default
 
 
-def with_defaults(result: Result, factors: Sequence[str]) -> "pd.DataFrame":
+def with_defaults(result: Result, factors: Sequence[str]) -> pd.DataFrame:
     """Return the levels of the runs. Parameters that are not factors of this result have their defaults."""
     runs = result.runs
     defaults = {}
@@ -211,11 +209,9 @@ def without_paths(level: Any) -> Any:
     return [without_paths(value) for value in level] if isinstance(level, list) else level
 
 
-def matching_places(runs: Sequence["pd.DataFrame"], points: Sequence[Places]) -> list[Places]:
+def matching_places(runs: Sequence[pd.DataFrame], points: Sequence[Places]) -> list[Places]:
     """Return the places of the runs that match, for each frame."""
     # `points` has the number of each run's point. In the result, entry i of both arrays is the row of the same run.
-    import pandas as pd
-
     keys = []
     for frame, point in zip(runs, points, strict=True):
         key = pd.DataFrame({"point": point, "replicate": frame["replicate"].to_numpy()})

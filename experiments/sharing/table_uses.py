@@ -56,7 +56,7 @@ class PartyReading:
     node_attributes: tuple[str, ...] = ()
 
     @classmethod
-    def of(cls, scenario: PartyScenario) -> "PartyReading":
+    def of(cls, scenario: PartyScenario) -> PartyReading:
         """Return what a scenario reads."""
         return cls(scenario.list_read_columns(), tuple(scenario.list_read_node_attributes()))
 

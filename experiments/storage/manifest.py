@@ -105,7 +105,7 @@ def _try_parse_manifest(path: Path) -> dict[str, Any]:
     """Return the content of a manifest; empty if it is missing or cannot be read."""
     try:
         content = json.loads(path.read_bytes())
-    except (OSError, ValueError, RecursionError):
+    except OSError, ValueError, RecursionError:
         return {}
     return content if isinstance(content, dict) else {}
 

@@ -21,7 +21,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 from itertools import chain
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -40,9 +40,7 @@ from ...models.records import (
 )
 from ..frames.columns import without_own_names
 from ..user_code.file_paths import without_folders
-
-if TYPE_CHECKING:
-    from ..user_code.file_accesses import Access
+lazy from ..user_code.file_accesses import Access
 
 __all__ = [
     "CAUTIONS_COLUMN",
@@ -57,6 +55,9 @@ __all__ = [
     "status_of",
     "unpack",
 ]
+
+# A dataclass evaluates its hints, which would import this class at once.
+type _Access = Access
 
 CAUTIONS_COLUMN = "_cautions_of_accord"
 """The stored column with the cautions of each run, as JSON. It exists only if there are some, and no frame shows it."""
@@ -134,11 +135,11 @@ class Packet:
     statuses: tuple[str, ...]
     payload: bytes
     changed_values: tuple[str, ...] = ()
-    opened: "Mapping[str, Access]" = field(default_factory=dict)
+    opened: Mapping[str, _Access] = field(default_factory=dict)
     features: frozenset[str] | None = None
 
     @classmethod
-    def of(cls, outcomes: Sequence[Outcome]) -> "Packet":
+    def of(cls, outcomes: Sequence[Outcome]) -> Packet:
         """Pack finished runs. Raises TypeError or ValueError if a record contains values that a frame cannot store."""
         buffers: list[bytes] = []
         records = [(outcome.run, outcome.record) for outcome in outcomes if outcome.record is not None]
@@ -161,7 +162,7 @@ class Packet:
         return cls._join_header_and_buffers(header, buffers)
 
     @classmethod
-    def of_columns(cls, runs: Sequence[int], seconds: float, columns: RunColumns) -> "Packet":
+    def of_columns(cls, runs: Sequence[int], seconds: float, columns: RunColumns) -> Packet:
         """Pack successful runs that took `seconds` each. The packet is the same as that of their records."""
         nothing = [None] * len(runs)
         steps = columns.steps  # each array has a row for each run, and a column for each step
@@ -185,7 +186,7 @@ class Packet:
         return cls._join_header_and_buffers(header, [column.tobytes() for column in steps.values()])
 
     @classmethod
-    def _join_header_and_buffers(cls, header: Mapping[str, Any], buffers: Sequence[bytes]) -> "Packet":
+    def _join_header_and_buffers(cls, header: Mapping[str, Any], buffers: Sequence[bytes]) -> Packet:
         payload = b"".join([_to_json(header).encode(), b"\n", *buffers])
         return cls(tuple(header["runs"]["run"]), tuple(header["runs"]["status"]), payload)
 

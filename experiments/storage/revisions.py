@@ -57,7 +57,7 @@ def name_first_version(manifest: Mapping[str, Any]) -> str:
         first = manifest["sessions"][0]
         commit = f" (commit {first['git']['commit'][:8]})" if first.get("git") else ""
         return f"accord {first['versions']['accord']}{commit}"
-    except (LookupError, TypeError, AttributeError):
+    except LookupError, TypeError, AttributeError:
         return "an unknown version of accord"
 
 

@@ -14,7 +14,7 @@ from hashlib import file_digest, sha256
 from logging import getLogger
 from pathlib import Path
 from shutil import rmtree
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 import pyarrow as pa
 import pyarrow.compute as pc
@@ -37,12 +37,9 @@ from ..folders.file_names import (
     shard_number,
     shard_numbers,
 )
-from .shard_tables import joined
+from .shard_tables import Tables, joined
 from .shards import read_runs, read_shards, write_tables
-
-if TYPE_CHECKING:
-    from ..folders.layout import Layout
-    from .shard_tables import Tables
+lazy from ..folders.layout import Layout
 
 __all__ = [
     "SHARD_RUNS",
@@ -79,7 +76,7 @@ class NewShards:
         self._next_number = number
         self._unwritten: list[Tables] = []
 
-    def add(self, tables: "Tables") -> None:
+    def add(self, tables: Tables) -> None:
         """Add some runs: one table for each frame."""
         if "runs" not in tables:
             return
@@ -148,7 +145,7 @@ def write_checksums(folder: Path, checksums: Mapping[str, str]) -> None:
     write_file_atomically(folder / CHECKSUMS, lambda file: file.write(text.encode()))
 
 
-def compact(folder: Path, layout: "Layout") -> None:
+def compact(folder: Path, layout: Layout) -> None:
     """Combine small shards if there are many, and give the files of a frame the same columns.
 
     Programs such as DuckDB can then read all files of a frame at once. The caller has the lock of the folder.
@@ -182,7 +179,7 @@ def compact(folder: Path, layout: "Layout") -> None:
                 shards.add({frame: joined([empty_tables[frame], table]) for frame, table in tables.items()})
 
 
-def forget_runs(folder: Path, statuses: Collection[str], layout: "Layout") -> None:
+def forget_runs(folder: Path, statuses: Collection[str], layout: Layout) -> None:
     """Remove the runs with the given statuses, so that they are repeated. The caller has the lock of the folder."""
     numbers = []
     for number in shard_numbers(folder):

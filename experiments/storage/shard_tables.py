@@ -113,11 +113,11 @@ def _build_array(values: list[Any], column: Column | None) -> pa.Array:
         values = [None if value != value else value for value in values]
     try:
         array = pa.array(values)
-    except (pa.ArrowInvalid, pa.ArrowTypeError, OverflowError):
+    except pa.ArrowInvalid, pa.ArrowTypeError, OverflowError:
         return pa.array([None if value is None else str(value) for value in values], pa.string())
     try:
         return array if arrow_type is None else array.cast(arrow_type)
-    except (pa.ArrowInvalid, pa.ArrowNotImplementedError):  # the cast would lose data, such as the .5 of 1.5
+    except pa.ArrowInvalid, pa.ArrowNotImplementedError:  # the cast would lose data, such as the .5 of 1.5
         return array
 
 

@@ -15,17 +15,19 @@ from hashlib import sha256
 from io import BytesIO
 from itertools import compress
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 import pyarrow as pa
 import pyarrow.compute as pc
 import pyarrow.parquet as pq
 from numpy.typing import NDArray
+lazy import pandas as pd
 
 from ...core.columns import Column
 from ...core.errors import InputError
 from ...core.files_in_use import FileInUseError, retry_while_in_use
+from ...core.frame_types import AnySeries
 from ...core.shell import format_shell_command
 from ...core.whole_files import write_file_atomically
 from ..folders.file_names import (
@@ -43,9 +45,6 @@ from ..frames.honest_means import name_honest_means
 from ..frames.unanswered import has_llm_negotiation_columns, without_unanswered
 from .packet import CAUTIONS_COLUMN, is_hidden_column, unpack
 from .shard_tables import Tables, joined, tables_of
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = [
     "DamageError",
@@ -121,15 +120,13 @@ def read_frame(
     columns: Collection[str] | None = None,
     *,
     keeps_hidden: bool = False,
-) -> "pd.DataFrame":
+) -> pd.DataFrame:
     """Return a frame with all finished runs, sorted by run. The columns have the dtypes of the schema.
 
     If `kept` is given, the frame has only the runs with these numbers, and files without such runs are not read. If
     `columns` is given, other columns of a recorded frame, such as "steps", are not read. `columns` must include "run".
     With `keeps_hidden`, the frame also has the hidden values of the records, from which its caller derives columns.
     """
-    import pandas as pd
-
     table = read_table(folder, frame, layout, kept, columns)
     table = _complete_table(table, folder, frame, layout)
     declared = layout.columns[frame]
@@ -512,8 +509,6 @@ def _build_other_sweep_error(path: Path) -> InputError:
 
 def _convert_column(column: pa.ChunkedArray, declared: Column | None) -> Any:
     """Return a column as a series, or as an array, which takes less time, if it needs no conversion."""
-    import pandas as pd
-
     if pa.types.is_list(column.type):  # pandas would make an array of arrays from a nested list
         return pd.Series(column.to_pylist(), dtype=object)
     # "str" also serves for undeclared columns, because it leaves the choice of the dtype to Arrow
@@ -525,9 +520,7 @@ def _convert_column(column: pa.ChunkedArray, declared: Column | None) -> Any:
     nullable: dict[Any, Any] = {pa.int64(): pd.Int64Dtype(), pa.bool_(): pd.BooleanDtype()}
     if column.type in nullable and nullable[column.type].name == dtype:
         return nullable[column.type].__from_arrow__(column)
-    series: pd.Series[Any] = column.to_pandas(
-        types_mapper=nullable.get if dtype in ("Int64", "boolean") else None
-    )
+    series: AnySeries = column.to_pandas(types_mapper=nullable.get if dtype in ("Int64", "boolean") else None)
     if dtype != "str" and str(series.dtype) != dtype:
         with suppress(TypeError, ValueError):  # values that do not fit the declared dtype stay unchanged
             series = series.astype(dtype)  # type: ignore[call-overload]

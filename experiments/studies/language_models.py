@@ -14,13 +14,14 @@ numbers test the installation, and say nothing about any language model.
 
 from contextlib import nullcontext
 from itertools import product
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ...core.errors import InputError
 from ..study import Answer, Small, Study, cell
-
-if TYPE_CHECKING:
-    from ..result import Result
+lazy from ...agents.bargaining.tactics.language_model import LanguageModel
+lazy from ...agents.language.scripted import SCRIPTED, scripted_server
+lazy from ..designs.levels import expand_levels
+lazy from ..result import Result
 
 __all__ = ["language_models"]
 
@@ -49,12 +50,8 @@ _WHERE = f"{_DEADLINE_FITS_DOMAIN} and ({_SAME_BASELINE} or {_RESPONDS_TO_PROPOS
 class _WithLanguageModel(Study):
     """A study whose factors include the parameters of a language model, which takes the place of each party in turn."""
 
-    def run(self, **options: Any) -> "Result":
+    def run(self, **options: Any) -> Result:
         """Run the study. For the model `scripted`, start the scripted server."""
-        from ...agents.bargaining.tactics.language_model import LanguageModel
-        from ...agents.language.scripted import SCRIPTED, scripted_server
-        from ..designs.levels import expand_levels
-
         # A speaker is a tactic that asks a language model. Its parameters become levels of the factor `tactics`.
         speaker_factors = [name for name in LanguageModel.model_fields if name in self.factors]
         speaker_levels = {name: expand_levels(self.factors[name], name) for name in speaker_factors}

@@ -277,6 +277,6 @@ def _read_version(place: Path) -> tuple[int, int] | None:
     """Return the size of a file and the time of its last change; None if there is no such file."""
     try:
         status = place.stat()
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     return status.st_size, status.st_mtime_ns

@@ -27,7 +27,7 @@ __all__ = [
     "compute_object_checksum",
 ]
 
-# Results folders store checksums of pickles. The protocol is fixed, because pickle's default changed in Python 3.14.
+# Results folders store checksums of pickles. The protocol is fixed, because pickle's default can change.
 _PROTOCOL = 4
 _PLAIN_TYPES = (bool, int, float, complex, str, bytes, tuple, type(None))
 # The pickle of an object with a set or a frozenset contains one of these byte sequences.

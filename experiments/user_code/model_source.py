@@ -22,6 +22,8 @@ from logging import getLogger
 from pathlib import Path
 from types import ModuleType
 
+lazy from typer import get_app_dir
+
 from ...core.code_owners import is_local_file
 from ...core.notes import log_note_once
 from ...core.whole_files import store_copy
@@ -46,7 +48,7 @@ class ModelSource:
     local: frozenset[str] = frozenset()
 
     @classmethod
-    def of(cls, address: str, *, loaded: bool = False, folder: str | None = None) -> "ModelSource":
+    def of(cls, address: str, *, loaded: bool = False, folder: str | None = None) -> ModelSource:
         """Return the source of a model. This runs no code of the model.
 
         With `loaded`, the result has the code that this process has loaded, even if a file has changed since.
@@ -69,7 +71,7 @@ class ModelSource:
         """The SHA-256 checksum of each file."""
         return {key: sha256(self.contents[key]).hexdigest() for key in sorted(self.contents)}
 
-    def like(self, checksums: Mapping[str, str]) -> "ModelSource":
+    def like(self, checksums: Mapping[str, str]) -> ModelSource:
         """Return the same code with the line ends with which its files have the given checksums, where possible.
 
         Git converts line ends, and Python ignores the difference.
@@ -190,8 +192,6 @@ def _locate_trust_list() -> Path:
 
 def _locate_default_list() -> Path:
     """Return the path of the trust list in the usual configuration folder of this system."""
-    from typer import get_app_dir
-
     return Path(get_app_dir("accord")) / "models.txt"
 
 
@@ -219,7 +219,7 @@ def _find_spec(module: str, search_path: Sequence[str] | None) -> ModuleSpec | N
     try:
         specs = (finder.find_spec(module, search_path) for finder in sys.meta_path)
         return next((spec for spec in specs if spec is not None), None)
-    except (KeyError, ModuleNotFoundError):
+    except KeyError, ModuleNotFoundError:
         # For a folder without __init__.py, the finders fail unless its parent is imported. Build its spec by hand.
         folders = [Path(parent, module.rpartition(".")[2]) for parent in search_path or ()]
         spec = ModuleSpec(module, None, is_package=True)

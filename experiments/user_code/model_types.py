@@ -2,12 +2,13 @@
 
 from typing import TYPE_CHECKING, TypeGuard
 
-if TYPE_CHECKING:
-    import numpy as np
-    from numpy.typing import NDArray
+lazy import numpy as np
+lazy from numpy.typing import NDArray
 
-    from ...models.agreement import AgreementModel
-    from ...models.networks.network import Network
+lazy from ...models.agreement import AgreementModel
+lazy from ...models.networks.network import Network
+
+if TYPE_CHECKING:
 
     class NetworkModel(AgreementModel):
         """A model whose parties are the nodes of a network."""
@@ -18,7 +19,9 @@ if TYPE_CHECKING:
 
 __all__ = ["has_network"]
 
+type _NetworkModel = NetworkModel  # unlike the class, this alias also exists at run time
 
-def has_network(model: object) -> "TypeGuard[NetworkModel]":
+
+def has_network(model: object) -> TypeGuard[_NetworkModel]:
     """Return whether a model has the attribute `network`."""
     return hasattr(model, "network")

@@ -58,7 +58,7 @@ class _Finder(MetaPathFinder):
         key = ".".join(module.split(".")[:depth])
         return self.folders.get(key)
 
-    def add(self, folders: Mapping[str, str], renamed: Mapping[str, Mapping[str, str]]) -> "_Finder":
+    def add(self, folders: Mapping[str, str], renamed: Mapping[str, Mapping[str, str]]) -> _Finder:
         """Add entries to `folders` and `renamed`, and make sure that Python asks this finder."""
         self.folders |= folders
         self.renamed |= renamed

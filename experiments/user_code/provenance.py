@@ -63,7 +63,7 @@ def git() -> dict[str, Any] | None:
             check=True,
             timeout=10,
         )
-    except (OSError, subprocess.SubprocessError):
+    except OSError, subprocess.SubprocessError:
         return None
     commit, *lines = found.stdout.splitlines()
     return {
@@ -79,7 +79,7 @@ def _installed_commit() -> dict[str, Any] | None:
         if Path(str(installed.locate_file("accord"))).resolve() != _ROOT:
             return None  # this process uses another copy of accord
         commit = json.loads(installed.read_text("direct_url.json") or "")["vcs_info"]["commit_id"]
-    except (PackageNotFoundError, OSError, ValueError, LookupError, TypeError):
+    except PackageNotFoundError, OSError, ValueError, LookupError, TypeError:
         return None
     return {"commit": str(commit), "dirty": False}
 

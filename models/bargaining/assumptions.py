@@ -1,9 +1,9 @@
 """The assumptions that reports state for the model `negotiation`."""
 
 from collections.abc import Collection, Sequence
-from typing import TYPE_CHECKING
 
 import numpy as np
+lazy import pandas as pd
 
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.equilibrium import Equilibrium
@@ -22,9 +22,6 @@ from .procedures.sealed_offers import SealedOffers
 from .procedures.single_text import SingleText
 from .scenario import NegotiationScenario
 from .seating import Seating
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["NegotiationAssumptions", "describe_earlier_node"]
 
@@ -93,7 +90,7 @@ class NegotiationAssumptions(DealingAssumptions[NegotiationScenario]):
             return Explanation(f"`{name}` {meaning}.", remark=f"the “{name}” attack {meaning}")
         return super().explain_conduct(conduct)
 
-    def state_derived_settings(self, runs: "pd.DataFrame") -> dict[str, str]:
+    def state_derived_settings(self, runs: pd.DataFrame) -> dict[str, str]:
         """Say which links have a session, if there are several."""
         if not {"tables", "outbid", "edges"} <= set(runs.columns) or not runs["tables"].gt(1).any():
             return {}

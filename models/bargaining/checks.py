@@ -1,7 +1,5 @@
 """The checks that the parameters of the model `Negotiation` fit together. Each check raises an InputError."""
 
-from typing import TYPE_CHECKING
-
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.equilibrium import Equilibrium
 from ...agents.bargaining.tactics.negmas import Negmas
@@ -11,14 +9,12 @@ from ...core.text_form import written
 from .procedures.alternating_offers import AlternatingOffers
 from .procedures.deferred_acceptance import DeferredAcceptance
 from .seating import Seating
-
-if TYPE_CHECKING:
-    from .scenario import NegotiationScenario
+lazy from .scenario import NegotiationScenario
 
 __all__ = ["check_scenario", "collect_tactics", "list_playing_tactics", "suggest_roles"]
 
 
-def check_scenario(scenario: "NegotiationScenario", seating: Seating) -> None:
+def check_scenario(scenario: NegotiationScenario, seating: Seating) -> None:
     """Check everything that can be checked before a run."""
     used = collect_tactics(scenario)
     for name, tactic in used.items():
@@ -56,7 +52,7 @@ def check_scenario(scenario: "NegotiationScenario", seating: Seating) -> None:
         _check_alternatives(scenario, seating)
 
 
-def collect_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic]:
+def collect_tactics(scenario: NegotiationScenario) -> dict[str, Tactic]:
     """Return all tactics, by their names in messages."""
     used = {"tactic": scenario.tactic, "rivals": scenario.rivals}
     if isinstance(scenario.tactic, PerParty):
@@ -66,7 +62,7 @@ def collect_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic]:
     return used | {f"tactics.{name}": tactic for name, tactic in scenario.tactics.by_name.items()}
 
 
-def list_playing_tactics(scenario: "NegotiationScenario") -> list[Tactic]:
+def list_playing_tactics(scenario: NegotiationScenario) -> list[Tactic]:
     """Return the tactics, without those that `tactics` replaces in every session."""
     if not scenario.tactics.by_name or scenario.network.is_random:
         return list(collect_tactics(scenario).values())
@@ -74,7 +70,7 @@ def list_playing_tactics(scenario: "NegotiationScenario") -> list[Tactic]:
     return [tactic for session in seating.tactics(seating.seats) for tactic in session]
 
 
-def _check_knowledge(scenario: "NegotiationScenario", seating: Seating, name: str, tactic: Tactic) -> None:
+def _check_knowledge(scenario: NegotiationScenario, seating: Seating, name: str, tactic: Tactic) -> None:
     """Check that a tactic knows the preferences that it needs, and that the game is the one that it solves."""
     if tactic.needs_rivals and scenario.information != "complete":
         fix = "information='complete'"
@@ -113,7 +109,7 @@ def _check_knowledge(scenario: "NegotiationScenario", seating: Seating, name: st
         )
 
 
-def _check_pairs(scenario: "NegotiationScenario", who: str, parties: int) -> None:
+def _check_pairs(scenario: NegotiationScenario, who: str, parties: int) -> None:
     """Check that two parties make alternating offers in each session."""
     if not isinstance(scenario.procedure, AlternatingOffers):
         raise InputError(
@@ -125,7 +121,7 @@ def _check_pairs(scenario: "NegotiationScenario", who: str, parties: int) -> Non
         )
 
 
-def _check_alternatives(scenario: "NegotiationScenario", seating: Seating) -> None:
+def _check_alternatives(scenario: NegotiationScenario, seating: Seating) -> None:
     """Check the parameters of sessions that depend on each other."""
     if scenario.inventions and scenario.rival_offers == "hidden":
         raise InputError(
@@ -146,7 +142,7 @@ def _check_alternatives(scenario: "NegotiationScenario", seating: Seating) -> No
         _check_equal_seats(scenario, given)
 
 
-def _find_obstacle_to_alternatives(scenario: "NegotiationScenario", seating: Seating) -> str:
+def _find_obstacle_to_alternatives(scenario: NegotiationScenario, seating: Seating) -> str:
     """Return why the sessions cannot have outside options, with a fix; empty if they can."""
     if isinstance(scenario.procedure, DeferredAcceptance):
         return ""
@@ -163,17 +159,17 @@ def _find_obstacle_to_alternatives(scenario: "NegotiationScenario", seating: Sea
     return ""
 
 
-def suggest_roles(scenario: "NegotiationScenario") -> str:
+def suggest_roles(scenario: NegotiationScenario) -> str:
     """Return an example of the setting `roles`, for a domain that names its roles."""
     return f'roles="{_write_example_roles(scenario)}"'
 
 
-def _write_example_roles(scenario: "NegotiationScenario") -> str:
+def _write_example_roles(scenario: NegotiationScenario) -> str:
     first, second = map(written, scenario.domain.role_names[:2])
     return f"{{0: {second}, '*': {first}}}"
 
 
-def _check_equal_seats(scenario: "NegotiationScenario", given: str) -> None:
+def _check_equal_seats(scenario: NegotiationScenario, given: str) -> None:
     """Check that the two seats of a session do not differ. Without roles, a coin sets the seats."""
     if scenario.domain.role_names:
         raise InputError(

@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ...agents.bargaining.tactics.equilibrium import Equilibrium
 from ...agents.conducts.bluff import Bluff
@@ -12,9 +11,7 @@ from ...core.cautions import Caution
 from .checks import collect_tactics
 from .domains.trade import Trade
 from .session import Table
-
-if TYPE_CHECKING:
-    from ..catalogue.negotiation import Negotiation
+lazy from ..catalogue.negotiation import Negotiation
 
 __all__ = ["generate_claim_cautions"]
 
@@ -35,7 +32,7 @@ _MISSED_PARTNER = Caution.decisive(
 )
 
 
-def generate_claim_cautions(model: "Negotiation") -> Iterator[Caution]:
+def generate_claim_cautions(model: Negotiation) -> Iterator[Caution]:
     """Yield a caution for a discounted bluff that is no false price, and for a ring that misses its best partner."""
     domain = model.scenario.domain
     if not (len(model.liars) and isinstance(domain, Trade)):
@@ -47,7 +44,7 @@ def generate_claim_cautions(model: "Negotiation") -> Iterator[Caution]:
         yield _MISSED_PARTNER
 
 
-def _generate_seats(model: "Negotiation", *kinds: type) -> Iterator[tuple[Table, int]]:
+def _generate_seats(model: Negotiation, *kinds: type) -> Iterator[tuple[Table, int]]:
     """Yield the session and the seat of each traitor whose conduct has a part of one of these kinds."""
     nodes = set()
     for node, conduct in model.conducts.items():
@@ -57,7 +54,7 @@ def _generate_seats(model: "Negotiation", *kinds: type) -> Iterator[tuple[Table,
         yield from ((table, seat) for seat, node in enumerate(table.nodes) if node in nodes)
 
 
-def _has_weak_bluff(model: "Negotiation") -> bool:
+def _has_weak_bluff(model: Negotiation) -> bool:
     """Return whether a bluffer or a shill discounts a false reservation utility, and somebody weighs delay."""
     tactics = collect_tactics(model.scenario).values()
     if model.scenario.discounting == "all" and not any(isinstance(tactic, Equilibrium) for tactic in tactics):
@@ -68,7 +65,7 @@ def _has_weak_bluff(model: "Negotiation") -> bool:
     return any(claim.discount < 1 and claim.reservation not in (0, claim.best) for claim in claims)
 
 
-def _has_missed_partner(model: "Negotiation") -> bool:
+def _has_missed_partner(model: Negotiation) -> bool:
     """Return whether a member of a ring bargained in some sessions, but withdrew from one with a greater joint gain."""
     active = defaultdict[int, list[float]](list)
     withdrawn = defaultdict[int, list[float]](list)

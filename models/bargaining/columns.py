@@ -5,7 +5,7 @@ from functools import partial
 from itertools import chain
 from math import isnan, nan
 from statistics import fmean
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -22,9 +22,7 @@ from .history import HISTORY, RecordedSession
 from .offers import OFFERS, describe_outcome
 from .session import Table
 from .stability import PARTY_RANGE, REALISED, STABILITY, find_stable_range, realised_efficiency, stability
-
-if TYPE_CHECKING:
-    from ..catalogue.negotiation import Negotiation
+lazy from ..catalogue.negotiation import Negotiation
 
 __all__ = [
     "FRAME_OUTCOMES",
@@ -176,7 +174,7 @@ FRAME_OUTCOMES: dict[str, dict[str, Column]] = {
 
 
 def run_columns(
-    model: "Negotiation", tables: Sequence[Table], roles: Sequence[int], capacities: Sequence[float]
+    model: Negotiation, tables: Sequence[Table], roles: Sequence[int], capacities: Sequence[float]
 ) -> dict[str, Any]:
     """Return the values of the `OUTCOMES` that only negotiations have. `roles` has the role of each node, if any."""
     counted = [table for table in tables if table.ending is not Ending.OUTBID]
@@ -230,7 +228,7 @@ def step_columns(tables: Sequence[Table], steps: int) -> dict[str, NDArray[Any]]
 
 
 def party_columns(
-    model: "Negotiation",
+    model: Negotiation,
     tables: Sequence[Table],
     tactics: Sequence[Sequence[Tactic]],
     steps: NDArray[np.intp],
@@ -249,7 +247,7 @@ def party_columns(
 
 
 def _build_seat_columns(
-    model: "Negotiation", tables: Sequence[Table], tactics: Sequence[Sequence[Tactic]]
+    model: Negotiation, tables: Sequence[Table], tactics: Sequence[Sequence[Tactic]]
 ) -> dict[str, NDArray[Any]]:
     """Return the columns that are the same in all steps, with a row for each seat of each session."""
     nodes = [node for table in tables for node in table.nodes]

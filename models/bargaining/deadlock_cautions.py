@@ -2,16 +2,14 @@
 
 from collections.abc import Iterator
 from math import inf
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from ...core.cautions import Caution
 from ..deals.deal import Ending
 from ..scenario import Scenario
 from .default_tactics import USUAL_TACTIC
 from .split_cautions import SPLIT_RESULTS
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["list_deadlock_cautions"]
 
@@ -26,7 +24,7 @@ _HAGGLING_TACTICS = {"time-dependent", "tit-for-tat", "annealing", *_STEPWISE_TA
 _CONDUCTS_WITHOUT_OFFERS = {"", "honest", "misreport", "bluff", "ring", "breach"}
 
 
-def list_deadlock_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
+def list_deadlock_cautions(runs: pd.DataFrame, scenario_class: type[Scenario]) -> list[Caution]:
     """Return a caution for each cause that costs some setting many of its possible deals."""
     if not _NEEDED_COLUMNS.issubset(runs.columns):
         return []
@@ -47,7 +45,7 @@ def list_deadlock_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario])
     return cautions
 
 
-def _find_late_settings(runs: "pd.DataFrame", factors: list[str]) -> Iterator["pd.DataFrame"]:
+def _find_late_settings(runs: pd.DataFrame, factors: list[str]) -> Iterator[pd.DataFrame]:
     """Yield the runs of each setting in which many sessions reached the deadline, although a deal was possible."""
     is_late = runs["ended"].astype(str).str.contains(Ending.DEADLINE.value)
     missed = (runs["zone"] - runs["deals"] / runs["tables"]).where(is_late & ~_has_traitors(runs), 0.0)
@@ -61,7 +59,7 @@ def _find_late_settings(runs: "pd.DataFrame", factors: list[str]) -> Iterator["p
         yield setting
 
 
-def _find_sealed_deadlocks(runs: "pd.DataFrame", factors: list[str]) -> Iterator["pd.DataFrame"]:
+def _find_sealed_deadlocks(runs: pd.DataFrame, factors: list[str]) -> Iterator[pd.DataFrame]:
     """Yield the runs of each setting in which sealed offers never met, although a deal was possible."""
     sealed = runs[runs["procedure"].astype(str).str.startswith("sealed-offers")]
     is_stuck = sealed["ended"].astype(str).str.contains(Ending.STUCK.value)
@@ -76,24 +74,24 @@ def _find_sealed_deadlocks(runs: "pd.DataFrame", factors: list[str]) -> Iterator
         yield setting
 
 
-def _has_traitors(runs: "pd.DataFrame") -> "pd.Series":
+def _has_traitors(runs: pd.DataFrame) -> pd.Series:
     """Return whether each run has traitors."""
     return runs["traitor_nodes"].astype("string").fillna("").ne("")
 
 
-def _read_entry_name(setting: "pd.DataFrame", column: str) -> str:
+def _read_entry_name(setting: pd.DataFrame, column: str) -> str:
     """Return the name of the catalogue entry in a column; empty if the column is missing."""
     return str(setting[column].iloc[0]).partition("(")[0] if column in setting.columns else ""
 
 
-def _concede_stepwise(setting: "pd.DataFrame") -> bool:
+def _concede_stepwise(setting: pd.DataFrame) -> bool:
     """Return whether the parties of a setting would go on conceding if they had more rounds."""
     names = {_read_entry_name(setting, "tactic"), _read_entry_name(setting, "rivals")}
     has_offers = _read_entry_name(setting, "procedure") != "single-text"
     return has_offers and bool(names & _STEPWISE_TACTICS) and names <= {*_STEPWISE_TACTICS, "tit-for-tat"}
 
 
-def _has_sealed_hagglers(setting: "pd.DataFrame") -> bool:
+def _has_sealed_hagglers(setting: pd.DataFrame) -> bool:
     """Return whether some party of a setting is known to submit the opening demand of a tactic that haggles."""
     run = setting.iloc[0]
     if _read_entry_name(setting, "tactic") == "attribute" or str(run.get("tactics", "{}")) != "{}":
@@ -107,7 +105,7 @@ def _has_sealed_hagglers(setting: "pd.DataFrame") -> bool:
     return all(haggles) and bool(setting["honest_gain"].notna().any())
 
 
-def _is_haggling_seat(setting: "pd.DataFrame", seat: str) -> bool:
+def _is_haggling_seat(setting: pd.DataFrame, seat: str) -> bool:
     """Return whether `tactic` or `rivals` haggles. With the parameter `k`, the user has chosen the first offer."""
     has_factor_k = f"{seat}.k" in setting.columns and setting[f"{seat}.k"].any()
     has_k = has_factor_k or "k=" in str(setting.iloc[0].get(seat))

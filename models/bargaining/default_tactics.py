@@ -1,7 +1,5 @@
 """The tactics of the two procedures in which the usual default, which concedes late, never reaches a deal."""
 
-from typing import TYPE_CHECKING
-
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.chatterjee_samuelson import ChatterjeeSamuelson
 from ...agents.bargaining.tactics.time_dependent import TimeDependent
@@ -11,16 +9,14 @@ from .checks import list_playing_tactics
 from .procedures.monotonic_concession import MonotonicConcession
 from .procedures.sealed_offers import SealedOffers
 from .seating import Seating
-
-if TYPE_CHECKING:
-    from .scenario import NegotiationScenario
+lazy from .scenario import NegotiationScenario
 
 __all__ = ["USUAL_TACTIC", "check_tactic_is_chosen", "derive_default_tactics"]
 
 USUAL_TACTIC = "time-dependent"
 
 
-def derive_default_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic | None]:
+def derive_default_tactics(scenario: NegotiationScenario) -> dict[str, Tactic | None]:
     """Return the defaults of `tactic` and `rivals` that the procedure replaces. None means that there is no default."""
     if type(scenario.procedure) not in (SealedOffers, MonotonicConcession):
         return {}
@@ -39,7 +35,7 @@ def derive_default_tactics(scenario: "NegotiationScenario") -> dict[str, Tactic 
     return defaults
 
 
-def check_tactic_is_chosen(scenario: "NegotiationScenario", seating: Seating) -> None:
+def check_tactic_is_chosen(scenario: NegotiationScenario, seating: Seating) -> None:
     """Raise InputError if a party needs a tactic, because the procedure has no default."""
     if not _lacks_tactic(scenario):
         return
@@ -64,7 +60,7 @@ def check_tactic_is_chosen(scenario: "NegotiationScenario", seating: Seating) ->
     )
 
 
-def _lacks_tactic(scenario: "NegotiationScenario") -> bool:
+def _lacks_tactic(scenario: NegotiationScenario) -> bool:
     """Return whether a party would play the usual tactic, although the user has chosen it for neither side."""
     seats = {"tactic": scenario.tactic, "rivals": scenario.rivals}
     typed = seats.keys() & scenario.model_fields_set

@@ -1,13 +1,10 @@
 """Equal sessions: most sessions of a large network have the same bargain and the same result, and are measured once."""
 
 from collections.abc import Callable, Hashable, Sequence
-from typing import TypeVar
 
 from .history import RecordedSession
 
 __all__ = ["identify_history", "identify_offers", "identify_result", "measure_each_session"]
-
-T = TypeVar("T")
 
 
 def identify_result(table: RecordedSession) -> Hashable:
@@ -29,7 +26,7 @@ def identify_history(table: RecordedSession) -> Hashable:
     return identify_result(table), identify_offers(table)
 
 
-def measure_each_session(
+def measure_each_session[T](
     measure: Callable[[RecordedSession], T],
     tables: Sequence[RecordedSession],
     identify: Callable[[RecordedSession], Hashable] = identify_result,

@@ -82,7 +82,7 @@ def read(domain: Path, profiles: Sequence[Path], *, levels: int, rounds: int | N
     if not elements:
         template.wrong("the file has no <issue>; the first file must be the domain")
     issue_names = distinct([element.text("name") for element in elements])
-    issues = list(map(_issue, issue_names, elements))
+    issues = list(map(_issue, issue_names, elements, strict=True))
     try:
         space = Space(issues).gridded(levels).require_room()
     except InputError as error:

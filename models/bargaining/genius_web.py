@@ -85,7 +85,7 @@ def _number(key: str, given: Any) -> float:
     """Return a number, which GeniusWeb can also write as text."""
     try:
         number = float(Decimal(str(given)))
-    except (InvalidOperation, OverflowError):
+    except InvalidOperation, OverflowError:
         number = nan
     if not isfinite(number):
         raise InputError(f"{shorten_text(key)}={quote_value(given)} is not a finite number", "correct it")

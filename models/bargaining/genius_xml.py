@@ -26,7 +26,6 @@ from ..files import unpacking
 __all__ = ["Element", "parsed"]
 
 _ELEMENTS = 200_000  # maximum for a file; each element takes about 500 bytes
-# The groups are atomic, and not possessive, because possessive groups match wrongly in Python 3.11.2.
 _PART = re.compile(
     r"""<(?: !--.*?(?:-->|\Z)
       | [?!] (?> (?: [^<>]++ | <[^<>]*> )* )    # a declaration, such as <?xml ...> or <!DOCTYPE ...>
@@ -47,13 +46,13 @@ class Element:
     attributes: dict[str, str]
     file: Path
     line: int
-    children: list["Element"] = field(default_factory=list)
+    children: list[Element] = field(default_factory=list)
 
-    def direct(self, *tags: str) -> list["Element"]:
+    def direct(self, *tags: str) -> list[Element]:
         """Return the children with one of these tags, but not their children."""
         return [child for child in self.children if child.tag in tags]
 
-    def nested(self) -> Iterator["Element"]:
+    def nested(self) -> Iterator[Element]:
         """Yield the element itself and everything in it, in the order of the file."""
         pending = [self]
         while pending:

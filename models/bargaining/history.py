@@ -129,7 +129,7 @@ class RecordedSession:
     @property
     def offers(self) -> list[Offer]:
         """All offers, in order of time."""
-        return list(map(Offer, *self._offers))
+        return list(map(Offer, *self._offers, strict=True))
 
     def __len__(self) -> int:
         """Return the number of offers."""

@@ -1,9 +1,6 @@
 """Conducts, and parameters of conducts, that cannot act in a negotiation."""
 
-from __future__ import annotations
-
 from math import inf
-from typing import TYPE_CHECKING
 
 from ...agents.bargaining.profile import Profile
 from ...agents.conducts import Conduct
@@ -18,9 +15,7 @@ from .domains.trade import Trade
 from .procedures.sealed_offers import SealedOffers
 from .procedures.single_text import SingleText
 from .seating import Seating
-
-if TYPE_CHECKING:
-    from .scenario import NegotiationScenario
+lazy from .scenario import NegotiationScenario
 
 __all__ = ["explain_idle_conduct", "find_idle_demands"]
 

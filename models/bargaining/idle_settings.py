@@ -1,9 +1,6 @@
 """Settings that a negotiation accepts, but that cannot change its runs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ...agents.bargaining.tactics import Tactic
 from ...agents.bargaining.tactics.stubborn import Stubborn
@@ -16,9 +13,7 @@ from .procedures.sealed_offers import SealedOffers
 from .procedures.single_text import SingleText
 from .roles import unclear_roles
 from .seating import Seating
-
-if TYPE_CHECKING:
-    from .scenario import NegotiationScenario
+lazy from .scenario import NegotiationScenario
 
 __all__ = ["generate_idle_settings"]
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from math import ceil, floor, log, log10, prod
-from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -13,9 +12,7 @@ from .domains import GridDomain
 from .domains.trade import Trade
 from .procedures.alternating_offers import AlternatingOffers
 from .seating import Seating
-
-if TYPE_CHECKING:
-    from .scenario import NegotiationScenario
+lazy from .scenario import NegotiationScenario
 
 __all__ = ["count_needed_steps", "derive_deadline", "derive_steps", "measure_patience"]
 
@@ -25,7 +22,7 @@ _FEWEST_STEPS = 10_000  # they cost little time
 _MOST_STEPS = 1_000_000  # of all different sessions together
 
 
-def measure_patience(scenario: "NegotiationScenario") -> float:
+def measure_patience(scenario: NegotiationScenario) -> float:
     """Return the product of the two parties' discount factors, including the risk of a breakdown.
 
     The result is 1 unless all parties play the equilibrium of alternating offers.
@@ -56,7 +53,7 @@ def derive_steps(domain: GridDomain, patience: float, bargain_count: float = 1) 
     return int(max(min(count_needed_steps(domain, patience), affordable), domain.steps))
 
 
-def derive_deadline(scenario: "NegotiationScenario", patience: float) -> int | None:
+def derive_deadline(scenario: NegotiationScenario, patience: float) -> int | None:
     """Return None if all sessions agree at once. Otherwise, return a deadline that is too late to change a split.
 
     Parties that cannot agree would haggle until the step limit, and their run would be inconclusive.

@@ -13,7 +13,7 @@ from .session import Table
 
 __all__ = ["PROPERTIES", "Account", "judge"]
 
-PROPERTIES = (
+PROPERTIES: tuple[Property, ...] = (
     Property(
         "agreement",
         Kind.LIVENESS,

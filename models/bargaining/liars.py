@@ -199,7 +199,7 @@ class Lying(Tactic):
         demand = demands.choose_demand(view, int(profile.order[0]))
         return None if isnan(demand) else _find_offer_above(profile, demand)
 
-    def _copy_before_crash(self, view: View) -> "Lying":
+    def _copy_before_crash(self, view: View) -> Lying:
         """Return this tactic with the conduct of the step in which the party answers."""
         earlier = self.model_copy(update={"conduct": resolve_crash(self.conduct, view.round)})
         vars(earlier).pop("_demands", None)  # they belong to the other conduct

@@ -4,13 +4,10 @@ A bluffer refuses the deals below its claim. Some procedures and tactics, such a
 lead to better deals. The runs then equal those without traitors, which looks like immunity to lies.
 """
 
-from typing import TYPE_CHECKING
+lazy import pandas as pd
 
 from ...core.cautions import Caution, CautionKind
 from ..scenario import Scenario
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["list_mild_bluff_cautions"]
 
@@ -18,7 +15,7 @@ _CHANGES = ["traitor_change", "honest_change"]
 _MIN_DEALS = 10  # a bluff that matters in half of the runs is then missed once in 1,000 settings
 
 
-def list_mild_bluff_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
+def list_mild_bluff_cautions(runs: pd.DataFrame, scenario_class: type[Scenario]) -> list[Caution]:
     """Return a caution if the user chose no conduct, and the traitors changed no gain in some setting."""
     factors = [name for name in runs.columns if name.partition(".")[0] in scenario_class.model_fields]
     is_conduct_chosen = any(name.partition(".")[0] == "conduct" for name in factors)

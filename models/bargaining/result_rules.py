@@ -1,12 +1,9 @@
 """How tables and figures treat the results of a negotiation."""
 
-from typing import TYPE_CHECKING
+lazy import pandas as pd
 
 from ..declarations import AGREEMENT, SHORT_HEADLINES, Event, ResultRules
 from ..records import find_price_column
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["RESULT_RULES"]
 
@@ -33,13 +30,13 @@ class _NegotiationRules(ResultRules):
             count += 1
         return names[:count]
 
-    def merge_party_rows(self, parties: "pd.DataFrame") -> "pd.DataFrame":
+    def merge_party_rows(self, parties: pd.DataFrame) -> pd.DataFrame:
         """Add up the gains from a party's sessions."""
         gains = parties.groupby(["run", "party"])["gain"].transform("sum")
         return parties.assign(gain=gains).drop(columns=_SESSION_COLUMNS, errors="ignore")
 
 
-RESULT_RULES = _NegotiationRules(
+RESULT_RULES: ResultRules = _NegotiationRules(
     events=(
         Event.counted_by("zone", "a possible surplus", ("efficiency", "realised_efficiency")),
         Event.counted_by("deals", "a deal"),

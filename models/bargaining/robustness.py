@@ -1,7 +1,8 @@
 """The alternatives that `Result.robustness` tries in the model `negotiation`."""
 
 from math import inf
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from ..deals.assumptions import declare_wider_rings
 from ..declarations import Alternative
@@ -14,29 +15,26 @@ from .domains.trade import Trade
 from .procedures.alternating_offers import AlternatingOffers
 from .scenario import NegotiationScenario
 
-if TYPE_CHECKING:
-    import pandas as pd
-
 __all__ = ["ALTERNATIVES"]
 
 
-def _add_value_and_cost(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> float:
+def _add_value_and_cost(scenario: NegotiationScenario, _runs: pd.DataFrame) -> float:
     """Return the highest price that is as far above the value as 0 is below the cost."""
     assert isinstance(scenario.domain, Trade)
     return sum(scenario.domain.zone)
 
 
-def _has_lopsided_range(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> bool:
+def _has_lopsided_range(scenario: NegotiationScenario, _runs: pd.DataFrame) -> bool:
     """Return whether the value and the cost are given, and their sum would change the price range."""
     domain = scenario.domain
     return isinstance(domain, Trade) and not domain.is_random and sum(domain.zone) != domain.ends[1]
 
 
-def _has_random_limits(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> bool:
+def _has_random_limits(scenario: NegotiationScenario, _runs: pd.DataFrame) -> bool:
     return isinstance(scenario.domain, Trade) and scenario.domain.is_random
 
 
-def _has_coarse_grid(scenario: NegotiationScenario, _runs: "pd.DataFrame") -> bool:
+def _has_coarse_grid(scenario: NegotiationScenario, _runs: pd.DataFrame) -> bool:
     domain = scenario.domain
     return isinstance(domain, GridDomain) and ("steps" in domain.model_fields_set or domain.steps < 1000)
 

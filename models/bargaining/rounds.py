@@ -26,7 +26,7 @@ offer in `agents/bargaining/tactics/`. Costs belong in `RecordedSession.payoffs`
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 import numpy as np
 
@@ -43,9 +43,7 @@ from .procedures.deferred_acceptance import DeferredAcceptance
 from .procedures.single_text import SingleText
 from .session import Table
 from .setup import Luck
-
-if TYPE_CHECKING:
-    from ..catalogue.negotiation import Negotiation
+lazy from ..catalogue.negotiation import Negotiation
 
 __all__ = ["Rounds"]
 
@@ -82,7 +80,7 @@ class Rounds:
 
     def __init__(
         self,
-        model: "Negotiation",
+        model: Negotiation,
         tables: Sequence[Table],
         alternatives: Alternatives | None,
         order: np.random.Generator | None,

@@ -51,7 +51,7 @@ from .used_limits import ROLE_OF_LIMIT, replace_unused_limits
 
 __all__ = ["NegotiationScenario"]
 
-# Since Python 3.14, annotations are evaluated after the class body, in which the field `tactics` hides the catalogue.
+# Annotations are evaluated after the class body, in which the field `tactics` hides the catalogue.
 _TacticChoice = Annotated[Tactic, *tactics.choice]
 
 

@@ -1,7 +1,5 @@
 """Sealed bids: what the procedure `sealed-offers` needs of the tactics and of the domain."""
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 
 from ...agents.bargaining.tactics import Tactic
@@ -11,14 +9,12 @@ from ..networks.built import build
 from .bargain import Bargain
 from .domains.trade import Trade
 from .procedures.sealed_offers import SealedOffers
-
-if TYPE_CHECKING:
-    from .scenario import NegotiationScenario
+lazy from .scenario import NegotiationScenario
 
 __all__ = ["sealed_cautions", "with_weight"]
 
 
-def with_weight(tactic: Tactic, scenario: "NegotiationScenario") -> Tactic:
+def with_weight(tactic: Tactic, scenario: NegotiationScenario) -> Tactic:
     """Return the tactic that plays: `chatterjee-samuelson` without a k gets the k of the procedure."""
     if isinstance(tactic, ChatterjeeSamuelson) and isinstance(scenario.procedure, SealedOffers):
         weight = _find_buyer_weight(scenario, scenario.procedure.k)
@@ -27,7 +23,7 @@ def with_weight(tactic: Tactic, scenario: "NegotiationScenario") -> Tactic:
     return tactic
 
 
-def sealed_cautions(scenario: "NegotiationScenario") -> list[Caution]:
+def sealed_cautions(scenario: NegotiationScenario) -> list[Caution]:
     """Return a caution for a tactic that expects another k, and for an issue whose values have no order."""
     if not isinstance(scenario.procedure, SealedOffers):
         return []
@@ -61,13 +57,13 @@ def sealed_cautions(scenario: "NegotiationScenario") -> list[Caution]:
     return list(dict.fromkeys(cautions))
 
 
-def _list_bidders(scenario: "NegotiationScenario") -> list[ChatterjeeSamuelson]:
+def _list_bidders(scenario: NegotiationScenario) -> list[ChatterjeeSamuelson]:
     first_tactics = getattr(scenario.tactic, "by_node", [scenario.tactic])
     used = [*first_tactics, scenario.rivals, *scenario.tactics.joined]
     return [tactic for tactic in used if isinstance(tactic, ChatterjeeSamuelson)]
 
 
-def _find_buyer_weight(scenario: "NegotiationScenario", k: float) -> float:
+def _find_buyer_weight(scenario: NegotiationScenario, k: float) -> float:
     """Return the weight of the buyer's bid. The procedure weights the first party, which can be the seller."""
     if isinstance(scenario.domain, Trade):
         return k
@@ -75,6 +71,6 @@ def _find_buyer_weight(scenario: "NegotiationScenario", k: float) -> float:
     return k if utilities[0] >= utilities[-1] else round(1 - k, 12)
 
 
-def _build_example_bargain(scenario: "NegotiationScenario") -> Bargain:
+def _build_example_bargain(scenario: NegotiationScenario) -> Bargain:
     bargain: Bargain = build(scenario.domain, np.random.default_rng(0))
     return bargain

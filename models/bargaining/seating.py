@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property
 from itertools import combinations
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -23,9 +23,7 @@ from .domains import Domain
 from .domains.trade import Trade
 from .roles import Roles, assign_roles, names_of, seats_of
 from .sealed_bids import with_weight
-
-if TYPE_CHECKING:
-    from .scenario import NegotiationScenario
+lazy from .scenario import NegotiationScenario
 
 __all__ = ["Seating", "name_parties", "seat_parties"]
 
@@ -77,7 +75,7 @@ class Seating:
         The seed of a run. Without it, a random network and a random domain are examples, for checks and warnings.
     """
 
-    def __init__(self, scenario: "NegotiationScenario", seed: Seed | None = None) -> None:
+    def __init__(self, scenario: NegotiationScenario, seed: Seed | None = None) -> None:
         self._scenario = scenario
         self._seed = seed
         self._domain: Domain = scenario.domain

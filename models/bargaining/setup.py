@@ -3,7 +3,6 @@
 from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property
 from itertools import chain
-from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -16,15 +15,13 @@ from .bargain import Bargain
 from .liars import apply_lies
 from .session import Table
 from .ties import with_lots
-
-if TYPE_CHECKING:
-    from .scenario import NegotiationScenario
+lazy from .scenario import NegotiationScenario
 
 __all__ = ["Luck", "open_sessions"]
 
 
 def open_sessions(
-    scenario: "NegotiationScenario",
+    scenario: NegotiationScenario,
     seats: Sequence[Sequence[int]],
     bargains: Sequence[Bargain],
     tactics: Sequence[Sequence[Tactic]],

@@ -4,10 +4,12 @@ from collections import Counter
 from collections.abc import Sequence
 from math import inf, nan
 from operator import attrgetter
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
+lazy from scipy.optimize import Bounds, LinearConstraint, milp
+lazy from scipy.sparse import csr_array
 
 from ...core.cautions import Caution
 from ...core.columns import Column
@@ -17,9 +19,7 @@ from .equal_sessions import measure_each_session
 from .history import RecordedSession
 from .session import Table
 from .stable_deals import draw_lots, find_efficient_outcomes, find_stable_deals, has_two_sides
-
-if TYPE_CHECKING:
-    from ..catalogue.negotiation import Negotiation
+lazy from ..catalogue.negotiation import Negotiation
 
 __all__ = [
     "PARTY_RANGE",
@@ -95,7 +95,7 @@ STABILITY = {
 }
 
 
-def stability(model: "Negotiation") -> dict[str, float]:
+def stability(model: Negotiation) -> dict[str, float]:
     """Return the values of `STABILITY` for a `Negotiation`."""
     tables = model.tables
     if not _can_measure_stability(model):
@@ -126,7 +126,7 @@ def stability(model: "Negotiation") -> dict[str, float]:
     }
 
 
-def list_price_war_warnings(model: "Negotiation") -> tuple[Caution, ...]:
+def list_price_war_warnings(model: Negotiation) -> tuple[Caution, ...]:
     """Return a warning if the parties of one side have undercut each other far below their stable gains."""
     fought = [
         table
@@ -150,7 +150,7 @@ def list_price_war_warnings(model: "Negotiation") -> tuple[Caution, ...]:
     return (_PRICE_WAR,) if (kept < stable / 4).any() else ()
 
 
-def _can_measure_stability(model: "Negotiation") -> bool:
+def _can_measure_stability(model: Negotiation) -> bool:
     return model.scenario.capacity is not None and all(table.deal for table in model.tables)
 
 
@@ -161,7 +161,7 @@ def realised_efficiency(tables: Sequence[RecordedSession], possible: float | Non
 
     realised = 0.0
     for gain in measure_each_session(_compute_realised_gain, tables):
-        realised += gain  # `sum` rounds differently since Python 3.12
+        realised += gain  # `sum` would round differently, and change stored runs
     possible = sum(_compute_best_gains(tables).tolist()) if possible is None else possible
     return realised / possible if possible > 0 else nan
 
@@ -191,9 +191,6 @@ def _maximise_total_gain(
     pairs = [table.nodes for table in tables]
     if not gains.any() or not has_binding_capacity(pairs, capacities):
         return float(sum(gains.tolist()))
-    from scipy.optimize import Bounds, LinearConstraint, milp  # its import takes long
-    from scipy.sparse import csr_array
-
     is_linear = has_two_sides(pairs)  # the linear program then has a solution in whole numbers
     if len(tables) > _MOST_SESSIONS and not is_linear:
         return nan
@@ -238,7 +235,7 @@ def _list_blocking_gains(tables: Sequence[Table], capacities: Sequence[float]) -
     return blocking_gains
 
 
-def find_stable_range(model: "Negotiation") -> dict[str, NDArray[np.float64]]:
+def find_stable_range(model: Negotiation) -> dict[str, NDArray[np.float64]]:
     """Return the values of `PARTY_RANGE` for each node of a `Negotiation`."""
     seating = model.seating
     unknown = dict.fromkeys(_ENDS, np.full(model.network.n, nan))
@@ -252,7 +249,7 @@ def find_stable_range(model: "Negotiation") -> dict[str, NDArray[np.float64]]:
     return dict(zip(_ENDS, seating.stable_range, strict=True))
 
 
-def _compute_stable_gains(model: "Negotiation") -> NDArray[np.float64] | None:
+def _compute_stable_gains(model: Negotiation) -> NDArray[np.float64] | None:
     """Return each party's lower and higher gain from deferred acceptance, (2, n); None for too many outcomes."""
     seats = model.seating.seats
     outcomes_left = min(_MOST_OUTCOMES, _MOST_PER_SESSION * len(seats))

@@ -1,18 +1,12 @@
 """The methods of the tactics that a negotiation can call. A user's class gets a warning about any others."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING
-
 from ...agents.bargaining.tactics import Tactic
 from ..parties.hooks import Calls, list_hook_calls
 from .checks import collect_tactics
 from .procedures.alternating_offers import AlternatingOffers
 from .procedures.single_text import SingleText
 from .seating import Seating
-
-if TYPE_CHECKING:
-    from .scenario import NegotiationScenario
+lazy from .scenario import NegotiationScenario
 
 __all__ = ["list_tactic_calls"]
 

@@ -1,12 +1,8 @@
 """The models. Each file defines one model, whose class has the file's name in camel case."""
 
-from typing import TYPE_CHECKING
-
 from ...core.catalogue import Catalogue
-
-if TYPE_CHECKING:
-    from ..agreement import AgreementModel
+lazy from ..agreement import AgreementModel
 
 __all__ = ["models"]
 
-models: "Catalogue[type[AgreementModel]]" = Catalogue(__name__, "model")
+models: Catalogue[type[AgreementModel]] = Catalogue(__name__, "model")

@@ -100,7 +100,7 @@ class Averaging(AgreementModel[AveragingScenario]):
     outcomes = OUTCOMES
     step_outcomes = STEP_OUTCOMES
     party_outcomes = PARTY_OUTCOMES
-    stage: Stage["Averaging"] | None = None
+    stage: Stage[Averaging] | None = None
     """The acting agents, if the rule or the conduct is a class of agents."""
 
     def setup(self) -> None:
@@ -282,7 +282,7 @@ class Averaging(AgreementModel[AveragingScenario]):
             return ()
         return (*self.stage.cautions, *self._list_rest_cautions(self.stage))
 
-    def _list_rest_cautions(self, stage: Stage["Averaging"]) -> list[Caution]:
+    def _list_rest_cautions(self, stage: Stage[Averaging]) -> list[Caution]:
         """Return a caution if the run reached its limit only because some classes do not say that they settle."""
         run = self._simulation
         if not (isinstance(run, SteppedRun) and run.was_cut_at_rest):

@@ -92,7 +92,7 @@ class BiasedAveragingScenario(PartyScenario):
         return {PLACED: self.placement.tried * self.biased}
 
     @model_validator(mode="after")
-    def _fits(self) -> "BiasedAveragingScenario":
+    def _fits(self) -> BiasedAveragingScenario:
         """Check the gains and the placement, if the network is the same in every replicate."""
         if not self.network.is_random:
             rng = np.random.default_rng(0)

@@ -46,6 +46,7 @@ from ..parties.numbering import declare_shuffling
 from ..scenario import Scenario, Traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Kind, Property, Status
+lazy from ..chains import loops
 
 __all__ = ["Chain"]
 
@@ -116,7 +117,7 @@ class ChainScenario(Scenario):
         return [] if self.attack == "none" else [Traitors("traitor", self.attack, "attack")]
 
     @model_validator(mode="after")
-    def _fits(self) -> "ChainScenario":
+    def _fits(self) -> ChainScenario:
         """Check the attacker's share, and the number of miners if it is known."""
         if self.share is not None and self.share >= 0.5:
             raise InputError(
@@ -326,8 +327,6 @@ class Chain(AgreementModel[ChainScenario]):
         """Return the module with the loops over blocks: the compiled one, if this saves time."""
         if not is_worthwhile(blocks * _PER_BLOCK, Loops.CHAINS):
             return mining
-        from ..chains import loops
-
         return loops
 
     def _longest(self) -> tuple[NDArray[np.int64], int]:

@@ -49,6 +49,7 @@ from ..messages.validity_cautions import list_validity_cautions
 from ..records import PARTY_POSITION, Detail, Record, rows_to_step_columns
 from ..seeds import Seed
 from ..verdict import Judgement, Property, Status
+lazy from ..mesa_model.values import add_reporter_columns
 
 __all__ = ["Generals"]
 
@@ -501,6 +502,4 @@ class Generals(MessageModel[GeneralsScenario]):
         }
         if self.stage is None:
             return columns
-        from ..mesa_model.values import add_reporter_columns  # it imports pandas
-
         return add_reporter_columns(columns, [self.stage.read_reporters()])

@@ -112,7 +112,7 @@ class LedgersScenario(Scenario):
         return [Traitors("liar", conduct)] if has_liars else []
 
     @model_validator(mode="after")
-    def _fits(self) -> "LedgersScenario":
+    def _fits(self) -> LedgersScenario:
         """Check the share of liars, and the number of nodes if it is known."""
         if self.liars >= 0.5:
             raise InputError(

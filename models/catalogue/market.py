@@ -59,6 +59,7 @@ from ..networks.network import Network
 from ..records import Detail, Record, RunColumns
 from ..seeds import Purpose, Seed, defer_restoring_generators
 from ..verdict import DealCounts, Judgement
+lazy from ..mesa_model.values import add_reporter_columns
 
 __all__ = ["Market"]
 
@@ -138,7 +139,7 @@ class Market(DealingModel[MarketScenario]):
         "offers": OFFER_OUTCOMES,
     }
 
-    stage: "DealStage[Market] | None"
+    stage: DealStage[Market] | None
     _compares_gains = True
 
     def setup(self) -> None:
@@ -446,8 +447,6 @@ class Market(DealingModel[MarketScenario]):
         }
         if self.stage is None:
             return columns
-        from ..mesa_model.values import add_reporter_columns  # it imports pandas
-
         return add_reporter_columns(columns, [self.stage.read_reporters()])
 
     @classmethod

@@ -83,7 +83,7 @@ class MatchingScenario(DealingScenario):
     keeps_directions: ClassVar[bool] = False
 
     @model_validator(mode="after")
-    def _fits(self) -> "MatchingScenario":
+    def _fits(self) -> MatchingScenario:
         """Check everything that can be checked before a run."""
         if not self.network.is_random:
             network = build_undirected_network(self.topology, np.random.default_rng(0))

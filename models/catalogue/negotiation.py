@@ -65,6 +65,7 @@ from ..declarations import Theory
 from ..records import Detail
 from ..seeds import Purpose
 from ..verdict import DealCounts, Judgement
+lazy from ..mesa_model.values import add_reporter_columns
 
 __all__ = ["Negotiation"]
 
@@ -350,8 +351,6 @@ class Negotiation(DealingModel[NegotiationScenario]):
         own = columns.party_columns(self, self.tables, self._tactics, steps)
         if self.stage is None:
             return own
-        from ..mesa_model.values import add_reporter_columns  # it imports pandas
-
         nodes = np.where(own["step"] == self.clock, own["party"], -1)  # -1 selects None for earlier steps
         reported = {name: [*values, None] for name, values in self.stage.read_reporters().items()}
         reported_by_row = {name: [values[node] for node in nodes] for name, values in reported.items()}

@@ -18,6 +18,8 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, PositiveFloat, model_validator
 from scipy.sparse import csr_array
+lazy from scipy.linalg import eigvalsh
+lazy from scipy.sparse.linalg import eigsh
 
 from ...agents.conducts import Conduct, conducts
 from ...agents.opinions.rules import Contact, Rule, rules
@@ -127,7 +129,7 @@ class OptimisationScenario(PartyScenario):
         return {**super().limited_sizes(), PRODUCTS: rows * coefficients**2, HEARD: edges * coefficients}
 
     @model_validator(mode="after")
-    def _fits(self) -> "OptimisationScenario":
+    def _fits(self) -> OptimisationScenario:
         """Check all parameters that do not depend on random numbers."""
         self.conduct.check(opinions=True)
         if self.rule.requires() or self.rule.contact is not Contact.ALL:
@@ -200,9 +202,6 @@ class OptimisationScenario(PartyScenario):
 
 def smallest_eigenvalue(matrix: csr_array) -> float:
     """Return the smallest eigenvalue of a symmetric matrix of weights."""
-    from scipy.linalg import eigvalsh
-    from scipy.sparse.linalg import eigsh
-
     n = matrix.shape[0]
     if n <= _DENSE:
         return float(eigvalsh(matrix.toarray(), subset_by_index=[0, 0])[0])

@@ -26,6 +26,7 @@ from typing import Any, ClassVar, Literal
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
+lazy from scipy.stats import hypergeom
 
 from ...agents.negotiator import Negotiator
 from ...agents.traitor import Traitor
@@ -93,7 +94,7 @@ class SamplingScenario(Scenario):
         return {"beta": self.beta + _ROUNDS_TO_MAJORITY}
 
     @model_validator(mode="after")
-    def _fits(self) -> "SamplingScenario":
+    def _fits(self) -> SamplingScenario:
         """Check that the numbers fit together."""
         check_enough_honest_parties(self.traitors, f"voters={self.voters}", self.voters)
         if self.k >= self.voters:
@@ -425,8 +426,6 @@ def _chances(others: int, k: int, alpha: int, block: int = 0) -> Values:
     >>> _chances(3, 2, 2).round(3).tolist()  # both answers must be equal
     [0.0, 0.0, 0.333, 1.0]
     """
-    from scipy.stats import hypergeom  # takes a second to import, and no other model needs it
-
     answers = np.arange(block * _BLOCK, min((block + 1) * _BLOCK, others + 1))
     # `sf(alpha - 1, ...)` is the probability of at least alpha such answers in a sample of k
     return np.asarray(hypergeom.sf(alpha - 1, others, answers, k))

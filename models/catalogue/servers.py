@@ -13,10 +13,11 @@ or when it reaches the limit of steps or events.
 """
 
 from itertools import chain
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import Any, ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
+lazy import pandas as pd
 
 from ...agents.messages.faulty_machine import honest_state
 from ...agents.messages.outage import is_down_without_disk
@@ -33,9 +34,6 @@ from ..stores.base import StoreModel
 from ..stores.ledgers.judge import PROPERTIES, Account, judge
 from ..stores.ledgers.scenario import ServersScenario
 from ..verdict import Judgement, Property
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["Servers"]
 
@@ -165,7 +163,7 @@ class Servers(StoreModel[ServersScenario]):
         return entries
 
     @property
-    def leaders(self) -> "pd.DataFrame":
+    def leaders(self) -> pd.DataFrame:
         """The history of leaders so far, in the form of the frame `leaders` of a sweep."""
         return self._build_frame("leaders")
 

@@ -55,7 +55,7 @@ class ShardsScenario(Scenario):
         return {PARTIES: self.nodes}
 
     @model_validator(mode="after")
-    def _fits(self) -> "ShardsScenario":
+    def _fits(self) -> ShardsScenario:
         """Check that no shard is empty."""
         check_enough_honest_parties(self.traitors, f"nodes={self.nodes}", self.nodes, honest=1)
         if self.shards > self.nodes:

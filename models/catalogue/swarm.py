@@ -94,7 +94,7 @@ class SwarmScenario(Scenario):
         return {PARTIES: self.robots, SEEN: all_pairs * seen_share}
 
     @model_validator(mode="after")
-    def _fits(self) -> "SwarmScenario":
+    def _fits(self) -> SwarmScenario:
         """Check that the numbers fit together."""
         self.conduct.check(opinions=True)
         check_enough_honest_parties(self.traitors, f"robots={self.robots}", self.robots)

@@ -61,7 +61,7 @@ class TwoGeneralsScenario(Scenario):
     )
 
     @model_validator(mode="after")
-    def _fits(self) -> "TwoGeneralsScenario":
+    def _fits(self) -> TwoGeneralsScenario:
         """Check that the adversary does not destroy more rounds than there are."""
         if self.cut > self.rounds:
             raise InputError(

@@ -18,6 +18,7 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse.csgraph import shortest_path
+lazy from networkx import is_biconnected
 
 from ..networks.network import Network
 from ..networks.routes import connectivity
@@ -118,8 +119,6 @@ def _proven(network: Network, liars: int) -> int:
 
     If no link joins two sets of a and b nodes, ab / ((n - a)(n - b)) is at most the square of `best_rate` [1]_.
     """
-    from networkx import is_biconnected
-
     n, honest = network.n, network.n - liars
     if liars == 1 and is_biconnected(network.to_networkx()):
         return honest

@@ -6,7 +6,7 @@ The analysis first assumes that the liars forward all messages. It then adds wha
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 
 import numpy as np
 from numpy.typing import NDArray
@@ -15,9 +15,7 @@ from ..networks.network import Network
 from ..verdict import Judgement, Status
 from .cuts import Cut, groups_without
 from .double_spend import rosenfeld
-
-if TYPE_CHECKING:
-    from ..catalogue.sampling import Sampling
+lazy from ..catalogue.sampling import Sampling
 
 __all__ = ["CONFIRMATIONS", "LedgerAttacks"]
 
@@ -26,7 +24,7 @@ CONFIRMATIONS = 6
 
 
 class _RunSnowball(Protocol):
-    def __call__(self, liars: int, split: float, lie: str = ...) -> "Sampling": ...
+    def __call__(self, liars: int, split: float, lie: str = ...) -> Sampling: ...
 
 
 @dataclass(kw_only=True, eq=False)

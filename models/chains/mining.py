@@ -61,7 +61,7 @@ class Blocks(NamedTuple):
     secret: Places
 
     @classmethod
-    def genesis(cls, size: int) -> "Blocks":
+    def genesis(cls, size: int) -> Blocks:
         """Return arrays for `size` blocks after the genesis block. The entries of later blocks have no meaning yet."""
         parents, heights, finders, same, newest, secret = np.zeros((6, size + 1), dtype=np.int32)
         found, published, difficulties = np.zeros((3, size + 1))
@@ -138,7 +138,7 @@ class Progress(NamedTuple):
     since: Values
 
     @classmethod
-    def start(cls, window: int) -> "Progress":
+    def start(cls, window: int) -> Progress:
         """Return the state of a run in which no block has been found."""
         last, top, public, tip, seen, kept, shown, races, waiting, over = np.zeros((10, 1), dtype=np.int64)
         due, since = np.array([window]), np.zeros(1)

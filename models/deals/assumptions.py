@@ -1,7 +1,9 @@
 """The assumption that all models with deals share: how many values a `ring` claims truthfully."""
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import Any
+
+lazy import pandas as pd
 
 from ...agents.conducts.ring import Ring
 from ...core.assumptions import Explanation
@@ -9,15 +11,10 @@ from ..declarations import Alternative, Assumptions
 from ..scenario import Scenario
 from .base import DealingScenario
 
-if TYPE_CHECKING:
-    import pandas as pd
-
 __all__ = ["DealingAssumptions", "declare_wider_rings"]
 
-_Scenario = TypeVar("_Scenario", bound=Scenario)
 
-
-class DealingAssumptions(Assumptions[_Scenario]):
+class DealingAssumptions[ScenarioT: Scenario](Assumptions[ScenarioT]):
     """States the default of a ring's `active`, which its label omits."""
 
     def explain_conduct(self, conduct: str) -> Explanation | None:
@@ -36,7 +33,7 @@ def declare_wider_rings(*, unless: Callable[[Any], bool] | None = None) -> tuple
 
 
 def _declare_active_claims(active: int, unless: Callable[[Any], bool] | None) -> Alternative[Any]:
-    def still_lies(scenario: DealingScenario, _runs: "pd.DataFrame") -> bool:
+    def still_lies(scenario: DealingScenario, _runs: pd.DataFrame) -> bool:
         if not scenario.traitors or not isinstance(scenario.conduct, Ring):
             return False
         is_skipped = unless is not None and unless(scenario)

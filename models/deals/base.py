@@ -15,7 +15,6 @@ from typing import Annotated, Any, ClassVar, Self
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import AfterValidator, Field, model_validator
-from typing_extensions import TypeVar
 
 from ...agents.conducts import Conduct, Joined, conducts
 from ...agents.conducts._several import Several
@@ -220,10 +219,7 @@ class DealingScenario(PartyScenario):
         return int((counts if nodes is None else counts[nodes]).max(initial=0))
 
 
-_Scenario_co = TypeVar("_Scenario_co", bound=DealingScenario, default=DealingScenario, covariant=True)
-
-
-class DealingModel(AgreementModel[_Scenario_co]):
+class DealingModel[ScenarioT: DealingScenario = DealingScenario](AgreementModel[ScenarioT]):
     """Base of most models whose parties make deals.
 
     A derived model calls `place` in its method `setup`. It adds the columns in `shared_outcomes` to its own `outcomes`.

@@ -5,7 +5,7 @@ whatever this party then does. Each candidate is therefore compared with one tri
 """
 
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,9 +16,7 @@ from ...core.side_effects import SideEffectError
 from ..placements import Placement
 from ..placements._search import draw_candidates, measure_trials
 from ..shares import SHARE, has_traitor_share
-
-if TYPE_CHECKING:
-    from .base import DealingModel
+lazy from .base import DealingModel
 
 __all__ = ["Choice", "choose_nodes_by_loss"]
 
@@ -34,7 +32,7 @@ class Choice(NamedTuple):
     has_gains: bool = False
 
 
-def choose_nodes_by_loss(model: "DealingModel[Any]", placement: Placement) -> Choice:
+def choose_nodes_by_loss(model: DealingModel[Any], placement: Placement) -> Choice:
     """Return the first candidate of a placement under which the honest parties lose most.
 
     If the trial without traitors fails or has other parties, the model's `_measure_harm` decides, with a caution.
@@ -75,21 +73,21 @@ def _describe_fallback(*, has_failed: bool) -> Caution:
     )
 
 
-def _run_without_traitors(model: "DealingModel[Any]") -> "DealingModel[Any] | None":
+def _run_without_traitors(model: DealingModel[Any]) -> DealingModel[Any] | None:
     """Return the finished run with the model's seed and settings, but without traitors; None if it fails."""
     scenario = model.scenario
     has_share = has_traitor_share(type(scenario)) and getattr(scenario, SHARE) is not None
     count = SHARE if has_share else "traitors"  # a society's constructor can read the share
     try:
         return type(model)(scenario.but(**{count: 0}), rng=model.seed).run()
-    except (HaltError, SideEffectError):  # these must end the whole run
+    except HaltError, SideEffectError:  # these must end the whole run
         raise
     except Exception:  # the user's code can rely on traitors
         return None
 
 
 def _measure_trial(
-    baseline: "DealingModel[Any] | None", trial: "DealingModel[Any]"
+    baseline: DealingModel[Any] | None, trial: DealingModel[Any]
 ) -> tuple[float | None, tuple[float, ...]]:
     """Return the honest parties' total loss, or None without a comparable baseline, and the model's own measure."""
     harm = trial._measure_harm()

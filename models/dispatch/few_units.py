@@ -143,7 +143,7 @@ def _list_sparse_rows(matrix: csr_array) -> list[_Row]:
 
 
 def _multiply_row(row: _Row, values: list[float]) -> float:
-    total = 0.0  # the function `sum` rounds differently since Python 3.12
+    total = 0.0  # the function `sum` would round differently, and change stored runs
     for column, entry in row:
         total += entry * values[column]
     return total

@@ -72,7 +72,7 @@ class Audit:
         """Whether each entry has no price."""
         return np.isnan(self.recorded)
 
-    def measure_movement_since(self, earlier: "Audit") -> float:
+    def measure_movement_since(self, earlier: Audit) -> float:
         """Return the greatest change of an entry, as a share of its scale; infinite if an entry is new."""
         if earlier is self:
             return 0.0
@@ -89,7 +89,7 @@ class Audit:
         ranges: NDArray[np.float64] = high - low
         return ranges
 
-    def tally_entries_since(self, earlier: "Audit") -> Tally:
+    def tally_entries_since(self, earlier: Audit) -> Tally:
         """Sum up the entries, and their change since an earlier audit."""
         errors = self.errors.T[self.errors.T > 0]
         ranges = self.ranges

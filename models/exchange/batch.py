@@ -6,7 +6,6 @@ so its results are exactly those of a single run.
 """
 
 from collections.abc import Collection, Iterator, Sequence
-from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
@@ -21,9 +20,7 @@ from .pairs import Nodes, waves
 from .population import Population
 from .scenario import ExchangeScenario
 from .tax import redistribute
-
-if TYPE_CHECKING:
-    from ..catalogue.exchange import Exchange
+lazy from ..catalogue.exchange import Exchange
 
 __all__ = ["fits", "group_size", "play"]
 
@@ -59,7 +56,7 @@ def group_size(units: NDArray[np.int64]) -> int:
     return max(_MAX_PARTIES // int(units.shape[1]), 1)
 
 
-def play(models: Sequence["Exchange"], limit: int, record: Collection[str], tax: float = 0.0) -> bool:
+def play(models: Sequence[Exchange], limit: int, record: Collection[str], tax: float = 0.0) -> bool:
     """Run new models of one scenario to their end, which is after `limit` steps. Each step ends with the `tax`.
 
     Return False, and leave the models unfinished, if strangers met or the amount of money changed. The audits of single
@@ -136,7 +133,7 @@ def _join_encounters(
         yield encounters
 
 
-def _are_ginis_exact(models: Sequence["Exchange"], n: int, most_coins: int) -> bool:
+def _are_ginis_exact(models: Sequence[Exchange], n: int, most_coins: int) -> bool:
     """Return whether `_compute_ginis_at_once` agrees with single runs that have n parties and at most so many coins."""
     # If parties may run into debt, their holdings include the debt limit `credit`, and so differ from their wealth.
     if any(model.credit for model in models):
@@ -155,7 +152,7 @@ def _compute_ginis_at_once(coins: NDArray[np.int64]) -> NDArray[np.float64]:
     return ginis
 
 
-def _compute_ginis_one_by_one(money: NDArray[np.int64], models: Sequence["Exchange"]) -> NDArray[np.float64]:
+def _compute_ginis_one_by_one(money: NDArray[np.int64], models: Sequence[Exchange]) -> NDArray[np.float64]:
     """Return the Gini coefficients one by one, so that sums are rounded in the same way as in single runs."""
     # A party's wealth is its number of coins, less the debt limit `credit`, times the value `unit` of a coin.
     return np.array(

@@ -182,7 +182,7 @@ class Terms:
         return odds
 
     @classmethod
-    def joined(cls, terms: Sequence["Terms"]) -> "Terms":
+    def joined(cls, terms: Sequence[Terms]) -> Terms:
         """Return the terms for the parties of several runs of a scenario. Traitors must not quote prices."""
         joined = copy(terms[0])
         for name in ("lies", "odds", "_true_odds", "exponents"):

@@ -24,7 +24,7 @@ class Population:
         self.flags = np.zeros((3, units.shape[1]), dtype=bool)
 
     @classmethod
-    def joined(cls, populations: Sequence["Population"]) -> "Population":
+    def joined(cls, populations: Sequence[Population]) -> Population:
         """Return the parties of several runs of a scenario as one population, in the order of the runs.
 
         Traitors must not quote prices, because quotes depend on the network of a run.

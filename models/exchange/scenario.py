@@ -84,7 +84,7 @@ class ExchangeScenario(DealingScenario):
         return [*sentences, caution]
 
     @model_validator(mode="after")
-    def _suits_the_rule(self) -> "ExchangeScenario":
+    def _suits_the_rule(self) -> ExchangeScenario:
         """Check that the exchange rule allows the debt and the tax."""
         rule = self.exchange
         for name, value in (("debt", self.debt), ("tax", self.tax)):
@@ -105,7 +105,7 @@ class ExchangeScenario(DealingScenario):
         return self
 
     @model_validator(mode="after")
-    def _fits(self) -> "ExchangeScenario":
+    def _fits(self) -> ExchangeScenario:
         """Check everything that can be checked before a run."""
         if not self.network.is_random:
             luck = np.random.default_rng(0)

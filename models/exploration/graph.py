@@ -5,6 +5,7 @@ from collections.abc import Iterable, Sequence
 import networkx as nx
 
 from ...agents.messages.machine import Value
+from ...core.graph_types import DiGraphOf
 from .rounds import RoundGraph
 from .search import Search
 from .system import Move, System
@@ -12,7 +13,7 @@ from .system import Move, System
 __all__ = ["event_graph", "round_graph"]
 
 
-def event_graph(system: System, done: Search) -> "nx.DiGraph[int]":
+def event_graph(system: System, done: Search) -> DiGraphOf[int]:
     """Return the graph of all visited states of a system.
 
     A state has the attributes `step` (smallest number of events from the initial state), `decisions` (the decided
@@ -31,7 +32,7 @@ def event_graph(system: System, done: Search) -> "nx.DiGraph[int]":
     return graph
 
 
-def round_graph(found: RoundGraph) -> "nx.DiGraph[int]":
+def round_graph(found: RoundGraph) -> DiGraphOf[int]:
     """Return the graph of all states at the beginning of a round, with the attributes `step` and `decisions`."""
     rounds = found.rounds
     starts = dict.fromkeys(map(found.initial, found.inputs))

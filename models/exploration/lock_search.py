@@ -23,6 +23,7 @@ from scipy.sparse import csr_array
 from scipy.sparse.csgraph import breadth_first_order, connected_components
 
 from ...agents.locks import Kind, Lock, Phase, State, Thread
+from ...core.graph_types import DiGraphOf
 from .search import Budget
 
 __all__ = ["TURNS", "LockSearch", "LockState"]
@@ -156,7 +157,7 @@ class LockSearch:
             steps.append(self._describe_operation(number, thread))
         return tuple(reversed(steps))
 
-    def graph(self) -> "nx.DiGraph[int]":
+    def graph(self) -> DiGraphOf[int]:
         """Return the graph of the visited states, with the attributes of `event_graph`.
 
         A thread in the critical section counts as a decision for its number.

@@ -32,6 +32,7 @@ from numpy.typing import NDArray
 
 from ...agents.messages.base import Protocol
 from ...agents.messages.machine import Decide, Machine, Message, Seat, Send, State, Value
+from ...core.graph_types import DiGraphOf
 from ..messages.simulation import START, Choice, Coin
 from .reactions import Reaction, reactions
 from .search import Budget
@@ -309,7 +310,7 @@ class RoundGraph:
     # Answers ----------------------------------------------------------------------------------------
 
     @cached_property
-    def rounds(self) -> "nx.DiGraph[Parties]":
+    def rounds(self) -> DiGraphOf[Parties]:
         """The graph of all states at the beginning of a round. A decided state is followed by itself."""
         graph: nx.DiGraph[Parties] = nx.DiGraph()
         for state in self.phases:
@@ -452,7 +453,7 @@ class RoundGraph:
             matrices.append(matrix)
         return matrices
 
-    def _build_phase_graph(self) -> "nx.DiGraph[Parties]":
+    def _build_phase_graph(self) -> DiGraphOf[Parties]:
         """Return the graph of the states at the beginning of each phase."""
         graph: nx.DiGraph[Parties] = nx.DiGraph()
         for state in self.phases:

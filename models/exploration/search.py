@@ -45,7 +45,7 @@ class Search:
     """
 
     numbers: dict[int, int]
-    parents: "array[int]"
+    parents: array[int]
     widths: list[int] = field(default_factory=lambda: [1])
     found: int | None = None
     stopped: str = ""

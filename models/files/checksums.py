@@ -41,7 +41,7 @@ def has_checksum(path: str, sha256: str) -> bool:
     try:
         file = permitted(path)
         return file.is_file() and (digest(file) == sha256 or sha256 in line_end_digests(file))
-    except (InputError, OSError):
+    except InputError, OSError:
         return False
 
 

@@ -1,10 +1,6 @@
 """Locks: the shared memory of threads, with a cost model of its caches, and their turns in the critical section."""
 
-from typing import TYPE_CHECKING
-
 from ...core.lazy import attach
-
-if TYPE_CHECKING:
-    from ..catalogue.locks import Locks as Locks
+lazy from ..catalogue.locks import Locks as Locks
 
 __getattr__, __dir__ = attach(__name__)

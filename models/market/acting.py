@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache
 from math import isfinite, nan
 from numbers import Real
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 import numpy as np
 
@@ -20,9 +20,7 @@ from ..networks.network import Network
 from .back_office import Match
 from .inventory import Amounts
 from .session import Session, Values
-
-if TYPE_CHECKING:
-    from ..catalogue.market import Market
+lazy from ..catalogue.market import Market
 
 __all__ = ["ActingSession", "wrong_side"]
 
@@ -48,7 +46,7 @@ class ActingSession(Session):
     stake: Callable[[int, int], float]
 
     def __init__(
-        self, stage: "DealStage[Market]", network: Network, *, traders: list[Any], types: Any, **settings: Any
+        self, stage: DealStage[Market], network: Network, *, traders: list[Any], types: Any, **settings: Any
     ) -> None:
         self.stage = stage
 
@@ -234,7 +232,7 @@ class _AgentsMind:
         self._limits = b""  # of the latest request
         self._values: list[float] = []  # the same in money
 
-    def mind(self, seats: Seats, rng: np.random.Generator) -> "_AgentsMind":
+    def mind(self, seats: Seats, rng: np.random.Generator) -> _AgentsMind:
         return self
 
     def prices(self, asked: Asked) -> Values:

@@ -4,11 +4,8 @@ A trader *defaults* if it does not pay or does not deliver, on purpose or by acc
 Without escrow, its partner has already paid or delivered, and the defaulter keeps what it received.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from math import nan
-from typing import TYPE_CHECKING
 
 from ...agents.market.traders import OwnDeal
 from ...core.named_tuples import new_tuple
@@ -17,10 +14,8 @@ from ..seeds import Purpose, Seed
 from .accounts import Accounts, Payment
 from .floor import Floor
 from .inventory import Inventory
-
-if TYPE_CHECKING:
-    from .briefing import MarketBriefing
-    from .minds import TraderPopulation
+lazy from .briefing import MarketBriefing
+lazy from .minds import TraderPopulation
 
 __all__ = ["BackOffice", "Match"]
 

@@ -36,6 +36,7 @@ from .supply_demand import Schedules, all_dues, crossings
 from .theft import NO_THEFT
 from .ticks import digits, limits, padded, permitted
 from .valuations import Valuation
+lazy from . import loops
 
 __all__ = ["Runs", "can_run_together", "has_room", "run_columns", "simulate_runs"]
 
@@ -173,10 +174,10 @@ def can_run_together(scenario: MarketScenario, runs: int, record: Collection[str
         return False
 
     savings = scenario.estimate_loop_savings()
-    for loops, microseconds in savings.items():
-        expect_work(runs * microseconds, loops)
+    for group, microseconds in savings.items():
+        expect_work(runs * microseconds, group)
     # without a batch, each period counts its own time
-    return all(is_worthwhile(0, loops) for loops in savings)
+    return all(is_worthwhile(0, group) for group in savings)
 
 
 def has_room(schedules: Schedules, periods: int) -> bool:
@@ -232,8 +233,6 @@ def _hold_auctions(
     scenario: MarketScenario, seats: Seats, claims: Values, seeds: Sequence[Seed], most_deals: int
 ) -> _Tape | None:
     """Hold all periods of all runs, with room for `most_deals` in a period. Return None without compiled traders."""
-    from . import loops
-
     traders = _compile_traders(scenario.sides, seats, seeds)
     if traders is None:
         return None

@@ -1,9 +1,6 @@
 """The checks that the parameters of a market fit together. Each check raises an InputError."""
 
-from __future__ import annotations
-
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -21,9 +18,7 @@ from .setup import seat_traders_and_name_nodes
 from .supply_demand import Schedules
 from .ticks import permitted
 from .valuations.shocks import Shocks
-
-if TYPE_CHECKING:
-    from .scenario import MarketScenario
+lazy from .scenario import MarketScenario
 
 __all__ = ["check_scenario", "check_schedules"]
 

@@ -5,11 +5,8 @@ By default, a table permits prices from 0 to twice its greatest amount. If the a
 of other traders, and move with the values in a sweep.
 """
 
-from __future__ import annotations
-
 from functools import reduce
 from math import floor, log10
-from typing import TYPE_CHECKING
 
 from ...agents.market.traders import ROUNDING
 from ...core.errors import InputError
@@ -17,9 +14,7 @@ from ..parties.table_parts import find_table_parts
 from .price_range import LEAST_SHARE, Spread, find_permitted_range, is_truthful, spreads
 from .valuations import Valuation
 from .valuations._table import Tabulated
-
-if TYPE_CHECKING:
-    from .scenario import MarketScenario
+lazy from .scenario import MarketScenario
 
 __all__ = ["check_default_range"]
 

@@ -1,8 +1,6 @@
 """The defaults of a market that depend on its other parameters: the strategy, the periods and the shouts."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from ...agents.language.speaker import find_language_model_parts
 from ...agents.market.traders.equilibrium import Equilibrium
@@ -11,9 +9,7 @@ from ...core.errors import InputError
 from .valuations import Valuation
 from .valuations.common_values import CommonValues
 from .valuations.private_values import PrivateValues
-
-if TYPE_CHECKING:
-    from .scenario import MarketScenario
+lazy from .scenario import MarketScenario
 
 __all__ = ["count_default_shouts", "implies_equilibrium_bids", "repeats_first_period"]
 

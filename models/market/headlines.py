@@ -1,17 +1,14 @@
 """The results of a market that summaries and plots show by default."""
 
-from typing import TYPE_CHECKING
+lazy import pandas as pd
 
 from ..records import has_traitors, list_entry_names
 from .institutions import WithReserve, institutions
 
-if TYPE_CHECKING:
-    import pandas as pd
-
 __all__ = ["choose_headlines", "choose_lead"]
 
 
-def choose_headlines(declared: tuple[str, ...], runs: "pd.DataFrame") -> tuple[str, ...]:
+def choose_headlines(declared: tuple[str, ...], runs: pd.DataFrame) -> tuple[str, ...]:
     """Return the declared headlines, unless they would hide what happened in these runs.
 
     Efficiency hides theft, because a stolen unit counts like a bought one. In a one-sided auction, the price ignores
@@ -26,14 +23,14 @@ def choose_headlines(declared: tuple[str, ...], runs: "pd.DataFrame") -> tuple[s
     return tuple(dict.fromkeys(names))
 
 
-def choose_lead(runs: "pd.DataFrame") -> str | None:
+def choose_lead(runs: pd.DataFrame) -> str | None:
     """Return `revenue` if all runs are one-sided auctions without theft, since these are usually efficient."""
     names = list_entry_names(runs, "institution")
     has_only_auctions = bool(names) and all(map(_is_one_sided_auction, names))
     return "revenue" if has_only_auctions and not _list_harms(runs) else None
 
 
-def _list_harms(runs: "pd.DataFrame") -> list[str]:
+def _list_harms(runs: pd.DataFrame) -> list[str]:
     return [name for name in ("stolen", "banned_honest") if name in runs.columns and runs[name].any()]
 
 

@@ -1,10 +1,7 @@
 """Conducts that cannot act in a market, because of its values, strategies, institution or reputation system."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from math import inf
-from typing import TYPE_CHECKING
 
 from ...agents.conducts import Conduct
 from ...agents.conducts.breach import Breach
@@ -27,9 +24,7 @@ from .institutions import Auction
 from .institutions.call_auction import CallAuction
 from .institutions.english import English
 from .supply_demand import Units
-
-if TYPE_CHECKING:
-    from .scenario import MarketScenario
+lazy from .scenario import MarketScenario
 
 __all__ = ["can_deals_break", "count_listeners", "hinders", "idle_defences", "largest_ring", "sells_one_lot"]
 

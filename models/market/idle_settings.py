@@ -1,9 +1,6 @@
 """Settings that a market accepts, but that cannot change its runs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ...agents.market.traders import Trader, traders
 from ...core.by_party import PerParty
@@ -12,9 +9,7 @@ from ..seeds import UNUSED
 from .institutions.call_auction import CallAuction
 from .institutions.uniform_price import UniformPrice
 from .supply_demand import Schedules
-
-if TYPE_CHECKING:
-    from .scenario import MarketScenario
+lazy from .scenario import MarketScenario
 
 __all__ = ["idle_settings"]
 

@@ -21,12 +21,10 @@ Ticks that `uniform` spans             1,000  100   50    10
 =====================================  =====  ====  ====  ====
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import lru_cache, reduce
 from math import floor, log10
-from typing import TYPE_CHECKING, Final, NamedTuple
+from typing import Final, NamedTuple
 
 import numpy as np
 
@@ -42,9 +40,7 @@ from .ticks import digits
 from .valuations import Valuation
 from .valuations._table import Tabulated
 from .valuations.given import Given
-
-if TYPE_CHECKING:
-    from .scenario import MarketScenario
+lazy from .scenario import MarketScenario
 
 __all__ = [
     "LEAST_SHARE",

@@ -1,20 +1,18 @@
 """How tables and figures treat the results of a market."""
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from ...core.columns import Column
 from ..declarations import AGREEMENT, Event, ResultRules
 from .results import TOTALS_NOTE
 
-if TYPE_CHECKING:
-    import pandas as pd
-
 __all__ = ["RESULT_RULES"]
 
 
 class _MarketRules(ResultRules):
-    def adapt_column(self, runs: "pd.DataFrame", name: str, column: Column) -> Column:
+    def adapt_column(self, runs: pd.DataFrame, name: str, column: Column) -> Column:
         """Mention neither a tax that nobody has set, nor the periods if there is only one."""
         if name == "revenue" and "tax" not in runs:
             column = replace(column, title="Revenue (monetary units)")

@@ -1,6 +1,6 @@
 """The alternatives that `Result.robustness` tries in the model `market`."""
 
-from typing import TYPE_CHECKING
+lazy import pandas as pd
 
 from ...agents.market.traders._reinforced import Reinforced
 from ...agents.market.traders.equilibrium import Equilibrium
@@ -12,9 +12,6 @@ from .idle_conducts import sells_one_lot
 from .institutions import WithReserve
 from .scenario import MarketScenario
 
-if TYPE_CHECKING:
-    import pandas as pd
-
 __all__ = ["ALTERNATIVES"]
 
 _SUMS_OVER_PERIODS = (
@@ -24,17 +21,17 @@ _SUMS_OVER_PERIODS = (
 )
 
 
-def _has_memory(scenario: MarketScenario, _runs: "pd.DataFrame") -> bool:
+def _has_memory(scenario: MarketScenario, _runs: pd.DataFrame) -> bool:
     """Return whether traders learn from quotes, from their profits or from a reputation system."""
     has_learners = any(trader.learns or isinstance(trader, Reinforced) for trader in scenario.used_strategies)
     return has_learners or scenario.remembers
 
 
-def _has_accusers(scenario: MarketScenario, _runs: "pd.DataFrame") -> bool:
+def _has_accusers(scenario: MarketScenario, _runs: pd.DataFrame) -> bool:
     return isinstance(scenario.reputation, Accusers)
 
 
-def _suits_shading(scenario: MarketScenario, _runs: "pd.DataFrame") -> bool:
+def _suits_shading(scenario: MarketScenario, _runs: pd.DataFrame) -> bool:
     """Return whether the market has two sides, and its strategy is not given by auction theory."""
     return not isinstance(scenario.institution, WithReserve) and not isinstance(scenario.trader, Equilibrium)
 

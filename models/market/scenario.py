@@ -496,7 +496,7 @@ class MarketScenario(TradingScenario, ValuationScenario):
             self._set_default("shouts", count_default_shouts(self))
 
     @model_validator(mode="after")
-    def _fits(self) -> "MarketScenario":
+    def _fits(self) -> MarketScenario:
         """Derive the dependent defaults, and check everything that can be checked before a run."""
         self.institution.check(self.valuation, disturbed=self.disturbed)
         self._derive_defaults()

@@ -45,7 +45,7 @@ def prices_to_sealed_orders(
         units = len(session.claims[node])
         try:
             ticks = np.broadcast_to(np.asarray(given, dtype=float), units) / session.tick
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             raise InputError(
                 f"the trader {node} got the prices {quote_value(given)}",
                 f"give one number, or a list of {units}",

@@ -56,6 +56,7 @@ from .inventory import Amounts
 from .minds import TraderPopulation, list_local_loops
 from .order_book import LocalBook, OrderBook
 from .ticks import limits
+lazy from . import loops
 
 __all__ = ["BLOCK", "Session", "choose_lure", "does_conduct_fit_public_loop"]
 
@@ -477,8 +478,6 @@ class Session(BackOffice):
 
     def run_compiled_period(self, forms: tuple[Form, Form], *, clear: bool) -> None:
         """Run a period of the continuous double auction in the loop of a public market. See `loops.period`."""
-        from . import loops
-
         buying, selling = forms
         rules = loops.Rules(
             quote_bid=buying.quote,

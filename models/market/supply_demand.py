@@ -93,8 +93,8 @@ class Schedules:
     name: str = "schedules"
     labels: tuple[str, ...] = ()
     signals: Units = ()
-    shocks: tuple[tuple[int, "Schedules"], ...] = ()
-    redrawn: Callable[[int], "Schedules | None"] | None = field(default=None, repr=False, compare=False)
+    shocks: tuple[tuple[int, Schedules], ...] = ()
+    redrawn: Callable[[int], Schedules | None] | None = field(default=None, repr=False, compare=False)
 
     def __post_init__(self) -> None:
         if not (isfinite(self.low) and isfinite(self.high) and self.low < self.high):
@@ -216,7 +216,7 @@ class Schedules:
         return bool(self.shocks or self.redrawn)
 
     @property
-    def stages(self) -> tuple["Schedules", ...]:
+    def stages(self) -> tuple[Schedules, ...]:
         """These schedules and those of all shocks, in order of time. The last ones have the widest price range."""
         return (self, *(shocked for _, shocked in self.shocks))
 
@@ -225,13 +225,13 @@ class Schedules:
         """The greatest number of units that buyers and sellers together have in a period."""
         return max(len(stage.demand) + len(stage.supply) for stage in self.stages)
 
-    def at(self, period: int) -> "Schedules":
+    def at(self, period: int) -> Schedules:
         """Return the schedules that apply in a period; the first period is 1."""
         if self.redrawn and period > 1 and (drawn := self.redrawn(period)):
             return drawn
         return next((shock for start, shock in reversed(self.shocks) if start <= period), self)
 
-    def with_shocks(self, shocks: Mapping[int, "Schedules"]) -> "Schedules":
+    def with_shocks(self, shocks: Mapping[int, Schedules]) -> Schedules:
         """Return a market that begins with these schedules, and changes to other schedules in the given periods.
 
         Each period permits all prices of the schedules that have begun, so a shock does not change earlier periods.

@@ -1,9 +1,6 @@
 """The cautions about learning traders in markets for which they were not designed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -15,9 +12,7 @@ from .institutions.call_auction import CallAuction
 from .institutions.continuous_double_auction import ContinuousDoubleAuction
 from .institutions.posted_prices import PostedPrices
 from .supply_demand import Schedules
-
-if TYPE_CHECKING:
-    from .scenario import MarketScenario
+lazy from .scenario import MarketScenario
 
 __all__ = ["generate_trader_cautions"]
 

@@ -39,12 +39,14 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.optimize import linprog
 from scipy.sparse import coo_array
+lazy import networkx as nx
 
 from ...core.compiled import is_worthwhile
 from ...core.loop_cache import Loops
 from .links import Links
 from .offers import offer
 from .settling import settled
+lazy from .cardinality import matched
 
 __all__ = ["Balanced", "balanced", "offers", "pairs"]
 
@@ -187,8 +189,6 @@ def _match_willing_pairs(lows: bytes, highs: bytes, worths: bytes, demands: byte
     `lows`, `highs` and `worths` have the two nodes of each link and the value of a deal. `demands` says for each party
     whether it demands a positive share.
     """
-    import networkx as nx
-
     is_demanding = np.frombuffer(demands, dtype=bool)
     partners = np.full(len(is_demanding), -1)
     low, high = (np.frombuffer(ends, dtype=np.intp).tolist() for ends in (lows, highs))
@@ -214,8 +214,6 @@ def _match_willing_pairs(lows: bytes, highs: bytes, worths: bytes, demands: byte
 
 def _matching(graph: Any, component: set[int]) -> Iterable[tuple[int, int]]:
     """Return the result of `networkx.max_weight_matching` for a component, faster if all links have the same value."""
-    import networkx as nx
-
     subgraph = graph.subgraph(component)
     distinct_worths = {worth for _, _, worth in graph.edges(component, data="weight")}
     # If all links have the same value, the best matching is one with the most links, which a compiled loop can find.
@@ -223,8 +221,6 @@ def _matching(graph: Any, component: set[int]) -> Iterable[tuple[int, int]]:
     saved_microseconds = len(component) ** 2 / 10
     if len(distinct_worths) != 1 or not is_worthwhile(saved_microseconds, Loops.MATCHINGS):
         return nx.max_weight_matching(subgraph)
-    from .cardinality import matched
-
     nodes = list(subgraph)
     index_of = {node: index for index, node in enumerate(nodes)}
     # Read the neighbours from the whole graph. They have the same order there, and each access to a subgraph is slow.
@@ -242,8 +238,6 @@ def _find_odd_cycle_or_stable_gains(links: Links, slack: float) -> tuple[tuple[i
     if and only if no fractional matching has a greater value than every matching. One of the best fractional matchings
     consists only of whole links, and of half links around odd cycles.
     """
-    import networkx as nx
-
     # Find the best fractional matching. There is one variable for each link, and one constraint for each node.
     once = links.once
     ends = np.concatenate([links.sources[once], links.targets[once]])

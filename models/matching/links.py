@@ -10,6 +10,7 @@ from numpy.typing import ArrayLike, NDArray
 from ...core.compiled import is_fast
 from ...core.errors import InputError
 from ..networks.network import Network
+lazy from . import loops
 
 __all__ = ["Links"]
 
@@ -41,13 +42,13 @@ class Links:
     worths: Values
 
     @classmethod
-    def of(cls, network: Network) -> "Links":
+    def of(cls, network: Network) -> Links:
         """Return the links of a network. The value of a deal is the weight of the link, or 1 without weights."""
         sources, targets = network.rows.astype(np.intp), network.indices.astype(np.intp)
         worths = np.ones(len(targets)) if network.edge_weights is None else network.edge_weights
         return cls(network.indptr.astype(np.intp), sources, targets, np.lexsort((sources, targets)), worths)
 
-    def but(self, worths: ArrayLike) -> "Links":
+    def but(self, worths: ArrayLike) -> Links:
         """Return the same links with other values of deals, (2m,).
 
         Raises
@@ -92,8 +93,6 @@ class Links:
         """The module with compiled loops; None if numba is missing, or would take longer to start than it saves."""
         if self.m < _MANY or not is_fast():
             return None
-        from . import loops
-
         return loops
 
     @property

@@ -1,17 +1,14 @@
 """The data that a model has recorded, in the form that `mesa.batch_run` reads."""
 
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import mesa
+lazy from pandas import DataFrame
 
 from ...core.columns import choose_unused_column_names
 from ...core.errors import InputError
-
-if TYPE_CHECKING:
-    from pandas import DataFrame
-
-    from .model import MesaBridge
+lazy from .model import MesaBridge
 
 __all__ = ["RecordedData"]
 
@@ -19,7 +16,7 @@ __all__ = ["RecordedData"]
 class RecordedData(mesa.DataCollector):
     """The data that a model has recorded, as a `mesa.DataCollector`."""
 
-    def __init__(self, model: "MesaBridge") -> None:
+    def __init__(self, model: MesaBridge) -> None:
         columns = model.step_columns()
         super().__init__(model_reporters={name: name for name in columns})
         # batch_run expects that the first entry is the state after the first step, not the initial state
@@ -40,16 +37,14 @@ class RecordedData(mesa.DataCollector):
         names = choose_unused_column_names(run, {*self._steps, *model.scenario.model_fields_set}, "_of_run")
         return self._steps | {names[name]: [value] * max(model.clock, 1) for name, value in run.items()}
 
-    def get_model_vars_dataframe(self) -> "DataFrame":
+    def get_model_vars_dataframe(self) -> DataFrame:
         """Return the frame `steps`. Pages call this method after each step, so it does not judge the run."""
-        from pandas import DataFrame
-
         return DataFrame(self._steps) if self._steps else super().get_model_vars_dataframe()
 
     def collect(self, model: mesa.Model) -> None:
         """Do nothing, because the model records each step itself."""
 
-    def get_agent_vars_dataframe(self) -> "DataFrame":
+    def get_agent_vars_dataframe(self) -> DataFrame:
         """Return the frame `parties`, with Mesa's index of steps and ids.
 
         Raises
@@ -57,8 +52,6 @@ class RecordedData(mesa.DataCollector):
         InputError
             If the model records no data of its parties.
         """
-        from pandas import DataFrame
-
         frame = DataFrame(self._model.party_columns())
         if frame.empty:
             raise InputError(

@@ -30,7 +30,7 @@ _SHIFT = 0.125  # share of the gain that must move to the other agent
 _ULTIMATUM = 0.75  # share of the gain for the author of the last offer
 
 
-def get_caution_counts(model: object) -> "Cautions":
+def get_caution_counts(model: object) -> Cautions:
     """Return the counts of a Mesa model."""
     found: Cautions = vars(model).get(_ATTRIBUTE) or vars(model).setdefault(_ATTRIBUTE, Cautions())
     return found

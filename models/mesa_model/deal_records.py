@@ -21,7 +21,7 @@ TOTALS = {
 }
 """The results of a model that deals, with their titles."""
 RECORD = "_deals_of_accord"  # the attribute of a Mesa model with its rows of `DEAL_COLUMNS`
-DEAL_COLUMNS = {
+DEAL_COLUMNS: dict[str, Column] = {
     "step": Column("int64", "steps", "step of the model in which it called `bargain` or `clear`"),
     **{side: Column.of_integer(f"`unique_id` of the {side}") for side in ("buyer", "seller")},
     "value": Column.of_money("true value of the buyer"),

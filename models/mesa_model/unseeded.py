@@ -28,7 +28,7 @@ SEED_SOURCE: ContextVar[_SeedSource | None] = ContextVar("seed_source", default=
 """What gives unseeded generators their seeds in place of the operating system. The browser sets it to repeat a run."""
 
 _WATCHING = RLock()  # only one thread watches at a time
-_watchers: list["UnseededGenerators"] = []
+_watchers: list[UnseededGenerators] = []
 
 
 class UnseededGenerators:
@@ -66,7 +66,7 @@ class UnseededGenerators:
 
 @cache
 def wrap_seeding() -> None:
-    """Wrap the functions for good. Python 3.13 and later stop optimising a class after about a thousand changes."""
+    """Wrap the functions for good. Python stops optimising a class after about a thousand changes."""
     set_seed = Random.seed
     set_state = Random.setstate
     draw_entropy = vars(bit_generator)["randbits"]

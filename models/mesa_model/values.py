@@ -127,7 +127,7 @@ def is_same(one: Any, other: Any) -> bool:
     (True, True, False)
     """
     if isinstance(one, list) and isinstance(other, list):
-        return one == other or (len(one) == len(other) and all(map(is_same, one, other)))
+        return one == other or (len(one) == len(other) and all(map(is_same, one, other, strict=True)))
     if isinstance(one, list) or isinstance(other, list):
         return str(one) == str(other)
     are_missing = pd.isna(one), pd.isna(other)

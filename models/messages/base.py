@@ -26,7 +26,6 @@ from typing import Any, ClassVar, Self
 
 import numpy as np
 from numpy.typing import NDArray
-from typing_extensions import TypeVar
 
 from ...agents.messages.machine import Effect, Machine, State
 from ...agents.messages.protocols import Timing
@@ -68,7 +67,7 @@ __all__ = [
 _NOT_RANDOM = Constant, Earliest  # a class derived from them can be random
 
 
-CONNECTIVITY = Column(
+CONNECTIVITY: Column = Column(
     "Int64",
     "nodes",
     "vertex connectivity of the network, which is the smallest number of nodes whose removal disconnects it or "
@@ -76,35 +75,32 @@ CONNECTIVITY = Column(
     title="Vertex connectivity",
     worse="neither",
 )
-COVERED = Column.of_flag(
+COVERED: Column = Column.of_flag(
     "whether the run is within the proven bounds for safety",
     title="Within the proven bounds (share of runs)",
     worse="neither",
     definition="share of runs that are within the proven bounds for safety",
     kind_of_runs="within the proven bounds",
 )
-UNCOVERED = Column.of_text("reason why the run is outside the proven bounds; empty if it is within")
-ENDINGS = Endings(
+UNCOVERED: Column = Column.of_text("reason why the run is outside the proven bounds; empty if it is within")
+ENDINGS: Endings = Endings(
     cut=("step-limit", "event-limit", "schedule-limit"), out_of_events="event-limit", blocked="blocked"
 )
-EVENTS = Column(
+EVENTS: Column = Column(
     "int64",
     "events",
     "events of the run: starts, arrivals of messages and timers",
     title="Number of events",
     worse="neither",
 )
-ACCUSATIONS = Column.of_integer(
+ACCUSATIONS: Column = Column.of_integer(
     "number of times that an honest party accused another party of lying",
     title="Number of accusations",
     worse="neither",
 )
 
 
-_Scenario_co = TypeVar("_Scenario_co", bound=MessageScenario, default=MessageScenario, covariant=True)
-
-
-class MessageModel(AgreementModel[_Scenario_co]):
+class MessageModel[ScenarioT: MessageScenario = MessageScenario](AgreementModel[ScenarioT]):
     """Base class of models whose parties send messages.
 
     Parameters

@@ -6,11 +6,8 @@ round, and every traitor acts as a set of copies of an honest party. A batch and
 results in every column.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -21,9 +18,7 @@ from .channels.constant import Constant
 from .schedulers.earliest import Earliest
 from .setup import MessageSetup
 from .simulation import Decision
-
-if TYPE_CHECKING:
-    from .scenario import MessageScenario
+lazy from .scenario import MessageScenario
 
 __all__ = ["BatchResult", "simulate_batches"]
 

@@ -39,7 +39,7 @@ class Border(Channel, ABC):
     )
 
     @model_validator(mode="after")
-    def _heals_at_last(self) -> "Border":
+    def _heals_at_last(self) -> Border:
         if self.until <= self.at:
             raise InputError(
                 f"until={self.until:g} must be greater than at={self.at:g}: "

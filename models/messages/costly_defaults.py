@@ -4,12 +4,10 @@ The default is the greatest `f` that a protocol tolerates, and the cost of some 
 estimates are for runs without traitors. Protocols whose cost does not depend on `f`, and those of users, have none.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import takewhile
 from math import comb, inf, perm
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from ...agents.messages.keys import Keys
 from ...agents.messages.machine import Seat
@@ -29,10 +27,7 @@ from ..networks.routes import connectivity, is_complete
 from ..seeds import Seed
 from .channels.constant import Constant
 from .guarantees import count_routes_against
-from .scenario import USUAL_EVENTS, USUAL_STEPS
-
-if TYPE_CHECKING:
-    from .scenario import MessageScenario
+from .scenario import USUAL_EVENTS, USUAL_STEPS, MessageScenario
 
 __all__ = ["check_cost_of_default_f"]
 

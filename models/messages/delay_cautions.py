@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 from itertools import combinations, pairwise
 from math import ceil, inf
-from typing import TYPE_CHECKING
 
 from ...agents.messages.protocols import Timing
 from ...core.cautions import Caution
@@ -12,9 +11,7 @@ from ...core.parameters import get_public_name
 from ..networks.network import Network
 from .channels import Channel, Row
 from .channels.link_delay import LinkDelay
-
-if TYPE_CHECKING:
-    from .setup import MessageSetup
+lazy from .setup import MessageSetup
 
 __all__ = [
     "describe_channel_use_of_weights",
@@ -71,7 +68,7 @@ def describe_delay_rounding(channel: Channel, network: Network) -> Iterator[Caut
         )
 
 
-def warn_of_timeouts(setup: "MessageSetup") -> Iterator[Caution]:
+def warn_of_timeouts(setup: MessageSetup) -> Iterator[Caution]:
     """Yield a caution if the protocol of a `MessageSetup` does not wait long enough for the slowest messages."""
     protocol, pace = setup.scenario.protocol, setup.scenario.pace
     name = get_public_name(type(protocol))
@@ -101,7 +98,7 @@ def warn_of_timeouts(setup: "MessageSetup") -> Iterator[Caution]:
         )
 
 
-def _find_longest_round_trip(setup: "MessageSetup", links: list[LinkDelay], extra: float) -> float:
+def _find_longest_round_trip(setup: MessageSetup, links: list[LinkDelay], extra: float) -> float:
     """Return the longest round trip between two nodes, over their fastest routes. Each hop also takes `extra`."""
     routes = setup.routes
 

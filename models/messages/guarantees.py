@@ -6,12 +6,9 @@ many traitors if `allow_below_bound` is false. `uncovered` and `unguaranteed` sa
 guaranteed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import takewhile
 from math import inf
-from typing import TYPE_CHECKING
 
 from ...agents.conducts.stale import Stale
 from ...agents.messages.machine import Seat, Value
@@ -36,9 +33,7 @@ from .shortfalls import (
     write_traitors,
 )
 from .simulation import DIGITS
-
-if TYPE_CHECKING:
-    from .scenario import MessageScenario
+lazy from .scenario import MessageScenario
 
 __all__ = [
     "check",

@@ -4,13 +4,10 @@ A check calls a conduct idle only if it has no effect in any run of the scenario
 and protocols of the catalogue. They say nothing about classes of the user.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from itertools import combinations
 from math import inf
-from typing import TYPE_CHECKING
 
 from ...agents.conducts import Conduct
 from ...agents.conducts._several import Several
@@ -39,9 +36,7 @@ from .channels.constant import Constant
 from .schedulers.earliest import Earliest
 from .setup import MessageSetup
 from .simulation import TIMER, Choice, Luck, Simulation
-
-if TYPE_CHECKING:
-    from .scenario import MessageScenario
+lazy from .scenario import MessageScenario
 
 __all__ = ["describe_broken_collusion", "describe_crash_order", "idle_clients", "idle_traitors", "misread"]
 

@@ -1,7 +1,8 @@
 """Cautions about sweeps whose traitors are missing or too weak, or whose scores measure something unexpected."""
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from ...agents.conducts import conducts
 from ...agents.conducts.named import Named
@@ -9,20 +10,18 @@ from ...agents.messages.protocols import Faults
 from ...core.by_party import FromAttribute
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
+from ...core.frame_types import BoolSeries
 from ...core.protocol_bounds import mark_runs_within_bounds
 from ...core.standard_attacks import BYZANTINE
 from ..scenario import Scenario
 from ..verdict import Kind, Property
 from .run_settings import number_settings, read_parameter
 
-if TYPE_CHECKING:
-    import pandas as pd
-
 __all__ = ["list_attack_cautions", "list_quorum_cautions", "list_sender_cautions", "list_tolerance_cautions"]
 
 
 def list_attack_cautions(
-    runs: "pd.DataFrame", scenario_class: type[Scenario], properties: Sequence[Property]
+    runs: pd.DataFrame, scenario_class: type[Scenario], properties: Sequence[Property]
 ) -> list[Caution]:
     """Return a caution if traitors broke nothing where a guarantee is missing, and not all attacks were tried."""
     safety = [claim.name for claim in properties if claim.kind is Kind.SAFETY]
@@ -47,7 +46,7 @@ def list_attack_cautions(
     return [caution]
 
 
-def _count_unshaken_settings(runs: "pd.DataFrame", scenario_class: type[Scenario], safety: list[str]) -> int:
+def _count_unshaken_settings(runs: pd.DataFrame, scenario_class: type[Scenario], safety: list[str]) -> int:
     """Count the settings that look good, perhaps only because of their traitors. A setting pools what they control."""
     pooled = ("conduct", *scenario_class.tolerance_criterion.pooled)
     settings = number_settings(runs, scenario_class, pooled)
@@ -78,7 +77,7 @@ def _count_unshaken_settings(runs: "pd.DataFrame", scenario_class: type[Scenario
     return int((survives_without_proof | mostly_survives_losses).sum())
 
 
-def list_sender_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
+def list_sender_cautions(runs: pd.DataFrame, scenario_class: type[Scenario]) -> list[Caution]:
     """Return a caution if nobody followed a lying sender, both within the proven bounds and beyond them."""
     if not {"covered", "termination"} <= set(runs.columns):
         return []
@@ -96,17 +95,17 @@ def list_sender_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -
     return [caution]
 
 
-def _mark_abandoned_broadcasts(runs: "pd.DataFrame") -> "pd.Series[bool]":
+def _mark_abandoned_broadcasts(runs: pd.DataFrame) -> BoolSeries:
     """Mark the runs of `generals` that terminated without any decision, which only a faulty sender permits."""
     return runs["termination"].isin(["held"]) & (runs.get("decided") == 0)
 
 
-def _mark_lossy_channels(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> "pd.Series[bool]":
+def _mark_lossy_channels(runs: pd.DataFrame, scenario_class: type[Scenario]) -> BoolSeries:
     channels = read_parameter(runs, scenario_class, "channel").str.replace("loss(p=0.0)", "")
     return channels.str.contains("loss") & (runs.get("channel.p") != 0)
 
 
-def _mark_liars(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> "pd.Series[bool]":
+def _mark_liars(runs: pd.DataFrame, scenario_class: type[Scenario]) -> BoolSeries:
     levels = read_parameter(runs, scenario_class, "conduct")
     return levels.isin([level for level in levels.unique() if _is_lie(level)])
 
@@ -123,7 +122,7 @@ def _is_lie(level: str) -> bool:
     return any(part.faults is Faults.BYZANTINE for part in parts)
 
 
-def list_tolerance_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
+def list_tolerance_cautions(runs: pd.DataFrame, scenario_class: type[Scenario]) -> list[Caution]:
     """Return a caution if a sweep compares values of `f` without traitors.
 
     An `f` that follows from other factors, such as the size of the network, is not compared. A sweep of
@@ -153,7 +152,7 @@ def list_tolerance_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]
     return [caution]
 
 
-def list_quorum_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
+def list_quorum_cautions(runs: pd.DataFrame, scenario_class: type[Scenario]) -> list[Caution]:
     """Return a caution if stores seem to serve their clients, although they have lost their quorum for good."""
     if not {"quorum_lost", "served_share"} <= set(runs.columns):
         return []

@@ -23,17 +23,13 @@ from collections import OrderedDict, deque
 from collections.abc import Iterator
 from heapq import heappop, heappush
 from math import inf
-from typing import TYPE_CHECKING
 
 import numpy as np
 
 from ...agents.messages.faulty_machine import begins_fault
 from .channels import Row
 from .schedulers import Event
-from .simulation import START, TIMER, round_time
-
-if TYPE_CHECKING:
-    from .simulation import Simulation
+from .simulation import START, TIMER, Simulation, round_time
 
 __all__ = ["Pool", "drawn"]
 
@@ -49,7 +45,7 @@ class Pool(ABC):
         The run's generator for schedules.
     """
 
-    def __init__(self, simulation: "Simulation", rng: np.random.Generator) -> None:
+    def __init__(self, simulation: Simulation, rng: np.random.Generator) -> None:
         self.simulation = simulation
         self.rng = rng
 

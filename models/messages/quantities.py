@@ -1,12 +1,10 @@
 """The quantities of the generals: whether they solved their agreement problem, and when."""
 
-from typing import TYPE_CHECKING
+lazy from pandas import DataFrame
 
 from ...core.columns import Quantity
+from ...core.frame_types import BoolSeries
 from ...core.protocol_bounds import mark_runs_within_bounds
-
-if TYPE_CHECKING:
-    from pandas import DataFrame, Series
 
 __all__ = ["JUDGED", "QUANTITIES", "SOLVED", "is_solved"]
 
@@ -17,7 +15,7 @@ SOLVED = "agreement, validity, integrity and termination"
 """The same properties in a sentence."""
 
 
-def is_solved(runs: "DataFrame") -> "Series[bool]":
+def is_solved(runs: DataFrame) -> BoolSeries:
     """Mark the runs in which all properties in `JUDGED` held.
 
     The marked runs include runs in which a traitor broadcasts and no party delivers a value.
@@ -25,7 +23,7 @@ def is_solved(runs: "DataFrame") -> "Series[bool]":
     return (runs[list(JUDGED)] == "held").all(axis=1)
 
 
-def _has_succeeded(runs: "DataFrame") -> "Series[bool]":
+def _has_succeeded(runs: DataFrame) -> BoolSeries:
     """Mark the solved runs. A broadcast that no party delivers counts only within the protocol's bounds."""
     return is_solved(runs) & ((runs["decided"] > 0) | mark_runs_within_bounds(runs))
 

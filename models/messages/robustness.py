@@ -1,6 +1,6 @@
 """The alternatives that `Result.robustness` tries in the model `generals`."""
 
-from typing import TYPE_CHECKING
+lazy import pandas as pd
 
 from ...agents.conducts.crash import Crash
 from ...agents.messages.protocols import Problem
@@ -11,13 +11,10 @@ from .assumptions import describe_first_node
 from .guarantees import count_traitors_for_routes
 from .scenario import MessageScenario
 
-if TYPE_CHECKING:
-    import pandas as pd
-
 __all__ = ["ALTERNATIVES"]
 
 
-def _find_bound(scenario: MessageScenario, runs: "pd.DataFrame") -> int:
+def _find_bound(scenario: MessageScenario, runs: pd.DataFrame) -> int:
     """Return the number of traitors that a class of agents and its relay can tolerate on the networks of all runs."""
     sizes = runs["nodes"].dropna()
     if sizes.empty:  # all runs failed
@@ -30,7 +27,7 @@ def _find_bound(scenario: MessageScenario, runs: "pd.DataFrame") -> int:
     return count_traitors_for_routes(scenario, routes)
 
 
-def _has_plain_crash(scenario: MessageScenario, _runs: "pd.DataFrame") -> bool:
+def _has_plain_crash(scenario: MessageScenario, _runs: pd.DataFrame) -> bool:
     """Return whether the conduct is `crash` without parameters, which never interrupts a broadcast."""
     return scenario.conduct == Crash()
 

@@ -1,32 +1,25 @@
 """The settings in a frame of runs, as the cautions about outcomes need them."""
 
 from collections.abc import Collection
-from typing import TYPE_CHECKING
 
+lazy import pandas as pd
+
+from ...core.frame_types import IntSeries, TextSeries
 from ..scenario import Scenario
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["number_settings", "read_parameter"]
 
 
-def read_parameter(runs: "pd.DataFrame", scenario_class: type[Scenario], name: str) -> "pd.Series[str]":
+def read_parameter(runs: pd.DataFrame, scenario_class: type[Scenario], name: str) -> TextSeries:
     """Return a parameter of each run as a string. Without a column, all runs have its default."""
-    import pandas as pd
-
     if name in runs.columns:
         return runs[name].astype(str)
     default = scenario_class.model_fields[name].get_default(call_default_factory=True)
     return pd.Series(str(default), index=runs.index)
 
 
-def number_settings(
-    runs: "pd.DataFrame", scenario_class: type[Scenario], pooled: Collection[str]
-) -> "pd.Series[int]":
+def number_settings(runs: pd.DataFrame, scenario_class: type[Scenario], pooled: Collection[str]) -> IntSeries:
     """Return a number for each run, which it shares with the runs that differ only in the `pooled` parameters."""
-    import pandas as pd
-
     fields = scenario_class.model_fields.keys() - set(pooled)
     factors = [name for name in runs.columns if name.partition(".")[0] in fields]
     if not factors:

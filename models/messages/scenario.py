@@ -32,9 +32,7 @@ from .guarantees import effective_traitors, recovers_fully, unguaranteed
 from .idle_conducts import describe_broken_collusion, describe_crash_order, idle_traitors
 from .schedulers import Scheduler, schedulers
 from .setup import MessageSetup
-
-if TYPE_CHECKING:
-    from ..openings import Opening
+lazy from ..openings import Opening
 
 __all__ = ["USUAL_EVENTS", "USUAL_STEPS", "MessageScenario", "declare_relay_field", "find_limit_factor"]
 
@@ -187,7 +185,7 @@ class MessageScenario(PartyScenario):
         return bool(self.__dict__.get("relay")) and "relay" not in self.model_fields_set
 
     @model_validator(mode="after")
-    def _fits(self) -> "MessageScenario":
+    def _fits(self) -> MessageScenario:
         self.check_setup()
         return self
 

@@ -1,11 +1,9 @@
 """Setup of a run with messages: the network, the inputs, the traitors, and the state machine of each party."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Self
+from typing import Self
 
 from ...agents.conducts import Conduct
 from ...agents.conducts._recipients import needs_routing
@@ -30,11 +28,12 @@ from ..placements import Placement
 from ..placements._weak_spots import draw_with_weak_spots
 from ..seeds import UNUSED, Purpose, Seed
 from .guarantees import check, count_routes_against, may_lie
-
-if TYPE_CHECKING:
-    from .scenario import MessageScenario
+lazy from .scenario import MessageScenario
 
 __all__ = ["MessageSetup"]
+
+# A dataclass evaluates its hints, which would import this class at once.
+type _MessageScenario = MessageScenario
 
 
 @dataclass(frozen=True)
@@ -52,7 +51,7 @@ class MessageSetup:
         The acting agents, if the protocol or the conduct is a class of agents.
     """
 
-    scenario: MessageScenario
+    scenario: _MessageScenario
     seed: Seed
     network: Network
     inputs: tuple[Value, ...]

@@ -17,7 +17,6 @@ References
 """
 
 from collections.abc import Callable, Hashable, Sequence
-from typing import TYPE_CHECKING, TypeVar
 
 from ...core.calls import count_as_one_call
 from ...core.errors import InputError, UnknownNameError, quote_value
@@ -26,13 +25,9 @@ from ..agreement import AgreementModel
 from ..placements.given import Given
 from .simulation import Choice, Coin
 from .trace import Schedule, has_scheduler
-
-if TYPE_CHECKING:
-    from .base import MessageModel
+lazy from .base import MessageModel
 
 __all__ = ["minimised", "shrink"]
-
-T = TypeVar("T")
 
 
 @count_as_one_call
@@ -99,7 +94,7 @@ def shrink(
     return run.schedule(minimised(kept, run.violating))
 
 
-def minimised(items: Sequence[T], attempt: Callable[[list[T]], list[T] | None]) -> list[T]:
+def minimised[T](items: Sequence[T], attempt: Callable[[list[T]], list[T] | None]) -> list[T]:
     """Return a minimal part of a list that still passes a test. The part fails the test if any item is left out.
 
     `items` must pass the test. `attempt` tests a part: it returns None if the part fails, and otherwise the items that
@@ -129,7 +124,7 @@ def minimised(items: Sequence[T], attempt: Callable[[list[T]], list[T] | None]) 
         size = max(min(size, len(kept)) // 2, 1)
 
 
-def _minimised_by(
+def _minimised_by[T](
     group: Callable[[T], Hashable], items: list[T], attempt: Callable[[list[T]], list[T] | None]
 ) -> list[T]:
     """Return a part of a list that still passes a test. The part fails the test if any whole group is left out."""
@@ -152,7 +147,7 @@ class _Run:
 
     prompt = True
 
-    def __init__(self, model: "MessageModel", goal: str, watch: Callable[[Schedule], None] | None) -> None:
+    def __init__(self, model: MessageModel, goal: str, watch: Callable[[Schedule], None] | None) -> None:
         scenario = model.scenario
         self.parties = model.party_setup.parties
         # do not search for the worst placement every time

@@ -13,14 +13,12 @@ this to shorten schedules. A schedule cannot cause a behaviour that the fault mo
 - A schedule can omit the actions of traitors and the messages to traitors.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict, deque
 from collections.abc import Callable, Collection, Hashable, Iterator, Sequence
 from dataclasses import dataclass, fields, is_dataclass
 from itertools import chain
 from math import inf
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard, TypeVar
+from typing import Any, NamedTuple, TypeGuard
 
 from ...agents.messages.protocols import Timing
 from ...core.errors import InputError
@@ -29,13 +27,9 @@ from ..agreement import AgreementModel
 from .channels import Channel, Row
 from .schedulers import Event
 from .simulation import DIGITS, START, TIMER, Choice, Coin, Simulation
-
-if TYPE_CHECKING:
-    from .base import MessageModel
+lazy from .base import MessageModel
 
 __all__ = ["Happening", "Promise", "Schedule", "Script", "has_scheduler", "spelled"]
-
-M = TypeVar("M", bound=AgreementModel)
 
 
 def has_scheduler(model: object) -> TypeGuard[MessageModel]:
@@ -91,7 +85,7 @@ class Schedule:
         assert run.simulation.trace is not None
         return cls(tuple(run.simulation.trace), cut=not run.over)
 
-    def replay(self, model: M) -> M:
+    def replay[M: AgreementModel](self, model: M) -> M:
         """Repeat a model's run with the same scenario and seed, but with this schedule. Return the new model."""
         return type(model)(model.scenario, rng=model.seed, schedule=self).run()
 

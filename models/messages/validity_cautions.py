@@ -1,14 +1,12 @@
 """Cautions about sweeps of `generals` whose successes may rest on their inputs."""
 
-from typing import TYPE_CHECKING
+lazy import pandas as pd
 
 from ...agents.messages.protocols import Problem, protocols
 from ...core.cautions import Caution, CautionKind
+from ...core.frame_types import BoolSeries, FloatSeries
 from ..scenario import Scenario
 from .run_settings import number_settings, read_parameter
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["list_validity_cautions"]
 
@@ -19,7 +17,7 @@ _DRAWN_PLACEMENTS = r"(?:random|worst|highest-degree)(?:\(.*)?"
 _CONDUCTS_WITH_OWN_NODES = r"\{|\b(?:named|attribute|adaptive)\b"
 
 
-def list_validity_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario]) -> list[Caution]:
+def list_validity_cautions(runs: pd.DataFrame, scenario_class: type[Scenario]) -> list[Caution]:
     """Return a caution for each problem with successes that neither a proof nor a test of validity supports.
 
     A user who lists the inputs, or who makes the sender a traitor, has asked for such runs.
@@ -44,8 +42,8 @@ def list_validity_cautions(runs: "pd.DataFrame", scenario_class: type[Scenario])
 
 
 def _tabulate_cases(
-    runs: "pd.DataFrame", scenario_class: type[Scenario], is_unproven: "pd.Series[bool]"
-) -> "pd.DataFrame":
+    runs: pd.DataFrame, scenario_class: type[Scenario], is_unproven: BoolSeries
+) -> pd.DataFrame:
     """Return the settings of the runs as strings, with each protocol's `problem` and some columns of marks.
 
     Runs have the same `setting` if they differ only in inputs and placements. `tested` marks those that tested
@@ -81,20 +79,20 @@ def _tabulate_cases(
     return cases[~cases["initial"].str.startswith("given")]
 
 
-def _read_share_of_ones(cases: "pd.DataFrame") -> "pd.Series[float]":
+def _read_share_of_ones(cases: pd.DataFrame) -> FloatSeries:
     """Return the probability that an input is 1; NaN if the inputs are not bits."""
     typed = cases["initial"].str.extract(r"^bits\(p=([\d.e-]+)", expand=False).astype(float)
     return typed.mask(cases["initial"].eq("bits"), cases.get("initial.p", 0.5))
 
 
-def _drop_settings_with_all_inputs(cases: "pd.DataFrame") -> "pd.DataFrame":
+def _drop_settings_with_all_inputs(cases: pd.DataFrame) -> pd.DataFrame:
     """Leave out the settings that were run with mixed inputs, with only zeros, and with only ones."""
     ones = _read_share_of_ones(cases)
     kinds = ones.where(ones.isin([0, 1]), 0.5)
     return cases[kinds.groupby(cases["setting"]).transform("nunique") < 3]
 
 
-def _list_equal_input_cautions(cases: "pd.DataFrame") -> list[Caution]:
+def _list_equal_input_cautions(cases: pd.DataFrame) -> list[Caution]:
     """Return a caution about successes with equal inputs, on which even a plain majority agrees despite liars."""
     is_easy = cases["unproven"] & _read_share_of_ones(cases).isin([0, 1])
     if not is_easy.any():
@@ -110,7 +108,7 @@ def _list_equal_input_cautions(cases: "pd.DataFrame") -> list[Caution]:
     return [caution]
 
 
-def _list_consensus_cautions(cases: "pd.DataFrame") -> list[Caution]:
+def _list_consensus_cautions(cases: pd.DataFrame) -> list[Caution]:
     cases = _drop_settings_with_all_inputs(cases)
     reasons = []
     if cases["vacuous"].any():
@@ -127,7 +125,7 @@ def _list_consensus_cautions(cases: "pd.DataFrame") -> list[Caution]:
     return untested or _list_equal_input_cautions(cases)
 
 
-def _drop_tested_broadcasts(cases: "pd.DataFrame") -> "pd.DataFrame":
+def _drop_tested_broadcasts(cases: pd.DataFrame) -> pd.DataFrame:
     """Leave out the settings in which some runs tested validity.
 
     The exception is a setting that failed every test, but succeeds whenever a random input is the fallback. Its share
@@ -141,7 +139,7 @@ def _drop_tested_broadcasts(cases: "pd.DataFrame") -> "pd.DataFrame":
     return cases[~in_setting["tested"] | rests_on_fallback]
 
 
-def _list_broadcast_cautions(cases: "pd.DataFrame") -> list[Caution]:
+def _list_broadcast_cautions(cases: pd.DataFrame) -> list[Caution]:
     cases = _drop_tested_broadcasts(cases)
     has_faulty_sender = cases["vacuous"] & cases["drawn"]
     reasons = []
@@ -158,7 +156,7 @@ def _list_broadcast_cautions(cases: "pd.DataFrame") -> list[Caution]:
     )
 
 
-def _list_commit_cautions(cases: "pd.DataFrame", *, is_alone: bool) -> list[Caution]:
+def _list_commit_cautions(cases: pd.DataFrame, *, is_alone: bool) -> list[Caution]:
     """Advise random votes, unless the runs have them. Other problems need equal inputs, and thus their own sweep."""
     has_random_votes = _read_share_of_ones(cases).eq(0.5).groupby(cases["setting"]).transform("any")
     separate_sweep = "a separate sweep of the commit protocol with the default inputs"
@@ -168,7 +166,7 @@ def _list_commit_cautions(cases: "pd.DataFrame", *, is_alone: bool) -> list[Caut
     )
 
 
-def _list_own_protocol_cautions(cases: "pd.DataFrame") -> list[Caution]:
+def _list_own_protocol_cautions(cases: pd.DataFrame) -> list[Caution]:
     cases = _drop_settings_with_all_inputs(cases)
     fix = _THREE_INPUTS
     if placement := _advise_honest_sender(cases):
@@ -179,7 +177,7 @@ def _list_own_protocol_cautions(cases: "pd.DataFrame") -> list[Caution]:
     return untested or _list_equal_input_cautions(cases)
 
 
-def _advise_honest_sender(cases: "pd.DataFrame") -> str:
+def _advise_honest_sender(cases: pd.DataFrame) -> str:
     """Return the placement that keeps the sender of a broadcast honest; empty if the sweep needs none."""
     drawn = set(cases.loc[cases["drawn"], "placement"])
     if not drawn or cases["placement"].eq("around").any():  # "weak-spots" has runs with an honest sender
@@ -190,7 +188,7 @@ def _advise_honest_sender(cases: "pd.DataFrame") -> str:
 
 
 def _describe_untested_successes(
-    problem: str, is_untested: "pd.Series[bool]", reason: str, fix: str, noun: str
+    problem: str, is_untested: BoolSeries, reason: str, fix: str, noun: str
 ) -> list[Caution]:
     """Return a caution about the marked runs, if there are any. A paper calls each of them a `noun`."""
     count = int(is_untested.sum())

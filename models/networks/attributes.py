@@ -54,7 +54,7 @@ def numbers(network: Network, attribute: str) -> NDArray[np.float64]:
     for node, value in zip(network.node_labels, values(network, attribute), strict=True):
         try:
             read.append(float(value))
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             read.append(np.nan)
         if not np.isfinite(read[-1]):
             raise InputError(

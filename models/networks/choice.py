@@ -16,7 +16,7 @@ from .topologies._function import is_function
 __all__ = ["network"]
 
 
-def network(choice: Any, *, rng: "int | np.random.Generator | None" = None, **parameters: Any) -> Network:
+def network(choice: Any, *, rng: int | np.random.Generator | None = None, **parameters: Any) -> Network:
     """Build a network from a topology, a file, a graph, a matrix or a list of edges.
 
     If the links change, as with ``"failing(of=karate)"``, `Network.advanced` returns the network of the next step. A
@@ -60,7 +60,7 @@ def network(choice: Any, *, rng: "int | np.random.Generator | None" = None, **pa
             topology = topology.but(**parameters)
     try:
         generator = np.random.default_rng(rng)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         raise InputError(
             f"rng={rng!r:.80} is not valid", "use an integer >= 0, a numpy Generator, or None"
         ) from None

@@ -15,6 +15,7 @@ from typing import Any
 
 import numpy as np
 from scipy.sparse import csr_array, eye_array
+lazy from scipy.sparse.linalg import eigs
 
 from ...core.errors import InputError
 from .frame_axes import align_columns
@@ -69,8 +70,6 @@ def spectral_rate(W: Any) -> float:  # noqa: N803
     if n <= DENSE_LIMIT:
         eigenvalues = np.linalg.eigvals(W.toarray())
     else:
-        from scipy.sparse.linalg import eigs
-
         start = np.random.default_rng(0).random(n)
         eigenvalues = eigs(W, k=2, which="LM", v0=start, return_eigenvectors=False)
     others = np.delete(eigenvalues, np.argmin(abs(eigenvalues - 1)))

@@ -4,27 +4,25 @@ The methods of `Network` with the same names explain the parameters.
 """
 
 from collections.abc import Collection
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array, issparse, triu
 
 from ...core.errors import InputError
+from ...core.graph_types import AnyGraph
 from ..spreadsheets.flags import convert_flags
 from . import weights_over_time
 from .frame_axes import align_columns
 from .phrases import arcs_as_edges, reason_against
 from .room import require_room
 
-if TYPE_CHECKING:
-    import networkx as nx
-
 __all__ = ["from_adjacency", "from_networkx"]
 
 
 def from_networkx(
-    graph: "nx.Graph[Any]", name: str | None, weight: str | None, directed: bool | None
+    graph: AnyGraph, name: str | None, weight: str | None, directed: bool | None
 ) -> dict[str, Any]:
     """Return the nodes and edges of a networkx graph."""
     name = name or graph.name or "network"
@@ -64,7 +62,7 @@ def from_networkx(
 
 
 def _read_weights(
-    graph: "nx.Graph[Any]", weight: str, name: str
+    graph: AnyGraph, weight: str, name: str
 ) -> tuple[NDArray[np.float64] | None, NDArray[np.int64]]:
     """Return the weights of all edges, or None if there are none, and how many of them belong to each edge, (m,).
 
@@ -87,7 +85,7 @@ def _read_weights(
         return None, repeats
     try:
         return np.array([1.0 if value is None else float(value) for value in values]), repeats
-    except (TypeError, ValueError, OverflowError):
+    except TypeError, ValueError, OverflowError:
         raise InputError(
             f"the edge attribute {weight!r:.80} is not always a number",
             "correct it, or use weight=None",
@@ -95,25 +93,25 @@ def _read_weights(
         ) from None
 
 
-def _list_values(graph: "nx.Graph[Any]", attribute: str) -> list[Any]:
+def _list_values(graph: AnyGraph, attribute: str) -> list[Any]:
     """Return an attribute of all edges, with None for those that lack it."""
     return [data.get(attribute) for _, _, data in graph.edges(data=True)]
 
 
-def _read_edge_defaults(graph: "nx.Graph[Any]") -> dict[Any, Any]:
+def _read_edge_defaults(graph: AnyGraph) -> dict[Any, Any]:
     """Return the defaults of edge attributes. networkx reads them from GraphML and GEXF, but does not apply them."""
     defaults = graph.graph.get("edge_default")
     return defaults if isinstance(defaults, dict) else {}
 
 
-def _note_unused_attributes(graph: "nx.Graph[Any]", weight: str) -> tuple[str, ...]:
+def _note_unused_attributes(graph: AnyGraph, weight: str) -> tuple[str, ...]:
     """Return the note that names all other edge attributes than the weight, if there are any."""
     keys = dict.fromkeys(key for *_, data in graph.edges(data=True) for key in data)
     unused = [str(key) for key in keys | _read_edge_defaults(graph) if key != weight]
     return (f"edge attributes not used: {', '.join(unused):.80}",) if unused else ()
 
 
-def _note_times(graph: "nx.Graph[Any]", weight: str, repeats: NDArray[np.int64]) -> tuple[str, ...]:
+def _note_times(graph: AnyGraph, weight: str, repeats: NDArray[np.int64]) -> tuple[str, ...]:
     """Return a note if weights change over time, or may have done so in the graph's file."""
     if (repeats > 1).any():
         return (weights_over_time.NOTE,)
@@ -179,21 +177,21 @@ def _drop_default_labels(labels: tuple[str, ...]) -> tuple[str, ...] | None:
     return None if labels == tuple(map(str, range(len(labels)))) else labels
 
 
-def _list_node_values(graph: "nx.Graph[Any]", attribute: str) -> list[Any]:
+def _list_node_values(graph: AnyGraph, attribute: str) -> list[Any]:
     """Return each node's value of an attribute, with None where it is missing."""
     return [data.get(attribute) for data in graph.nodes.values()]
 
 
-def _attributes(graph: "nx.Graph[Any]", without: Collection[str]) -> dict[str, tuple[Any, ...]] | None:
+def _attributes(graph: AnyGraph, without: Collection[str]) -> dict[str, tuple[Any, ...]] | None:
     """Return the attributes of the nodes, except those in `without`; None if there are no others."""
     names = dict.fromkeys(name for _, data in graph.nodes(data=True) for name in data if name not in without)
     return {str(name): convert_flags(_list_node_values(graph, name)) for name in names} or None
 
 
-def _positions(graph: "nx.Graph[Any]") -> NDArray[np.float64] | None:
+def _positions(graph: AnyGraph) -> NDArray[np.float64] | None:
     """Return the attribute `pos` of the nodes, (n, 2); None if it is not a pair of numbers for each node."""
     try:
         positions = np.array(_list_node_values(graph, "pos"), dtype=np.float64)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return None
     return positions if positions.shape == (len(graph), 2) and np.isfinite(positions).all() else None

@@ -6,13 +6,13 @@ are always ids.
 """
 
 import re
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy import pandas as pd
 
 from ...core.errors import InputError, SettingWarning
+from ...core.frame_types import AnyIndex, AnySeries
 from ...core.user_line import warn_at_user_line
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = [
     "align_columns",
@@ -27,17 +27,17 @@ __all__ = [
 _ID = re.compile(r"[0-9]{1,19}")  # pandas reads longer numbers as strings or floats
 
 
-def list_ids(axis: "pd.Index[Any]") -> list[str]:
+def list_ids(axis: AnyIndex) -> list[str]:
     """Return the labels of an axis as strings. pandas turns the id 1 into 1.0 if a column has gaps; this is undone."""
     return [str(label).removesuffix(".0") for label in axis]
 
 
-def could_be_positions(axis: "pd.Index[Any]") -> bool:
+def could_be_positions(axis: AnyIndex) -> bool:
     """Return whether an axis has no name and counts from 0."""
     return axis.name is None and list_ids(axis) == [*map(str, range(len(axis)))]
 
 
-def restore_leading_zeros(frame: "pd.DataFrame") -> "pd.DataFrame":
+def restore_leading_zeros(frame: pd.DataFrame) -> pd.DataFrame:
     """Return a matrix whose rows have the ids of its columns. `read_csv` turns 01 into 1, except in the header."""
     texts = [label for label in frame.columns if isinstance(label, str)]
     padded = list(filter(_ID.fullmatch, texts))
@@ -46,7 +46,7 @@ def restore_leading_zeros(frame: "pd.DataFrame") -> "pd.DataFrame":
     if not has_zeros or len(padded) != len(frame):
         return frame
 
-    def has_same_ids(labels: "pd.Index[Any] | pd.Series[Any]") -> bool:
+    def has_same_ids(labels: AnyIndex | AnySeries) -> bool:
         return labels.dtype.kind in "iu" and sorted(labels) == sorted(spelling)
 
     first_name = frame.columns[0]
@@ -66,10 +66,8 @@ def restore_leading_zeros(frame: "pd.DataFrame") -> "pd.DataFrame":
     return restored if is_by_label else frame
 
 
-def _has_self_loops(frame: "pd.DataFrame") -> bool:
+def _has_self_loops(frame: pd.DataFrame) -> bool:
     """Return whether the diagonal of a frame has a number other than 0."""
-    import pandas as pd
-
     diagonal = pd.Series(frame.to_numpy().diagonal())
     return bool(pd.to_numeric(diagonal, errors="coerce").fillna(0).any())
 
@@ -101,7 +99,7 @@ def align_columns(matrix: Any, *, prefers_labels: bool = True) -> Any:
     return aligned if is_by_label else matrix
 
 
-def _is_numeric(frame: "pd.DataFrame") -> bool:
+def _is_numeric(frame: pd.DataFrame) -> bool:
     return all(dtype.kind in "biuf" for dtype in frame.dtypes)
 
 
@@ -124,7 +122,7 @@ def warn_of_partial_ids(source: str) -> None:
     )
 
 
-def check_cross_table(frame: "pd.DataFrame") -> None:
+def check_cross_table(frame: pd.DataFrame) -> None:
     """Raise InputError if a square table of numbers has two named axes that share some integer ids, but not all."""
     if frame.shape[0] != frame.shape[1] or frame.index.name is None or frame.columns.name is None:
         return

@@ -5,10 +5,9 @@ Models do not use these data. `Network.to_networkx` restores them.
 
 from collections.abc import Hashable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-if TYPE_CHECKING:
-    import networkx as nx
+from ...core.graph_types import AnyGraph
 
 __all__ = ["GraphData"]
 
@@ -29,7 +28,7 @@ class GraphData:
     graph: Mapping[Any, Any]
 
     @classmethod
-    def of(cls, graph: "nx.Graph[Any]", *, weighted: bool) -> "GraphData":
+    def of(cls, graph: AnyGraph, *, weighted: bool) -> GraphData:
         """Return the data of a graph. Of several parallel links, the first one counts.
 
         If the network is weighted, links without other attributes than `weight` need no memory here.
@@ -42,13 +41,13 @@ class GraphData:
         names, nodes = zip(*((name, dict(data)) for name, data in graph.nodes(data=True)), strict=True)
         return cls(names, nodes, links, graph.is_directed(), _drop_default_weight(graph.graph))
 
-    def at(self, places: Sequence[int]) -> "GraphData":
+    def at(self, places: Sequence[int]) -> GraphData:
         """Return the data of a network with some of the nodes, or with another order of the nodes."""
         return replace(
             self, names=[self.names[place] for place in places], nodes=[self.nodes[place] for place in places]
         )
 
-    def move_links(self, new_numbers: Sequence[int]) -> "GraphData":
+    def move_links(self, new_numbers: Sequence[int]) -> GraphData:
         """Return the data of the network in which node ``new_numbers[i]`` has the links of node i."""
         new_names = {name: self.names[number] for name, number in zip(self.names, new_numbers, strict=True)}
         links = {
@@ -59,7 +58,7 @@ class GraphData:
         return replace(self, links=links)
 
     @property
-    def reversed(self) -> "GraphData":
+    def reversed(self) -> GraphData:
         """The data of the network whose links have the opposite direction."""
         return replace(self, links={(target, source): data for (source, target), data in self.links.items()})
 

@@ -19,15 +19,17 @@ from dataclasses import dataclass, field, fields, replace
 from functools import cached_property
 from itertools import compress
 from pathlib import PurePath
-from typing import TYPE_CHECKING, Any, Final, Literal
+from typing import Any, Final, Literal
 from uuid import uuid4
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from scipy.sparse import csr_array
 from scipy.sparse.csgraph import breadth_first_order, connected_components
+lazy import networkx as nx
 
 from ...core.errors import InputError
+from ...core.graph_types import AnyGraph
 from ...core.notes import NoteKind, find_note
 from ...core.printing import escape_unprintable_text
 from ..spreadsheets.column_use import ColumnUse
@@ -36,9 +38,6 @@ from .graph_data import GraphData
 from .merging import extremes, merged_links, simple_links
 from .phrases import MATRIX_WEIGHTS, arcs_as_edges, count, reason_against
 from .room import require_room
-
-if TYPE_CHECKING:
-    import networkx as nx
 
 __all__ = ["Network", "describe_size_and_notes", "require_room", "select_nodes"]
 
@@ -111,7 +110,7 @@ class Network:
     delays: NDArray[np.int64] | None = field(default=None, repr=False)
     changes: Any = field(default=None, repr=False)
     graph_data: GraphData | None = field(default=None, repr=False)
-    initial: "Network | None" = field(default=None, repr=False)
+    initial: Network | None = field(default=None, repr=False)
     clock: int = field(default=0, repr=False)
     mean_weights: NDArray[np.float64] | None = field(default=None, repr=False)
     has_zero_entries: bool = field(default=False, repr=False)
@@ -133,7 +132,7 @@ class Network:
         positions: NDArray[np.float64] | None = None,
         directed: bool = False,
         attributes: Mapping[str, Sequence[Any]] | None = None,
-    ) -> "Network":
+    ) -> Network:
         """Return the network of n nodes with the given edges.
 
         With ``directed=True``, each edge is an arc from its source to its target. The target hears the source.
@@ -160,7 +159,7 @@ class Network:
 
         try:
             link_weights = None if weights is None else np.asarray(weights, dtype=np.float64).ravel()
-        except (TypeError, ValueError, OverflowError):
+        except TypeError, ValueError, OverflowError:
             raise InputError("weights must be one number for each edge", owners=[name]) from None
         if link_weights is not None:
             _require_positive_weights(link_weights, source_ids, target_ids, labels, name, directed=directed)
@@ -222,7 +221,7 @@ class Network:
         positions: NDArray[np.float64] | None = None,
         directed: bool = False,
         attributes: Mapping[str, Sequence[Any]] | None = None,
-    ) -> "Network":
+    ) -> Network:
         """Return the network of n nodes with the given edges, without checking them.
 
         Each edge must occur once, self-loops are not allowed, and weights must be positive. The method is fastest if
@@ -247,12 +246,12 @@ class Network:
     @classmethod
     def from_networkx(
         cls,
-        graph: "nx.Graph[Any]",
+        graph: AnyGraph,
         *,
         name: str | None = None,
         weight: str | None = "weight",
         directed: bool | None = None,
-    ) -> "Network":
+    ) -> Network:
         """Return the network of a networkx graph.
 
         The network is directed if the graph is. With ``directed=False``, arcs become edges, and the notes of the
@@ -271,7 +270,7 @@ class Network:
         return replace(network, graph_data=GraphData.of(graph, weighted=network.edge_weights is not None))
 
     @classmethod
-    def from_adjacency(cls, matrix: Any, *, name: str = "network", directed: bool = False) -> "Network":
+    def from_adjacency(cls, matrix: Any, *, name: str = "network", directed: bool = False) -> Network:
         """Return the network of an adjacency matrix, dense or sparse.
 
         Entry (i, j) is the weight of the edge between i and j, and 0 means that there is no edge. With
@@ -289,7 +288,7 @@ class Network:
         has_zero_entries = len(network.indices) < network.n * (network.n - 1)
         return replace(network, has_zero_entries=has_zero_entries, has_symmetric_source=not directed)
 
-    def to_networkx(self, *, ids: bool = False) -> "nx.Graph[Any]":
+    def to_networkx(self, *, ids: bool = False) -> AnyGraph:
         """Return a networkx graph. It is a DiGraph if the network is directed.
 
         Nodes have the attribute `label`, the coordinates `pos` if the network has positions, and the network's other
@@ -299,9 +298,7 @@ class Network:
         If the network was made with `from_networkx`, the graph has the same nodes and attributes as the original one.
         Otherwise, or with ``ids=True``, its nodes are 0..n-1.
         """
-        import networkx as nx
-
-        graph: nx.Graph[Any] = nx.DiGraph() if self.directed else nx.Graph()
+        graph: AnyGraph = nx.DiGraph() if self.directed else nx.Graph()
         graph_data = self.graph_data
         names: Sequence[Any] = range(self.n) if graph_data is None or ids else graph_data.names
         graph.add_nodes_from(zip(names, self._collect_node_attributes(), strict=True))
@@ -354,7 +351,7 @@ class Network:
         """The weights as delays: merged links have their mean, and not their sum; None if all are 1."""
         return self.edge_weights if self.mean_weights is None else self.mean_weights
 
-    def with_lengths_as_weights(self) -> "Network":
+    def with_lengths_as_weights(self) -> Network:
         """Return the network in which merged links have the mean of their weights."""
         return replace(self, edge_weights=self.lengths, mean_weights=None)
 
@@ -438,7 +435,7 @@ class Network:
         if self.initial is not None and self.clock == 0:
             standstill.note_read(self.name)
 
-    def advanced(self, rng: np.random.Generator, opinions: ArrayLike | None = None) -> "Network":
+    def advanced(self, rng: np.random.Generator, opinions: ArrayLike | None = None) -> Network:
         """Return the network of the next step. A network with constant links is returned unchanged.
 
         Parameters
@@ -485,7 +482,7 @@ class Network:
         return self.reversed.neighbours(node) if self.directed else self.neighbours(node)
 
     @cached_property
-    def reversed(self) -> "Network":
+    def reversed(self) -> Network:
         """The network with all arcs in the opposite direction. An undirected network is returned unchanged."""
         if not self.directed:
             return self
@@ -521,7 +518,7 @@ class Network:
         reverse = self.reversed
         return np.array_equal(self.indptr, reverse.indptr) and np.array_equal(self.indices, reverse.indices)
 
-    def undirected(self, rule: Literal["either", "both"] = "either") -> "Network":
+    def undirected(self, rule: Literal["either", "both"] = "either") -> Network:
         """Return the network without directions. An undirected network is returned unchanged.
 
         Two nodes get an edge if at least one of them hears the other. With ``rule="both"``, they get an edge only if
@@ -581,7 +578,7 @@ class Network:
         codes_of_edge_list = codes[rows < self.indices]
         return np.searchsorted(codes_of_edge_list, codes)
 
-    def with_links(self, kept: NDArray[np.bool_]) -> "Network":
+    def with_links(self, kept: NDArray[np.bool_]) -> Network:
         """Return the network with some of its links. `kept` has one entry for each link, by its number."""
         return _select_links(self, kept[self.link_numbers])
 
@@ -629,7 +626,7 @@ class Network:
         """Whether there is a path of arcs from each node to each other node."""
         return bool(self.strong_components.max() == 0) if self.directed else self.is_connected
 
-    def require_connected(self, *, strong: bool = False, offers_any: bool = True) -> "Network":
+    def require_connected(self, *, strong: bool = False, offers_any: bool = True) -> Network:
         """Return the network itself if it is connected. With ``strong=True``, it must be strongly connected.
 
         A model that cannot run on several components passes ``offers_any=False``, so that the fix suits it.
@@ -651,7 +648,7 @@ class Network:
             owners=[self.name],
         )
 
-    def giant_component(self, *, strong: bool = False) -> "Network":
+    def giant_component(self, *, strong: bool = False) -> Network:
         """Return the largest component as a network. If several components are equally large, use the first of them.
 
         A connected network is returned unchanged. Otherwise, the nodes get new ids in the same order, and keep their

@@ -35,6 +35,8 @@ from typing import Literal
 import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array, eye_array, vstack
+lazy from scipy.linalg import cho_factor, cho_solve
+lazy from threadpoolctl import threadpool_limits
 
 from ...core.errors import InputError
 from .network import Network
@@ -99,8 +101,6 @@ def design(network: Network, *, nonnegative: Literal["edges", "all"] | None = No
         )
     if network.m == 0:
         return Design(np.empty(0), 0.0, 0.0)
-    from threadpoolctl import threadpool_limits
-
     with threadpool_limits(1, user_api="blas"):  # threads make small matrices slower
         return _Program(network, nonnegative).solve()
 
@@ -162,8 +162,6 @@ class _Program:
         return Design(self.w[self.network.link_numbers], rate, rate - bound)
 
     def step(self) -> None:
-        from scipy.linalg import cho_factor, cho_solve
-
         factor = cho_factor(self.schur_complement(), lower=True, overwrite_a=True)
         goal = np.append(np.zeros(len(self.w)), 1.0)
         value = self.complementarity(self.X, self.S, self.v, self.g)

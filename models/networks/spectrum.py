@@ -25,6 +25,10 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array, eye_array
+lazy from scipy.linalg import eigh_tridiagonal
+lazy from scipy.sparse.csgraph import connected_components, reverse_cuthill_mckee
+lazy from scipy.sparse.linalg import LinearOperator, eigsh, splu
+lazy from threadpoolctl import threadpool_limits
 
 from ...core.errors import InputError
 from .arguments import as_network, without_directions
@@ -151,9 +155,6 @@ def extreme_eigenvalues(matrix: csr_array) -> tuple[float, float]:
     independent cycles, or the envelope in reverse Cuthill-McKee order, gives an upper bound on the work for the
     factors. A network counts as narrow if this bound is low enough.
     """
-    from scipy.sparse.csgraph import connected_components
-    from threadpoolctl import threadpool_limits
-
     connected = connected_components(matrix, directed=False)[0] == 1
     with threadpool_limits(1, user_api="blas"):  # threads make products with single vectors slower
         for steps in _LANCZOS_STEPS:
@@ -173,8 +174,6 @@ def _start(n: int) -> NDArray[np.float64]:
 
 
 def _is_narrow(matrix: csr_array) -> bool:
-    from scipy.sparse.csgraph import reverse_cuthill_mckee
-
     n = matrix.shape[0]
     rows = np.repeat(np.arange(n), np.diff(matrix.indptr))
     if matrix.data[rows != matrix.indices].max(initial=-1.0) > 0:
@@ -214,8 +213,6 @@ def _solver(matrix: csr_array) -> Callable[[NDArray[np.float64]], NDArray[np.flo
 
     The factorisation does not pivot, so the factors stay sparse.
     """
-    from scipy.sparse.linalg import splu
-
     factors = splu(
         matrix.tocsc(), permc_spec="MMD_AT_PLUS_A", diag_pivot_thresh=0.0, options={"SymmetricMode": True}
     )
@@ -223,8 +220,6 @@ def _solver(matrix: csr_array) -> Callable[[NDArray[np.float64]], NDArray[np.flo
 
 
 def _largest(multiply: Callable[[NDArray[np.float64]], NDArray[np.float64]], n: int) -> float:
-    from scipy.sparse.linalg import LinearOperator, eigsh
-
     operator = LinearOperator((n, n), matvec=multiply, dtype=np.float64)
     return float(eigsh(operator, k=1, which="LA", v0=_start(n), return_eigenvectors=False)[0])
 
@@ -235,8 +230,6 @@ def _lanczos(matrix: csr_array, limit: int) -> tuple[float, float] | None:
     The vectors are not reorthogonalised. The loss of orthogonality only creates copies of eigenvalues that were already
     found. It does not affect the extreme eigenvalues [2]_.
     """
-    from scipy.linalg import eigh_tridiagonal
-
     vector = _start(matrix.shape[0])
     previous = np.zeros_like(vector)
     diagonal: list[float] = []

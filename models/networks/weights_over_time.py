@@ -6,11 +6,10 @@ they are delays. The lengths of their intervals do not matter.
 
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 __all__ = ["NOTE", "drop_zeros", "is_timeline"]
 
-Value = TypeVar("Value")
 
 NOTE: Final = "weights over time read as parallel edges"
 
@@ -26,7 +25,7 @@ def is_timeline(attribute: Any) -> bool:
     return all(isinstance(entry, list | tuple) and len(entry) == 3 for entry in attribute)
 
 
-def drop_zeros(values: Sequence[Value]) -> Sequence[Value]:
+def drop_zeros[Value](values: Sequence[Value]) -> Sequence[Value]:
     """Return the weights of an edge without the periods in which it is absent.
 
     If all weights are 0, they stay, so that the edge is refused like any other with the weight 0.

@@ -18,6 +18,6 @@ class Opening(Parameters, ABC):
     def opinions(self, network: Network, rng: np.random.Generator) -> NDArray[np.float64]:
         """Return one opinion for each node, with shape (n,)."""
 
-    def coordinate(self, number: int) -> "Opening":
+    def coordinate(self, number: int) -> Opening:
         """Return the opening of one coordinate of vectors. By default, all coordinates have this opening."""
         return self

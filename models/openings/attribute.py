@@ -40,7 +40,7 @@ class Attribute(FromAttribute, Opening):
         """The names of the attributes."""
         return (self.attribute,) if isinstance(self.attribute, str) else self.attribute
 
-    def coordinate(self, number: int) -> "Attribute":
+    def coordinate(self, number: int) -> Attribute:
         """Return the opening of one coordinate. A single attribute applies to all coordinates."""
         return self if len(self.columns) == 1 else Attribute(attribute=self.columns[number])
 

@@ -22,7 +22,7 @@ class Uniform(Opening):
     high: Number = Field(1.0, title="Upper bound of initial values", description="upper end of the interval")
 
     @model_validator(mode="after")
-    def _ordered(self) -> "Uniform":
+    def _ordered(self) -> Uniform:
         if self.low >= self.high:
             raise InputError(f"low={self.low:g} must be less than high={self.high:g}")
         return self

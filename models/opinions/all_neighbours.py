@@ -13,6 +13,7 @@ from .isolation import mark_isolated_parties, update_isolated_parties
 from .layout import Layout
 from .neighbourhoods import Crowd, LinksByDegree, Neighbourhoods
 from .replacements import Replacements
+lazy from .loops import form, updates
 
 __all__ = ["AllNeighbours"]
 
@@ -123,8 +124,6 @@ class AllNeighbours:
 
     def bind_loop(self) -> Callable[[Values, Values], None]:
         """Return a compiled loop that takes rows of `said` and some states, and computes those after the first."""
-        from .loops import form, updates
-
         links = self._neighbourhoods
         assert isinstance(links, Neighbourhoods)
         return partial(updates, *form(self._rule), self._layout.n, *links.short, links.weights, links.said_at)

@@ -10,6 +10,7 @@ from ...core.array_types import Values
 from .equal_weights import EqualWeights, Weights
 from .layout import Layout
 from .replacements import Replacements
+lazy from .loops import averages
 
 __all__ = ["Averages"]
 
@@ -45,8 +46,6 @@ class Averages:
 
     def bind_loop(self) -> Callable[[Values, Values], None]:
         """Return a compiled loop that takes rows of `said` and some states, and computes those after the first."""
-        from .loops import averages
-
         assert not isinstance(self._matrix, EqualWeights)
         indptr = self._matrix.indptr.astype(np.intp)
         indices = self._matrix.indices.astype(np.intp)

@@ -52,6 +52,7 @@ from .replacements import Replacements
 from .setup import Setting, change_links
 from .statistics import Lies, Statistics
 from .transit import Transit
+lazy from .loops import greatest_changes
 
 __all__ = ["Lies", "Opinions", "Setting"]
 
@@ -498,8 +499,6 @@ class Opinions:
         if self._states is None:
             changes = self.get_last_changes()[:, runs]
         elif self._is_compiled:
-            from .loops import greatest_changes
-
             found = np.empty(len(steps))
             steps = np.ascontiguousarray(steps)  # numba would compile the loop again for an array with gaps
             greatest_changes(self._states, self.honest, self._layout.n, steps, runs, found)

@@ -55,7 +55,7 @@ class Meetings:
     @classmethod
     def draw(
         cls, rule: Rule, layout: Layout, chances: Sequence[np.random.Generator], odds: Odds | None = None
-    ) -> "Meetings":
+    ) -> Meetings:
         """Draw the meetings of the next step, with one generator for each run.
 
         `odds` has the probabilities of the neighbours; None if all neighbours are equally likely.
@@ -100,7 +100,7 @@ class Meetings:
         return meetings._select_meetings(np.flatnonzero(~is_cancelled)) if is_cancelled.any() else meetings
 
     @classmethod
-    def _assign_roles(cls, contact: Contact, party: Indices, speakers: Indices, luck: Values) -> "Meetings":
+    def _assign_roles(cls, contact: Contact, party: Indices, speakers: Indices, luck: Values) -> Meetings:
         """Return the meetings of parties, (m,), with the speakers that they have picked, (m, k)."""
         if contact is Contact.PAIR:  # both listen, and each hears the other
             both = np.stack([party, speakers[:, 0]], axis=1)
@@ -113,7 +113,7 @@ class Meetings:
         return cls(party[:, None], speakers[:, None], told[:, None], luck, is_complete=True)
 
     @classmethod
-    def _form_groups(cls, layout: Layout, drawn: Values, size: int, luck: Values) -> "Meetings":
+    def _form_groups(cls, layout: Layout, drawn: Values, size: int, luck: Values) -> Meetings:
         """Divide the parties of each run into random groups of one size. A group has the luck of its first member."""
         members = layout.n - layout.n % size  # the remaining parties meet nobody
         node = np.argsort(drawn, axis=0)[:members]  # a random permutation in each run
@@ -131,7 +131,7 @@ class Meetings:
     @classmethod
     def _form_broadcasts(
         cls, layout: Layout, row: Indices, run: Indices, party: Indices, luck: Values
-    ) -> "Meetings":
+    ) -> Meetings:
         """Return one meeting for each party that hears one of the given speakers."""
         broadcast, hearers = layout.list_hearers(row)
         listeners = layout.party(hearers, run[broadcast])[:, None]
@@ -139,7 +139,7 @@ class Meetings:
             listeners, party[broadcast][:, None, None], listeners[:, :, None], luck.take(broadcast, axis=0)
         )
 
-    def _select_meetings(self, places: Indices) -> "Meetings":
+    def _select_meetings(self, places: Indices) -> Meetings:
         """Return some of the meetings."""
         return Meetings(self.listeners[places], self.speakers[places], self.told[places], self.luck[places])
 

@@ -1,21 +1,20 @@
 """The quantities of the opinion models: the final error, which follows from the stored mean and disagreement."""
 
 import shlex
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
+lazy from pandas import DataFrame
 
 from ...core.columns import Quantity
-
-if TYPE_CHECKING:
-    from pandas import DataFrame, Series
+from ...core.frame_types import FloatSeries
 
 __all__ = ["QUANTITIES"]
 
 _DEFAULT_TOLERANCE = 1e-6  # of the opinion models; runs have the column only if the user has set it
 
 
-def _compute_final_error(runs: "DataFrame") -> "Series[float]":
+def _compute_final_error(runs: DataFrame) -> FloatSeries:
     """Return the root mean square distance of the final honest opinions from their initial mean."""
     has_means = {"initial_mean", "final_mean"} <= {*runs.columns}  # vectors store only the distance
     shift = runs["final_mean"] - runs["initial_mean"] if has_means else runs["shift"]
@@ -27,7 +26,7 @@ def _compute_final_error(runs: "DataFrame") -> "Series[float]":
 
     error: Any = np.hypot(shift.astype(float), spread)
     tolerance = runs["tolerance"].astype(float) if "tolerance" in runs.columns else _DEFAULT_TOLERANCE
-    rounded: Series[float] = error.mask(error <= tolerance, 0.0)
+    rounded: FloatSeries = error.mask(error <= tolerance, 0.0)
     return rounded
 
 

@@ -12,6 +12,7 @@ from .layout import Layout
 from .meetings import Meetings, group_independent_meetings
 from .odds import Odds
 from .transit import Transit
+lazy from .loops import form, meetings
 
 __all__ = ["RandomContacts"]
 
@@ -159,8 +160,6 @@ class RandomContacts:
 
     def _meet_in_compiled_loop(self, before: Values, chances: Sequence[np.random.Generator]) -> Values:
         """Let all parties meet one after another in a compiled loop."""
-        from .loops import form, meetings
-
         layout, after = self._layout, before.copy()
         count = getattr(self._rule, "meetings", None) or layout.n
         if self._drawn.shape != (2, count, layout.runs):

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
+lazy from scipy.sparse import csr_array
 
 from ...core.array_types import Flags, Indices, Values
 from .layout import Layout
@@ -61,7 +62,7 @@ class Replacements:
         self.said_by = layout.party(np.concatenate([speaker, self._delayed.speaker]), run)
         self.said_to = layout.party(np.concatenate([listener, self._delayed.listener]), run)
 
-    def restore_turns(self, initial: "Replacements") -> None:
+    def restore_turns(self, initial: Replacements) -> None:
         """Give each initial listener the turn that it had before the links changed, so that it hears the same lie."""
         _, then, now = np.intersect1d(
             initial._number_quotes(), self._number_quotes(), assume_unique=True, return_indices=True
@@ -148,8 +149,6 @@ def _add_chains(
     is_relay = is_relay & ~is_heard_by_all
     if not is_relay.any():
         return traitor, listener
-
-    from scipy.sparse import csr_array
 
     first, hearers = layout.hearers
     listed = hearers[np.arange(len(hearers))]

@@ -1,11 +1,8 @@
 """How tables and figures treat the results of the opinion models."""
 
-from typing import TYPE_CHECKING
+lazy import pandas as pd
 
 from ..declarations import ResultRules
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["OpinionRules"]
 
@@ -15,7 +12,7 @@ _SHIFTED_CONSENSUS = {"agreement": "held", "validity": "held", "average": "viola
 class OpinionRules(ResultRules):
     """The result rules of `Averaging`, from which those of `Vectors` derive."""
 
-    def describe_misleading_mean(self, runs: "pd.DataFrame", name: str) -> str:
+    def describe_misleading_mean(self, runs: pd.DataFrame, name: str) -> str:
         """Say if runs count as tolerated although traitors have moved a mean that the rule conserves."""
         if name != "tolerated":
             return ""

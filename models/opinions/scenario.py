@@ -125,7 +125,7 @@ class AveragingScenario(PartyScenario):
         return estimate_run_sizes(self.network, self.rule, self.traitors, self._placements)
 
     @model_validator(mode="after")
-    def _check_parameters_fit(self) -> "AveragingScenario":
+    def _check_parameters_fit(self) -> AveragingScenario:
         """Check that the parameters fit the network, if its nodes and links are the same in every replicate."""
         if not (self.conduct.needs_briefing and self.briefs_traitors):
             self.conduct.check(opinions=True)

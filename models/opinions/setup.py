@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -17,9 +16,7 @@ from ..placements import Placement
 from ..placements._weak_spots import draw_with_weak_spots
 from ..seeds import UNUSED, Purpose, Seed, seed_global_numbers
 from .equal_weights import Weights, weights_of
-
-if TYPE_CHECKING:
-    from .scenario import AveragingScenario
+lazy from .scenario import AveragingScenario
 
 __all__ = [
     "Setting",
@@ -77,7 +74,7 @@ class Setting:
 
 
 def draw_initial_settings(
-    scenario: "AveragingScenario", seed: Seed, weighted: tuple[Network, Weights] | None = None
+    scenario: AveragingScenario, seed: Seed, weighted: tuple[Network, Weights] | None = None
 ) -> list[Setting]:
     """Return the initial state of a run, once for each candidate placement of the traitors.
 
@@ -115,7 +112,7 @@ def draw_initial_settings(
     ]
 
 
-def draw_network_and_weights(scenario: "AveragingScenario", seed: Seed) -> tuple[Network, Weights]:
+def draw_network_and_weights(scenario: AveragingScenario, seed: Seed) -> tuple[Network, Weights]:
     """Return the network of a run, and its weight matrix."""
     if not scenario.network.is_random:
         return build_fixed_network_and_weights(scenario.topology, scenario.weights)

@@ -1,7 +1,6 @@
 """Shared networks: the batches of a sweep draw the network of a replicate, and compute its weights, only once."""
 
 from collections.abc import Iterable, Iterator
-from typing import TYPE_CHECKING
 
 from ...core.parameters import has_own_code
 from ..networks.bounded_cache import BoundedCache
@@ -10,9 +9,7 @@ from ..networks.network import Network
 from ..seeds import Seed
 from .equal_weights import Weights
 from .setup import Setting, build_fixed_network_and_weights, draw_initial_settings, draw_network_and_weights
-
-if TYPE_CHECKING:
-    from .scenario import AveragingScenario
+lazy from .scenario import AveragingScenario
 
 __all__ = ["generate_settings_for_batch"]
 
@@ -21,7 +18,7 @@ _random_networks_and_weights = BoundedCache(_MAX_CACHED_BYTES)
 
 
 def generate_settings_for_batch(
-    scenario: "AveragingScenario", seeds: Iterable[Seed]
+    scenario: AveragingScenario, seeds: Iterable[Seed]
 ) -> Iterator[list[Setting]]:
     """Yield the result of `draw_initial_settings` for each seed, but share the network and the weights of a replicate.
 
@@ -40,7 +37,7 @@ def generate_settings_for_batch(
 
 
 def _draw_or_reuse_weights(
-    scenario: "AveragingScenario", parts: tuple[Same, Same], seed: Seed
+    scenario: AveragingScenario, parts: tuple[Same, Same], seed: Seed
 ) -> tuple[Network, Weights]:
     key = parts, seed.number, seed.replicate
     weighted: tuple[Network, Weights] | None = _random_networks_and_weights.get(key)

@@ -8,6 +8,7 @@ from numpy.typing import NDArray
 from ...core.array_types import Flags, Indices, Values
 from .layout import Layout
 from .reductions import from_each_node, over_nodes
+lazy from .loops import statistics
 
 __all__ = ["Lies", "Statistics"]
 
@@ -39,8 +40,6 @@ class Statistics:
         """
         layout, steps = self._layout, len(states)
         if is_compiled:
-            from .loops import statistics
-
             found = np.empty((4, steps, layout.runs))
             statistics(states, self._honest, layout.n, found)
             return found

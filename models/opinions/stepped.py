@@ -9,7 +9,7 @@ and before anybody reads its state, so the results are those of single steps.
 
 from collections.abc import Iterable, Sequence
 from operator import itemgetter, sub
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -26,9 +26,8 @@ from .batch import Batch
 from .changing_lies import has_recurring_lies
 from .engine import Opinions
 from .setup import Setting
-
-if TYPE_CHECKING:
-    from ..catalogue.averaging import Averaging
+lazy from ..catalogue.averaging import Averaging
+lazy from ..mesa_model.values import add_reporter_columns
 
 __all__ = ["SteppedRun", "initialise_agents_and_read_opinions"]
 
@@ -63,7 +62,7 @@ class _Engine(Opinions):
 
     def __init__(
         self,
-        stage: Stage["Averaging"],
+        stage: Stage[Averaging],
         settings: Sequence[Setting],
         rule: Rule,
         conduct: Conduct,
@@ -217,7 +216,7 @@ class SteppedRun(Batch):
 
     def __init__(
         self,
-        stage: Stage["Averaging"],
+        stage: Stage[Averaging],
         settings: Sequence[Setting],
         rule: Rule,
         conduct: Conduct,
@@ -292,13 +291,11 @@ class SteppedRun(Batch):
         if self.earliest or not (self.opinions.settles or width <= self._tolerance):
             return False
 
-        move: float = max(map(abs, map(sub, after, before)))
+        move: float = max(map(abs, map(sub, after, before, strict=True)))
         return move <= (arrived if width <= self._tolerance else at_rest)
 
     def party_columns(self, run: int) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `parties`, with the reporters of the agents."""
-        from ..mesa_model.values import add_reporter_columns  # it imports pandas
-
         reports = self._reports if self._is_reported else [self._reports[0], self._stage.read_reporters()]
         return add_reporter_columns(super().party_columns(run), reports)
 

@@ -1,10 +1,6 @@
 """Optimisation: the private losses of parties, their data, and what they hear from their neighbours."""
 
-from typing import TYPE_CHECKING
-
 from ...core.lazy import attach
-
-if TYPE_CHECKING:
-    from ..catalogue.optimisation import Optimisation as Optimisation
+lazy from ..catalogue.optimisation import Optimisation as Optimisation
 
 __getattr__, __dir__ = attach(__name__)

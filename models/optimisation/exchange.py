@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from functools import cached_property
 
 import numpy as np
-from scipy.sparse import csr_array, csr_matrix
+from scipy.sparse import csr_array
 
 from ...agents.conducts import Conduct
 from ...agents.conducts.drift import Drift
@@ -71,8 +71,7 @@ class Exchange:
         self._quotes = Quotes(network, traitors, conduct, (0.0, 0.0), luck)
         self._table = NeighbourTable(rule, self._quotes.silent)
         self.influence: Values = 1 - matrix.diagonal()[:, None]
-        # in the order of network.indices; an old csr_matrix returns the same type in all versions of scipy
-        self._given = np.asarray(csr_matrix(matrix)[network.rows, network.indices]).ravel()
+        self._given = np.asarray(matrix[network.rows, network.indices])  # in the order of network.indices
         self._heeded = self._given[np.isin(network.rows, traitors) & conduct.quotes]
         self._starts = network.indptr[:-1]
         self._openings: dict[int, Values] = {}

@@ -136,7 +136,7 @@ class PrivateLosses:
                 break
         return points
 
-    def of(self, parties: Flags) -> "PrivateLosses":
+    def of(self, parties: Flags) -> PrivateLosses:
         """Return the losses of some parties, which get the numbers 0, 1 and so on. The losses stay the same."""
         features, targets, owners = self.samples
         kept = parties[owners]

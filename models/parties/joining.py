@@ -59,7 +59,7 @@ class Join:
         source: Topology | None = None,
         read: Sequence[str] = (),
         needed: Sequence[str] = (),
-    ) -> "Join":
+    ) -> Join:
         """Join a table to a network.
 
         Parameters
@@ -160,7 +160,7 @@ class _Match:
     notes: Sequence[str]
 
     @classmethod
-    def of(cls, network: Network, table: Table, user_topology: Any, answer_columns: set[str]) -> "_Match":
+    def of(cls, network: Network, table: Table, user_topology: Any, answer_columns: set[str]) -> _Match:
         """Find the row of each node.
 
         `user_topology` is the topology if it is the user's file or graph, and otherwise None. `answer_columns` are the

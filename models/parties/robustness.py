@@ -1,6 +1,8 @@
 """The alternatives for `Result.robustness` that several models share: other places and other lies of the traitors."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy import pandas as pd
 
 from ...agents.conducts import Conduct
 from ...agents.conducts.crash import Crash
@@ -16,9 +18,6 @@ from ..placements._ties import draw_degrees
 from ..scenario import Scenario
 from .scenario import PartyScenario
 
-if TYPE_CHECKING:
-    import pandas as pd
-
 __all__ = ["TRAITORS_AT_HUBS", "declare_lies", "has_unequal_degrees"]
 
 _BENIGN_FAULTS = (Crash, Delaying, Hunting, Selective, Silent)
@@ -32,7 +31,7 @@ def declare_lies(*conducts: str) -> list[Alternative[Any]]:
     ]
 
 
-def _permits_other_lies(scenario: PartyScenario, runs: "pd.DataFrame") -> bool:
+def _permits_other_lies(scenario: PartyScenario, runs: pd.DataFrame) -> bool:
     if "conduct" not in runs.columns:
         return True
     conduct: Conduct = vars(scenario)["conduct"]

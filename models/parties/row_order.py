@@ -1,9 +1,7 @@
 """Find the pandas objects whose rows would reach other parties than those that their index names."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from ...core.by_party import GivenNumbers, walk_named_parts
 from ...core.cautions import Caution
@@ -14,9 +12,7 @@ from ..networks.trust_matrix import TrustMatrix
 from .gaps import listed
 from .keys import is_id
 from .tables import NAMES
-
-if TYPE_CHECKING:
-    from .scenario import PartyScenario
+lazy from .scenario import PartyScenario
 
 __all__ = ["Mismatch", "describe_ignored_index", "find_mismatches", "is_reordering"]
 

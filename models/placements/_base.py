@@ -42,27 +42,27 @@ class Placement(Parameters, ABC):
         Most placements return one candidate. If there are several, the model uses the most harmful one.
         """
 
-    def with_witnesses(self, nodes: Collection[int]) -> "Placement":
+    def with_witnesses(self, nodes: Collection[int]) -> Placement:
         """Return this placement for a run that has these witnesses. Most placements ignore them."""
         return self
 
-    def with_honest_witnesses(self, nodes: Collection[int]) -> "Placement":
+    def with_honest_witnesses(self, nodes: Collection[int]) -> Placement:
         """Return this placement for a run in which these witnesses are kept honest."""
         return self.with_witnesses(nodes)
 
-    def with_sender(self, node: int) -> "Placement":
+    def with_sender(self, node: int) -> Placement:
         """Return this placement for a broadcast that has this sender. Most placements ignore it."""
         return self
 
-    def with_classes(self, classes: Sequence[type]) -> "Placement":
+    def with_classes(self, classes: Sequence[type]) -> Placement:
         """Return this placement for a society whose nodes have these classes. Most placements ignore them."""
         return self
 
-    def with_roles(self, roles: Sequence[str]) -> "Placement":
+    def with_roles(self, roles: Sequence[str]) -> Placement:
         """Return this placement for a run whose nodes have these roles, such as buyer. Most placements ignore them."""
         return self
 
-    def with_aim(self, aim: "Placement") -> "Placement":
+    def with_aim(self, aim: Placement) -> Placement:
         """Return a placement that chooses the same nodes as `aim`, but keeps the restrictions of this one."""
         return aim
 

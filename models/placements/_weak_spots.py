@@ -1,18 +1,15 @@
 """The weak spots that every search for harmful nodes tries, because random draws hardly ever hit them."""
 
 from collections.abc import Callable, Iterable
-from typing import TYPE_CHECKING
 
 from ...core.array_types import Indices
 from . import Placement, placements
-
-if TYPE_CHECKING:
-    from ..scenario import Scenario
+lazy from ..scenario import Scenario
 
 __all__ = ["draw_with_weak_spots", "list_weak_spots"]
 
 
-def list_weak_spots(scenario_class: type["Scenario"]) -> list[str]:
+def list_weak_spots(scenario_class: type[Scenario]) -> list[str]:
     """Return the placements that aim at something: those of ``placement="weak-spots"``, and the hubs.
 
     >>> from accord.models import PriceLedger
@@ -24,7 +21,7 @@ def list_weak_spots(scenario_class: type["Scenario"]) -> list[str]:
 
 
 def draw_with_weak_spots(
-    scenario: "Scenario", placement: Placement, draw: Callable[[Placement], Iterable[Indices]]
+    scenario: Scenario, placement: Placement, draw: Callable[[Placement], Iterable[Indices]]
 ) -> list[Indices]:
     """Return the candidates of a placement. If it is a search, add each weak spot that they lack.
 

@@ -19,6 +19,7 @@ from typing import Any, ClassVar
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
+lazy import pandas as pd
 
 from ...core.errors import InputError, quote_value
 from ..networks.attributes import FromAttribute, values
@@ -58,8 +59,6 @@ class Attribute(FromAttribute, Placement):
 
 
 def _is_marked(value: Any) -> bool:
-    import pandas as pd
-
     if isinstance(value, str):
         return value.strip().lower() in ("yes", "true", "traitor", "1")
     is_missing = pd.isna(value) is True  # for a list, the result is an array

@@ -1,10 +1,6 @@
 """The parts of the model `price-ledger`. Begin with `agents.py`, whose `step` methods show what each agent does."""
 
-from typing import TYPE_CHECKING
-
 from ...core.lazy import attach
-
-if TYPE_CHECKING:
-    from ..catalogue.price_ledger import PriceLedger as PriceLedger
+lazy from ..catalogue.price_ledger import PriceLedger as PriceLedger
 
 __getattr__, __dir__ = attach(__name__)

@@ -1,7 +1,8 @@
 """The assumptions that reports state for the model `price-ledger`."""
 
 from collections.abc import Collection, Sequence
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from ...agents.conducts.silent import Silent
 from ...agents.mechanisms.quorum import Quorum
@@ -14,9 +15,6 @@ from ..dissemination.task import tells_lies
 from ..dissemination.thresholds import format_mechanism_threshold
 from ..messages.channels import Channel, Row
 from .scenario import PriceLedgerScenario
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["PriceLedgerAssumptions"]
 
@@ -69,7 +67,7 @@ class PriceLedgerAssumptions(Assumptions[PriceLedgerScenario]):
             return Explanation(f"{SETTING} with {votes}", remark=f"the median needs {votes}")
         return Explanation()
 
-    def state_derived_settings(self, runs: "pd.DataFrame") -> dict[str, str]:
+    def state_derived_settings(self, runs: pd.DataFrame) -> dict[str, str]:
         """Give the default number of witnesses, if all networks have the same size."""
         if "witnesses" not in runs.columns or runs["witnesses"].nunique() != 1:
             return {}

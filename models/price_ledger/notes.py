@@ -1,7 +1,6 @@
 """Notes on the settings of `price-ledger` that are valid, but easily misunderstood or slow."""
 
 from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING
 
 from ...agents.conducts import Conduct
 from ...agents.conducts.misreport import Misreport
@@ -14,9 +13,7 @@ from ..dissemination.lies import USUAL_LIE
 from ..dissemination.rest import has_no_plan_for_later_rounds
 from ..messages.channels import Row
 from ..networks.built import count_nodes_and_edges
-
-if TYPE_CHECKING:
-    from .scenario import PriceLedgerScenario
+lazy from .scenario import PriceLedgerScenario
 
 __all__ = ["generate_scenario_notes"]
 
@@ -24,7 +21,7 @@ _MAX_IDLE_STEPS_WITHOUT_NOTE = 50_000  # of all servers in one run, which take a
 
 
 def generate_scenario_notes(
-    scenario: "PriceLedgerScenario", mechanisms_of_sweep: Sequence[Mechanism]
+    scenario: PriceLedgerScenario, mechanisms_of_sweep: Sequence[Mechanism]
 ) -> Iterator[str]:
     """Yield the notes on unfair comparisons, slow runs and the end of a run."""
     is_comparison = len({type(mechanism) for mechanism in mechanisms_of_sweep}) > 1

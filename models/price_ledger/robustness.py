@@ -1,6 +1,6 @@
 """The alternatives that `Result.robustness` tries in the model `price-ledger`."""
 
-from typing import TYPE_CHECKING
+lazy import pandas as pd
 
 from ...agents.mechanisms.quorum import Quorum
 from ...agents.mechanisms.trimmed_averaging import TrimmedAveraging
@@ -8,17 +8,14 @@ from ..declarations import Alternative
 from ..parties.robustness import TRAITORS_AT_HUBS
 from .scenario import PriceLedgerScenario
 
-if TYPE_CHECKING:
-    import pandas as pd
-
 __all__ = ["ALTERNATIVES"]
 
 
-def _can_fill_quorum(scenario: PriceLedgerScenario, _runs: "pd.DataFrame") -> bool:
+def _can_fill_quorum(scenario: PriceLedgerScenario, _runs: pd.DataFrame) -> bool:
     return isinstance(scenario.mechanism, Quorum) and scenario.traitors >= 2
 
 
-def _can_survive_trimming(scenario: PriceLedgerScenario, _runs: "pd.DataFrame") -> bool:
+def _can_survive_trimming(scenario: PriceLedgerScenario, _runs: pd.DataFrame) -> bool:
     return isinstance(scenario.mechanism, TrimmedAveraging) and scenario.traitors >= 2
 
 

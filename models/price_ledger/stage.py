@@ -31,7 +31,7 @@ class LedgerStage(ServerStage):
         While a traitor quotes, the servers' opinions on the deal in question.
     """
 
-    model: LedgerModel
+    model: LedgerModel  # type: ignore[misc]  # a narrower type, which no code assigns again
 
     def __init__(self, model: LedgerModel) -> None:
         scenario = model.scenario

@@ -52,12 +52,12 @@ class Draft(NamedTuple):
             for statement in self.statements[start:end]
         ]
 
-    def without(self, payers: Collection[int]) -> "Draft":
+    def without(self, payers: Collection[int]) -> Draft:
         """Return the draft without the transfers of some payers. Only the other halves of their deals are left."""
         kept = [place for place, payer in enumerate(self.transfers[:, 0].tolist()) if payer not in payers]
         return self.only(kept)
 
-    def only(self, kept: Sequence[int]) -> "Draft":
+    def only(self, kept: Sequence[int]) -> Draft:
         """Return the draft with only some of its transfers, given their indices in ascending order."""
         at = {place: index for index, place in enumerate(kept)}
         # if the transfer before is missing, nothing is left to which a transfer is linked

@@ -47,7 +47,7 @@ class Replay:
     max_rounds: int
 
     @classmethod
-    def prepare(cls, task: Task, max_rounds: int) -> "Replay":
+    def prepare(cls, task: Task, max_rounds: int) -> Replay:
         """Return the replay of a task that has not been played yet."""
         return cls(task, task.channel_rng.bit_generator.state, max_rounds)
 

@@ -11,6 +11,8 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from ...core.frame_types import BoolSeries
+
 __all__ = [
     "CLASSES_COLUMN",
     "CLASS_COLUMN",
@@ -87,7 +89,7 @@ def list_leading_class_gains(runs: pd.DataFrame) -> list[str]:
     return gaining if are_complete else []
 
 
-def _mark_runs_with_class(runs: pd.DataFrame, column: str) -> "pd.Series[bool]":
+def _mark_runs_with_class(runs: pd.DataFrame, column: str) -> BoolSeries:
     """Return whether each run has the class whose gain is in a column."""
     word = shlex.quote(column.removeprefix(_PREFIX))
     return runs[CLASSES_COLUMN].map(lambda listed: f" {word} " in f" {listed} ")

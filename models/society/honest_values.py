@@ -27,7 +27,7 @@ __all__ = ["Assignments", "HonestValues"]
 
 _MIN_AGENTS = 200  # fewer agents are read faster than they are watched
 _UNWATCHED_LIES = 4  # in each step, because it takes about as long to begin and end the watch
-# Each watch changes the classes twice, and Python 3.13 and later stop optimising a class after about 1,000 changes.
+# Each watch changes the classes twice, and Python stops optimising a class after about 1,000 changes.
 # After a step with fewer lies than this number, the watch therefore begins only when it is reached.
 _MANY_LIES = 24
 _CHECKED_LIES = 20  # in each run, to find code that writes to `__dict__` before it affects a lie
@@ -65,7 +65,7 @@ class Assignments:
                 while self._classes:
                     del self._classes.pop().__setattr__
 
-    def add_watcher(self, watcher: "HonestValues", classes: set[type]) -> bool:
+    def add_watcher(self, watcher: HonestValues, classes: set[type]) -> bool:
         """Watch an attribute and the conduct in some classes. Return False if their assignments may miss a change."""
         with _CLASSES:
             new = classes - self._classes

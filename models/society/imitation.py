@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, MutableSet, Sequence
 from copy import copy
 from itertools import accumulate
 from math import exp
-from typing import Any, Literal, TypeVar, get_args
+from typing import Any, Literal, get_args
 
 import numpy as np
 import pandas as pd
@@ -19,20 +19,19 @@ from .state import Member
 __all__ = ["ImitationRule", "imitate_neighbours"]
 
 ImitationRule = Literal["fermi", "death-birth", "proportional", "best"]
-_Member = TypeVar("_Member", bound=Member)
 
 _RULES = get_args(ImitationRule)
 _FIXED = ("node", "unique_id", "label", "neighbours", "is_traitor")  # they belong to the node
 
 
-def imitate_neighbours(
-    agents: Iterable[_Member],
+def imitate_neighbours[MemberT: Member](
+    agents: Iterable[MemberT],
     traits: Sequence[str],
-    by: str | Callable[[_Member], float],
+    by: str | Callable[[MemberT], float],
     rule: ImitationRule,
     strength: float,
     draw: Callable[[], float],
-    assign: Callable[[_Member, str, Any], None] = setattr,
+    assign: Callable[[MemberT, str, Any], None] = setattr,
 ) -> None:
     """Let agents copy traits, as `Society.imitate` describes.
 
@@ -47,9 +46,9 @@ def imitate_neighbours(
         )
     if fixed := [name for name in traits if name in _FIXED]:
         raise InputError(f"{fixed[0]} belongs to the node and cannot spread; imitate a trait such as conduct")
-    payoffs: dict[_Member, float] = {}
+    payoffs: dict[MemberT, float] = {}
 
-    def payoff(agent: _Member) -> float:
+    def payoff(agent: MemberT) -> float:
         if agent not in payoffs:
             value = getattr(agent, by) if isinstance(by, str) else by(agent)
             if not is_finite(value):
@@ -68,15 +67,15 @@ def imitate_neighbours(
         assign(agent, name, value)
 
 
-def _role_model(
-    agent: _Member,
-    payoff: Callable[[_Member], float],
+def _role_model[MemberT: Member](
+    agent: MemberT,
+    payoff: Callable[[MemberT], float],
     rule: ImitationRule,
     strength: float,
     luck: tuple[float, float],
-) -> _Member:
+) -> MemberT:
     """Return the agent that an agent with neighbours copies, given two uniform random numbers. It can be itself."""
-    candidates: Sequence[_Member] = agent.neighbours
+    candidates: Sequence[MemberT] = agent.neighbours
     if rule == "fermi":
         candidates = [agent, candidates[int(luck[0] * len(candidates))]]
     elif rule != "death-birth":

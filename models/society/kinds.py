@@ -41,7 +41,7 @@ def choose_kinds(kind: object, node_data: Sequence[Mapping[str, object]]) -> lis
         )
     try:
         read_signature(kind).bind(0, {})
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         raise InputError(
             f"the function must take a node and its attributes, as in {_EXAMPLE}", owners=["kind"]
         ) from None

@@ -1,16 +1,14 @@
 """Moves: what a `Society` has done to its traitors by assigning conducts, and the column that records it."""
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
 
 import numpy as np
 from numpy.typing import NDArray
+lazy import pandas as pd
 
 from ...agents.conducts import Conduct
+from ...core.frame_types import BoolSeries
 from ...core.parameters import get_public_name
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = [
     "MOVES_COLUMN",
@@ -88,12 +86,12 @@ def _hide_parameters(conduct: str) -> str:
     return " + ".join(f"{part.partition('(')[0]}(...)" for part in conduct.split(" + "))
 
 
-def mark_runs_with_moves(runs: "pd.DataFrame") -> "pd.Series[bool]":
+def mark_runs_with_moves(runs: pd.DataFrame) -> BoolSeries:
     """Mark the runs in which a society has changed a conduct."""
     return runs.reindex(columns=[MOVES_COLUMN])[MOVES_COLUMN].notna() & ("traitor_nodes" in runs)
 
 
-def list_acting_conducts(runs: "pd.DataFrame") -> list[str]:
+def list_acting_conducts(runs: pd.DataFrame) -> list[str]:
     """Return the conducts that acted in the runs with moves."""
     cells = runs.loc[mark_runs_with_moves(runs), MOVES_COLUMN].unique()
     conducts = {conduct for cell in cells for conduct in str(cell).split(_SEPARATOR)}

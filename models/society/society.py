@@ -8,11 +8,10 @@ from inspect import Signature, isfunction
 from itertools import repeat
 from math import floor
 from numbers import Integral
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import mesa
 from mesa.agent import AgentSet
-from typing_extensions import TypeVar
 
 from ...agents.merkle.ledger import Ledger
 from ...agents.party.base import Party
@@ -47,17 +46,14 @@ from .spreading import spread_price
 from .state import Member, Neighbours, SocietyState
 from .topic import Topic
 from .undeclared_topics import OpaqueTopic, has_opaque_values, state_omitted_attribute
-
-if TYPE_CHECKING:
-    from ..mesa_bridge.network_space import NetworkSpace
+lazy from ..mesa_bridge.network_space import NetworkSpace
 
 __all__ = ["Society"]
 
 # The user's agents have further attributes, so type checkers accept any attribute in the user's code.
-_Member = TypeVar("_Member", bound=Member, default=Any)
 
 
-class Society(Displayed, SocietyState[_Member]):
+class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
     """A base for your own Mesa model, which puts an agent on each node of a network and makes some of them traitors.
 
     Write a subclass with these methods:
@@ -161,10 +157,11 @@ class Society(Displayed, SocietyState[_Member]):
     [9, 9, 9]
     """
 
+    at: list[MemberT]
     _run_class = SocietyRun
     _is_creating_agents = False
     grid: Any = DefaultGrid()
-    _grid_of_accord: "NetworkSpace | None" = None  # until `grid` is asked for
+    _grid_of_accord: NetworkSpace | None = None  # until `grid` is asked for
 
     @count_as_one_call
     def __init__(
@@ -240,13 +237,11 @@ class Society(Displayed, SocietyState[_Member]):
         """The network as it was given, with the direction and the weight of each arc."""
         return self._given_network_of_accord
 
-    def _update_default_grid(self) -> "NetworkSpace | None":
+    def _update_default_grid(self) -> NetworkSpace | None:
         """Return the space with the present links; None before the society has agents."""
         if not hasattr(self, "at"):
             return None
         if self._grid_of_accord is None:
-            from ..mesa_bridge.network_space import NetworkSpace
-
             self._grid_of_accord = NetworkSpace(self.initial_network.to_networkx(ids=True), self.random)
 
         self._grid_of_accord.set_links((one.node, other.node) for one, other in Society.links(self))
@@ -263,7 +258,7 @@ class Society(Displayed, SocietyState[_Member]):
             self._has_checked_reporters = True
             warn_of_missed_reports(self)
 
-    def _assign_conduct(self, agent: _Member, choice: Any) -> None:
+    def _assign_conduct(self, agent: MemberT, choice: Any) -> None:
         """Corrupt or cure an agent. The descriptor `conduct` calls this method."""
         if self._is_creating_agents or not self._is_agent_on_a_node(agent):  # a copy of a member has no node
             agent._conduct_of_accord = choice
@@ -299,7 +294,7 @@ class Society(Displayed, SocietyState[_Member]):
             )
         super().deregister_agent(agent)
 
-    def links(self) -> list[tuple[_Member, _Member]]:
+    def links(self) -> list[tuple[MemberT, MemberT]]:
         """Return the two agents of each present link, with the lower node first. Loops are left out."""
         # Many models call this method in each step, and a loop over a slice of `Neighbours` is faster. The user may
         # have assigned another collection, such as a set.
@@ -310,7 +305,7 @@ class Society(Displayed, SocietyState[_Member]):
             if one.node < other.node
         ]
 
-    def meetings(self, count: int | None = None) -> Iterator[tuple[_Member, _Member]]:
+    def meetings(self, count: int | None = None) -> Iterator[tuple[MemberT, MemberT]]:
         """Yield random agents, each with a random one of its present neighbours.
 
         Parameters
@@ -333,7 +328,7 @@ class Society(Displayed, SocietyState[_Member]):
             if neighbours := one.neighbours:
                 yield one, neighbours[floor(luck * len(neighbours))]
 
-    def rewire(self, agent: _Member, old: _Member | None, new: _Member | None) -> None:
+    def rewire(self, agent: MemberT, old: MemberT | None, new: MemberT | None) -> None:
         """Replace the link from `agent` to `old` with one to `new`. With None for one of them, add or cut a link.
 
         Loops and double links are permitted, because many published models have them. A neighbour then occurs twice in
@@ -366,7 +361,7 @@ class Society(Displayed, SocietyState[_Member]):
                 if other is not None:
                     self._grid_of_accord.set_link(agent.node, other.node, is_linked=other in agent.neighbours)
 
-    def hear(self, listener: _Member, speaker: _Member, name: str) -> Any:
+    def hear(self, listener: MemberT, speaker: MemberT, name: str) -> Any:
         """Return the attribute `name` of the speaker, as its conduct states it to the listener; None for silence.
 
         The two agents need no link. Conducts that quote opinions lie here, such as `stubborn` and `extreme`, and so
@@ -404,7 +399,7 @@ class Society(Displayed, SocietyState[_Member]):
                 raise
         return self._transmit_statement(listener, speaker, name)
 
-    def _transmit_statement(self, listener: _Member, speaker: _Member, name: str) -> Any:
+    def _transmit_statement(self, listener: MemberT, speaker: MemberT, name: str) -> Any:
         losses = self._losses_of_accord
         if losses is None and self._channel_of_accord is not PERFECT:
             losses = Losses(self._channel_of_accord, len(self.at), self._channel_luck)
@@ -428,13 +423,13 @@ class Society(Displayed, SocietyState[_Member]):
             self._direct_topics[name] = topic
         return said
 
-    def _ask_member(self, listener: _Member, speaker: _Member, name: str) -> Any:
+    def _ask_member(self, listener: MemberT, speaker: MemberT, name: str) -> Any:
         topic = self._topics.get(name) or self._create_topic_if_lies_apply(name, speaker)
         if topic is None:
             return state_omitted_attribute(self, listener, speaker, name)
         return topic.make_statement(listener, speaker)
 
-    def _ask_observer(self, speaker: _Member, name: str) -> Any:
+    def _ask_observer(self, speaker: MemberT, name: str) -> Any:
         """Return the true value. Like any first call of `hear`, this one fixes the initial values, if there are any."""
         if name not in self._topics and name not in self._topics_of_observers:
             self._topics_of_observers.add(name)
@@ -442,7 +437,7 @@ class Society(Displayed, SocietyState[_Member]):
                 self._create_topic_if_lies_apply(name, speaker)
         return getattr(speaker, name)
 
-    def _create_topic_if_lies_apply(self, name: str, speaker: _Member) -> Topic | None:
+    def _create_topic_if_lies_apply(self, name: str, speaker: MemberT) -> Topic | None:
         """Return a new topic; None if `says` omits this attribute."""
         says = find_says_declaration(self)
         if says is not None and name not in says.spaces:
@@ -461,14 +456,14 @@ class Society(Displayed, SocietyState[_Member]):
     def spread(
         self,
         price: float,
-        witnesses: Iterable[_Member],
+        witnesses: Iterable[MemberT],
         mechanism: Any,
         *,
         prices: tuple[float, float],
-        observations: Mapping[_Member, float] | None = None,
+        observations: Mapping[MemberT, float] | None = None,
         head_start: bool = HEAD_START,
         lies_use_channel: bool = LIES_USE_CHANNEL,
-    ) -> SpreadResult[_Member]:
+    ) -> SpreadResult[MemberT]:
         """Let witnesses announce a price over the present links, and return what each agent records.
 
         The call plays the rounds of the model `price-ledger` for one price, and keeps no state. A liar makes one
@@ -525,10 +520,10 @@ class Society(Displayed, SocietyState[_Member]):
         self,
         traits: str | Sequence[str],
         *,
-        by: str | Callable[[_Member], float],
+        by: str | Callable[[MemberT], float],
         rule: ImitationRule,
         strength: float = 1.0,
-        agents: Iterable[_Member] | None = None,
+        agents: Iterable[MemberT] | None = None,
     ) -> None:
         """Let agents copy attributes from successful neighbours, all at the same time.
 

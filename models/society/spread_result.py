@@ -3,7 +3,7 @@
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from functools import cached_property
 from reprlib import recursive_repr
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from ...agents.messages.mail import Mail
 from .arrivals import Arrivals, Replay
@@ -11,8 +11,6 @@ from .evidence_check import EvidenceCheck
 from .state import Member
 
 __all__ = ["SpreadResult", "Statement", "Statements"]
-
-_Member = TypeVar("_Member", bound=Member)
 
 
 class Statement(NamedTuple):
@@ -49,28 +47,28 @@ class Statement(NamedTuple):
         )
 
 
-class Statements(Mapping[_Member, tuple[Statement, ...]]):
+class Statements[MemberT: Member](Mapping[MemberT, tuple[Statement, ...]]):
     """The statements that each agent received. Their check takes time, so it waits until they are read."""
 
     def __init__(
-        self, agents: Sequence[_Member], inboxes: Sequence[Sequence[Mail]], check: EvidenceCheck
+        self, agents: Sequence[MemberT], inboxes: Sequence[Sequence[Mail]], check: EvidenceCheck
     ) -> None:
         self._agents = agents
         self._inboxes = dict(zip(agents, inboxes, strict=True))
         self._check = check
-        self._by_agent: dict[_Member, tuple[Statement, ...]] = {}
+        self._by_agent: dict[MemberT, tuple[Statement, ...]] = {}
         self._by_mail_id: dict[int, tuple[Hashable, Statement]] = {}  # many listeners share one message
 
     def __getstate__(self) -> dict[str, Any]:
         """Leave out the ids, because the messages of a copy have others."""
         return vars(self) | {"_by_mail_id": {}}
 
-    def __getitem__(self, agent: _Member) -> tuple[Statement, ...]:
+    def __getitem__(self, agent: MemberT) -> tuple[Statement, ...]:
         if agent not in self._by_agent:
             self._by_agent[agent] = self._read_inbox(agent)
         return self._by_agent[agent]
 
-    def __iter__(self) -> Iterator[_Member]:
+    def __iter__(self) -> Iterator[MemberT]:
         return iter(self._inboxes)
 
     def __len__(self) -> int:
@@ -80,7 +78,7 @@ class Statements(Mapping[_Member, tuple[Statement, ...]]):
     def __repr__(self) -> str:
         return repr(dict(self))
 
-    def _read_inbox(self, agent: _Member) -> tuple[Statement, ...]:
+    def _read_inbox(self, agent: MemberT) -> tuple[Statement, ...]:
         known = self._by_mail_id
         distinct: dict[Hashable, Statement] = {}
         for mail in self._inboxes[agent]:
@@ -95,7 +93,7 @@ class Statements(Mapping[_Member, tuple[Statement, ...]]):
         return Statement(self._agents[mail.sender], mail.value, is_valid, signer, mail.topic, mail.data)
 
 
-class SpreadResult(dict[_Member, float | None]):
+class SpreadResult[MemberT: Member](dict[MemberT, float | None]):
     """A dict with the entry of each agent. Changes to it do not affect its attributes.
 
     Attributes
@@ -109,12 +107,12 @@ class SpreadResult(dict[_Member, float | None]):
     # The constructor is that of a dict, because libraries copy a dict with ``type(old)(items)``.
     messages: int
     rounds: int
-    _agents: Sequence[_Member]
+    _agents: Sequence[MemberT]
     _source: Arrivals | Replay
     _check: EvidenceCheck
 
     @cached_property
-    def statements(self) -> Statements[_Member]:
+    def statements(self) -> Statements[MemberT]:
         """The statements that each agent received from others, in the order of their arrival and without repeats."""
         return Statements(self._agents, self._source.read_inboxes(), self._check)
 

@@ -5,7 +5,7 @@ from functools import partial
 from itertools import accumulate, chain
 from math import inf, isnan
 from numbers import Real
-from typing import Any, TypeVar
+from typing import Any
 
 import numpy as np
 
@@ -46,7 +46,6 @@ from .state import Member, SocietyState, SpreadLedger
 
 __all__ = ["spread_price"]
 
-_Member = TypeVar("_Member", bound=Member)
 
 _MAX_ROUNDS = 2_000
 _PATIENCE = 100
@@ -65,17 +64,17 @@ _IGNORED_VALUES = Caution(
 
 
 @shorten_tracebacks()
-def spread_price(
-    society: SocietyState[_Member],
+def spread_price[MemberT: Member](
+    society: SocietyState[MemberT],
     price: float,
     witnesses: Iterable[Member],
     mechanism: Any,
     prices: tuple[float, float],
     *,
-    observations: Mapping[_Member, float] | None,
+    observations: Mapping[MemberT, float] | None,
     head_start: bool,
     lies_use_channel: bool,
-) -> SpreadResult[_Member]:
+) -> SpreadResult[MemberT]:
     """Let witnesses announce a price, and return the entry of each agent with a node; None if it records nothing.
 
     Raises

@@ -1,6 +1,6 @@
 """What a run reports about traitors that can move: who was one at each step, and which conducts acted or could have."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -10,15 +10,13 @@ from ...agents.conducts import Conduct, conducts
 from ..mesa_bridge.versions import count_steps_begun
 from .moves import shorten_conducts
 from .state import SocietyState
-
-if TYPE_CHECKING:
-    from .run import SocietyRun
+lazy from .run import SocietyRun
 
 __all__ = ["list_conducts_that_acted", "list_conducts_with_a_chance", "mark_traitor_rows"]
 
 
 def mark_traitor_rows(
-    run: "SocietyRun", steps: NDArray[Any], seats: NDArray[Any], added_count: int
+    run: SocietyRun, steps: NDArray[Any], seats: NDArray[Any], added_count: int
 ) -> NDArray[np.bool_]:
     """Mark the rows of the agents that were traitors when they were collected. The last rows were added now."""
     is_traitor = np.isin(seats, run.traitors)
@@ -43,7 +41,7 @@ def list_conducts_that_acted(society: SocietyState) -> list[str]:
     return shorten_conducts([*acts.former_conducts, *map(str, map(conducts.choose, present.values()))])
 
 
-def list_conducts_with_a_chance(run: "SocietyRun") -> list[Conduct]:
+def list_conducts_with_a_chance(run: SocietyRun) -> list[Conduct]:
     """Return the single conducts that should have acted: the initial ones, and those assigned before the last step.
 
     The summary already says if the model has replaced an initial conduct everywhere.

@@ -6,11 +6,13 @@ from typing import Annotated, Any, Final, NamedTuple
 
 import numpy as np
 from pydantic import Field
+lazy import pandas as pd
 
 from ...core.errors import InputError, quote_value, shorten_text
 from ...core.notes import Note, NoteKind, find_note
 from .decimals import has_two_readings, is_amount, is_error, is_missing, reason_against_comma, with_points
 from .header import Rows
+lazy from .conditions import evaluate_condition
 
 __all__ = ["Choice", "NoRowsError", "Where", "choose", "find_excluded_rows", "in_condition", "names_in"]
 
@@ -49,10 +51,6 @@ def choose(
     >>> choose("a.csv", ["name", "Wave"], [["Ann", "1"], ["Bob", "2"]], "wave == 2").rows
     {1: ['Bob', '2']}
     """
-    import pandas as pd
-
-    from .conditions import evaluate_condition
-
     columns = [[row[at].strip() if at < len(row) else "" for row in rows] for at in range(len(header))]
     numbered = [f"column {left + place + 1}" for place in range(len(header))]
     levels, places, named = {}, {}, set()

@@ -13,7 +13,7 @@ class ColumnUse:
     read: tuple[str, ...] = ()
     unread: tuple[str, ...] = ()
 
-    def add_read(self, names: Iterable[str]) -> "ColumnUse":
+    def add_read(self, names: Iterable[str]) -> ColumnUse:
         """Return the use if these columns are read, too.
 
         >>> ColumnUse(unread=("age", "email")).add_read(["age", "name"])
@@ -22,7 +22,7 @@ class ColumnUse:
         read = dict.fromkeys((*self.read, *names))
         return ColumnUse(tuple(read), tuple(name for name in self.unread if name not in read))
 
-    def add_unread(self, names: Iterable[str]) -> "ColumnUse":
+    def add_unread(self, names: Iterable[str]) -> ColumnUse:
         """Return the use if the table also has these columns. Those that are already read stay so."""
         unread = dict.fromkeys((*self.unread, *names))
         return ColumnUse(self.read, tuple(name for name in unread if name not in self.read))

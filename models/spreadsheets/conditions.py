@@ -34,6 +34,7 @@ import pyarrow.compute as pc
 from numpy.typing import NDArray
 
 from ...core.errors import quote_value
+from ...core.frame_types import AnySeries
 
 __all__ = ["FUNCTIONS", "evaluate_condition", "list_compared_texts"]
 
@@ -76,7 +77,7 @@ _SPECIAL_TOKEN = re.compile(
 
 def evaluate_condition(
     where: str,
-    levels: "Mapping[str, pd.Series[Any]]",
+    levels: Mapping[str, AnySeries],
     places: Mapping[str, NDArray[np.intp]],
     *,
     keeps_gaps: bool = False,
@@ -151,7 +152,7 @@ class _Evaluator:
     that had backquotes, by the identifier that took its place.
     """
 
-    levels: "Mapping[str, pd.Series[Any]]"
+    levels: Mapping[str, AnySeries]
     level_indices: Mapping[str, NDArray[np.intp]]
     quoted_names: Mapping[str, str]
 
@@ -244,7 +245,7 @@ class _Evaluator:
             raise NameError(f"{quote_value(name)} is not defined")
         return name
 
-    def search_levels(self, factor: str, method: str, call: ast.Call) -> "pd.Series[Any]":
+    def search_levels(self, factor: str, method: str, call: ast.Call) -> AnySeries:
         """Return whether each point has a level that contains a text, or begins or ends with it."""
         texts = [level if isinstance(level, str) else None for level in self.levels[factor]]
         if all(text is None for text in texts):

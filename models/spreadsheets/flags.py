@@ -1,16 +1,13 @@
 """Flags: the entries of a column that has only true and false."""
 
 from collections.abc import Sequence
-from typing import TypeVar
 
 import numpy as np
 
 __all__ = ["convert_flags", "list_other_answers"]
 
-_Entry = TypeVar("_Entry")
 
-
-def convert_flags(column: Sequence[_Entry]) -> tuple[_Entry | bool, ...]:
+def convert_flags[Entry](column: Sequence[Entry]) -> tuple[Entry | bool, ...]:
     """Return the entries of a column, as Booleans if all are true or false. A missing entry is None, and stays so.
 
     >>> convert_flags(["TRUE", None, "false"]), convert_flags(["true", "maybe"])
@@ -22,7 +19,7 @@ def convert_flags(column: Sequence[_Entry]) -> tuple[_Entry | bool, ...]:
     return tuple(entry if entry is None else str(entry).lower() == "true" for entry in column)
 
 
-def list_other_answers(column: Sequence[_Entry | None]) -> list[_Entry]:
+def list_other_answers[Entry](column: Sequence[Entry | None]) -> list[Entry]:
     """Return the distinct entries that keep a column of true and false from becoming flags.
 
     A single "false" among many other words does not make such a column.

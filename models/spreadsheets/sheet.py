@@ -14,9 +14,10 @@ from functools import cached_property
 from io import BytesIO, StringIO
 from itertools import islice
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final, NoReturn
+from typing import Any, Final, NoReturn
 
 import numpy as np
+lazy import pandas as pd
 
 from ...core.errors import InputError
 from ...core.notes import NoteKind, find_note
@@ -36,9 +37,6 @@ from .separators import (
 )
 from .sources import refuse_other_formats, refuse_sheet
 from .workbook import is_workbook, workbook_text
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["BLOCK", "LINE", "SAMPLE", "Sheet", "count_line_breaks"]
 
@@ -97,7 +95,7 @@ class Sheet:
         has_header: bool = False,
         most: int | None = None,
         prepare: Callable[[str], str] = str,
-    ) -> "Sheet":
+    ) -> Sheet:
         """Return the content of a file.
 
         Lines at the beginning that start with # or % are comments. If blanks separate the columns, the same applies to
@@ -141,7 +139,7 @@ class Sheet:
         )
         return content._drop_footnotes()
 
-    def _drop_footnotes(self) -> "Sheet":
+    def _drop_footnotes(self) -> Sheet:
         """Return the sheet without the footnotes below its table."""
         last_lines = self.text[-BLOCK:].rstrip().split("\n")[-LAST_ROWS:]
         n_footnotes, notes = footnotes([split(line, self.separator) for line in last_lines])
@@ -162,7 +160,7 @@ class Sheet:
                 return [row for _, row in islice(self.strip_rows(), SAMPLE)]
         return [split(line, self.separator) for line in lines]
 
-    def chosen(self, where: str, header: list[str] | None, *, drop: bool = False) -> "Sheet":
+    def chosen(self, where: str, header: list[str] | None, *, drop: bool = False) -> Sheet:
         """Return the sheet with the rows for which a condition is true. With `drop`, it lacks the condition's columns.
 
         `header` has the names of the columns, if the first row is no data. The rows keep their lines.
@@ -192,7 +190,7 @@ class Sheet:
                 lines[start + 1 : end] = [""] * (end - start - 1)
         return replace(self, text="\n".join(lines), notes=(*self.notes, choice.note))
 
-    def trimmed(self) -> "Sheet":
+    def trimmed(self) -> Sheet:
         """Return the sheet without empty rows, and without empty columns on the right."""
         if self.separator is None:
             return self
@@ -241,14 +239,12 @@ class Sheet:
         for line, row in self.numbered_rows():
             yield line, [entry.strip() for entry in row]
 
-    def frame(self, width: int, names: Collection[int], *, skip_first: bool) -> "pd.DataFrame":
+    def frame(self, width: int, names: Collection[int], *, skip_first: bool) -> pd.DataFrame:
         """Return the columns of the table.
 
         `names` are the columns with names of nodes. They are whole numbers if all names are, and texts otherwise. With
         `skip_first`, the first row is the header. A row that does not have `width` entries raises InputError.
         """
-        import pandas as pd
-
         data = self.text.encode()
         can_have_quotes = self.separator or '"' in self.text
         options: dict[str, Any] = {

@@ -5,7 +5,9 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final, Self
+from typing import Any, Final, Self
+
+lazy import pandas as pd
 
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError, quote_value, shorten_text
@@ -20,9 +22,6 @@ from .sheet import Sheet
 from .spelling import notes_on_spelling
 from .tidying import tidy_sheet
 from .totals import totals
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["ROW_NAMES", "Spreadsheet"]
 
@@ -132,7 +131,7 @@ class Spreadsheet:
         return table.named(known if respell else ())
 
     @classmethod
-    def of_frame(cls, frame: "pd.DataFrame", known: Collection[str] = (), name: str = "DataFrame") -> Self:
+    def of_frame(cls, frame: pd.DataFrame, known: Collection[str] = (), name: str = "DataFrame") -> Self:
         """Return the content of a data frame, as a file would have it. `known` is explained in `of`.
 
         An index with a name is a column. An index of other labels than the numbers of the rows is the column `index`.

@@ -189,7 +189,7 @@ def _run_reader(file: Path, sheet: str | None) -> dict[str, Any]:
             f"{file}: workbooks need a further package",
             f"install it with: {format_install_command('python-calamine')}",
         )
-    if "limit" in answer.get("error", ""):  # newer versions of the library count the cells themselves
+    if "limit" in answer.get("error", ""):  # the library counts the cells itself
         raise InputError(f"{file}: a sheet has too many cells", f"delete distant cells, or {_ADVICE}")
     if "error" in answer:
         raise InputError(f"{file}: this workbook cannot be read ({shorten_text(answer['error'])})", _ADVICE)

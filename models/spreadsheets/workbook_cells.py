@@ -15,6 +15,8 @@ from typing import Any
 from xml.etree.ElementTree import Element, fromstring, iterparse
 from zipfile import BadZipFile, ZipFile
 
+lazy from python_calamine import CalamineWorkbook, MergedCellsNotSupported, SheetTypeEnum, SheetVisibleEnum
+
 __all__: list[str] = []
 
 _Rows = list[list[Any]]
@@ -31,8 +33,6 @@ def _cells(path: str, wanted_sheet: str, max_cells: int) -> dict[str, Any]:
     than `max_cells` cells. Otherwise, there are also "formula_notes", other "notes", and "start": the row and the
     column of the first cell.
     """
-    from python_calamine import CalamineWorkbook, SheetTypeEnum, SheetVisibleEnum
-
     with Path(path).open("rb") as stream:  # with a path, calamine would trust the suffix
         book = CalamineWorkbook.from_filelike(stream)
     sheets = [sheet for sheet in book.sheets_metadata if sheet.typ == SheetTypeEnum.WorkSheet]
@@ -79,8 +79,6 @@ def _cells(path: str, wanted_sheet: str, max_cells: int) -> dict[str, Any]:
 
 def _load_sheet(book: Any, path: str, name: str) -> tuple[Any, list[Any]]:
     """Return a sheet, and the ranges of its merged cells. calamine cannot read these ranges in an .ods file."""
-    from python_calamine import MergedCellsNotSupported
-
     try:
         sheet = book.get_sheet_by_name(name, load_merged_cells=True)
     except MergedCellsNotSupported:
@@ -104,7 +102,7 @@ def _find_ods_errors(path: str, name: str) -> Iterator[tuple[int, int, str]]:
     """Yield the row, the column and the error of each cell that has one; none unless the format is .ods."""
     try:
         has_errors = _contains_pattern(path, "content.xml", rb"""-type=["']error""")
-    except (BadZipFile, KeyError):
+    except BadZipFile, KeyError:
         return
     if not has_errors:
         return

@@ -21,11 +21,11 @@ and `StoreModel.outcome`, and a property in the `judge.py` of `ledgers`, `regist
 from abc import abstractmethod
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import Any, ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
-from typing_extensions import TypeVar
+lazy import pandas as pd
 
 from ...agents.messages.machine import Value
 from ...agents.party.base import Party
@@ -47,18 +47,12 @@ from .result_rules import RESULT_RULES
 from .scenario import StoreScenario
 from .setup import StoreSetup
 
-if TYPE_CHECKING:
-    import pandas as pd
-
 __all__ = ["StoreModel", "StoreScenario"]
 
 _PERCENTILES = {"latency_median": 50, "latency_p95": 95, "latency_p99": 99}
 
 
-_Scenario_co = TypeVar("_Scenario_co", bound=StoreScenario, default=StoreScenario, covariant=True)
-
-
-class StoreModel(MessageModel[_Scenario_co]):
+class StoreModel[ScenarioT: StoreScenario = StoreScenario](MessageModel[ScenarioT]):
     """Base class of models in which servers store data for clients.
 
     Attributes
@@ -233,13 +227,11 @@ class StoreModel(MessageModel[_Scenario_co]):
         return self.simulation.invoked[command].time
 
     @property
-    def operations(self) -> "pd.DataFrame":
+    def operations(self) -> pd.DataFrame:
         """The commands of the clients so far, in the form of the frame `operations` of a sweep."""
         return self._build_frame("operations")
 
-    def _build_frame(self, name: str) -> "pd.DataFrame":
-        import pandas as pd
-
+    def _build_frame(self, name: str) -> pd.DataFrame:
         dtypes: Any = {column: declaration.dtype for column, declaration in self.frame_outcomes[name].items()}
         return pd.DataFrame(self.frame_columns(name)).astype(dtypes)
 

@@ -5,20 +5,17 @@ this group has only clients. Then no command is answered, although one group has
 """
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from ...core.cautions import Caution
 from ..messages.channels.partition import Partition
 from ..networks.built import count_nodes_and_edges
 from ..seeds import Seed
-
-if TYPE_CHECKING:
-    from .scenario import StoreScenario
+lazy from .scenario import StoreScenario
 
 __all__ = ["describe_cut_clients"]
 
 
-def describe_cut_clients(scenario: "StoreScenario", partition: Partition) -> Iterator[Caution]:
+def describe_cut_clients(scenario: StoreScenario, partition: Partition) -> Iterator[Caution]:
     """Yield a caution if no honest client is in a group, and each server that they are linked with is in one."""
     ends_in_warmup = partition.every is None and partition.until <= scenario.warmup
     begins_after_run = scenario.max_steps is not None and partition.at >= scenario.max_steps
@@ -44,7 +41,7 @@ def describe_cut_clients(scenario: "StoreScenario", partition: Partition) -> Ite
         )
 
 
-def _find_linked_servers(scenario: "StoreScenario", server_count: int, client_count: int) -> set[int]:
+def _find_linked_servers(scenario: StoreScenario, server_count: int, client_count: int) -> set[int]:
     """Return the servers with which the first clients can be linked. Client k shares the links of server k mod n."""
     if scenario.network.is_random or client_count >= server_count:
         return set(range(server_count))

@@ -2,15 +2,13 @@
 
 from collections.abc import Collection, Iterable, Sequence
 from math import inf
-from typing import TYPE_CHECKING
+
+lazy import pandas as pd
 
 from ...agents.stores.protocols.raft import Raft
 from ..declarations import Distortion
 from ..scenario import Scenario
 from .scenario import StoreScenario
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["find_election_distortion"]
 
@@ -23,7 +21,7 @@ _STEPS_PER_WARMUP = 10  # with a lower limit, a run can miss the steps that the 
 
 
 def find_election_distortion(
-    runs: "pd.DataFrame", scenarios: Iterable[Scenario], names: Collection[str]
+    runs: pd.DataFrame, scenarios: Iterable[Scenario], names: Collection[str]
 ) -> Distortion | None:
     """Return the distortion if the election decides a percentile among the results `names`, or affects a comparison.
 

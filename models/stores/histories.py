@@ -89,7 +89,7 @@ class Operation:
                 "if times are equal, use event numbers",
             )
 
-    def precedes(self, other: "Operation") -> bool:
+    def precedes(self, other: Operation) -> bool:
         """Return whether this operation returned before another operation was invoked."""
         if self.returned is None:
             return False

@@ -15,19 +15,18 @@ References
 """
 
 from math import inf, isnan
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy import pandas as pd
 
 from ...core.errors import InputError
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["jepsen_history"]
 
 _ROUND = 1_000_000  # nanoseconds
 
 
-def jepsen_history(operations: "pd.DataFrame") -> str:
+def jepsen_history(operations: pd.DataFrame) -> str:
     """Return the commands of a run as a Jepsen history, with one line for each request and each answer.
 
     Parameters

@@ -112,7 +112,7 @@ class _Prefix(NamedTuple):
     def has_operation(self, index: int) -> bool:
         return index < self.low or bool(self.beyond >> (index - self.low) & 1)
 
-    def add_operations(self, indices: Iterable[int], value: Hashable) -> "_Prefix":
+    def add_operations(self, indices: Iterable[int], value: Hashable) -> _Prefix:
         beyond = self.beyond
         for index in indices:
             beyond |= 1 << (index - self.low)

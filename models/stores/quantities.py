@@ -1,16 +1,14 @@
 """The quantities of the replicated stores: what their clients were served, and whether it was true."""
 
-from typing import TYPE_CHECKING
+lazy from pandas import DataFrame
 
 from ...core.columns import Quantity, combine_properties
-
-if TYPE_CHECKING:
-    from pandas import DataFrame, Series
+from ...core.frame_types import FloatSeries
 
 __all__ = ["QUANTITIES"]
 
 
-def _compute_served_share(runs: "DataFrame") -> "Series[float]":
+def _compute_served_share(runs: DataFrame) -> FloatSeries:
     """Return the share of commands that were answered, or 0 if the run violated a safety property."""
     properties = [name for name in runs.columns if f"{name}_step" in runs.columns]
     safety = [name for name in properties if name != "termination"]

@@ -1,25 +1,24 @@
 """How tables and figures treat the results of a replicated store."""
 
 from collections.abc import Collection, Iterable
-from typing import TYPE_CHECKING
 
+lazy import pandas as pd
+
+from ...core.frame_types import BoolSeries
 from ..declarations import AGREEMENT, Distortion, Event, ResultRules
 from ..scenario import Scenario
 from .first_election import find_election_distortion
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["RESULT_RULES"]
 
 
 class _StoreRules(ResultRules):
     def find_distortion(
-        self, runs: "pd.DataFrame", scenarios: Iterable[Scenario], names: Collection[str]
+        self, runs: pd.DataFrame, scenarios: Iterable[Scenario], names: Collection[str]
     ) -> Distortion | None:
         return find_election_distortion(runs, scenarios, names)
 
-    def mark_dead_runs(self, runs: "pd.DataFrame") -> "pd.Series[bool] | bool":
+    def mark_dead_runs(self, runs: pd.DataFrame) -> BoolSeries | bool:
         """Mark the runs in which no answer came and none can come."""
         if not {"quorum_lost", "ended", "latency"} <= set(runs.columns):
             return False

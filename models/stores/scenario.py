@@ -118,7 +118,7 @@ class StoreScenario(MessageScenario):
         }
 
     @model_validator(mode="after")
-    def _fits(self) -> "StoreScenario":
+    def _fits(self) -> StoreScenario:
         """Check the parameters, and also the network if it is the same in every replicate."""
         if self.clients * self.commands > self.most:
             raise InputError(

@@ -1,10 +1,8 @@
 """Setup of a store: the servers and clients of one run, and the commands of each client."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import TYPE_CHECKING, Self
+from typing import Self
 
 import numpy as np
 
@@ -19,12 +17,13 @@ from ..messages.setup import MessageSetup
 from ..messages.simulation import DIGITS
 from ..networks.network import Network
 from ..seeds import Purpose, Seed
-
-if TYPE_CHECKING:
-    from ..messages.scenario import MessageScenario
-    from .scenario import StoreScenario
+lazy from ..messages.scenario import MessageScenario
+lazy from .scenario import StoreScenario
 
 __all__ = ["StoreSetup"]
+
+# A dataclass evaluates its hints, which would import this class at once.
+type _StoreScenario = StoreScenario
 
 
 @dataclass(frozen=True)
@@ -41,7 +40,7 @@ class StoreSetup(MessageSetup):
         The values that a lie can contain; if empty, 0 and 1.
     """
 
-    scenario: StoreScenario
+    scenario: _StoreScenario
     work: tuple[tuple[Command, ...], ...] = ()
     due: tuple[tuple[float, ...], ...] = ()
     lies: tuple[Value, ...] = ()

@@ -261,7 +261,7 @@ def find_difference(actual: Run, expected: Run) -> str:
             run.parties[column].to_numpy(object, na_value=None)[is_compared].tolist()
             for run in (actual, expected)
         )
-        if not all(map(is_equal, values, wanted)):
+        if not all(map(is_equal, values, wanted, strict=True)):
             return f"{column} is {values} instead of {wanted}"
     return ""
 

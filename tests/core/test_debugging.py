@@ -48,10 +48,9 @@ print(*accord.sweep(Shop, {}, replicates=2, seed=1, workers=2).runs["error"], se
 @pytest.mark.heavy
 def test_one_quit_ends_a_sweep_and_workers_explain_their_limit(tmp_path):
     (tmp_path / "study.py").write_text(SCRIPT)
-    confirmation = "y\n" if sys.version_info >= (3, 14) else ""
     process = subprocess.run(
         [sys.executable, "study.py"],
-        input=f"p 6 * 7\nquit\n{confirmation}" * 3,
+        input="p 6 * 7\nquit\ny\n" * 3,
         cwd=tmp_path,
         env=os.environ | {"PYTHONBREAKPOINT": ""},
         capture_output=True,

@@ -17,7 +17,7 @@ class Thing(Parameters):
     sizes: float | tuple[float, ...] = Field(1.0, description="one size, or several")
 
     @model_validator(mode="after")
-    def _no_b(self) -> "Thing":
+    def _no_b(self) -> Thing:
         if self.kind == "b":
             raise InputError("kind b is sold out; take a")
         return self

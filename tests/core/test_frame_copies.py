@@ -58,7 +58,6 @@ def market():
     return accord.sweep("market", traitors=[0, 2], conduct="breach", periods=2, replicates=2, record=record)
 
 
-@pytest.mark.filterwarnings("ignore:(?s).*copy of a slice")  # pandas 2 says this of any selection
 def test_no_edit_reaches_a_result(market):
     before = {name: read(market).to_csv() for name, read in FRAMES.items()}
     summary = str(market.summary())

@@ -1,4 +1,4 @@
-"""Type hints that cannot be resolved stop no sweep. Before Python 3.14, they need an import from `__future__`."""
+"""Type hints that cannot be resolved stop no sweep."""
 
 import subprocess
 import sys
@@ -7,7 +7,6 @@ from pathlib import Path
 import pytest
 from accord.core.signatures import read_annotations, read_signature
 
-HEADER = "" if sys.version_info >= (3, 14) else "from __future__ import annotations"
 SCRIPT = """
 import dataclasses, functools
 import accord, mesa
@@ -66,7 +65,7 @@ if __name__ == "__main__":
 
 @pytest.mark.heavy
 def test_models_and_agents_with_unresolved_hints_run_with_one_and_two_workers(tmp_path: Path) -> None:
-    (tmp_path / "farms.py").write_text(HEADER + SCRIPT)
+    (tmp_path / "farms.py").write_text(SCRIPT)
     finished = subprocess.run(
         [sys.executable, "farms.py"], cwd=tmp_path, capture_output=True, text=True, check=False
     )
@@ -75,6 +74,6 @@ def test_models_and_agents_with_unresolved_hints_run_with_one_and_two_workers(tm
 
 def test_one_unresolved_hint_turns_all_hints_into_strings() -> None:
     names = {}
-    exec(f"{HEADER}\ndef sow(size: int, soil: Missing): ...", names)
+    exec("def sow(size: int, soil: Missing): ...", names)
     assert read_annotations(names["sow"]) == {"size": "int", "soil": "Missing"}
     assert str(read_signature(names["sow"])) == "(size: 'int', soil: 'Missing')"

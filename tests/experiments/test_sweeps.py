@@ -24,7 +24,7 @@ from ..waiting import PATIENCE
 FACTORS: dict[str, Any] = {"drift": [0.0, 1.0], "length": [2, 5], "trouble": ["none", "raise"]}
 
 
-def script(text: str, **more: Any) -> "subprocess.Popen[str]":
+def script(text: str, **more: Any) -> subprocess.Popen[str]:
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join(sys.path)}
     return subprocess.Popen(
         [sys.executable, "-c", text] if more.pop("inline", True) else [sys.executable, text],

@@ -52,7 +52,7 @@ class Bayesian(OpponentModel):
         title="Assumed noise σ of offers (utility)",
         description="standard deviation of the rival's utility from its assumed value",
     )
-    _belief: "_Belief | None" = None
+    _belief: _Belief | None = None
 
     def estimate(self, space: Space, heard: Sequence[int], outcomes: NDArray[np.intp]) -> Floats:
         """Return the expected utility of each outcome for the rival."""

@@ -39,7 +39,7 @@ class Frequency(OpponentModel):
         offers = np.fromiter(counts, np.intp)
         times = np.fromiter(counts.values(), np.float64)
 
-        greatest_sum = 0
+        greatest_sum = 0.0
         for levels, column in zip(space.shape, space.columns, strict=True):
             level_counts = np.bincount(column[offers], times, minlength=levels)
             liked += level_counts[column[outcomes]]

@@ -60,7 +60,7 @@ class Additive(Utility):
         """Return the weighted sum for each outcome."""
         values = self._one_an_issue("values", space)
         weights = self._one_an_issue("weights", space) if self.weights else (1.0,) * len(values)
-        total = fsum(weights)  # sum() rounds differently since Python 3.12
+        total = fsum(weights)  # stored runs depend on this rounding, which differs from that of `sum`
         utilities = np.zeros((1,) * len(space.issues))
         for axis, (worth, weight) in enumerate(zip(values, weights, strict=True)):
             utilities = utilities + along(axis, weight / total * levels_worth(worth, axis, space), space)

@@ -135,7 +135,7 @@ class Tactic(Parameters, ABC):
         utilities = view.profile.utilities
         return bool(utilities[text] >= utilities[standing])
 
-    def overruled(self) -> "Tactic":
+    def overruled(self) -> Tactic:
         """Return the tactic for a traitor whose conduct changes its bids, so that `View.mine` has other offers."""
         return self
 

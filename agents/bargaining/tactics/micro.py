@@ -115,7 +115,7 @@ class Micro(Tactic):
             return min(asked, made.worst, float(view.profile.ranked[made.next_rank]))
         return min(asked, made.worst)
 
-    def overruled(self) -> "Micro":
+    def overruled(self) -> Micro:
         """Return a copy that only counts its offers, because the conduct chooses them and corrects its bids."""
         other = self.model_copy()
         vars(other)["_own_offers"] = _OwnOffers(only_counts=True)

@@ -21,6 +21,8 @@ from ....core.parameters import list_changed_parameters
 from ....core.user_classes import GUESTS, OWN
 from ..view import Act, SessionResult, View
 from . import Tactic
+lazy from ....core.pickling import Pickler
+lazy from ..guest_session import GuestSession
 
 __all__ = ["Negmas"]
 
@@ -46,8 +48,6 @@ class Negmas(Tactic):
     def _name_of_class(cls, given: Any) -> Any:
         if not isinstance(given, type):
             return given
-        from ....core.pickling import Pickler
-
         name = f"{given.__module__}:{given.__qualname__}"
         if any(vars(sys.modules.get(home, sys)).get(given.__name__) is given for home in cls.homes):
             return given.__name__
@@ -111,8 +111,6 @@ class Negmas(Tactic):
         """Return the guest's move. Raise a RuntimeError if the guest fails."""
         if self._session is None:
             kind = self.negotiator()
-            from ..guest_session import GuestSession  # it imports NegMAS
-
             self._session = GuestSession(kind, view)
         act: Act = self._session.respond(view, offer)
         return act

@@ -66,7 +66,7 @@ class TimeDependent(Aspiring):
     )
 
     @model_validator(mode="after")
-    def _check_initial_concession(self) -> "TimeDependent":
+    def _check_initial_concession(self) -> TimeDependent:
         if self.form == "exponential" and self.k == 0:
             raise InputError(
                 "k=0 is not possible with form=exponential",

@@ -67,7 +67,7 @@ class Barter(ExchangeRule):
     _advice_on_ids: ClassVar[Mapping[str, str]] = {"a": "put the Series in the order of the nodes, with .loc"}
 
     @model_validator(mode="after")
-    def _inside(self) -> "Barter":
+    def _inside(self) -> Barter:
         given = np.atleast_1d(self.a)
         wrong = (given - self.spread <= 0) | (given + self.spread >= 1)
         if wrong.any():

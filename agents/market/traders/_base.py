@@ -270,7 +270,7 @@ class Trader(Parameters, ABC):
         `disturbed` is empty, or the name of a parameter under which textbook equilibria do not apply, such as `tax`.
         """
 
-    def facing(self, institution: object, valuation: object, schedules: object) -> "Trader":
+    def facing(self, institution: object, valuation: object, schedules: object) -> Trader:
         """Return the trader that plays in this market. By default, a rule does not depend on the market."""
         return self
 

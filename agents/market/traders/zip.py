@@ -89,7 +89,7 @@ class Zip(Trader):
     )
 
     @model_validator(mode="after")
-    def _ordered(self) -> "Zip":
+    def _ordered(self) -> Zip:
         for name in ("rate", "momentum", "margin"):
             low, high = getattr(self, name)
             if not 0 <= low <= high <= 1:

@@ -63,7 +63,7 @@ class _Vote(Message):
     value: Value
     signature: Signature
 
-    def sign_again(self, keys: Keys) -> "_Vote":
+    def sign_again(self, keys: Keys) -> _Vote:
         return _Vote(self.value, _renew_vote(self.signature, self.value, keys))
 
 
@@ -76,7 +76,7 @@ class _Certificate(Message):
     def signers(self) -> tuple[int, ...]:
         return tuple([signature.signer for signature in self.signatures])
 
-    def sign_again(self, keys: Keys) -> "_Certificate":
+    def sign_again(self, keys: Keys) -> _Certificate:
         votes = [_renew_vote(signature, self.value, keys) for signature in self.signatures]
         return _Certificate(self.value, tuple(votes))
 

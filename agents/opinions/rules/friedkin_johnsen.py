@@ -100,7 +100,7 @@ class FriedkinJohnsen(Rule):
 
         given: Any = self.susceptibility if self.stubbornness is None else self.stubbornness
         if given is None:
-            given = np.sum(weights, axis=0)
+            given = np.asarray(weights).sum(axis=0)
         elif isinstance(given, tuple | PerParty):
             by_node = given if isinstance(given, tuple) else given.array
             given = np.take(by_node, np.asarray(node, dtype=np.intp))

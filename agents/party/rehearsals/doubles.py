@@ -30,7 +30,7 @@ class Doubles:
     def __init__(self, real: Stage[Any], inputs: Sequence[Value], pace: float) -> None:
         self._real, self._inputs, self._pace = real, inputs, pace
         self._stage = stage = copy(real)
-        stage.model = stage._shown = _ShownModel(real.model, stage)
+        stage.model = stage._shown = _ShownModel(real.model, stage)  # type: ignore[misc]  # in a copy
         stage.names = ReservedNames((), (), warns=False)
         stage.liars = {}
         stage.followers = {

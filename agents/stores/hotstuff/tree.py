@@ -73,7 +73,7 @@ class State(NamedTuple):
                 digest = ancestor.justify.block
         return digest == locked.block
 
-    def certified(self, certificate: Certificate) -> "State":
+    def certified(self, certificate: Certificate) -> State:
         """Return the state after the server has received a certificate.
 
         If the server knows the certified block, it is then locked on the block's parent, unless it was already locked

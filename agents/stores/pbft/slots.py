@@ -70,7 +70,7 @@ class State(NamedTuple):
         place = number - self.stable.number - 1
         return self.slots[place] if place < len(self.slots) else Slot()
 
-    def with_slot(self, number: int, slot: Slot) -> "State":
+    def with_slot(self, number: int, slot: Slot) -> State:
         """Return the state with a new slot for a sequence number."""
         place = number - self.stable.number - 1
         slots = list(self.slots)
@@ -79,7 +79,7 @@ class State(NamedTuple):
         slots[place] = slot
         return State._make((tuple(slots), *self[1:]))
 
-    def with_early(self, number: int, slot: Slot, sender: int, message: Message) -> "State":
+    def with_early(self, number: int, slot: Slot, sender: int, message: Message) -> State:
         """Return the state with a message stored for later.
 
         The message replaces an earlier message of the same kind from the same sender.
@@ -91,7 +91,7 @@ class State(NamedTuple):
         ]
         return self.with_slot(number, slot._replace(early=(*early, (sender, message))))
 
-    def settled(self, quorum: int) -> "State":
+    def settled(self, quorum: int) -> State:
         """Return the state with the latest stable checkpoint.
 
         A checkpoint is stable if a quorum has signed it, and this server has executed all batches up to it.
@@ -106,7 +106,7 @@ class State(NamedTuple):
         ]
         return self.let_go(max(stable)) if stable else self
 
-    def let_go(self, stable: Stable) -> "State":
+    def let_go(self, stable: Stable) -> State:
         """Return the state after a checkpoint has become stable, without the slots up to this checkpoint."""
         number = stable.number
         return self._replace(

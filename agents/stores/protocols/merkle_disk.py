@@ -90,7 +90,7 @@ class MerkleDisk(Protocol):
     )
 
     @model_validator(mode="after")
-    def _bits_are_there(self) -> "MerkleDisk":
+    def _bits_are_there(self) -> MerkleDisk:
         Hashing(name=self.digest, bits=self.bits)
         return self
 
@@ -185,7 +185,7 @@ class _Kept(NamedTuple):
     def find_asker(self, server: int) -> _Asker:
         return next((asker for asker in self.askers if asker.server == server), _Asker(server))
 
-    def with_asker(self, asker: _Asker) -> "_Kept":
+    def with_asker(self, asker: _Asker) -> _Kept:
         others = [other for other in self.askers if other.server != asker.server]
         return self._replace(askers=tuple(sorted([*others, asker])))
 

@@ -215,7 +215,7 @@ class Raft(Protocol):
     )
 
     @model_validator(mode="after")
-    def _heard_in_time(self) -> "Raft":
+    def _heard_in_time(self) -> Raft:
         if self.heartbeat >= self.patience:
             raise InputError(
                 f"heartbeat={self.heartbeat} must be less than patience={self.patience}: otherwise followers start an "
@@ -229,7 +229,7 @@ class Raft(Protocol):
         """Whether server 0 leads the first term."""
         return not self.initial_election
 
-    def reign(self, state: "_State") -> int:
+    def reign(self, state: _State) -> int:
         """Return the server's term."""
         return state.kept.term
 

@@ -121,7 +121,7 @@ class QuorumProtocol(RegisterProtocol, WithNodes):
     )
 
     @model_validator(mode="after")
-    def _are_quorums(self) -> "QuorumProtocol":
+    def _are_quorums(self) -> QuorumProtocol:
         if self._differ and (self.quorum, self.quorums) != (None, None):
             name = "quorum" if self.quorums is None else "quorums"
             raise InputError(

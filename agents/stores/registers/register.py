@@ -38,7 +38,7 @@ class Version(NamedTuple):
     value: Value = 0
     signature: Signature | None = None  # signature of the client in the stamp
 
-    def by(self, keys: Keys) -> "Version":
+    def by(self, keys: Keys) -> Version:
         """Return the version, signed by the client in its stamp."""
         return self._replace(signature=keys.sign(self.stamp.client, self._signed))
 

@@ -12,15 +12,14 @@ lists the features. A view declares its title and the features that it needs::
 """
 
 from functools import cache, cached_property
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ....core.catalogue import Catalogue
 from ...run_plots.diagrams import HEIGHT, Diagram, diagrams
 from ._base import Chart, View, view
-
-if TYPE_CHECKING:
-    from ....models.agreement import AgreementModel
-    from ..playback import Playback
+lazy from ....models.agreement import AgreementModel
+lazy from ..playback import Playback
+lazy from ..plots import plots_to_chart
 
 __all__ = ["HEIGHT", "Chart", "View", "fitting", "view", "views"]
 
@@ -28,9 +27,8 @@ __all__ = ["HEIGHT", "Chart", "View", "fitting", "view", "views"]
 @cache
 def _convert_to_view(diagram: Diagram) -> View:
     """Return a view that draws the plots of a diagram as a chart for the browser."""
-    from ..plots import plots_to_chart
 
-    def draw(playback: "Playback") -> Chart:
+    def draw(playback: Playback) -> Chart:
         plots = diagram.plots(playback.model)
         # the other plots are left out if the first one needs the whole view
         return plots_to_chart(plots[:1] if plots[0].fills_view else plots)
@@ -58,7 +56,7 @@ class _Views(Catalogue[View]):
 views: Catalogue[View] = _Views(__name__, "view")
 
 
-def fitting(model: "AgreementModel") -> list[View]:
+def fitting(model: AgreementModel) -> list[View]:
     """Return the views that can show a model, in the order of the page."""
     suitable = [candidate for candidate in views.values() if candidate.may_fit(model)]
     return sorted(suitable, key=lambda candidate: candidate.place)

@@ -1,13 +1,11 @@
 """The class of all views, and the decorator that turns a function into one."""
 
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Any, Unpack
+from typing import Any, Unpack
 
 from ...run_plots.diagrams import Declaration, Options
-
-if TYPE_CHECKING:
-    from ....models.agreement import AgreementModel
-    from ..playback import Playback
+lazy from ....models.agreement import AgreementModel
+lazy from ..playback import Playback
 
 __all__ = ["Chart", "View", "view"]
 
@@ -19,13 +17,13 @@ Chart = Mapping[str, Any]
 class View(Declaration):
     """A function that takes a playback and returns a chart. `Declaration` explains the parameters."""
 
-    def __call__(self, playback: "Playback") -> Chart:
+    def __call__(self, playback: Playback) -> Chart:
         """Return the chart of the present step."""
         with playback.lock:
             chart: Chart = self._draw(playback)
         return chart
 
-    def may_fit(self, model: "AgreementModel") -> bool:
+    def may_fit(self, model: AgreementModel) -> bool:
         """Like `fits`, but return True after a bug in the user's columns, which the page then shows in this view."""
         try:
             return self.fits(model)
@@ -33,6 +31,6 @@ class View(Declaration):
             return True
 
 
-def view(title: str, **options: Unpack[Options]) -> "Callable[[Callable[[Playback], Chart]], View]":
+def view(title: str, **options: Unpack[Options]) -> Callable[[Callable[[Playback], Chart]], View]:
     """Turn a function into a view. `accord.analysis.run_plots.diagrams.Declaration` explains the parameters."""
     return lambda draw: View(draw, title, **options)

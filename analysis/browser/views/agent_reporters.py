@@ -1,10 +1,10 @@
 """Agent reporters: curves of the values that the DataCollector of a Mesa model collects from its agents."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
-import pandas as pd
 
+from ....core.frame_types import FloatSeries, TextSeries
 from ....models.mesa_model import MesaModel
 from ...labels import heading, shortened
 from ...styles.style import BLUE, GREY, VERMILION
@@ -16,9 +16,7 @@ from ..curves import Panel, chart, curve, span, thin_out_steps
 from ..playback import Playback
 from ..scale import KINDS
 from . import HEIGHT, Chart, view
-
-if TYPE_CHECKING:
-    from ....models.agreement import AgreementModel
+lazy from ....models.agreement import AgreementModel
 
 __all__ = ["agent_reporters"]
 
@@ -26,7 +24,7 @@ _POINTS = 250
 _READ = 10_000  # values of a reporter that one frame reads; a model with many agents gets fewer points
 
 
-def _fits(model: "AgreementModel") -> bool:
+def _fits(model: AgreementModel) -> bool:
     return isinstance(model, MesaModel) and bool(model.agent_reports(()))
 
 
@@ -47,7 +45,7 @@ def agent_reporters(playback: Playback) -> Chart:
     return chart(panels, model.clock, HEIGHT)
 
 
-def _numbers(name: str, values: "pd.Series[float]", traitors: Any) -> Panel:
+def _numbers(name: str, values: FloatSeries, traitors: Any) -> Panel:
     """Return the panel of a reporter with numbers. If there are traitors, each side has its own mean."""
     is_traitor = values.index.isin(traitors, level="party")
     sides = [("Honest" if len(traitors) else "Mean", BLUE, values[~is_traitor])]
@@ -60,7 +58,7 @@ def _numbers(name: str, values: "pd.Series[float]", traitors: Any) -> Panel:
     return Panel(name, span(values.tolist()), [*means, *ends])
 
 
-def _shares(name: str, texts: "pd.Series[str]", palette: Palette) -> Panel:
+def _shares(name: str, texts: TextSeries, palette: Palette) -> Panel:
     """Return the panel of a reporter with texts. They have the colours of the agents if the `palette` knows them."""
     common = set(texts.value_counts().index[: len(KINDS)])
     kinds = list(palette.kinds)

@@ -1,7 +1,7 @@
 """The network: colours show the opinions, decisions or holdings of the parties, and rings mark traitors."""
 
 from math import isnan
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -23,9 +23,7 @@ from ..node_colours import HELD, Holdings, colour_holdings, explain_colours, get
 from ..playback import Playback
 from ..scale import categories
 from . import Chart, view
-
-if TYPE_CHECKING:
-    from ....models.messages.base import MessageModel
+lazy from ....models.messages.base import MessageModel
 
 __all__ = ["network"]
 
@@ -141,7 +139,7 @@ def _add_party_names(chart: dict[str, Any], model: AgreementModel, names: list[s
     link_ends = positions[np.column_stack((sources, targets))]
 
     texts = _label_protocol_parties(model, names) if has_simulation(model) else names
-    labels = list(map(Label, positions.tolist(), texts, radii.tolist()))
+    labels = list(map(Label, positions.tolist(), texts, radii.tolist(), strict=True))
     return diagram.add_labels(chart, labels, link_ends)
 
 
@@ -205,7 +203,7 @@ def _list_legend_roles(shapes: dict[str, str]) -> list[str]:
     return roles
 
 
-def _label_protocol_parties(model: "MessageModel", names: list[str]) -> list[str]:
+def _label_protocol_parties(model: MessageModel, names: list[str]) -> list[str]:
     """Return the names with the sender or the newest leader, the crashes, and the ledgers or decisions."""
     notes: dict[int, str] = {}
     if model.simulation.led:  # it has the time, the node and the term of each new leader

@@ -1,7 +1,7 @@
 """Space: the agents of a Mesa model in its grid, its network or its plane."""
 
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -15,9 +15,7 @@ from ..diagram import SIDE, links, plane, size
 from ..playback import Playback
 from ..scale import build_colour_scale
 from . import Chart, view
-
-if TYPE_CHECKING:
-    from ....models.agreement import AgreementModel
+lazy from ....models.agreement import AgreementModel
 
 __all__ = ["space"]
 
@@ -25,13 +23,13 @@ _MOST = 5_000  # largest number of agents; more would overlap, and need megabyte
 _VALUE = 2  # the column of the data that determines the colour
 
 
-def _is_drawable(model: "AgreementModel") -> bool:
+def _is_drawable(model: AgreementModel) -> bool:
     if not has_mesa_model(model):
         return False
     return space_of(model.mesa_model) is not None and len(model.mesa_model.agents) <= _MOST
 
 
-def _explain_colours(shown: "AgreementModel") -> str:
+def _explain_colours(shown: AgreementModel) -> str:
     assert has_mesa_model(shown)
     model = shown.mesa_model
     name = trait_name(model, [agent for agent, _ in agents_in(model)])

@@ -15,6 +15,7 @@ from matplotlib.patches import Patch
 from matplotlib.ticker import LogLocator, MaxNLocator, NullFormatter, StrMethodFormatter
 from numpy.typing import NDArray
 
+from ....core.frame_types import AnySeries
 from ....experiments.designs.level_forms import level_to_label
 from ...labels import number, shortened
 from ...styles.lettering import keep_as_text
@@ -90,7 +91,7 @@ def posterior_figure(
     return page
 
 
-def _locate_on_axis(values: "pd.Series[Any]", span: Range) -> NDArray[np.float64]:
+def _locate_on_axis(values: AnySeries, span: Range) -> NDArray[np.float64]:
     """Return the positions of values on their axis.
 
     A continuous range has `numbers`, and each value is its own position. Any other range lists its values, which get

@@ -2,9 +2,10 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pandas as pd
+lazy from matplotlib.figure import Figure
 
 from ....core.frame_copies import ReturnsFrameCopies
 from ....core.printing import escape_unprintable_text
@@ -14,9 +15,8 @@ from .diagnosis import UNDETERMINED
 from .likelihood import rounding_of
 from .observed import Observed
 from .panel import errors_of, persons_of
-
-if TYPE_CHECKING:
-    from matplotlib.figure import Figure
+lazy from ...styles.pyplot_figures import add_to_pyplot
+lazy from . import figures
 
 __all__ = ["Fit"]
 
@@ -78,7 +78,7 @@ class Fit(ReturnsFrameCopies):
     best: Mapping[str, Any]
     runs: int
     folder: KeptPath = KeptPath()  # noqa: RUF009  # a descriptor
-    rivals: tuple["Fit", ...] = ()
+    rivals: tuple[Fit, ...] = ()
     error: float | None = None
     is_estimated: bool = False
 
@@ -158,15 +158,11 @@ class Fit(ReturnsFrameCopies):
             sentences.append(f"{text}, which does not prove influence." if model < rival else f"{text}.")
         return sentences
 
-    def plot(self) -> "Figure":
+    def plot(self) -> Figure:
         """Return a figure of the posterior. If no parameter is free, it shows the predicted and observed values."""
-        from ...styles.pyplot_figures import add_to_pyplot
-
         return add_to_pyplot(self._draw_figure())
 
-    def _draw_figure(self) -> "Figure":
-        from . import figures
-
+    def _draw_figure(self) -> Figure:
         if self.table.empty and (persons := self.persons) is not None:
             return figures.persons_figure(persons)
         if self.table.empty:

@@ -8,6 +8,7 @@ import numpy as np
 import pandas as pd
 
 from ....core.errors import InputError, quote_value
+from ....core.frame_types import AnyIndex
 from ....experiments.result import Result
 from ....experiments.sweeps import sweep
 from ....models.agreement import AgreementModel
@@ -89,7 +90,7 @@ def _run_trial(model: type[AgreementModel], parameters: Mapping[str, Any], recor
             raise error from None
 
 
-def _has_numbers_of_runs(table: object, runs: "pd.Index[Any]") -> bool:
+def _has_numbers_of_runs(table: object, runs: AnyIndex) -> bool:
     """Return whether a function has returned a table of numbers, with at most one row for each of these runs."""
     if not isinstance(table, pd.DataFrame) or not len(table.columns):
         return False

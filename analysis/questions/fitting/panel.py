@@ -13,6 +13,7 @@ import numpy as np
 import pandas as pd
 
 from ....core.errors import InputError, quote_value
+from ....core.frame_types import FloatSeries
 from ....core.parameters import get_public_name
 from ....experiments.designs.level_forms import level_to_label
 from ....experiments.frames.outcomes import is_ok, is_stopped
@@ -157,7 +158,7 @@ def _read_answers(
     return pd.DataFrame(rows, columns=["group", "party", "wave", "observed"]), levels
 
 
-def _check_missing_codes(answers: "pd.Series[float]") -> Iterator[str]:
+def _check_missing_codes(answers: FloatSeries) -> Iterator[str]:
     """Yield a note if an answer outside the scale of the others looks like a code for a missing answer, such as 99.
 
     Raise InputError instead if the scale is short, and the code is farther from it than the scale is wide.
@@ -275,7 +276,7 @@ def _find_wave_at_step_0(waves: list[int], notes: list[str], *, is_first_wave_in
     return wave_at_step_0
 
 
-def _build_parties(names: list[str], first_opinions: "pd.Series[float] | None") -> GivenParties:
+def _build_parties(names: list[str], first_opinions: FloatSeries | None) -> GivenParties:
     """Return a table of parties with these names. With `first_opinions`, it also has the column "opinion"."""
     columns: dict[str, Any] = {"party": names}
     if first_opinions is not None:
@@ -340,7 +341,7 @@ def _list_nodes_without_rows(
     return [label for label in network.node_labels if label not in labels]
 
 
-def _build_initial_opinions(first_opinions: "pd.Series[float]", nodes: Iterable[str]) -> GivenOpinions:
+def _build_initial_opinions(first_opinions: FloatSeries, nodes: Iterable[str]) -> GivenOpinions:
     """Return the answers of the first wave as initial opinions. Raise InputError if a node has no answer."""
     absent = [name for name in nodes if name not in first_opinions]
     if absent:

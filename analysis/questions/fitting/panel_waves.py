@@ -9,6 +9,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from ....core.errors import InputError
+from ....core.frame_types import FloatSeries
 from ....experiments.executors.running import run_plan
 from ....experiments.plans.plan import Plan
 from ....experiments.user_code.model_types import has_network
@@ -38,7 +39,7 @@ class PanelWaves(Waves):
     """What the waves of all settings share, if the data are a panel."""
 
     # By the name of a setting, the initial opinions of each condition. Settings without an entry get no shifted runs.
-    _initial_opinions: dict[str, list["pd.Series[float]"]] = field(default_factory=dict)
+    _initial_opinions: dict[str, list[FloatSeries]] = field(default_factory=dict)
 
     @property
     def replicates(self) -> int:
@@ -103,7 +104,7 @@ class PanelWaves(Waves):
         conditions = []
         for condition, opinions in zip(self.conditions, initial_opinions, strict=True):
             for _ in range(_SHIFTED_RUNS):
-                signs = rng.choice([-1, 1], len(opinions))
+                signs = rng.choice([-1, 1], len(opinions)).astype(np.float64)
                 conditions.append(_shift_initial_opinions(condition.parameters, opinions, shift * signs))
         if not any(name.startswith("network") for name in setting.free):
             ranges, conditions = self._keep_reduced_networks(setting, ranges, conditions)
@@ -216,7 +217,7 @@ def _select_runs(wave: Wave, condition: int, is_observed: NDArray[np.bool_]) -> 
 
 
 def _shift_initial_opinions(
-    parameters: Mapping[str, Any], opinions: "pd.Series[float]", shifts: Floats
+    parameters: Mapping[str, Any], opinions: FloatSeries, shifts: Floats
 ) -> dict[str, Any]:
     """Return a condition with shifted initial opinions. Opinions from 0 to 1 stay there, as some rules require it."""
     shifted = opinions + shifts

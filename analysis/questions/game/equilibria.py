@@ -2,10 +2,11 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 import pandas as pd
+lazy from matplotlib.figure import Figure
 
 from ....core.frame_copies import ReturnsFrameCopies
 from ....core.printing import escape_unprintable_text
@@ -13,9 +14,8 @@ from ....experiments.frames.populations import describe_observers
 from ....experiments.result import Result
 from ...labels import number
 from ...subjects.certainty import UNDECIDED
-
-if TYPE_CHECKING:
-    from matplotlib.figure import Figure
+lazy from ...styles.pyplot_figures import add_to_pyplot
+lazy from .figure import draw
 
 __all__ = ["Equilibria", "describe_mixture", "describe_payoff_coverage", "gain_text"]
 
@@ -69,7 +69,7 @@ class Equilibria(ReturnsFrameCopies):
         shown_errors = []
         for place, rows in self.equilibria.groupby("equilibrium"):
             whole, payoffs = rows.iloc[0], rows.drop_duplicates("role")
-            errors = list(map(_error, payoffs["payoff_se"], payoffs["payoff"]))
+            errors = list(map(_error, payoffs["payoff_se"], payoffs["payoff"], strict=True))
             shown_errors += errors
             gains = ", ".join(
                 f"{_format_number(payoff)}{error} for one {role}"
@@ -93,11 +93,8 @@ class Equilibria(ReturnsFrameCopies):
             lines.append("No equilibrium was found.")
         return "\n".join([*lines, *self.cautions])
 
-    def plot(self) -> "Figure":
+    def plot(self) -> Figure:
         """Draw the shares of the strategies in each equilibrium, beside its welfare and its regret."""
-        from ...styles.pyplot_figures import add_to_pyplot
-        from .figure import draw
-
         return add_to_pyplot(draw(self.equilibria, self.menu, describe_payoff_coverage(self.sweeps)))
 
 

@@ -43,7 +43,7 @@ class Choice:
     parts: Mapping[str, Any] = field(compare=False)
 
     @classmethod
-    def of(cls, **parts: Any) -> "Choice":
+    def of(cls, **parts: Any) -> Choice:
         """Return the strategy with these parts. An honest conduct changes nothing."""
         if "conduct" in parts and not parts["conduct"].lies:
             del parts["conduct"]

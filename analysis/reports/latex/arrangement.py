@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 import pandas as pd
 
+from ....core.frame_types import IntSeries, TextSeries
 from ....experiments.frames.gain_changes import list_changes
 from ....experiments.frames.populations import list_gains
 from ....experiments.result import Result
@@ -50,7 +51,7 @@ class Means(NamedTuple):
     texts: pd.DataFrame  # the same in words
     columns: Mapping[str, str]  # of the results in `rows`
     headings: Mapping[str, str]
-    totals: "pd.Series[int]"  # the number of runs of each row, including the failed ones
+    totals: IntSeries  # the number of runs of each row, including the failed ones
     missing_events: Mapping[str, str]  # what the runs without a value lack; empty if this needs no count
     # by result and attacks, because many arrangements are tried
     known_entries: dict[tuple[str, ...], list[Cell]]
@@ -98,7 +99,7 @@ def label_means(result: Result, rows: pd.DataFrame, names: Sequence[str], across
     return Means(result, rows, levels, texts, columns, headings, totals, events, known_entries={})
 
 
-def _write_levels(levels: "pd.Series[str]", words: Mapping[str, str]) -> list[str]:
+def _write_levels(levels: TextSeries, words: Mapping[str, str]) -> list[str]:
     """Return the texts of a factor's levels. They are rounded only if different levels remain different."""
     texts = write_levels(levels, [number(level) or "None" for level in levels], words)
     if len(set(texts)) < levels.nunique(dropna=False):
@@ -196,9 +197,7 @@ def arrange_means(means: Means, arrangement: Arrangement, table: Table) -> Table
     )
 
 
-def _find_result_entries(
-    means: Means, arrangement: Arrangement, name: str, groups: "pd.Series[int]"
-) -> list[Cell]:
+def _find_result_entries(means: Means, arrangement: Arrangement, name: str, groups: IntSeries) -> list[Cell]:
     """Return the entries of a result. Only those of the first one depend on which other results are shown."""
     if name == arrangement.names[0]:
         return _build_result_entries(means, arrangement, name, groups)
@@ -208,9 +207,7 @@ def _find_result_entries(
     return list(means.known_entries[key])
 
 
-def _build_result_entries(
-    means: Means, arrangement: Arrangement, name: str, groups: "pd.Series[int]"
-) -> list[Cell]:
+def _build_result_entries(means: Means, arrangement: Arrangement, name: str, groups: IntSeries) -> list[Cell]:
     """Return the entries of a result. Those of the first one also count the runs that did not end normally."""
     rows, column = means.rows, means.columns[name]
     if "covered" in rows and (rows["covered"] < 1).all() and "covered" not in means.columns:

@@ -120,7 +120,7 @@ def choose_formats(rows: pd.DataFrame, column: str) -> list[str]:
     margins = ((rows[f"{column}_high"] - rows[f"{column}_low"]) / 2).astype(float).fillna(0).to_numpy()
     greatest = float(sizes[np.isfinite(sizes)].max(initial=0))
     noise = _NUMERICAL_ERROR * min(greatest, 1)
-    if greatest and not _MIN_PLAIN_NUMBER <= max(greatest, margins.max()) < _MAX_PLAIN_NUMBER:
+    if greatest and not _MIN_PLAIN_NUMBER <= max(greatest, float(margins.max())) < _MAX_PLAIN_NUMBER:
         return [".1e"] * len(rows)
 
     decimals = _choose_decimals(sizes[np.isfinite(sizes)], margins[margins > noise])
@@ -135,7 +135,7 @@ def choose_formats(rows: pd.DataFrame, column: str) -> list[str]:
     return formats
 
 
-def _choose_decimals(sizes: "np.ndarray[Any, Any]", margins: "np.ndarray[Any, Any]") -> int:
+def _choose_decimals(sizes: np.ndarray[Any, Any], margins: np.ndarray[Any, Any]) -> int:
     """Return the decimals for three digits of the greatest mean, but for one or two digits of a typical margin.
 
     >>> means_and_margins = np.array([[[1.97], [0.06]], [[0.06], [0.5]], [[38], [14]]])

@@ -154,7 +154,7 @@ def _divide_in_style(table: Table, style: _Style, page_width: float) -> list[Par
 def _widen_tall_headings(columns: Sequence[Column], widths: list[float], spare: float) -> None:
     """Give some spare width to the columns whose headings have the most lines, as long as this lowers the head."""
     headings = [allow_breaks(column.heading) for column in columns]
-    height = max(map(_count_lines, headings, widths), default=0)
+    height = max(map(_count_lines, headings, widths, strict=True), default=0)
     while height > 2:
         height -= 1
         needed = []
@@ -273,7 +273,7 @@ def _measure_broken_overhangs(part: Part) -> float:
 
 def _measure_head(part: Part) -> float:
     headings = [column.heading for column in part.columns]
-    line_count = max(map(_count_lines, headings, part.widths), default=1)
+    line_count = max(map(_count_lines, headings, part.widths, strict=True), default=1)
     if part.columns and part.columns[-1].spanner:
         line_count += _count_lines(part.columns[-1].spanner, part.measure_spanner_room()) + 1  # and its rule
     return _LINE_HEIGHT * line_count

@@ -9,13 +9,9 @@ A file has one function that takes a model and returns plots or a sketch. Its de
 The browser shows each diagram that fits as a view, and `model.plot()` draws the main ones.
 """
 
-from typing import TYPE_CHECKING
-
 from ....core.catalogue import Catalogue
 from ._base import HEIGHT, Declaration, Diagram, Options, diagram, is_model
-
-if TYPE_CHECKING:
-    from ....models.agreement import AgreementModel
+lazy from ....models.agreement import AgreementModel
 
 __all__ = ["HEIGHT", "Declaration", "Diagram", "Options", "diagram", "diagrams", "is_model", "main_diagrams"]
 
@@ -34,7 +30,7 @@ _SHARED = (
 diagrams: Catalogue[Diagram] = Catalogue(__name__, "diagram", unlisted=_SHARED)
 
 
-def main_diagrams(model: "AgreementModel") -> list[Diagram]:
+def main_diagrams(model: AgreementModel) -> list[Diagram]:
     """Return the diagrams that `model.plot()` draws, in the order of their places."""
     chosen = [found for found in diagrams.values() if found.is_main(model)]
     return sorted(chosen, key=lambda found: found.place)

@@ -2,16 +2,15 @@
 
 from collections.abc import Callable, Collection
 from functools import update_wrapper
-from typing import TYPE_CHECKING, Any, Required, TypedDict, Unpack
+from typing import Any, Required, TypedDict, Unpack
 
 from ....core.parameters import get_public_name
 from ....models import catalogue
 from ....models.declarations import Feature, parse_enum_members
 from ....models.declarations import features as features_of
-
-if TYPE_CHECKING:
-    from ....models.agreement import AgreementModel
-    from .plots import Plot
+lazy from ....models.agreement import AgreementModel
+lazy from .plots import Plot
+lazy from .sketch import Sketch
 
 __all__ = ["HEIGHT", "Declaration", "Diagram", "Options", "diagram", "is_model"]
 
@@ -36,7 +35,7 @@ class Options(TypedDict, total=False):
     on_traitors: str
 
 
-def is_model(model: "AgreementModel", name: str) -> bool:
+def is_model(model: AgreementModel, name: str) -> bool:
     """Return whether a run belongs to the model of the catalogue with this name, or to a subclass of it."""
     return any(
         get_public_name(kind) == name and kind.__module__.startswith(_CATALOGUE)
@@ -106,17 +105,17 @@ class Declaration:
         """Return the picture of the present step."""
         return self._draw(model)
 
-    def fits(self, model: "AgreementModel") -> bool:
+    def fits(self, model: AgreementModel) -> bool:
         """Return whether the picture can show a model."""
         if self.model and not is_model(model, self.model):
             return False
         return self.features <= features_of(model) and self._fits(model)
 
-    def heading(self, model: "AgreementModel") -> str:
+    def heading(self, model: AgreementModel) -> str:
         """Return the title above the chart of a model."""
         return self.title if self._heading is None else self._heading(model)
 
-    def write_caption(self, model: "AgreementModel") -> str:
+    def write_caption(self, model: AgreementModel) -> str:
         """Return the caption, with the meaning of the colours for a model."""
         caption = self.caption if self._colours is None else f"{self._colours(model)} {self.caption}"
         has_traitors = len(getattr(model, "traitors", ())) > 0
@@ -141,10 +140,8 @@ class Diagram(Declaration):
         self.with_history = with_history
         self.options = options
 
-    def plots(self, model: "AgreementModel") -> "list[Plot]":
+    def plots(self, model: AgreementModel) -> list[Plot]:
         """Return the panels of a run at its present step."""
-        from .sketch import Sketch  # a list of the names must not import the models
-
         drawn = self(model)
         return drawn if isinstance(drawn, list) else [drawn.plot() if isinstance(drawn, Sketch) else drawn]
 

@@ -1,6 +1,6 @@
 """Accusations: who has accused whom in a market with a reputation, and who is banned."""
 
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeGuard
+from typing import Any, NamedTuple, TypeGuard
 
 import numpy as np
 
@@ -9,9 +9,7 @@ from ...styles.node_link import layout
 from ...styles.style import BLACK, BLUE, GREY, VERMILION
 from . import diagram
 from .plots import NAMED, Axis, Mark, Plot, choose_link_size, ways
-
-if TYPE_CHECKING:
-    from ....models.catalogue.market import Market
+lazy from ....models.catalogue.market import Market
 
 __all__ = ["accusations"]
 
@@ -22,12 +20,12 @@ _MAX_TRADERS_IN_FIGURE = 500
 _MAX_LINKS = 1_000  # more links would be a grey area, so none are drawn then
 
 
-def _has_community(model: object) -> "TypeGuard[Market]":
+def _has_community(model: object) -> TypeGuard[Market]:
     """Return whether a model is a market with a reputation. Its `community` records the accusations and the bans."""
     return getattr(model, "community", None) is not None
 
 
-def has_accusations(model: object) -> "TypeGuard[Market]":
+def has_accusations(model: object) -> TypeGuard[Market]:
     """Return whether the traders of a model can accuse each other."""
     return _has_community(model) and model.scenario.reputation.takes_accusations
 
@@ -46,7 +44,7 @@ class Accusations(NamedTuple):
     story: str
 
     @classmethod
-    def of(cls, model: "Market") -> "Accusations":
+    def of(cls, model: Market) -> Accusations:
         """Return the accusations of a market with a reputation. The run may still be in progress."""
         assert model.community is not None
         arrows: dict[str, set[tuple[int, int]]] = {TRUE: set(), FALSE: set(), IGNORED: set()}
@@ -62,7 +60,7 @@ class Accusations(NamedTuple):
         return cls(drawn, sorted(model.community.banned), _describe_ban(model))
 
 
-def _describe_ban(model: "Market") -> str:
+def _describe_ban(model: Market) -> str:
     """Return a sentence about the first ban of an honest trader, or else about the latest ban."""
     traitors = set(model.traitors.tolist())
     assert model.community is not None
@@ -88,7 +86,7 @@ def _can_draw_accusations(model: object, max_traders: int) -> bool:
     place=0,
     main=lambda model: _can_draw_accusations(model, _MAX_TRADERS_IN_FIGURE),
 )
-def accusations(model: "Market") -> Plot:
+def accusations(model: Market) -> Plot:
     """Arrows lead from accusers to the accused, for all periods so far. Other traders cannot see which are false."""
     summary = Accusations.of(model)
     network = model.network

@@ -1,7 +1,5 @@
 """Answers: the latest reads and writes of each client of a store, with the wrong answers in red."""
 
-from typing import TYPE_CHECKING
-
 from ....agents.stores.registers.base import Consistency
 from ....models.stores.histories import Access, Operation
 from ....models.stores.registers.consistency import wrong_reads
@@ -9,9 +7,7 @@ from ...labels import shortened
 from ...styles.style import BLUE, GREEN, GREY, VERMILION
 from . import diagram
 from .sketch import Sketch
-
-if TYPE_CHECKING:
-    from ....models.stores.base import StoreModel
+lazy from ....models.stores.base import StoreModel
 
 __all__ = ["answers"]
 
@@ -21,13 +17,13 @@ _MAX_LETTERS = 12  # of a value that was read
 _WRITE, _READ, _WRONG, _OPEN = "write", "read", "wrong answer", "no answer"
 
 
-def _can_show_answers(model: "StoreModel") -> bool:
+def _can_show_answers(model: StoreModel) -> bool:
     # Only disks have `audits`. Their clients check proofs, which another diagram shows.
     return not hasattr(model, "audits") and len(model.party_setup.clients) <= _MAX_CLIENTS
 
 
 @diagram("Answers", features=("store",), fits=_can_show_answers, place=1)
-def answers(model: "StoreModel") -> Sketch:
+def answers(model: StoreModel) -> Sketch:
     """Columns are the latest commands of the clients. A read is wrong if its value is old, or was never written."""
     history: list[Operation] = model.history
     # a safe register may return anything while a write is in progress

@@ -1,16 +1,12 @@
 """Proof of work: the latest blocks, each linked to the block that it extends."""
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 
 from ...labels import plural, share
 from ...styles.style import BLUE, GREY, VERMILION
 from . import diagram
 from .plots import Axis, Mark, Plot, ways
-
-if TYPE_CHECKING:
-    from ....models.catalogue.chain import Chain
+lazy from ....models.catalogue.chain import Chain
 
 __all__ = ["branches"]
 
@@ -18,7 +14,7 @@ _BLOCKS = 24  # largest number that is drawn
 
 
 @diagram("Branches", model="chain", place=0, main=True)
-def branches(model: "Chain") -> Plot:
+def branches(model: Chain) -> Plot:
     """Squares are the latest blocks. Only those in the longest published chain count."""
     blocks, main = model.blocks, model.main_chain()
     first, length = max(len(main) - _BLOCKS, 0), int(main.sum()) - 1

@@ -1,13 +1,9 @@
 """Critical section: the threads that were in it in the latest steps."""
 
-from typing import TYPE_CHECKING
-
 from ...styles.style import BLUE, VERMILION
 from . import diagram
 from .sketch import Sketch
-
-if TYPE_CHECKING:
-    from ....models.catalogue.locks import Locks
+lazy from ....models.catalogue.locks import Locks
 
 __all__ = ["critical_section"]
 
@@ -17,7 +13,7 @@ _COLOURS = {"outside": "#c8c8c8", "inside": BLUE, "inside together": VERMILION}
 
 
 @diagram("Critical section", model="locks", fits=lambda run: len(run.states) <= _THREADS, place=0, main=True)
-def critical_section(model: "Locks") -> Sketch:
+def critical_section(model: Locks) -> Sketch:
     """Columns are steps. Red cells show threads that were in the critical section at the same time."""
     threads, columns, sketch, outcome = range(len(model.states)), {}, Sketch(), model.outcome()
     latest = list(model.insiders)[-(_CELLS // len(threads)) :]

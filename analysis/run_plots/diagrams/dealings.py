@@ -2,18 +2,16 @@
 
 from collections.abc import Mapping
 from itertools import cycle
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
 from ...labels import shortened
 from ...styles.style import BLUE, GREY, VERMILION
 from .plots import NAMED, Axis, Kind, Mark, Plot, choose_link_size, mark_traitors, name_in_role, ways
-
-if TYPE_CHECKING:
-    from ....models.catalogue.market import Market
-    from ....models.catalogue.matching import Matching
-    from ....models.catalogue.negotiation import Negotiation
+lazy from ....models.catalogue.market import Market
+lazy from ....models.catalogue.matching import Matching
+lazy from ....models.catalogue.negotiation import Negotiation
 
 __all__ = [
     "KINDS",
@@ -42,12 +40,12 @@ UNUSED = "Link without a deal"
 KINDS = {None: "Open", "agreed": "Deal", "breached": "Broken deal", "outbid": "Outbid"}
 
 
-def is_small(model: "Market | Matching | Negotiation") -> bool:
+def is_small(model: Market | Matching | Negotiation) -> bool:
     """Return whether the deals on the network of a model can be drawn."""
     return bool(model.network.n <= _NODES and model.network.m <= _EDGES)
 
 
-def has_sessions_on_links(model: "Negotiation") -> bool:
+def has_sessions_on_links(model: Negotiation) -> bool:
     """Return whether a negotiation of more than two parties has its sessions on links."""
     return model.network.n > 2 and all(len(table.nodes) == 2 for table in model.tables)
 
@@ -58,7 +56,7 @@ def find_acceptable_outcomes(profiles: Any) -> Any:
 
 
 def on_network(
-    model: "Market | Matching | Negotiation",
+    model: Market | Matching | Negotiation,
     title: str,
     where: Any,
     ends: Any,
@@ -94,7 +92,7 @@ def on_network(
 
 
 def _mark_lies(
-    model: "Market | Matching | Negotiation", where: Any, size: float, notes: Mapping[int, str]
+    model: Market | Matching | Negotiation, where: Any, size: float, notes: Mapping[int, str]
 ) -> list[Mark]:
     """Return the rings of the traitors. Those with the same note share one entry in the key."""
     liars_by_note: dict[str, list[int]] = {}

@@ -1,16 +1,12 @@
 """Entry shares: how many entries of a price ledger are true, false or missing at each step."""
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 
 from ...styles.style import BLUE, GREY, ORANGE
 from . import diagram
 from .plots import Axis, Kind, Mark, Plot
 from .shares import by_step
-
-if TYPE_CHECKING:
-    from ....models.catalogue.price_ledger import PriceLedger
+lazy from ....models.catalogue.price_ledger import PriceLedger
 
 __all__ = ["entry_shares"]
 
@@ -22,12 +18,12 @@ _SHARES: dict[str, tuple[Kind, str]] = {
 }
 
 
-def _fits(model: "PriceLedger") -> bool:
+def _fits(model: PriceLedger) -> bool:
     return model.network.n <= MAX_DRAWN_SERVERS
 
 
 @diagram("Shares of entries", model="price-ledger", fits=_fits, place=1)
-def entry_shares(model: "PriceLedger") -> Plot:
+def entry_shares(model: PriceLedger) -> Plot:
     """Only the honest servers that are not witnesses count."""
     columns = model.step_columns()
     percents = {kind: 100 * columns[f"{kind}_share"] for kind in _SHARES}

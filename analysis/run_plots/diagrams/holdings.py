@@ -1,6 +1,6 @@
 """Holdings: the wealth in an exchange of money and its inequality, or the prices and gains in an exchange of goods."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -10,15 +10,13 @@ from . import diagram
 from .gains import gains
 from .plots import Mark, Plot, rows
 from .shares import by_step, course, sides
-
-if TYPE_CHECKING:
-    from ....models.catalogue.exchange import Exchange
+lazy from ....models.catalogue.exchange import Exchange
 
 __all__ = ["holdings"]
 
 
 @diagram("Holdings", model="exchange", place=0, main=True)
-def holdings(model: "Exchange") -> list[Plot]:
+def holdings(model: Exchange) -> list[Plot]:
     """Bars show each party's money. With goods, they show its own price, and trade stops when all prices are equal."""
     broken = f"; {plural(model.breached, 'broken deal')}" if model.breached else ""
     if model.rule.priced:

@@ -4,14 +4,12 @@ from collections import defaultdict, deque
 from dataclasses import dataclass, field
 from math import inf
 from numbers import Real
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from weakref import WeakKeyDictionary
 
 from ....agents.messages.machine import Restart, Stop
 from ....models.messages.simulation import Choice
-
-if TYPE_CHECKING:
-    from ....models.messages.base import MessageModel
+lazy from ....models.messages.base import MessageModel
 
 __all__ = ["Incidents", "find_crashed_parties", "read_incidents"]
 
@@ -33,7 +31,7 @@ class Incidents:
         default_factory=lambda: defaultdict(lambda: deque(maxlen=_MAX_VALUES))
     )
 
-    def read(self, run: "MessageModel") -> "Incidents":
+    def read(self, run: MessageModel) -> Incidents:
         """Add the events since the last call, so that late steps of a run cost no more than early ones."""
         trace = run.simulation.trace
         assert trace is not None
@@ -64,14 +62,14 @@ class Incidents:
 _INCIDENTS: WeakKeyDictionary[Any, Incidents] = WeakKeyDictionary()
 
 
-def read_incidents(run: "MessageModel") -> Incidents:
+def read_incidents(run: MessageModel) -> Incidents:
     """Return the incidents of a traced run so far."""
     if run not in _INCIDENTS:
         _INCIDENTS[run] = Incidents()
     return _INCIDENTS[run].read(run)
 
 
-def find_crashed_parties(run: "MessageModel") -> list[int]:
+def find_crashed_parties(run: MessageModel) -> list[int]:
     """Return the parties of a traced run that have crashed and not yet restarted."""
     crashed = []
     for node, outages in read_incidents(run).outages.items():

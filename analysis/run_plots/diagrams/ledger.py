@@ -1,16 +1,12 @@
 """Ledger: its latest blocks in the order of time, and what liars can do to them."""
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 
 from ...labels import number
 from ...styles.style import BLUE, GREY, VERMILION
 from . import diagram
 from .plots import Axis, Mark, Plot, ways
-
-if TYPE_CHECKING:
-    from ....models.catalogue.ledgers import Ledgers
+lazy from ....models.catalogue.ledgers import Ledgers
 
 __all__ = ["ledger"]
 
@@ -23,7 +19,7 @@ _COSTS = {
 
 
 @diagram("Ledger", model="ledgers", place=0)
-def ledger(model: "Ledgers") -> Plot:
+def ledger(model: Ledgers) -> Plot:
     """Squares are the latest blocks. Red ones are examples of what the liars can do: replace a block, or stop."""
     steps = model.step_columns()
     numbers, times = steps["step"][1:][-_BLOCKS:], steps["time"][1:][-_BLOCKS:]

@@ -1,15 +1,11 @@
 """Ledgers: when each block was made, which blocks were lost, and what the liars can do."""
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 
 from ...styles.style import BLUE, GREY
 from . import diagram
 from .plots import Axis, Mark, Plot, some
-
-if TYPE_CHECKING:
-    from ....models.catalogue.ledgers import Ledgers
+lazy from ....models.catalogue.ledgers import Ledgers
 
 __all__ = ["ledger_growth"]
 
@@ -17,7 +13,7 @@ _POINTS = 200  # largest number of stairs of a line
 
 
 @diagram("Growth of the ledger", model="ledgers", place=9, main=True)
-def ledger_growth(model: "Ledgers") -> Plot:
+def ledger_growth(model: Ledgers) -> Plot:
     """Lines count the blocks that are in the longest chain, and those that are lost."""
     steps = model.step_columns()
     times, lost, marks = steps["time"], steps["disagreement"], []

@@ -1,16 +1,12 @@
 """Shards: the number of liars in each shard, next to the number that the shard tolerates."""
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 
 from ...styles.style import BLACK, VERMILION
 from . import diagram, is_model
 from .plots import Axis, Mark, Plot, ways
 from .shard_boxes import shard_boxes, story
-
-if TYPE_CHECKING:
-    from ....models.catalogue.shards import Shards
+lazy from ....models.catalogue.shards import Shards
 
 __all__ = ["liars_by_shard"]
 
@@ -24,7 +20,7 @@ _SHARDS = 500  # largest number of bars in the browser
     place=0,
     main=lambda model: is_model(model, "shards"),
 )
-def liars_by_shard(model: "Shards") -> Plot:
+def liars_by_shard(model: Shards) -> Plot:
     """Bars are shards. A shard falls if its liars rise above the black line."""
     shards = np.arange(len(model.sizes))
     liars = np.bincount(model.places[: model.scenario.traitors], minlength=len(shards))

@@ -1,16 +1,12 @@
 """Sampling: the shares of the honest voters on the larger and on the smaller side, and of those that have decided."""
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 
 from ...labels import plural, share
 from ...styles.style import BLUE, GREY, ORANGE
 from . import diagram
 from .plots import Axis, Mark, Plot, some
-
-if TYPE_CHECKING:
-    from ....models.catalogue.sampling import Sampling
+lazy from ....models.catalogue.sampling import Sampling
 
 __all__ = ["majority"]
 
@@ -18,7 +14,7 @@ _POINTS = 400  # largest number of points of a line
 
 
 @diagram("Majority", model="sampling", place=0, main=True)
-def majority(model: "Sampling") -> Plot:
+def majority(model: Sampling) -> Plot:
     """Lines are shares of the honest voters. A vote can only end after one side has taken the lead."""
     steps, traitors = model.step_columns(), model.scenario.traitors
     shown = some(len(steps["step"]), _POINTS)

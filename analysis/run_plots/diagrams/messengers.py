@@ -2,15 +2,12 @@
 
 from collections.abc import Iterator
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 from ...labels import party_name
 from ...styles.style import BLUE, GREEN, GREY, VERMILION
 from . import diagram
 from .sketch import Sketch, Stroke, Text
-
-if TYPE_CHECKING:
-    from ....models.catalogue.two_generals import TwoGenerals
+lazy from ....models.catalogue.two_generals import TwoGenerals
 
 __all__ = ["messengers"]
 
@@ -18,7 +15,7 @@ _CAUGHT = 0.55  # the part of the way after which a messenger is caught, in the 
 _LATEST = 14  # largest number of messengers that are drawn
 
 
-def rides(model: "TwoGenerals") -> Iterator[tuple[int, int, float, bool]]:
+def rides(model: TwoGenerals) -> Iterator[tuple[int, int, float, bool]]:
     """Yield for each messenger its step, its sender (0 or 1), the place where it ends, and whether it arrived."""
     columns = model.step_columns()
     sent = zip(pairwise(columns["depth"].tolist()), pairwise(columns["messages"].tolist()), strict=True)
@@ -29,7 +26,7 @@ def rides(model: "TwoGenerals") -> Iterator[tuple[int, int, float, bool]]:
 
 
 @diagram("Messengers", model="two-generals", place=0, main=True)
-def messengers(model: "TwoGenerals") -> Sketch:
+def messengers(model: TwoGenerals) -> Sketch:
     """Arrows are the latest messengers. Red ones were caught. Green generals attack with what they know now."""
     attacks, shown = model.attacks.tolist(), list(rides(model))[-_LATEST:]
     who = ("nobody attacks", "one general attacks alone", "both generals attack")[sum(attacks)]

@@ -1,6 +1,6 @@
 """The offers in a negotiation session. The axes are the utilities of the first two parties."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -12,9 +12,7 @@ from . import diagram
 from .offers import MEDIATOR, YELLOW, colours_of
 from .plots import Axis, Mark, Plot, some, ways
 from .session_labels import write_terms
-
-if TYPE_CHECKING:
-    from ....models.catalogue.negotiation import Negotiation
+lazy from ....models.catalogue.negotiation import Negotiation
 
 __all__ = ["offer_space"]
 
@@ -22,12 +20,12 @@ _OUTCOMES, _OFFERS = 2_000, 200  # largest number of outcomes, and of offers fro
 _KINDS: dict[str, Any] = {"s": "square", "D": "diamond", "^": "triangle", "o": "dot"}  # by marker
 
 
-def _fits(model: "Negotiation") -> bool:
+def _fits(model: Negotiation) -> bool:
     return isinstance(next(iter(getattr(model, "tables", ())), None), Table)
 
 
 @diagram("Offer space", features=("deals",), fits=_fits, place=5)
-def offer_space(model: "Negotiation") -> Plot:
+def offer_space(model: Negotiation) -> Plot:
     """Each offer's utilities for two parties, with all outcomes, the Pareto frontier and bargaining solutions."""
     table, space = model.tables[0], OfferSpace.of(model.tables[0])
     names = {seat: shortened(party_name(model.label(node)), 20) for seat, node in enumerate(table.nodes)}

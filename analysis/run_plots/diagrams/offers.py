@@ -7,7 +7,7 @@ first panel then shows what the first party gains from the offers, and the secon
 from collections.abc import Iterable, Iterator
 from itertools import cycle
 from textwrap import fill
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -20,9 +20,7 @@ from ...styles.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from . import diagram
 from .dealings import find_acceptable_outcomes, has_sessions_on_links
 from .plots import Axis, Mark, Plot, name_in_role, names_of, some
-
-if TYPE_CHECKING:
-    from ....models.catalogue.negotiation import Negotiation
+lazy from ....models.catalogue.negotiation import Negotiation
 
 __all__ = ["offers"]
 
@@ -42,7 +40,7 @@ _ENDINGS = {
 }
 
 
-def colours_of(model: "Negotiation", table: Table) -> dict[int, str]:
+def colours_of(model: Negotiation, table: Table) -> dict[int, str]:
     """Return the colour of each seat. Only traitors are vermilion."""
     other_colours = cycle((BLUE, ORANGE, PURPLE, "#56B4E9"))
     colours = {}
@@ -56,12 +54,12 @@ def colours_of(model: "Negotiation", table: Table) -> dict[int, str]:
     return {**colours, MEDIATOR: GREY}
 
 
-def _fits(model: "Negotiation") -> bool:
+def _fits(model: Negotiation) -> bool:
     return not has_sessions_on_links(model)
 
 
 @diagram("Offers and limits", model="negotiation", fits=_fits, place=0, main=True)
-def offers(model: "Negotiation") -> list[Plot]:
+def offers(model: Negotiation) -> list[Plot]:
     """Lines are offers. A party prefers no deal to anything beyond its limit, so a deal must be in the green zone."""
     table: Table = model.tables[0]  # a negotiating table, at which each party has a seat
     names = _name_seats(model, table)
@@ -126,7 +124,7 @@ def _split_offers_by_seat(table: Table, seats: Iterable[int]) -> dict[int, Any]:
     return {seat: all_offers[offering_seats == seat] for seat in seats}
 
 
-def _choose_step_range(model: "Negotiation", table: Table) -> tuple[float, float]:
+def _choose_step_range(model: Negotiation, table: Table) -> tuple[float, float]:
     """Return the ends of the horizontal axis. It reaches the deadline unless this is far away, and has a margin."""
     last_step = max(model.clock, 4)
     if table.deadline and table.deadline <= max(4 * last_step, 100):
@@ -134,7 +132,7 @@ def _choose_step_range(model: "Negotiation", table: Table) -> tuple[float, float
     return 0, 1.04 * last_step + 0.5
 
 
-def _name_seats(model: "Negotiation", table: Table) -> dict[int, str]:
+def _name_seats(model: Negotiation, table: Table) -> dict[int, str]:
     """Return the name of each seat. A buyer or a seller whose label is only its number is named by its side."""
     names = dict(enumerate(names_of(model, table.nodes))) | {MEDIATOR: "the mediator"}
     for seat, (node, profile) in enumerate(zip(table.nodes, table.profiles, strict=True)):
@@ -143,7 +141,7 @@ def _name_seats(model: "Negotiation", table: Table) -> dict[int, str]:
     return names
 
 
-def _describe_state(model: "Negotiation", table: Table, detail: str) -> str:
+def _describe_state(model: Negotiation, table: Table, detail: str) -> str:
     deal = table.deal
     if deal is None:
         return f"Step {model.clock}: no deal yet{detail}"

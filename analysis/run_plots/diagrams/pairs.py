@@ -1,7 +1,5 @@
 """Pairs: the deals of a matching, with their splits."""
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 
 from ....models.deals.deal import Ending
@@ -10,9 +8,7 @@ from ...styles.node_link import layout
 from . import diagram
 from .dealings import KINDS, PARTIES, TERMS, UNUSED, is_small, on_network
 from .plots import Plot
-
-if TYPE_CHECKING:
-    from ....models.catalogue.matching import Matching
+lazy from ....models.catalogue.matching import Matching
 
 __all__ = ["pairs"]
 
@@ -20,7 +16,7 @@ _RECENT = 20  # number of recent deals that are searched, for each link
 
 
 @diagram("Pairs", model="matching", fits=is_small, place=0, main=True)
-def pairs(model: "Matching") -> Plot:
+def pairs(model: Matching) -> Plot:
     """Thick links are deals. The number at each end is this party's share of the latest deal on the link."""
     links, where, n = model.links, layout(model.network), model.network.n
     ends = np.column_stack([links.sources, links.targets])[links.sources < links.targets]

@@ -1,21 +1,19 @@
 """Payoffs: what the members of a treaty and the other countries earn, and the number of members over time."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ...labels import plural
 from ...styles.style import BLUE, GREEN, GREY, ORANGE
 from . import diagram
 from .plots import Mark, Plot, rows
 from .shares import by_step, course
-
-if TYPE_CHECKING:
-    from ....models.catalogue.coalition import Coalition
+lazy from ....models.catalogue.coalition import Coalition
 
 __all__ = ["payoffs"]
 
 
 @diagram("Payoffs", model="coalition", place=0, main=True)
-def payoffs(model: "Coalition") -> list[Plot]:
+def payoffs(model: Coalition) -> list[Plot]:
     """Bars show what each country earns now. Marks show what it earns if no country cooperates, and if all do."""
     columns = model.party_columns()
     is_member = columns["member"]

@@ -1,6 +1,6 @@
 """Plane: the first two coordinates of opinions that are vectors, such as places to meet."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from weakref import WeakKeyDictionary
 
 import numpy as np
@@ -12,10 +12,8 @@ from ...styles.style import BLUE, GREY, VERMILION
 from ...subjects.opinions import shown_opinions, traitors_of
 from . import diagram
 from .plots import Axis, Mark, Plot, ways
-
-if TYPE_CHECKING:
-    from ....models.catalogue.averaging import Averaging
-    from ....models.catalogue.vectors import Vectors
+lazy from ....models.catalogue.averaging import Averaging
+lazy from ....models.catalogue.vectors import Vectors
 
 __all__ = ["plane"]
 
@@ -24,7 +22,7 @@ _FAR = 10  # a traitor is outside if its distance is so many times the range of 
 _STARTS: WeakKeyDictionary[Any, Any] = WeakKeyDictionary()  # the browser draws the same run at every step
 
 
-def first_opinions(model: "Averaging | Vectors") -> Any:
+def first_opinions(model: Averaging | Vectors) -> Any:
     """Return the first two coordinates of the initial opinions, (n, 2)."""
     if model not in _STARTS:
         with guard_repeat(type(model), model.scenario):
@@ -32,7 +30,7 @@ def first_opinions(model: "Averaging | Vectors") -> Any:
     return _STARTS[model]
 
 
-def _has_vectors(model: "Vectors") -> bool:
+def _has_vectors(model: Vectors) -> bool:
     shape = np.shape(getattr(model, "opinions", 0))
     return len(shape) == 2 and shape[1] > 1 and Feature.MOTION not in features(model)
 
@@ -40,7 +38,7 @@ def _has_vectors(model: "Vectors") -> bool:
 @diagram(
     "Opinions in the plane", model="vectors", fits=_has_vectors, place=0, main=_has_vectors, with_history=True
 )
-def plane(model: "Vectors") -> Plot:
+def plane(model: Vectors) -> Plot:
     """Dots are opinions, and rings show where they started. The dot of a traitor is the mean of what it sends."""
     now = shown_opinions(model, model.opinions)[:, :2]
     lies = np.isin(np.arange(len(now)), traitors_of(model))

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from itertools import pairwise
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 import numpy as np
 
@@ -10,9 +10,7 @@ from ...labels import number, party_name, shortened
 from ...styles.label_places import Label
 from ...styles.style import VERMILION
 from ...subjects.opinions import hull, traitors_of
-
-if TYPE_CHECKING:
-    from ....models.agreement import AgreementModel
+lazy from ....models.agreement import AgreementModel
 
 __all__ = [
     "NAMED",
@@ -87,7 +85,7 @@ class Axis(NamedTuple):
     counts: bool = False
 
     @classmethod
-    def around(cls, name: str, values: Any, below: float = 0.06, above: float = 0.1) -> "Axis":
+    def around(cls, name: str, values: Any, below: float = 0.06, above: float = 0.1) -> Axis:
         """Return an axis for some values, with room at both ends as shares of their range. NaN is ignored."""
         low, high = hull(np.asarray(values, dtype=float)) or (0.0, 1.0)
         # Equal values have no range, so their size serves instead, or 1 if they are 0.
@@ -151,13 +149,13 @@ def choose_link_size(count: int) -> float:
     return round(float(size), 2)
 
 
-def name_in_role(model: "AgreementModel", node: int, role: str = "party") -> str:
+def name_in_role(model: AgreementModel, node: int, role: str = "party") -> str:
     """Return the name of a party. A number follows the party's own role, such as "employer", or else the given one."""
     roles = getattr(model, "node_roles", ())
     return party_name(model.label(node), roles[node] if node < len(roles) else role)
 
 
-def names_of(model: "AgreementModel", nodes: Sequence[int], role: str = "party") -> list[str]:
+def names_of(model: AgreementModel, nodes: Sequence[int], role: str = "party") -> list[str]:
     """Return the names of some parties. The name of a traitor says that it is one."""
     traitors = set(traitors_of(model).tolist())
     names = {node: shortened(name_in_role(model, node, role), 20) for node in nodes}
@@ -167,7 +165,7 @@ def names_of(model: "AgreementModel", nodes: Sequence[int], role: str = "party")
 def rows(
     title: str,
     quantity: str,
-    model: "AgreementModel",
+    model: AgreementModel,
     values: Any,
     kinds: Mapping[str, tuple[str, Any]],
     marks: Sequence[tuple[Kind, str, str, Any]] = (),
@@ -227,7 +225,7 @@ def rows(
     return Plot(title, x, y, all_marks)
 
 
-def _sample_parties(model: "AgreementModel", values: Any) -> Any:
+def _sample_parties(model: AgreementModel, values: Any) -> Any:
     """Return the nodes that get a bar, in falling order of their values. They are spread evenly over the ranking."""
     n = len(values)
     order = np.argsort(-values, kind="stable")

@@ -1,6 +1,6 @@
 """Price path: the price in each step or of each deal, with theoretical prices."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -11,21 +11,19 @@ from ...subjects.mesa_model import is_society
 from . import diagram
 from .plots import Mark, Plot, some
 from .shares import POINTS, by_step, course
-
-if TYPE_CHECKING:
-    from ....models.deals.base import DealingModel
+lazy from ....models.deals.base import DealingModel
 
 __all__ = ["price_path"]
 
 
-def _theory(model: "DealingModel") -> dict[str, float]:
+def _theory(model: DealingModel) -> dict[str, float]:
     """Return the theoretical prices by column. These are the outcomes whose names end in "_price"."""
     columns = [column for column in model.outcomes if column.endswith("_price")]
     outcome = model.outcome() if columns else {}
     return {column: outcome[column] for column in columns if np.isfinite(outcome[column])}
 
 
-def _fits(model: "DealingModel") -> bool:
+def _fits(model: DealingModel) -> bool:
     if is_society(model):  # the diagram `sales` has its prices
         return False
     is_market = hasattr(model, "closes")  # its main picture has the prices
@@ -33,7 +31,7 @@ def _fits(model: "DealingModel") -> bool:
 
 
 @diagram("Price path", features=("deals",), fits=_fits, place=6, over_time=True)
-def price_path(model: "DealingModel") -> Plot:
+def price_path(model: DealingModel) -> Plot:
     """Prices of the recorded deals, or the price in each step. Dashed lines are theoretical prices."""
     recorded, theory, made = model.step_columns(), _theory(model), DealPrices.of(model)
     if "price" in recorded:
@@ -54,7 +52,7 @@ def price_path(model: "DealingModel") -> Plot:
     return plot._replace(x=plot.x._replace(name=along))
 
 
-def _deals(model: "DealingModel", made: DealPrices, look: Mark, chosen: Any) -> Mark:
+def _deals(model: DealingModel, made: DealPrices, look: Mark, chosen: Any) -> Mark:
     """Return the chosen deals as a mark with a tooltip for each deal."""
     shown, texts = np.flatnonzero(chosen)[some(chosen.sum(), 2 * POINTS)], []
     for at in shown.tolist():

@@ -1,7 +1,5 @@
 """Price spread: which servers have recorded the true price and which a false one, and their shares over time."""
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 from numpy.typing import NDArray
 
@@ -16,9 +14,7 @@ from ...subjects.ledger_reasons import Reasons, Vote
 from . import diagram
 from .entry_shares import MAX_DRAWN_SERVERS, entry_shares
 from .plots import Axis, Kind, Mark, Plot, choose_link_size, ways
-
-if TYPE_CHECKING:
-    from ....models.catalogue.price_ledger import PriceLedger
+lazy from ....models.catalogue.price_ledger import PriceLedger
 
 __all__ = ["price_spread"]
 
@@ -44,7 +40,7 @@ _LOOKS: dict[str, tuple[Kind, str, float]] = {  # the shapes differ too, for a p
 
 
 @diagram("Spreading prices", model="price-ledger", place=0, main=True)
-def price_spread(model: "PriceLedger") -> list[Plot]:
+def price_spread(model: PriceLedger) -> list[Plot]:
     """Each mark shows a server's worst entry among all deals.
 
     In small networks, dashed arrows are the prices that arrive in the next step. Solid arrows are the votes that a
@@ -54,7 +50,7 @@ def price_spread(model: "PriceLedger") -> list[Plot]:
     return [_network(model), shares] if model.network.n <= MAX_DRAWN_SERVERS else [shares]
 
 
-def _network(model: "PriceLedger") -> Plot:
+def _network(model: PriceLedger) -> Plot:
     network, states = model.network, _states(model)
     where, links = _drawing(model)
     size = float(np.clip(9 / np.sqrt(network.n), 0.25, 1.5))
@@ -96,7 +92,7 @@ def _network(model: "PriceLedger") -> Plot:
 
 
 def _mark_votes(
-    model: "PriceLedger", votes: list[Vote], where: NDArray[np.float64], size: float, *, are_counted: bool
+    model: PriceLedger, votes: list[Vote], where: NDArray[np.float64], size: float, *, are_counted: bool
 ) -> list[Mark]:
     """Return arrows for true and false votes. Those of counted votes touch their listeners."""
     noun = "opinion" if model.scenario.mechanism.converges else "vote"
@@ -120,7 +116,7 @@ def _mark_votes(
 
 
 def _mark_failed_claims(
-    model: "PriceLedger", reasons: Reasons, where: NDArray[np.float64], size: float
+    model: PriceLedger, reasons: Reasons, where: NDArray[np.float64], size: float
 ) -> list[Mark]:
     """Return lines that lead from the senders of failed claims to a bar in front of their listeners."""
     failures = [
@@ -146,7 +142,7 @@ def _mark_failed_claims(
     return marks
 
 
-def _states(model: "PriceLedger") -> NDArray[np.object_]:
+def _states(model: PriceLedger) -> NDArray[np.object_]:
     """Return the state of each server, (n,). One false entry makes a ledger false, and a true ledger is complete."""
     states, audit = np.full(model.network.n, _NONE, dtype=object), model.audit
     if model.prices:
@@ -160,7 +156,7 @@ def _states(model: "PriceLedger") -> NDArray[np.object_]:
     return states
 
 
-def _drawing(model: "PriceLedger") -> tuple[NDArray[np.float64], NDArray[np.float64]]:
+def _drawing(model: PriceLedger) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
     """Return the positions of the servers, (n, 2), and the points of a line with all links.
 
     A torus is a grid, whose links between opposite borders are two short ends. A ring lattice is a circle.

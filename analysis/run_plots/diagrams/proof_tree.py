@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from itertools import islice
 from math import ceil
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -12,9 +12,7 @@ from ...labels import number, party_name
 from ...styles.style import BLUE, GREEN, GREY, VERMILION
 from . import diagram
 from .plots import Axis, Mark, Plot, ways
-
-if TYPE_CHECKING:
-    from ....models.catalogue.disks import Disks
+lazy from ....models.catalogue.disks import Disks
 
 __all__ = ["proof_tree"]
 
@@ -25,7 +23,7 @@ _COLOURS = {_SHOWN: GREY, _COMPUTED: BLUE, _HELD: GREEN, _FALSE: VERMILION}
 
 
 @diagram("Merkle proof", features=("store",), fits=lambda model: hasattr(model, "audits"), place=1)
-def proof_tree(model: "Disks") -> Plot:
+def proof_tree(model: Disks) -> Plot:
     """Proof of the last rejected claim about a block, or of the last claim if all were accepted. False parts are red.
 
     If another claim about the same block was accepted, a comparison of both shows which parts are false. Otherwise, the

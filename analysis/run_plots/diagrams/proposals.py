@@ -1,6 +1,6 @@
 """Proposals: the share and the vote of each member of a legislature, and the votes for earlier proposals."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -9,15 +9,13 @@ from ...styles.style import BLUE, GREEN, GREY, ORANGE
 from . import diagram
 from .plots import NAMED, Axis, Mark, Plot, rows, some
 from .shares import POINTS, course
-
-if TYPE_CHECKING:
-    from ....models.catalogue.legislature import Legislature
+lazy from ....models.catalogue.legislature import Legislature
 
 __all__ = ["proposals"]
 
 
 @diagram("Proposals", model="legislature", place=0, main=True)
-def proposals(model: "Legislature") -> list[Plot]:
+def proposals(model: Legislature) -> list[Plot]:
     """Bars show each member's share and vote in the latest proposal. Proposal 1 is round 0 in the data."""
     bars = _plot_shares(model)
     if len(model.proposals) < 2:
@@ -25,7 +23,7 @@ def proposals(model: "Legislature") -> list[Plot]:
     return [bars, _plot_votes(model)]
 
 
-def _plot_shares(model: "Legislature") -> Plot:
+def _plot_shares(model: Legislature) -> Plot:
     """Return the panel with a bar for each member, which shows its share in the latest proposal."""
     n = model.network.n
     history = model.proposals
@@ -70,7 +68,7 @@ def _plot_shares(model: "Legislature") -> Plot:
     return bars
 
 
-def _plot_votes(model: "Legislature") -> Plot:
+def _plot_votes(model: Legislature) -> Plot:
     """Return the panel with the number of votes for each proposal so far."""
     history = model.proposals
     shown = some(len(history), POINTS).tolist()  # evenly spaced indices

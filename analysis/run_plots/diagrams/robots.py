@@ -1,7 +1,5 @@
 """Robots in the plane: their positions, their velocities and the square in which they started."""
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 
 from ....models.declarations import Feature, features
@@ -9,9 +7,7 @@ from ...styles.style import BLUE, GREY, VERMILION
 from ...subjects.opinions import traitors_of
 from . import diagram
 from .plots import Axis, Mark, Plot
-
-if TYPE_CHECKING:
-    from ....models.catalogue.swarm import Swarm
+lazy from ....models.catalogue.swarm import Swarm
 
 __all__ = ["robots"]
 
@@ -27,7 +23,7 @@ _MOST = 5_000  # largest number of robots in the browser; more would overlap, an
     main=lambda model: Feature.MOTION in features(model),
     with_history=True,
 )
-def robots(model: "Swarm") -> Plot:
+def robots(model: Swarm) -> Plot:
     """Positions of the robots, with arrows in the direction of their motion. They started in the dashed square."""
     side, where = getattr(model.scenario, "side", 0), model.positions
     square = side * np.array([(0, 0), (1, 0), (1, 1), (0, 1), (0, 0)])

@@ -1,7 +1,5 @@
 """Sales: the prices and the endings of the deals that the agents of a Mesa model make with `bargain` and `clear`."""
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 import pandas as pd
 
@@ -11,19 +9,17 @@ from ...styles.style import BLUE, ORANGE, VERMILION
 from . import diagram
 from .plots import Mark, Plot, some
 from .shares import POINTS, by_step, course
-
-if TYPE_CHECKING:
-    from ....models.agreement import AgreementModel
+lazy from ....models.agreement import AgreementModel
 
 __all__ = ["sales"]
 
 
-def _has_dealt(model: "AgreementModel") -> bool:
+def _has_dealt(model: AgreementModel) -> bool:
     return hasattr(getattr(model, "mesa_model", None), RECORD)
 
 
 @diagram("Deals", fits=_has_dealt, place=2, over_time=True)
-def sales(model: "AgreementModel") -> list[Plot]:
+def sales(model: AgreementModel) -> list[Plot]:
     """Each symbol is one deal. Colours show whether it was kept, and whether the buyer or the seller lied."""
     frame = deals(model)
     kept = frame["ending"] == "agreed"

@@ -1,6 +1,6 @@
 """Schedule: the power of each unit of a dispatch next to the cheapest schedule, and the prices in each step."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -9,9 +9,7 @@ from ...styles.style import GREY, VERMILION
 from . import diagram
 from .plots import NAMED, Mark, Plot, rows, some
 from .shares import POINTS, course, sides
-
-if TYPE_CHECKING:
-    from ....models.catalogue.dispatch import Dispatch
+lazy from ....models.catalogue.dispatch import Dispatch
 
 __all__ = ["schedule"]
 
@@ -20,7 +18,7 @@ _MAX_LINES = 12  # largest number of price lines for the honest units, and again
 
 
 @diagram("Schedule", model="dispatch", place=0, main=True)
-def schedule(model: "Dispatch") -> list[Plot]:
+def schedule(model: Dispatch) -> list[Plot]:
     """Each unit chooses its power by its own price. The schedule is cheapest when all have the same, right price."""
     delivered_powers = model.delivered
     agreed_powers = model.powers[-1]
@@ -48,7 +46,7 @@ def schedule(model: "Dispatch") -> list[Plot]:
     return [bars, _plot_prices(model, len(delivered_powers))]
 
 
-def _plot_prices(model: "Dispatch", unit_count: int) -> Plot:
+def _plot_prices(model: Dispatch, unit_count: int) -> Plot:
     """Return the panel with the prices of some units over time, and the price of the cheapest schedule."""
     steps = some(len(model.prices), POINTS // 2).tolist()  # evenly spaced indices
     # A last row of NaN ends the line of each unit, so that one mark can have the lines of several units.

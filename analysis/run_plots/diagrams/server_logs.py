@@ -4,7 +4,7 @@ from collections import defaultdict, deque
 from collections.abc import Iterator, Sequence
 from itertools import islice
 from math import inf
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from ....agents.stores.command import Command
 from ....agents.stores.registers.base import Consistency
@@ -18,9 +18,7 @@ from . import diagram
 from .incidents import Incidents, read_incidents
 from .sketch import Box, Sketch, Stroke, Text
 from .traced_run import ensure_trace, first_of
-
-if TYPE_CHECKING:
-    from ....models.stores.base import StoreModel
+lazy from ....models.stores.base import StoreModel
 
 __all__ = ["server_logs"]
 
@@ -48,7 +46,7 @@ Cell = tuple[str, str]
 
 
 @diagram("Logs", features=("store",), place=0, main=True)
-def server_logs(model: "StoreModel") -> Sketch:
+def server_logs(model: StoreModel) -> Sketch:
     """Each server has a row of committed entries, and each client a row of commands. W3 writes 3, and R3 reads 3.
 
     An entry that a server has stored is not shown until the server commits it.
@@ -112,7 +110,7 @@ def _draw_cells(sketch: Sketch, cells: Sequence[Cell | None], y: float, height: 
             sketch.box(centre, (0.94 * width, 0.86 * height), _COLOURS[meaning], text, meaning)
 
 
-def _name_party(run: "StoreModel", node: int) -> str:
+def _name_party(run: StoreModel, node: int) -> str:
     return shortened(party_name(run.label(node), "server"), 12)
 
 
@@ -122,7 +120,7 @@ def _shorten_value(value: Any) -> str:
 
 
 def _build_log_rows(
-    run: "StoreModel", servers: Sequence[int], incidents: Incidents
+    run: StoreModel, servers: Sequence[int], incidents: Incidents
 ) -> dict[int, Sequence[Cell | None]]:
     """Return the cells of each server. Entries for the same place of the log are in the same column."""
     is_disk = hasattr(run, "audits")  # only disks have audits
@@ -175,7 +173,7 @@ def _identify_column(entry: Any, log_index: Any, *, is_disk: bool) -> Any:
 
 
 def _build_client_rows(
-    run: "StoreModel", clients: Sequence[int]
+    run: StoreModel, clients: Sequence[int]
 ) -> tuple[dict[int, Sequence[Cell | None]], list[str]]:
     """Return the cells of each client, and sentences about all answers."""
     history = run.history
@@ -222,7 +220,7 @@ def _build_client_rows(
 
 
 def _list_spans(
-    run: "StoreModel", servers: Sequence[int], incidents: Incidents
+    run: StoreModel, servers: Sequence[int], incidents: Incidents
 ) -> Iterator[tuple[str, int, float, float]]:
     """Yield the latest times in which servers were the newest leader, were down, or were cut off from a majority.
 
@@ -254,7 +252,7 @@ def _list_spans(
 
 
 def _draw_time_line(
-    sketch: Sketch, run: "StoreModel", servers: Sequence[int], spans: Sequence[Any], top: float
+    sketch: Sketch, run: StoreModel, servers: Sequence[int], spans: Sequence[Any], top: float
 ) -> None:
     """Add a thin row for each server, with time from left to right."""
     now = max(run.clock, 1)

@@ -1,7 +1,7 @@
 """The texts in the picture of a negotiation: offers, terms of deals and false claims."""
 
 import math
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -16,9 +16,7 @@ from ...reports.games import format_value
 from .concession_bars import is_mediated, is_signed, list_shown_sessions
 from .dealings import PARTIES, TERMS
 from .plots import name_in_role
-
-if TYPE_CHECKING:
-    from ....models.catalogue.negotiation import Negotiation
+lazy from ....models.catalogue.negotiation import Negotiation
 
 __all__ = [
     "MAX_LINES_OF_TERMS",
@@ -36,7 +34,7 @@ _UNITS = ("euros", "dollars", "days", "weeks", "months", "years")
 _QUOTES = ("bid", "ask")  # by seat, because the buyer is the first party of a trade
 
 
-def describe_lies(model: "Negotiation") -> dict[int, str]:
+def describe_lies(model: Negotiation) -> dict[int, str]:
     """Return a note for each party that claims a false limit. Parties with the same conduct get the same note."""
     conducts = {node: str(conduct) for node, conduct in model.conducts.items()}
     liars = set()
@@ -53,7 +51,7 @@ def describe_lies(model: "Negotiation") -> dict[int, str]:
     return {node: notes[conducts[node]] for node in liars}
 
 
-def _describe_claim(model: "Negotiation", table: Table, true: Profile, claimed: Profile) -> tuple[str, str]:
+def _describe_claim(model: Negotiation, table: Table, true: Profile, claimed: Profile) -> tuple[str, str]:
     """Return the subject of a lie and its numbers, such as ("value", "48 (truly 80)")."""
     domain = model.scenario.domain
     if isinstance(domain, Trade):
@@ -73,7 +71,7 @@ def _join_claims(claims: set[tuple[str, str]]) -> str:
     return "claims " + ", ".join(f"{subject} {numbers}" for subject, numbers in sorted(claims, reverse=True))
 
 
-def label_offers(model: "Negotiation") -> dict[Table, str]:
+def label_offers(model: Negotiation) -> dict[Table, str]:
     """Return the latest prices of each open or failed session, if a price is the only issue and there is room."""
     issues = model.tables[0].space.issues
     is_one_number = len(issues) == 1 and not isinstance(issues[0].value(0), str | bool)
@@ -84,7 +82,7 @@ def label_offers(model: "Negotiation") -> dict[Table, str]:
     return {table: _describe_offers(model, table) for table in shown_tables if not is_signed(table)}
 
 
-def _describe_offers(model: "Negotiation", table: Table) -> str:
+def _describe_offers(model: Negotiation, table: Table) -> str:
     prefix = "" if table.ending is None else "last "
     if is_mediated(table):
         return f"{prefix}proposal {_write_price(table, table.heard[0][-1])}"
@@ -114,7 +112,7 @@ def _format_price(table: Table, price: Any) -> str:
     return f"{price:,.{max(decimals, 0)}f}"
 
 
-def label_last_offers(model: "Negotiation", where: Any, winners: set[int]) -> list[Any]:
+def label_last_offers(model: Negotiation, where: Any, winners: set[int]) -> list[Any]:
     """Return the last offer of each outbid party without a deal, if there is one issue and enough room."""
     outbid = [table for table in model.tables if table.ending is Ending.OUTBID]
     offers = []
@@ -147,7 +145,7 @@ def _write_term(name: str, value: str) -> str:
     return f"{quantity} = {value} {unit.removesuffix('s') if value == '1' else unit}"
 
 
-def describe_terms(model: "Negotiation", table: Any) -> str:
+def describe_terms(model: Negotiation, table: Any) -> str:
     """Return the label of a session's deal."""
     if isinstance(model.scenario.domain, Trade):
         price = _write_price(table, table.deal.outcome)

@@ -1,6 +1,6 @@
 """Sessions: how the offers on each link of a negotiation close in, and who deals with whom at what terms."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from scipy.sparse.csgraph import connected_components
@@ -14,19 +14,17 @@ from .concession_bars import is_blocked_by_lies, is_signed, mark_concessions, ma
 from .dealings import KINDS, PARTIES, TERMS, has_sessions_on_links, is_small, on_network
 from .plots import Plot
 from .session_labels import MAX_LINES_OF_TERMS, describe_lies, describe_terms, label_last_offers, label_offers
-
-if TYPE_CHECKING:
-    from ....models.catalogue.negotiation import Negotiation
+lazy from ....models.catalogue.negotiation import Negotiation
 
 __all__ = ["sessions"]
 
 
-def _fits(model: "Negotiation") -> bool:
+def _fits(model: Negotiation) -> bool:
     return has_sessions_on_links(model) and is_small(model)
 
 
 @diagram("Who deals with whom", model="negotiation", fits=_fits, place=0, main=True)
-def sessions(model: "Negotiation") -> Plot:
+def sessions(model: Negotiation) -> Plot:
     """Each link is a negotiation. A bar grows from each party as it concedes, and fades once a deal is signed."""
     tables = model.tables
     ends = np.array([table.nodes for table in tables], dtype=np.intp)

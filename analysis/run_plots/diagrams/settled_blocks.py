@@ -1,7 +1,7 @@
 """Settlement: the bids and the price, the servers' votes, the chain of blocks, and the proof of one transfer."""
 
 from math import ceil
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 
@@ -10,9 +10,7 @@ from ...styles.style import BLACK, BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from . import diagram
 from .sketch import Sketch, Stroke, Text
 from .traced_run import first_of
-
-if TYPE_CHECKING:
-    from ....models.catalogue.settlement import Settlement
+lazy from ....models.catalogue.settlement import Settlement
 
 __all__ = ["settled_blocks"]
 
@@ -25,7 +23,7 @@ _PALE = "#c8c8c8"
 
 
 @diagram("From bids to blocks", model="settlement", place=0, main=True)
-def settled_blocks(model: "Settlement") -> Sketch:
+def settled_blocks(model: Settlement) -> Sketch:
     """Bids give a price, servers vote on a block with the deals, and a proof shows that a deal is in the block."""
     outcome = model.outcome()
     title = f"Period {model.clock}: {plural(outcome['trades'], 'deal')} settled"
@@ -40,7 +38,7 @@ def settled_blocks(model: "Settlement") -> Sketch:
     return sketch
 
 
-def _describe_harm(model: "Settlement", outcome: dict[str, Any]) -> str:
+def _describe_harm(model: Settlement, outcome: dict[str, Any]) -> str:
     """Return a sentence about the worst thing that went wrong; empty if nothing did."""
     if outcome["stolen"]:
         return f"Traitors have stolen {plural(outcome['stolen'], 'unit')}."
@@ -69,7 +67,7 @@ class _Bid(NamedTuple):
     greatest: float
 
 
-def _list_bids(model: "Settlement", *, of_buyers: bool) -> list[_Bid]:
+def _list_bids(model: Settlement, *, of_buyers: bool) -> list[_Bid]:
     """Return the bids of one side, the best bid first. Before the first period, they are the true values or costs."""
     bids: list[_Bid] = []
     if model.clock:
@@ -81,7 +79,7 @@ def _list_bids(model: "Settlement", *, of_buyers: bool) -> list[_Bid]:
     return sorted(side_bids, key=lambda bid: bid.least, reverse=of_buyers)
 
 
-def _draw_bids(sketch: Sketch, model: "Settlement", bottom: float) -> None:
+def _draw_bids(sketch: Sketch, model: Settlement, bottom: float) -> None:
     """Add the bids of buyers in falling order, those of sellers in rising order, the price and the true price."""
     low, high = model.schedules.low, model.schedules.high
     liars = set(model.liars.tolist())
@@ -132,7 +130,7 @@ def _draw_bids(sketch: Sketch, model: "Settlement", bottom: float) -> None:
         sketch.texts.append(Text((_RIGHT + 0.01, y(price) + offset), f"{name} {price:.2f}", "left"))
 
 
-def _draw_ledger(sketch: Sketch, model: "Settlement", *, has_server_rows: bool) -> None:
+def _draw_ledger(sketch: Sketch, model: Settlement, *, has_server_rows: bool) -> None:
     """Add a column for each of a few periods, with what each server entered, and below it the committed block."""
     committee = model.committee
     servers = committee.servers
@@ -200,7 +198,7 @@ def _draw_ledger(sketch: Sketch, model: "Settlement", *, has_server_rows: bool) 
             sketch.strokes.append(Stroke(*ends, GREY, 1.5, is_arrow=True))
 
 
-def _draw_block(sketch: Sketch, model: "Settlement", period: int, x: float, width: float) -> None:
+def _draw_block(sketch: Sketch, model: Settlement, period: int, x: float, width: float) -> None:
     """Add the block that was committed in a period, in the column with the centre `x`."""
     # `missing` lists the periods whose block failed. They have no entry in `blocks`.
     earlier_failures = sum(missed_period < period for missed_period in model.clearing.missing)
@@ -216,7 +214,7 @@ def _draw_block(sketch: Sketch, model: "Settlement", period: int, x: float, widt
         sketch.texts.append(Text((x, y), text, colour=BLACK, size=10))
 
 
-def _describe_proof(model: "Settlement") -> str:
+def _describe_proof(model: Settlement) -> str:
     """Check the receipt for the first transfer of the latest block that has one, and return the result."""
     block = next((block for block in reversed(model.book.blocks) if len(block.transfers)), None)
     if not model.scenario.proofs:

@@ -1,16 +1,14 @@
 """Shards: a box for each shard of a ledger, with its honest nodes and its liars."""
 
 from math import ceil, sqrt
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
 from ...styles.style import BLUE, GREY, VERMILION
 from . import diagram
 from .plots import Axis, Mark, Plot
-
-if TYPE_CHECKING:
-    from ....models.catalogue.shards import Shards
+lazy from ....models.catalogue.shards import Shards
 
 __all__ = ["shard_boxes"]
 
@@ -19,7 +17,7 @@ _FRAME = np.array([(0, 0), (1, 0), (1, 1), (0, 1), (0, 0), (np.nan, np.nan)])
 _SIZE = np.array([0.88, 0.75])  # of a box, as shares of the distances between the boxes
 
 
-def story(model: "Shards", liars: Any) -> str:
+def story(model: Shards, liars: Any) -> str:
     """Return how many shards have too many liars now, and how often this has happened."""
     fallen = (liars > model.tolerated).sum()
     text = f"Shards with too many liars at step {model.clock}: {fallen} of {len(liars)}"
@@ -27,12 +25,12 @@ def story(model: "Shards", liars: Any) -> str:
     return f"{text}\nSteps with such a shard: {unsafe} of {model.clock}" if model.clock else text
 
 
-def _fits(model: "Shards") -> bool:
+def _fits(model: Shards) -> bool:
     return len(model.places) <= _NODES and len(model.sizes) <= _SHARDS
 
 
 @diagram("Shards", model="shards", fits=_fits, place=0)
-def shard_boxes(model: "Shards") -> Plot:
+def shard_boxes(model: Shards) -> Plot:
     """Boxes are shards, and red diamonds are liars. A shard with a red border has more liars than it tolerates."""
     count, traitors = len(model.sizes), model.scenario.traitors  # liars have the lowest numbers
     columns = ceil(sqrt(1.6 * count))  # boxes in a row

@@ -1,22 +1,20 @@
 """What the diagrams with a bar for each party share: the sides of the parties, and a panel over time."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
 from ....experiments.user_code.model_types import has_network
 from ...styles.style import BLUE, VERMILION
 from .plots import Axis, Mark, Plot, some
-
-if TYPE_CHECKING:
-    from ....models.agreement import AgreementModel
+lazy from ....models.agreement import AgreementModel
 
 __all__ = ["POINTS", "by_step", "course", "sides"]
 
 POINTS = 200  # largest number of points in a line
 
 
-def sides(model: "AgreementModel") -> dict[str, Any]:
+def sides(model: AgreementModel) -> dict[str, Any]:
     """Return the colour of the honest parties and of the traitors, and whether each party is one."""
     assert has_network(model)
     is_traitor = np.isin(np.arange(model.network.n), model.traitors)

@@ -1,7 +1,7 @@
 """Supply and demand in the latest period, and the prices of the deals in each period."""
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -11,9 +11,7 @@ from ...styles.market_curves import limits, side_curves
 from ...styles.style import GREEN, GREY, VERMILION
 from . import diagram
 from .plots import Axis, Mark, Plot, some, ways
-
-if TYPE_CHECKING:
-    from ....models.catalogue.market import Market
+lazy from ....models.catalogue.market import Market
 
 __all__ = ["supply_and_demand"]
 
@@ -23,7 +21,7 @@ _MAX_NAMED_TRAITORS = 3  # in a larger one, only the traitors are named, if ther
 
 
 @diagram("Supply and demand", model="market", place=0, main=True)
-def supply_and_demand(model: "Market") -> list[Plot]:
+def supply_and_demand(model: Market) -> list[Plot]:
     """Curves show what buyers would pay and what sellers need. Theory expects deals where they meet."""
     curve_marks = [*_mark_curves(model)]
     deal_marks = [*_mark_deals(model)]
@@ -53,7 +51,7 @@ def supply_and_demand(model: "Market") -> list[Plot]:
     ]
 
 
-def _describe_deals(model: "Market") -> str:
+def _describe_deals(model: Market) -> str:
     """Return the title of the panel with the deals."""
     broken = model.breached
     title = f"{plural(len(model.deals), 'deal')} in {plural(model.clock, 'period')}"
@@ -69,7 +67,7 @@ def _describe_deals(model: "Market") -> str:
     return title
 
 
-def _mark_curves(model: "Market") -> Iterator[Mark]:
+def _mark_curves(model: Market) -> Iterator[Mark]:
     """Yield the true curves, and the claimed curves if traitors change them. Traitors' units have rings."""
     for buys in (True, False):
         owners, true_worths, claimed_worths = _list_units(model, buys=buys)
@@ -102,7 +100,7 @@ def _mark_curves(model: "Market") -> Iterator[Mark]:
         yield Mark("diamond", "What it claims", VERMILION, claim_points)
 
 
-def _choose_named_units(model: "Market", owners: Any, traitor_units: Any) -> Any:
+def _choose_named_units(model: Market, owners: Any, traitor_units: Any) -> Any:
     """Return the indices of the units on one curve that show their owner's name. No trader is named twice."""
     unit_count = sum(map(len, model.session.worths))
     if unit_count <= _MAX_NAMED_UNITS:
@@ -115,7 +113,7 @@ def _choose_named_units(model: "Market", owners: Any, traitor_units: Any) -> Any
     return candidates[first_of_owner]
 
 
-def _list_units(model: "Market", *, buys: bool) -> tuple[Any, Any, Any]:
+def _list_units(model: Market, *, buys: bool) -> tuple[Any, Any, Any]:
     """Return the owner, the true worth and the claimed worth of each unit of one side, in the order of its curve."""
     session = model.session
     nodes = np.flatnonzero(session.buys == buys).tolist()
@@ -145,7 +143,7 @@ def _build_stairs(amounts: Any) -> Any:
     return np.column_stack([x, y])
 
 
-def _mark_deals(model: "Market") -> Iterator[Mark]:
+def _mark_deals(model: Market) -> Iterator[Mark]:
     """Yield the equilibrium prices and the deals. The deals of a period are spread over its width, in their order."""
     # The period with the index i is drawn from i + 0.5 to i + 1.5.
     period_indices = some(len(model.closes), _MAX_POINTS).tolist()

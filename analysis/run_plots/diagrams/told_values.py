@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable
 from itertools import combinations, groupby
 from math import ceil, isfinite
 from numbers import Real
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from matplotlib import colormaps
 from matplotlib.colors import to_hex
@@ -17,9 +17,7 @@ from ...subjects.held_values import name_orders
 from . import diagram
 from .sketch import Sketch, Stroke, Text
 from .traced_run import ensure_trace, first_of
-
-if TYPE_CHECKING:
-    from ....models.catalogue.generals import Generals
+lazy from ....models.catalogue.generals import Generals
 
 __all__ = ["told_values"]
 
@@ -48,7 +46,7 @@ class _Told(NamedTuple):
 @diagram(
     "Who said what", model="generals", place=0, main=True, on_traitors="The arrows of traitors are thick."
 )
-def told_values(model: "Generals") -> Sketch:
+def told_values(model: Generals) -> Sketch:
     """Each arrow is a message that has arrived, in the colour of its value.
 
     The latest step in which a traitor had two faces stays in the sketch, even if many steps follow.
@@ -159,7 +157,7 @@ def _draw_arrows(
                 sketch.box(label_at, (0.06, 0.04), colours[value], f"{value:.2g}")
 
 
-def _read_latest_steps(run: "Generals", shown: Collection[int], traitors: set[int]) -> dict[int, list[_Told]]:
+def _read_latest_steps(run: Generals, shown: Collection[int], traitors: set[int]) -> dict[int, list[_Told]]:
     """Return the messages between the shown generals in the latest steps, by step and in the order of time.
 
     If no traitor contradicts itself in these steps, the latest step in which one does replaces the earliest of them.

@@ -1,19 +1,14 @@
 """What the pictures of runs with messages share: the recorded messages, and the choice of parties that get a row."""
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING, TypeVar
 
 from ....core.side_effects import guard_repeat
-
-if TYPE_CHECKING:
-    from ....models.messages.base import MessageModel
+lazy from ....models.messages.base import MessageModel
 
 __all__ = ["ensure_trace", "first_of"]
 
-_Model = TypeVar("_Model", bound="MessageModel")
 
-
-def ensure_trace(model: _Model) -> _Model:
+def ensure_trace[Model: MessageModel](model: Model) -> Model:
     """Return a run that has recorded its messages: the run itself, or its repetition up to the same step."""
     if getattr(model.simulation, "trace", None) is not None:
         return model

@@ -1,7 +1,5 @@
 """Trades: the links of a market on which deals were kept, and those on which a deal was broken."""
 
-from typing import TYPE_CHECKING
-
 import numpy as np
 
 from ....models.deals.deal import Ending
@@ -10,19 +8,17 @@ from ...styles.node_link import layout
 from . import diagram
 from .dealings import KINDS, UNUSED, is_small, on_network
 from .plots import Plot
-
-if TYPE_CHECKING:
-    from ....models.catalogue.market import Market
+lazy from ....models.catalogue.market import Market
 
 __all__ = ["trades"]
 
 
-def _fits(model: "Market") -> bool:
+def _fits(model: Market) -> bool:
     return model.scenario.network is not None and is_small(model)
 
 
 @diagram("Who trades with whom", model="market", fits=_fits, place=1)
-def trades(model: "Market") -> Plot:
+def trades(model: Market) -> Plot:
     """Thick links show all deals so far, dashed if one was broken. Signed numbers are the net gains of traitors, and of
     traders who have lost overall. They do not add up to the stolen amount.
     """  # noqa: D205 (the first paragraph is the caption)
@@ -39,7 +35,7 @@ def trades(model: "Market") -> Plot:
     return on_network(model, title, where, ends, list(kinds.values()), terms=[], notes={}, below=gains)
 
 
-def _describe_gains(model: "Market") -> list[str]:
+def _describe_gains(model: Market) -> list[str]:
     """Return a text for each trader. It is empty unless the trader has made a loss, or is a traitor."""
     texts = []
     for node, gain in enumerate(model.gains().round(9).tolist()):

@@ -1,7 +1,7 @@
 """Votes: who gains from a treaty, who votes for it, and who has ratified it."""
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 
@@ -11,9 +11,7 @@ from ...styles.style import BLUE, GREEN, GREY, VERMILION
 from . import diagram
 from .plots import NAMED, Axis, Mark, Plot, names_of, some
 from .traced_run import ensure_trace
-
-if TYPE_CHECKING:
-    from ....models.catalogue.treaty import Treaty
+lazy from ....models.catalogue.treaty import Treaty
 
 __all__ = ["votes"]
 
@@ -21,7 +19,7 @@ _MAX_ROWS = 100
 
 
 @diagram("Votes", model="treaty", place=0, main=True)
-def votes(model: "Treaty") -> Plot:
+def votes(model: Treaty) -> Plot:
     """Rows are countries: what they gain from the draft, how they vote, and what they have ratified."""
     model = ensure_trace(model)
     setup = model.party_setup
@@ -81,7 +79,7 @@ def votes(model: "Treaty") -> Plot:
     return Plot(_compose_title(model), x_axis, y_axis, marks)
 
 
-def _compose_title(model: "Treaty") -> str:
+def _compose_title(model: Treaty) -> str:
     """Return how many countries have ratified, how many approve of draft 0, and how many votes are needed."""
     setup = model.party_setup
     deals = model.deals
@@ -92,7 +90,7 @@ def _compose_title(model: "Treaty") -> str:
     return f"Step {model.clock}: {summary}; {setup.approving(0)} approve, {needed} needed"
 
 
-def _read_traitor_votes(model: "Treaty") -> dict[int, list[Any]]:
+def _read_traitor_votes(model: Treaty) -> dict[int, list[Any]]:
     """Return the drafts that each traitor has voted for, in the messages that have arrived.
 
     They are read from the trace, because the state of a traitor does not show what it has sent.

@@ -1,13 +1,9 @@
 """Deadlock: what each process did in the latest rounds."""
 
-from typing import TYPE_CHECKING
-
 from ...styles.style import BLUE, GREY, PURPLE, VERMILION
 from . import diagram
 from .sketch import Sketch, Text
-
-if TYPE_CHECKING:
-    from ....models.catalogue.deadlock import Deadlock
+lazy from ....models.catalogue.deadlock import Deadlock
 
 __all__ = ["waiting"]
 
@@ -15,7 +11,7 @@ _PROCESSES = 40  # largest number of rows
 _COLOURS = {"waits": GREY, "gives back": VERMILION, "finished": BLUE, "acts alone": PURPLE}
 
 
-def rounds_of(model: "Deadlock") -> dict[str, list[str]]:
+def rounds_of(model: Deadlock) -> dict[str, list[str]]:
     """Return what the processes did, by the name of the round."""
     first, kinds = model.clock - len(model.rounds) + 1, [*_COLOURS]
     rounds = [[kinds[state] for state in states.tolist()] for states in model.rounds]
@@ -27,7 +23,7 @@ def rounds_of(model: "Deadlock") -> dict[str, list[str]]:
 @diagram(
     "Rounds", model="deadlock", fits=lambda model: model.scenario.processes <= _PROCESSES, place=0, main=True
 )
-def waiting(model: "Deadlock") -> Sketch:
+def waiting(model: Deadlock) -> Sketch:
     """Columns are rounds. A process waits for the next one, gives back its resource, or has finished."""
     rounds, processes = rounds_of(model), model.scenario.processes
     finished = [*rounds.values()][-1].count("finished")

@@ -10,7 +10,9 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, replace
 from math import inf
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+lazy import matplotlib as mpl
 
 from ....core.errors import InputError
 from ....core.side_effects import guard_repeat
@@ -20,10 +22,12 @@ from ...labels import heading, number, party_name, plural
 from ...subjects.model_types import has_simulation
 from .content import Content
 from .lines import INCIDENTS, Line, latest_lines, lines_of
-
-if TYPE_CHECKING:
-    from ....models.messages.base import MessageModel
-    from ...styles.style import Page
+lazy from ....core.whole_files import replace_file
+lazy from ....models.messages.base import MessageModel
+lazy from ...styles.lettering import keep_as_text
+lazy from ...styles.style import Page, style
+lazy from .sheet import Sheet
+lazy from .text import Page as TextPage
 
 __all__ = ["MOST_IN_FILE", "Line", "SequenceChart"]
 
@@ -60,7 +64,7 @@ class SequenceChart(Content):
     """
 
     @classmethod
-    def of(cls, model: AgreementModel) -> "SequenceChart":
+    def of(cls, model: AgreementModel) -> SequenceChart:
         """Return the chart of a finished run.
 
         The method repeats the run to record its messages, unless the run already follows a recorded `Schedule`.
@@ -95,7 +99,7 @@ class SequenceChart(Content):
         return cls(lines, parties, traitors, tuple(notes), _title(model), _labels(model, parties))
 
     @classmethod
-    def latest(cls, model: AgreementModel, most: int = _MOST) -> "SequenceChart":
+    def latest(cls, model: AgreementModel, most: int = _MOST) -> SequenceChart:
         """Return a chart of the latest events of a run that records its messages, with at most `most` lines.
 
         The run may still be in progress. The method reads only the end of the trace, so it is fast even for long runs.
@@ -106,7 +110,7 @@ class SequenceChart(Content):
         parties = _taking_part(lines)
         return cls(lines, parties, traitors, (_HOW,), labels=_labels(model, parties))
 
-    def between(self, start: float = 0.0, end: float = inf) -> "SequenceChart":
+    def between(self, start: float = 0.0, end: float = inf) -> SequenceChart:
         """Return the part of the chart from time `start` to time `end`, both included.
 
         Raises
@@ -135,7 +139,7 @@ class SequenceChart(Content):
                 names = [self.name(party) for party in latest.parties]
                 yield " ".join(["at the top:", *names, latest.text, f"since time {number(latest.time)}"])
 
-    def cut(self, most: int = _MOST) -> "SequenceChart":
+    def cut(self, most: int = _MOST) -> SequenceChart:
         """Return the chart, shortened to at most `most` lines.
 
         The short chart has the first lines, about twice as many last lines, and all decisions. It also has all crashes,
@@ -177,9 +181,7 @@ class SequenceChart(Content):
         encoding
             Encoding of the terminal. If it has no line-drawing characters, ASCII characters replace them.
         """
-        from .text import Page
-
-        drawn = "\n".join(Page(self, width).rows())
+        drawn = "\n".join(TextPage(self, width).rows())
         try:
             drawn.encode(encoding)
         except UnicodeEncodeError:
@@ -188,12 +190,8 @@ class SequenceChart(Content):
 
     # In print -----------------------------------------------------------------------------------
 
-    def figure(self, width: float | None = None) -> "Page":
+    def figure(self, width: float | None = None) -> Page:
         """Return the chart as a figure. Its default width in inches is between a journal's column and its page."""
-        from ...styles.lettering import keep_as_text
-        from ...styles.style import Page, style
-        from .sheet import Sheet
-
         with style():
             sheet = Sheet(self, width)
             figure = Page(figsize=(sheet.width, sheet.height))
@@ -215,10 +213,6 @@ class SequenceChart(Content):
         InputError
             If the file has another suffix.
         """
-        import matplotlib as mpl
-
-        from ....core.whole_files import replace_file
-
         path = Path(path)
         if path.suffix not in _FORMATS:
             raise InputError(f"{path}: a chart is written as {', '.join(_FORMATS)}", f"use {path.stem}.svg")
@@ -244,7 +238,7 @@ def _labels(model: AgreementModel, parties: Iterable[int]) -> dict[int, str]:
     return {party: model.label(party) for party in parties}
 
 
-def _under_way(model: "MessageModel") -> int:
+def _under_way(model: MessageModel) -> int:
     return sum(event[3] >= 0 and event[3] != event[2] for event in model.simulation.pending())
 
 

@@ -18,7 +18,7 @@ class EventMark(NamedTuple):
     marker: str
 
 
-MARKS = {
+MARKS: dict[str, EventMark] = {
     "start": EventMark("start", "○", "o"),
     "timer": EventMark("timer", "◷", "s"),
     "decision": EventMark("decides", "◆", "D"),

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from heapq import merge
 from itertools import chain, islice, product
 from operator import attrgetter
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from ....agents.messages.machine import Commit, Decide, Effect, Lead, Restart, Return, Send, Stop
 from ....core.parameters import get_public_name
@@ -17,9 +17,7 @@ from ....models.messages.channels import Row
 from ....models.messages.channels.partition import Partition
 from ....models.messages.simulation import START, TIMER, Choice
 from ...labels import number
-
-if TYPE_CHECKING:
-    from ....models.messages.base import MessageModel
+lazy from ....models.messages.base import MessageModel
 
 __all__ = ["CAME", "FALLS", "INCIDENTS", "Line", "latest_lines", "lines_of"]
 
@@ -80,7 +78,7 @@ class Line(NamedTuple):
         return self.text if self.detail is None else self.detail
 
 
-def lines_of(run: "MessageModel", lost: bool) -> tuple[Line, ...]:
+def lines_of(run: MessageModel, lost: bool) -> tuple[Line, ...]:
     """Return the lines of a run that records its messages.
 
     The run needs the attribute `simulation`. `lost` includes messages that never arrived. The run must then follow a
@@ -98,7 +96,7 @@ def lines_of(run: "MessageModel", lost: bool) -> tuple[Line, ...]:
     return tuple(_add_outages(merged_lines))
 
 
-def latest_lines(run: "MessageModel", most: int) -> tuple[Line, ...]:
+def latest_lines(run: MessageModel, most: int) -> tuple[Line, ...]:
     """Return at most `most` latest lines. The function reads only the end of the trace, so it is fast for long runs."""
     assert run.simulation.trace is not None
     events = (entry for entry in reversed(run.simulation.trace) if isinstance(entry, Choice))
@@ -165,7 +163,7 @@ def _build_result_line(event: Choice, effect: Effect) -> Line | None:
     return Line(event.time, kind, (event.node,), text, detail=detail)
 
 
-def _find_lost_messages(run: "MessageModel") -> dict[int, list[Line]]:
+def _find_lost_messages(run: MessageModel) -> dict[int, list[Line]]:
     """Return the messages that never arrived. Each key is the number of events before these messages were sent."""
     assert run.script is not None
     # The script follows the run's schedule. `sent` lists all events that were scheduled, and `happened` those that
@@ -213,7 +211,7 @@ def _add_outages(lines: Iterable[Line]) -> Iterator[Line]:
 # Partitions -------------------------------------------------------------------------------------------------
 
 
-def _add_partitions(lines: Sequence[Line], run: "MessageModel") -> Iterable[Line]:
+def _add_partitions(lines: Sequence[Line], run: MessageModel) -> Iterable[Line]:
     """Return the lines, and the partitions that began or ended since the first line.
 
     A partition comes before all other lines with the same time, because it stops the messages that are sent then.

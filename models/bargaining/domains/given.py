@@ -35,7 +35,7 @@ def _bargain(given: Any) -> Bargain:
         )
     try:
         table = np.asarray(given, dtype=np.float64)
-    except (TypeError, ValueError, OverflowError):
+    except TypeError, ValueError, OverflowError:
         table = np.empty(0)
     if table.ndim != 2 or not table.size:
         raise InputError(

@@ -67,4 +67,6 @@ class Items(Domain):
         points = (taken * self.first).sum(axis=1), ((self.counts - taken) * self.second).sum(axis=1)
         reservation = one_each("reservation", self.reservation, 2)
         discount = one_each("discount", self.discount, 2)
-        return Bargain(space, [*map(Profile, points, reservation, discount, ("first", "second"))], str(self))
+        return Bargain(
+            space, [*map(Profile, points, reservation, discount, ("first", "second"), strict=True)], str(self)
+        )

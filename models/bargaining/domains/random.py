@@ -71,7 +71,7 @@ class Random(Domain):
     discount: Discount = 1.0
 
     @model_validator(mode="after")
-    def _can_be(self) -> "Random":
+    def _can_be(self) -> Random:
         outcomes = self._space().require_room().size
         if outcomes * self.parties > 4 * MOST_OUTCOMES:
             raise InputError(
@@ -112,7 +112,9 @@ class Random(Domain):
             values = _rescale_issues(rng.random((self.parties, self.issues, self.levels)))[0]
             utilities = self._opposed(space, weights, values)
             if utilities is not None:
-                return Bargain(space, list(map(Profile, utilities, reservation, discount)), str(self))
+                return Bargain(
+                    space, list(map(Profile, utilities, reservation, discount, strict=True)), str(self)
+                )
         raise InputError(
             f"none of {_DRAWS} draws allows opposition={self.opposition:g}",
             "use a smaller opposition, more levels, or fewer parties",

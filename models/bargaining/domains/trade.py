@@ -100,7 +100,7 @@ class Trade(GridDomain):
         return serialised(value, usual)
 
     @model_validator(mode="after")
-    def _ordered(self) -> "Trade":
+    def _ordered(self) -> Trade:
         if is_complete():  # `domain.high` can follow `domain.low`
             _ = self.ends
         return self
@@ -250,7 +250,7 @@ class Trade(GridDomain):
         }
         return [made[key] for key in keys]
 
-    def example(self) -> "Trade":
+    def example(self) -> Trade:
         """Return the domain with random limits in place of those from an attribute, so that `build` works."""
         low, high = self.ends
         drawn = {"value": None, "cost": None, "low": low, "high": high}

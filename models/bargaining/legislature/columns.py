@@ -10,7 +10,7 @@ __all__ = ["DEALS", "PARTIES", "RUNS", "STEPS"]
 
 _declare_dollars = partial(Column, "float64", "dollars")
 
-RUNS = {
+RUNS: dict[str, Column] = {
     "nodes": Column("int64", "members", "number of members"),
     "needed": Column("int64", "votes", "number of votes that pass a proposal"),
     "ended": Column.of_text(
@@ -49,7 +49,7 @@ RUNS = {
         "sum of the shares, discounted to the first round; 0 if the dollar was not divided"
     ),
 }
-STEPS = {
+STEPS: dict[str, Column] = {
     "disagreement": Column(
         "float64",
         "votes",
@@ -60,7 +60,7 @@ STEPS = {
         "share that the latest proposer proposed for itself; missing before the first proposal"
     ),
 }
-PARTIES = {
+PARTIES: dict[str, Column] = {
     "party": PARTY_POSITION,
     "label": Column.of_text("name of the node"),
     "share": _declare_dollars("share of the member in the latest proposal; 0 before the first proposal"),
@@ -70,7 +70,7 @@ PARTIES = {
         "share that the member expects before the first round, if all play the equilibrium"
     ),
 }
-DEALS = {
+DEALS: dict[str, Column] = {
     **deal_outcomes(Column.of_text("share of each member that gets something; empty if no proposal passed")),
     "proposer_label": Column.of_text("name of the proposer; empty if no proposal passed"),
     "proposer_share": RUNS["proposer_share"],

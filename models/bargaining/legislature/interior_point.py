@@ -66,7 +66,7 @@ def restricted_equilibrium(
         gap = gaps.max()
         error = max(gap, abs(value_error).max(), abs(cost_error).max(), abs(total - 1).max())
         if error < best[0]:
-            best = error, v, x / total[owners]
+            best = float(error), v, x / total[owners]
         if error < precision or gap < 1e-3 * precision:
             break
         # After a short step, or far from condition 1, the point first returns to the path.

@@ -21,7 +21,7 @@ __all__ = ["PROPERTIES", "Account", "Proposal", "judge"]
 
 _ROUNDING = 1e-9
 
-PROPERTIES = (
+PROPERTIES: tuple[Property, ...] = (
     Property(
         "agreement",
         Kind.LIVENESS,

@@ -30,7 +30,7 @@ class PerMember(Parameters):
     model_config = ConfigDict(extra="allow")
 
     @classmethod
-    def given(cls, choice: Any) -> "PerMember":
+    def given(cls, choice: Any) -> PerMember:
         """Return the numbers that a list, a mapping, a series, a text form or the result of `canonical` describes."""
         choice = text_to_value(choice.strip()) if isinstance(choice, str) else choice
         if isinstance(choice, PerMember):

@@ -114,7 +114,7 @@ class LegislatureScenario(PartyScenario):
         return {**given, "network": f"complete(n={n})"} if n else given
 
     @model_validator(mode="after")
-    def _fits(self) -> "LegislatureScenario":
+    def _fits(self) -> LegislatureScenario:
         """Check everything that can be checked before a run."""
         scale_of([*self.weights.by_name.values()])
         if not all(0 < discount <= 1 for discount in self.discounts.by_name.values()):

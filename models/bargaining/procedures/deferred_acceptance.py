@@ -12,7 +12,7 @@ partners. Stable deals need not have the greatest total gain. A receiver can gai
 
 from collections import Counter
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, ClassVar, Literal
+from typing import ClassVar, Literal
 
 from pydantic import Field
 
@@ -27,11 +27,9 @@ from ..liars import Lying
 from ..session import Table
 from ..stable_deals import draw_lots, find_efficient_outcomes, find_stable_deals, has_two_sides
 from . import Stepwise
-
-if TYPE_CHECKING:
-    from ...catalogue.negotiation import Negotiation
-    from ..scenario import NegotiationScenario
-    from ..seating import Seating
+lazy from ...catalogue.negotiation import Negotiation
+lazy from ..scenario import NegotiationScenario
+lazy from ..seating import Seating
 
 __all__ = ["DeferredAcceptance"]
 
@@ -49,7 +47,7 @@ class DeferredAcceptance(Stepwise):
         description="side that proposes, in the order of the domain; in trade, the buyers are first",
     )
 
-    def check_market(self, scenario: "NegotiationScenario", seating: "Seating") -> None:
+    def check_market(self, scenario: NegotiationScenario, seating: Seating) -> None:
         """Raise InputError unless the market has two sides, and traitors leave the offers to the procedure."""
         if seating.roles is None:
             first, second = (seating.whole.names or ("ROLE", "OTHER"))[:2]
@@ -74,7 +72,7 @@ class DeferredAcceptance(Stepwise):
                     f"conduct={lie} changes offers, but procedure={self} makes them", "use bluff"
                 )
 
-    def idle_settings(self, scenario: "NegotiationScenario", seating: "Seating") -> list[Caution]:
+    def idle_settings(self, scenario: NegotiationScenario, seating: Seating) -> list[Caution]:
         """Return a caution for each setting that matters only if parties haggle."""
         idle = [name for name in _IDLE if name in scenario.find_changed()]
         if any(profile.discount < 1 for profile in seating.whole.profiles):
@@ -93,7 +91,7 @@ class DeferredAcceptance(Stepwise):
         """Close a session that has no rivals."""
         self._match_parties([table], [1] * (max(table.nodes) + 1), [0])
 
-    def clear(self, model: "Negotiation") -> Sequence[Table]:
+    def clear(self, model: Negotiation) -> Sequence[Table]:
         """Close all sessions of a `Negotiation` together, and return them."""
         self.check_market(model.scenario, model.seating)  # a random network can lack two sides in some runs
         tables: Sequence[Table] = model.tables

@@ -10,6 +10,10 @@ from ..history import Ending, History
 from ..task import NEVER, Task
 from .claims import Claims, are_witnesses_believed
 from .layout import MAX_LIE, Servers, Spread, Truth, Values, build_truth, get_trim, order_by_first_hearing
+lazy from .opinions import average_opinions
+lazy from .signatures import spread_signatures
+lazy from .tallies import tally_spread
+lazy from .votes import spread_votes
 
 __all__ = ["play_on_arrays"]
 
@@ -46,8 +50,6 @@ def play_on_arrays(task: Task, max_rounds: int) -> History | None:
 
 
 def _play_opinions(task: Task, servers: Servers, truth: Truth, claims: Claims) -> History:
-    from .opinions import average_opinions
-
     opening = np.where(task.is_witness, task.tabulate_observations().T, task.guesses.T)
     opening = np.where(servers.last_rounds >= servers.first_round, opening, np.nan)
     opinions = np.ascontiguousarray(np.hstack([opening, claims.prices.T]))
@@ -73,8 +75,6 @@ def _play_opinions(task: Task, servers: Servers, truth: Truth, claims: Claims) -
 
 
 def _play_records(task: Task, servers: Servers, truth: Truth, claims: Claims) -> History | None:
-    from .tallies import tally_spread
-
     spread = _spread_prices(task, servers, truth, claims)
     if spread is None:
         return None
@@ -94,9 +94,6 @@ def _play_records(task: Task, servers: Servers, truth: Truth, claims: Claims) ->
 
 def _spread_prices(task: Task, servers: Servers, truth: Truth, claims: Claims) -> Spread | None:
     """Verify the evidence, and let the accepted prices spread. Return None if true evidence is rejected."""
-    from .signatures import spread_signatures
-    from .votes import spread_votes
-
     shape = len(task.prices), task.network.n
     spread = Spread(
         entries=np.full(shape, np.nan),

@@ -28,6 +28,7 @@ from .layout import (
 from .means import Means
 from .planned_lies import PlannedLies, can_plan_lies
 from .post import ArrayPost
+lazy from .forecasts import Traffic, forecast_rounds
 
 __all__ = ["ArrayRounds"]
 
@@ -112,8 +113,6 @@ class ArrayRounds:
 
     def _play_leap(self, rounds: int) -> bool:
         """Play several rounds, or until the end. Return False without a change if sums of prices could overflow."""
-        from .forecasts import Traffic, forecast_rounds
-
         history, post = self.history, self._post
         plan = PlannedLies(self.task, self._quotes, history.audit, history.clock, rounds)
         present_prices = np.concatenate([self._opinions, post.latest])

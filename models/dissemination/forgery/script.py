@@ -41,7 +41,7 @@ class Script:
         """Return the messages for a listener."""
         return [mail for part in _ORDER for mail in self._messages.get((part, listener), ())]
 
-    def list_renewed_messages(self, listener: int, current: "Script") -> list[Mail]:
+    def list_renewed_messages(self, listener: int, current: Script) -> list[Mail]:
         """Return the messages for a listener. New ones of `current` replace those of their part and topic."""
         messages = []
         for part in _ORDER:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from math import isnan
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from ....agents.merkle.ledger import Ledger
 from ....agents.messages.mail import Mail
@@ -15,9 +15,7 @@ from .entries import read_ledger_price
 from .interface import give_common_knowledge, list_server_topics
 from .stage import ServerStage
 from .stand_ins import StandIns
-
-if TYPE_CHECKING:
-    from ....agents.party.model_types import ServerModel
+lazy from ....agents.party.model_types import ServerModel
 
 __all__ = ["ServerCast"]
 

@@ -27,7 +27,7 @@ class Endowment(Parameters, ABC):
         """
         return False
 
-    def on(self, network: Network) -> "Endowment":
+    def on(self, network: Network) -> Endowment:
         """Return the endowment for the parties of a network. Most endowments do not depend on the network."""
         return self
 

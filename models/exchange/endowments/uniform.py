@@ -20,7 +20,7 @@ class Uniform(Endowment):
     high: float = Field(10.0, description="upper end of the interval")
 
     @model_validator(mode="after")
-    def _ordered(self) -> "Uniform":
+    def _ordered(self) -> Uniform:
         if self.low >= self.high:
             raise InputError(f"low={self.low:g} must be less than high={self.high:g}")
         return self

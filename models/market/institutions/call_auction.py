@@ -117,7 +117,7 @@ def _collect_orders(session: Session) -> tuple[list[Order], list[Order]]:
     lots = session.turns.permutation(len(owners))  # the stable sort below then breaks ties at random
     owners, prices = owners[lots], prices[lots]
     if session.can_fail or session.offers is not None:  # only traitors change their orders
-        prices = np.array([*map(session.seal, owners.tolist(), prices.tolist())])
+        prices = np.array([*map(session.seal, owners.tolist(), prices.tolist(), strict=True)])
 
     buys = session.buys[owners]
     is_given = ~np.isnan(prices)

@@ -37,6 +37,7 @@ from ....core.loop_cache import Loops
 from ..order_book import LocalBook, OrderBook
 from ..session import BLOCK, Session
 from . import Institution
+lazy from .. import local_loop
 
 __all__ = ["ContinuousDoubleAuction"]
 
@@ -97,8 +98,6 @@ class ContinuousDoubleAuction(Institution):
         if forms is None:
             _process_shouts(session, self._create_book(session))
         elif is_local:
-            from .. import local_loop
-
             local_loop.run_period(session, forms, clear=self.clear)
         else:
             session.run_compiled_period(forms, clear=self.clear)

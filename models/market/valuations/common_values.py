@@ -54,7 +54,7 @@ class CommonValues(Drawn):
     redraw: Redraw = False
 
     @model_validator(mode="after")
-    def _ordered(self) -> "CommonValues":
+    def _ordered(self) -> CommonValues:
         if self.low >= self.high:
             raise InputError(f"low={self.low:g} must be less than high={self.high:g}")
         most = min(self.low, (self.high - self.low) / 2)

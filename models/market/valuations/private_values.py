@@ -60,7 +60,7 @@ class PrivateValues(Drawn):
     redraw: Redraw = False
 
     @model_validator(mode="after")
-    def _ordered(self) -> "PrivateValues":
+    def _ordered(self) -> PrivateValues:
         for name, amount in (("low", self.low), ("cost", self.cost)):
             if amount >= self.high:
                 raise InputError(f"{name}={amount:g} must be less than high={self.high:g}")

@@ -49,7 +49,7 @@ class Uniform(Drawn):
     redraw: Redraw = False
 
     @model_validator(mode="after")
-    def _ordered(self) -> "Uniform":
+    def _ordered(self) -> Uniform:
         if self.low >= self.high:
             raise InputError(f"low={self.low:g} must be less than high={self.high:g}")
         units = (self.buyers + self.sellers) * self.units

@@ -63,7 +63,7 @@ class Leaving(Institution):
 
     same_to_all: ClassVar[bool] = False
 
-    def begin(self, links: Links, lots: np.random.Generator) -> "_Leaving":
+    def begin(self, links: Links, lots: np.random.Generator) -> _Leaving:
         """Start a run of the institution, in which all alternatives are 0 at first."""
         return _Leaving(links, self.damping, self.tolerance)
 

@@ -47,7 +47,7 @@ class Replacement(Institution):
 
     same_to_all: ClassVar[bool] = True
 
-    def begin(self, links: Links, lots: np.random.Generator) -> "_Replacing":
+    def begin(self, links: Links, lots: np.random.Generator) -> _Replacing:
         """Start a run of the institution, in which parties know their equilibrium values."""
         return _Replacing(links, lots, self.discount, self.rounds)
 

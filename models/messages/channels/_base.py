@@ -70,15 +70,15 @@ class Channel(Parameters, ABC):
     def check(self, n: int) -> None:
         """Raise InputError if the channel names parties that are not among 0..n-1."""
 
-    def with_network(self, network: Network) -> "Channel":
+    def with_network(self, network: Network) -> Channel:
         """Return this channel for the network of a run. Models call this method before `among`."""
         return self
 
-    def among(self, servers: int, parties: int) -> "Channel":
+    def among(self, servers: int, parties: int) -> Channel:
         """Return this channel for a given number of parties, of which the first `servers` are servers."""
         return self
 
-    def following(self, led: Sequence[tuple[float, int, int]]) -> "Channel":
+    def following(self, led: Sequence[tuple[float, int, int]]) -> Channel:
         """Return this channel for one run.
 
         `led` is the run's history of leaders: the time, party and term of each leader. It grows during the run.
@@ -86,11 +86,11 @@ class Channel(Parameters, ABC):
         return self
 
     @cached_property
-    def alone(self) -> "Row":
+    def alone(self) -> Row:
         """The row that consists only of this channel."""
         return Row(stages=(self,))
 
-    def __add__(self, other: "Channel") -> "Row":
+    def __add__(self, other: Channel) -> Row:
         """Return this channel followed by another."""
         return Row(stages=(*Row.of(self).stages, *Row.of(other).stages))
 
@@ -101,7 +101,7 @@ class Row(Channel):
     stages: tuple[Channel, ...] = Field(description="channels, in the order in which they apply")
 
     @classmethod
-    def of(cls, channel: Channel) -> "Row":
+    def of(cls, channel: Channel) -> Row:
         """Return a channel as a row, because only a row adds the default delay if no channel sets a delay."""
         return channel if isinstance(channel, Row) else channel.alone
 
@@ -146,13 +146,13 @@ class Row(Channel):
         for stage in self.stages:
             stage.check(n)
 
-    def with_network(self, network: Network) -> "Row":
+    def with_network(self, network: Network) -> Row:
         return Row(stages=tuple(stage.with_network(network) for stage in self.stages))
 
-    def among(self, servers: int, parties: int) -> "Row":
+    def among(self, servers: int, parties: int) -> Row:
         return Row(stages=tuple(stage.among(servers, parties) for stage in self.stages))
 
-    def following(self, led: Sequence[tuple[float, int, int]]) -> "Row":
+    def following(self, led: Sequence[tuple[float, int, int]]) -> Row:
         return Row(stages=tuple(stage.following(led) for stage in self.stages))
 
     @property

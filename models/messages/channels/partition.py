@@ -59,7 +59,7 @@ class Partition(Border, WithNodes):
     )
 
     @model_validator(mode="after")
-    def _parts(self) -> "Partition":
+    def _parts(self) -> Partition:
         if not self.groups or not all(self.groups):
             raise InputError(
                 f"groups={_format_groups(self.groups)} separate no parties",

@@ -35,7 +35,7 @@ class Uniform(Channel):
     )
 
     @model_validator(mode="after")
-    def _ordered(self) -> "Uniform":
+    def _ordered(self) -> Uniform:
         if self.low > self.high:
             raise InputError(
                 f"low={self.low:g} must be at most high={self.high:g}", "use a smaller low or a greater high"

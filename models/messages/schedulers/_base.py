@@ -1,14 +1,12 @@
 """The base class of schedulers, and the definitions that they share."""
 
 from abc import ABC, abstractmethod
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import Any, Protocol
 
 import numpy as np
 
 from ....core.parameters import Parameters
-
-if TYPE_CHECKING:
-    from ..simulation import Simulation
+lazy from ..simulation import Simulation
 
 __all__ = ["Event", "Queue", "Scheduler"]
 
@@ -45,7 +43,7 @@ class Scheduler(Parameters, ABC):
     """Base class of the policies that choose the next event."""
 
     @abstractmethod
-    def queue(self, simulation: "Simulation", rng: np.random.Generator) -> Queue:
+    def queue(self, simulation: Simulation, rng: np.random.Generator) -> Queue:
         """Return an empty queue that orders events by this policy.
 
         Parameters

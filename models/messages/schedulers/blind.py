@@ -16,7 +16,7 @@ References
 """
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 import numpy as np
 from pydantic import Field
@@ -25,9 +25,7 @@ from ....core.errors import InputError
 from ....core.nodes import Node, WithNodes
 from ..pool import Pool, drawn
 from . import Event, Queue, Scheduler
-
-if TYPE_CHECKING:
-    from ..simulation import Simulation
+lazy from ..simulation import Simulation
 
 __all__ = ["Blind"]
 
@@ -54,13 +52,13 @@ class Blind(Scheduler, WithNodes):
                     owners=["blind"],
                 )
 
-    def queue(self, simulation: "Simulation", rng: np.random.Generator) -> Queue:
+    def queue(self, simulation: Simulation, rng: np.random.Generator) -> Queue:
         """Return a pool in which the victims' messages come last."""
         return _Starved(simulation, rng, frozenset(self.find_ids(self.victims)))
 
 
 class _Starved(Pool):
-    def __init__(self, simulation: "Simulation", rng: np.random.Generator, victims: frozenset[int]) -> None:
+    def __init__(self, simulation: Simulation, rng: np.random.Generator, victims: frozenset[int]) -> None:
         super().__init__(simulation, rng)
         self.victims = victims
         self._fed: list[Event] = []

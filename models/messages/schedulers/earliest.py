@@ -15,14 +15,11 @@ References
 from collections.abc import Iterator
 from functools import partial
 from heapq import heappop, heappush
-from typing import TYPE_CHECKING
 
 import numpy as np
 
 from . import Event, Queue, Scheduler
-
-if TYPE_CHECKING:
-    from ..simulation import Simulation
+lazy from ..simulation import Simulation
 
 __all__ = ["Earliest"]
 
@@ -30,7 +27,7 @@ __all__ = ["Earliest"]
 class Earliest(Scheduler):
     """Choose the event with the earliest time."""
 
-    def queue(self, simulation: "Simulation", rng: np.random.Generator) -> Queue:
+    def queue(self, simulation: Simulation, rng: np.random.Generator) -> Queue:
         """Return a heap that orders events by time."""
         return _Heap()
 

@@ -20,16 +20,13 @@ References
 from collections import deque
 from collections.abc import Hashable, Iterator
 from heapq import heappop, heappush
-from typing import TYPE_CHECKING
 
 import numpy as np
 
 from ....agents.messages.machine import Message
 from ..pool import Pool
 from . import Event, Queue, Scheduler
-
-if TYPE_CHECKING:
-    from ..simulation import Simulation
+lazy from ..simulation import Simulation
 
 __all__ = ["Omniscient"]
 
@@ -39,13 +36,13 @@ _Opinion = tuple[int, type[Message], Hashable, Hashable]  # recipient, kind, rou
 class Omniscient(Scheduler):
     """Deliver the message whose value the recipient has received least often."""
 
-    def queue(self, simulation: "Simulation", rng: np.random.Generator) -> Queue:
+    def queue(self, simulation: Simulation, rng: np.random.Generator) -> Queue:
         """Return a pool in which the least received value comes first."""
         return _Balanced(simulation, rng)
 
 
 class _Balanced(Pool):
-    def __init__(self, simulation: "Simulation", rng: np.random.Generator) -> None:
+    def __init__(self, simulation: Simulation, rng: np.random.Generator) -> None:
         super().__init__(simulation, rng)
         self._heard: dict[_Opinion, int] = {}
         self._waiting: dict[_Opinion, deque[Event]] = {}  # without empty queues

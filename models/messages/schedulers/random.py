@@ -15,15 +15,12 @@ References
 """
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 import numpy as np
 
 from ..pool import Pool, drawn
 from . import Event, Queue, Scheduler
-
-if TYPE_CHECKING:
-    from ..simulation import Simulation
+lazy from ..simulation import Simulation
 
 __all__ = ["Random"]
 
@@ -31,13 +28,13 @@ __all__ = ["Random"]
 class Random(Scheduler):
     """Choose uniformly among the pending messages."""
 
-    def queue(self, simulation: "Simulation", rng: np.random.Generator) -> Queue:
+    def queue(self, simulation: Simulation, rng: np.random.Generator) -> Queue:
         """Return a pool that draws uniformly."""
         return _Shuffled(simulation, rng)
 
 
 class _Shuffled(Pool):
-    def __init__(self, simulation: "Simulation", rng: np.random.Generator) -> None:
+    def __init__(self, simulation: Simulation, rng: np.random.Generator) -> None:
         super().__init__(simulation, rng)
         self._ready: list[Event] = []
 

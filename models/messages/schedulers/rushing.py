@@ -18,16 +18,12 @@ References
 
 from collections.abc import Iterator
 from heapq import heappop, heappush
-from typing import TYPE_CHECKING
 
 import numpy as np
 
 from ....agents.messages.faulty_machine import Puppet
-from ..simulation import START
+from ..simulation import START, Simulation
 from . import Event, Queue, Scheduler
-
-if TYPE_CHECKING:
-    from ..simulation import Simulation
 
 __all__ = ["Rushing"]
 
@@ -38,13 +34,13 @@ _HONEST, _TRAITORS_START, _TRAITORS_HEAR, _TRAITORS_ACT = range(4)
 class Rushing(Scheduler):
     """Order events by time, with the traitors last."""
 
-    def queue(self, simulation: "Simulation", rng: np.random.Generator) -> Queue:
+    def queue(self, simulation: Simulation, rng: np.random.Generator) -> Queue:
         """Return a heap in which traitors receive early and act late."""
         return _Rushed(simulation)
 
 
 class _Rushed:
-    def __init__(self, simulation: "Simulation") -> None:
+    def __init__(self, simulation: Simulation) -> None:
         self.simulation = simulation
         self._events: list[tuple[float, int, int, Event]] = []
 

@@ -4,16 +4,14 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any, Final
+from typing import Annotated, Any, Final
 
 from pydantic import BeforeValidator, Field
 
 from ....core.errors import InputError, UnknownNameError, shorten_text
+from ....core.frame_types import AnySeries, Frame
 from ....core.text_form import written
 from ...spreadsheets.decimals import is_amount
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["FRAME", "Asked", "Columns", "Nobody", "Source", "Target", "Weight", "advice", "texts"]
 
@@ -111,7 +109,7 @@ class Columns:
     """
 
     file: Path
-    table: "pd.DataFrame"
+    table: Frame
     header: Sequence[str] | None
     place: Callable[[int], str]
     asked: Asked
@@ -202,7 +200,7 @@ def advice(file: Path, asked: Asked, source: str | int, targets: Sequence[str | 
     return f'network="file({arguments})"'
 
 
-def texts(column: "pd.Series[Any]") -> "pd.Series[Any]":
+def texts(column: AnySeries) -> AnySeries:
     """Return the entries of a column as names. Programs write the number 5 as 5.0 if another entry is missing."""
     has_only_integers = column.dtype.kind in "iu" and not column.hasnans
     if has_only_integers:

@@ -4,14 +4,12 @@ A cross table lacks the parties who name nobody or whom nobody names. Its sides 
 resemble an edge list, a network with two modes, or a matrix with numbered rows.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import numpy as np
 from scipy.sparse import issparse
+lazy import pandas as pd
 
 from ....core.errors import SettingWarning
 from ....core.user_line import warn_at_user_line
@@ -19,11 +17,7 @@ from ..frame_axes import could_be_positions, list_ids, warn_of_partial_ids
 from .columns import FRAME
 from .edges import as_numbers
 from .matrix_gaps import is_word
-
-if TYPE_CHECKING:
-    import pandas as pd
-
-    from .text_matrix import Found
+lazy from .text_matrix import Found
 
 __all__ = ["is_misread_cross_table", "warn_of_ignored_index", "warn_of_shared_ids"]
 
@@ -50,8 +44,6 @@ def _has_missing_link(entries: Sequence[str]) -> bool:
 
 def warn_of_ignored_index(frame: pd.DataFrame, found: Found | None) -> None:
     """Warn if a table was read without its index, although both of its axes could have the integer ids of nodes."""
-    import pandas as pd
-
     rows, columns = list_ids(frame.index), list_ids(frame.columns)
     lacks_labels = all(isinstance(axis, pd.RangeIndex) and could_be_positions(axis) for axis in frame.axes)
     if rows == columns or lacks_labels or not all(map(str.isdecimal, columns)):

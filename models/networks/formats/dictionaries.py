@@ -7,6 +7,8 @@ import re
 from dataclasses import replace
 from typing import Final
 
+lazy import pandas as pd
+
 from ...spreadsheets.sheet import Sheet
 from .edges import Edges, of_ids
 from .numbering import numbered
@@ -19,8 +21,6 @@ _ENTRY: Final = re.compile(r"""['"]([^'"]*)['"]:\s*(?:np\.\w+\()?(?:'([^']*)'|"(
 
 def with_dictionaries(sheet: Sheet) -> Edges:
     """Return the edges of a list in which each line ends with a dictionary, as networkx writes it by default."""
-    import pandas as pd
-
     heads: list[str] = []
     tails: list[str] = []
     lines: list[int] = []

@@ -17,8 +17,10 @@ from typing import Any, Final
 import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import coo_array, csr_array
+lazy import pandas as pd
 
 from ....core.errors import InputError, quote_value
+from ....core.frame_types import AnySeries
 from ....core.notes import Note, NoteKind
 from ....core.text_form import written
 from ...spreadsheets.choice import choose, in_condition
@@ -311,8 +313,6 @@ def as_numbers(values: Any) -> NDArray[np.float64]:
 
     `with_points` explains how a comma is read. If it can separate decimals or thousands, the number also becomes NaN.
     """
-    import pandas as pd
-
     is_list_of_texts = isinstance(values, list) and set(map(type, values)) in ({str}, {str, type(None)})
     if is_list_of_texts:
         # Most lists have only plain numbers. Converting them all is faster than finding the distinct ones first.
@@ -323,7 +323,7 @@ def as_numbers(values: Any) -> NDArray[np.float64]:
         if not np.isnan(numbers).any():
             return numbers
 
-    series: pd.Series[Any] = pd.Series(values)
+    series: AnySeries = pd.Series(values)
     if pd.api.types.is_numeric_dtype(series):
         return series.to_numpy(dtype=np.float64)
 
@@ -338,9 +338,7 @@ def as_numbers(values: Any) -> NDArray[np.float64]:
 
 def has_numbers(values: Any) -> bool:
     """Return whether an entry of a column is a number. Its comma can have two readings. Money does not count."""
-    import pandas as pd
-
-    series: pd.Series[Any] = pd.Series(values)
+    series: AnySeries = pd.Series(values)
     if pd.api.types.is_numeric_dtype(series):
         return len(series) > 0
     texts = map(str, series.dropna().unique())

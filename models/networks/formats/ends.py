@@ -14,6 +14,8 @@ from functools import cache
 from itertools import combinations
 from typing import Final
 
+lazy import pandas as pd
+
 from ....core.errors import InputError
 from .column_names import names_attribute, names_party, names_quantity
 from .columns import Columns, texts
@@ -294,8 +296,6 @@ def _could_list_nodes(columns: Columns) -> bool:
 
 
 def _pool_entries(columns: Columns, places: Sequence[int]) -> Entries:
-    import pandas as pd
-
     return Entries(pd.concat([texts(columns.table[column]) for column in places]))
 
 

@@ -10,18 +10,17 @@ and subjects from 1 to 40 do not use the same ids. Rounds and subjects from 1 to
 
 import re
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, Final, Literal
+from typing import Final, Literal
 
 import numpy as np
+lazy import pandas as pd
 
+from ....core.frame_types import AnySeries
 from ...spreadsheets.decimals import is_amount
 from .columns import texts
 from .edges import as_numbers
 from .further import are_times
 from .nominations import CODES
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["YES_OR_NO", "Entries", "are_no_ids", "counts_rows", "look_like_ends"]
 
@@ -41,7 +40,7 @@ _YEAR: Final = re.compile(r"(?:1[5-9]|20)\d\d(?:-\d\d)?")  # 2024, or a month su
 class Entries:
     """The entries of a column, without empty cells and the usual codes for nobody."""
 
-    def __init__(self, column: "pd.Series[Any]") -> None:
+    def __init__(self, column: AnySeries) -> None:
         self._column = column
 
     @cached_property
@@ -53,10 +52,8 @@ class Entries:
         return _find_kind(texts(sample).drop_duplicates())
 
     @cached_property
-    def cells(self) -> "pd.Series[Any]":
+    def cells(self) -> AnySeries:
         """The entries, with their rows as the index. Whole numbers are numbers, even if the column has texts."""
-        import pandas as pd
-
         cells = _drop_codes(self._column)
         if self.kind != "whole numbers" or cells.dtype.kind in "iuf":
             return cells
@@ -69,18 +66,18 @@ class Entries:
         return not sample.empty and all(_DATE.fullmatch(entry) or _YEAR.fullmatch(entry) for entry in sample)
 
 
-def _take_sample(column: "pd.Series[Any]") -> "pd.Series[Any]":
+def _take_sample(column: AnySeries) -> AnySeries:
     return column.iloc[:: len(column) // _SAMPLE + 1]
 
 
-def _drop_codes(column: "pd.Series[Any]") -> "pd.Series[Any]":
+def _drop_codes(column: AnySeries) -> AnySeries:
     if column.dtype == np.int64 and column.min() >= 0:  # all numeric codes are negative
         return column
     codes = _NUMERIC_CODES if column.dtype.kind in "iuf" else CODES
     return column[column.notna() & ~column.isin(codes)]
 
 
-def _find_kind(sample: "pd.Series[Any]") -> _Kind:
+def _find_kind(sample: AnySeries) -> _Kind:
     if sample.empty:
         return "nothing"
     if all(_DATE.fullmatch(entry) or entry.lower() in YES_OR_NO for entry in sample):
@@ -151,7 +148,7 @@ def _count_loops(one: Entries, other: Entries) -> int:
     return int(np.count_nonzero(cells.to_numpy() == other_cells.to_numpy()))
 
 
-def counts_rows(column: "pd.Series[Any]") -> bool:
+def counts_rows(column: AnySeries) -> bool:
     """Return whether a column has the numbers of the rows, from 0 or 1."""
     if column.empty or column.dtype.kind not in "iuf" or column.iloc[0] not in (0, 1):
         return False

@@ -10,12 +10,13 @@ A column that numbers the rows has ids if it starts at 0, starts at 1000 or more
 import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ....core.errors import InputError, quote_value
+from ....core.frame_types import AnySeries
 from ....core.notes import Note, NoteKind
 from ...spreadsheets.choice import in_condition
 from ...spreadsheets.decimals import is_missing
@@ -23,9 +24,6 @@ from ..phrases import count
 from .columns import Columns, texts
 from .edges import WEIGHTS, Edges, as_numbers, has_numbers
 from .header import is_time, names_friends, plain
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["are_times", "further", "only_ties"]
 
@@ -232,7 +230,7 @@ def _warn_of_all_pairs(edges: Edges, unused: Sequence[str]) -> Edges:
     return replace(edges, notes=(*edges.notes, f"all pairs are linked; {fix}"))
 
 
-def _read_strengths(column: "pd.Series[Any]") -> NDArray[np.float64]:
+def _read_strengths(column: AnySeries) -> NDArray[np.float64]:
     """Return a column as numbers, with NaN for an empty cell.
 
     The marks x, yes and true are 1, and no and false are 0. If the column has any other word, all its cells are 1.
@@ -252,7 +250,7 @@ def _choose_name_or_number(name: str, numbers: Mapping[str, str]) -> str:
     return next(number for number, column in numbers.items() if column == name)
 
 
-def _read_possible_ties(column: "pd.Series[Any]") -> NDArray[np.float64] | None:
+def _read_possible_ties(column: AnySeries) -> NDArray[np.float64] | None:
     """Return the numbers of a column if some are 0, but not all. A missing answer is 0."""
     if not _is_numeric(column):  # a column of texts is converted only if its first entries have a word for 0
         first_entries = column.iloc[:1000].astype(str).str.lower()
@@ -282,15 +280,15 @@ def _has_all_pairs(edges: Edges) -> bool:
     return listed_pairs >= possible_pairs * required_share
 
 
-def _is_numeric(column: "pd.Series[Any]") -> bool:
+def _is_numeric(column: AnySeries) -> bool:
     return column.dtype.kind in "biuf"  # booleans, integers, unsigned integers and floats
 
 
-def _is_empty(column: "pd.Series[Any]") -> bool:
+def _is_empty(column: AnySeries) -> bool:
     return not _is_numeric(column) and str(column.iloc[0]) == "" and bool((column == "").all())
 
 
-def _are_ids(name: str, column: "pd.Series[Any]") -> bool:
+def _are_ids(name: str, column: AnySeries) -> bool:
     """Return whether a column has the ids of the edges, by its name or because its numbers count the rows."""
     if _ID_NAMES.fullmatch(re.sub(r"[\W_]", "", name.lower())):
         return True
@@ -304,7 +302,7 @@ def _are_ids(name: str, column: "pd.Series[Any]") -> bool:
     return is_unlike_weights and bool((np.diff(column) == 1).all())
 
 
-def are_times(column: "pd.Series[Any]") -> bool:
+def are_times(column: AnySeries) -> bool:
     """Return whether all numbers are whole and could be Unix times."""
     numbers = as_numbers(column)
     is_possible = any(low <= numbers.min() and numbers.max() <= high for low, high in _UNIX_TIMES)

@@ -3,12 +3,13 @@
 import re
 from collections.abc import Container, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from numpy.typing import NDArray
+lazy import pandas as pd
 
 from ....core.errors import InputError
+from ....core.frame_types import AnySeries
 from ...spreadsheets.column_use import ColumnUse
 from ...spreadsheets.decimals import is_number, number_in
 from ..network import Network
@@ -25,9 +26,6 @@ from .header import LIST_OF_NODES, asks_for_names, known_ends, names_friends, pl
 from .nominations import CODES, nominations, seems_plain
 from .numbering import numbered, renumbered
 from .scores import refuse_scores
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["network_of"]
 
@@ -57,7 +55,7 @@ def network_of(
     # In most tables, each row is one link, and `nominees` is None. In a survey, a row can name several persons or
     # nobody. `nominees` then has the target of each link, with its row as the index.
     numbered_ends = _number_plain_ends(columns, source, targets)
-    nominees: pd.Series[Any] | None = None
+    nominees: AnySeries | None = None
     notes_on_names: tuple[str, ...] = ()
     if numbered_ends is None:
         nominees, notes_on_names = nominations(columns, source, targets)
@@ -125,7 +123,7 @@ def _build_edges(
     source: int,
     targets: Sequence[int],
     numbered_ends: _NumberedEnds | None,
-    nominees: "pd.Series[Any] | None",
+    nominees: AnySeries | None,
 ) -> Edges:
     """Return the edges of a table with the data of its other columns: one for each nominee, or else for each row."""
     # `further` reads weights, times and directions from the other columns, as keyword arguments of `Edges`.
@@ -183,9 +181,7 @@ def _require_names(columns: Columns, ends: Sequence[int]) -> None:
             )
 
 
-def _require_links(
-    columns: Columns, source: int, target: int, nominees: "pd.Series[Any] | None"
-) -> tuple[str, ...]:
+def _require_links(columns: Columns, source: int, target: int, nominees: AnySeries | None) -> tuple[str, ...]:
     """Raise an InputError if two columns seem to describe nodes instead of edges. Return notes on weaker doubts."""
     sources = columns.table[source]
     targets = columns.table[target] if nominees is None else nominees
@@ -218,7 +214,7 @@ def _require_links(
     return ()
 
 
-def _have_common_name(sources: "pd.Series[Any]", targets: "pd.Series[Any]") -> bool:
+def _have_common_name(sources: AnySeries, targets: AnySeries) -> bool:
     if sources.dtype == targets.dtype == np.int64:
         return bool(sources.isin(targets).any())
     return bool(texts(sources).isin(texts(targets)).any())
@@ -226,8 +222,6 @@ def _have_common_name(sources: "pd.Series[Any]", targets: "pd.Series[Any]") -> b
 
 def _number_ends(columns: Columns, source: int, target: int) -> _NumberedEnds:
     """Return the ids of the sources and the targets, and the names of the nodes."""
-    import pandas as pd
-
     ends = [columns.table[source], columns.table[target]]
     if all(end.dtype == np.int64 and end.min() >= 0 for end in ends):
         node_numbers = np.stack([end.to_numpy() for end in ends])

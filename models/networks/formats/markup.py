@@ -80,7 +80,7 @@ class _Parser:
         except InputError:
             raise
         # Python raises the last two errors for encodings that it cannot pass to expat, such as Shift JIS.
-        except (expat.ExpatError, LookupError, ValueError):
+        except expat.ExpatError, LookupError, ValueError:
             problem = expat.errors.messages[self._expat.ErrorCode]
             if self._follows_declaration:
                 self._refuse_encoding(content, problem)

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any, Final
 
 import numpy as np
+lazy from scipy.sparse import load_npz
 
 from ....core.errors import InputError
 from ..network import Network, require_room
@@ -43,8 +44,6 @@ def array_in(file: Path) -> Any:
 
 def matrix_in(file: Path) -> Any:
     """Return a matrix that was saved with scipy.sparse.save_npz or numpy.savez. Pickled objects are never loaded."""
-    from scipy.sparse import load_npz
-
     with _refuse_invalid_content(file):
         with zipfile.ZipFile(file) as archive:
             unpacked_bytes = sum(member.file_size for member in archive.infolist())

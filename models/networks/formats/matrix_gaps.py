@@ -18,9 +18,10 @@ from dataclasses import replace
 from io import StringIO
 from itertools import chain
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 import numpy as np
+lazy import pandas as pd
 
 from ....core.errors import InputError, SettingWarning
 from ....core.user_line import warn_at_user_line
@@ -31,11 +32,7 @@ from .columns import FRAME
 from .edges import as_numbers
 from .header import usual_names
 from .matrix_names import numbers_places
-
-if TYPE_CHECKING:
-    import pandas as pd
-
-    from .text_matrix import Found
+lazy from .text_matrix import Found
 
 __all__ = [
     "GAPS_AS_ZEROS",
@@ -178,10 +175,8 @@ def _is_headless_matrix(rows: _Rows, names_width: int) -> bool:
     return has_names and uses_last_column and n_words <= 1  # one word is a mistake, which is reported later
 
 
-def clear_diagonal(frame: "pd.DataFrame") -> "pd.DataFrame":
+def clear_diagonal(frame: pd.DataFrame) -> pd.DataFrame:
     """Return a DataFrame as numbers if its only strings are gaps on its diagonal, which become NaN."""
-    import pandas as pd
-
     if frame.shape[0] != frame.shape[1] or all(dtype.kind in "biuf" for dtype in frame.dtypes):
         return frame
     rows, columns = [*map(str, frame.index)], [*map(str, frame.columns)]
@@ -194,7 +189,7 @@ def clear_diagonal(frame: "pd.DataFrame") -> "pd.DataFrame":
     cells[diagonal] = np.nan
     try:
         return pd.DataFrame(cells.astype(np.float64), frame.index, frame.columns)
-    except (TypeError, ValueError):  # the frame is then read like a file, which names the wrong cell
+    except TypeError, ValueError:  # the frame is then read like a file, which names the wrong cell
         return frame
 
 
@@ -262,7 +257,7 @@ def _has_two_readings(rows: _Rows) -> bool:
     return _could_be_incomplete_ids(rows)
 
 
-def warn_of_ids_as_weights(file: Path, found: "Found") -> None:
+def warn_of_ids_as_weights(file: Path, found: Found) -> None:
     """Warn if the first row of a matrix without names has distinct whole numbers that exceed all inner entries."""
     matrix, names, _ = found
     if names is not None:

@@ -13,6 +13,9 @@ from io import BytesIO
 from pathlib import Path
 from typing import Any
 
+lazy from scipy.io import mmread
+lazy from scipy.sparse import tril, triu
+
 from ....core.errors import InputError
 from ... import files
 from ..network import Network, require_room
@@ -27,9 +30,6 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
 
     Raises InputError if the file is not a valid matrix, or is larger than a network can be.
     """
-    from scipy.io import mmread
-    from scipy.sparse import tril, triu
-
     text = files.text(file)
     banner = re.match(r"%+\s*MatrixMarket\s+(matrix\s+(coordinate|array)\s.*)", text, re.IGNORECASE)
     sizes = re.search(r"^[ \t]*(\d+)[ \t]+(\d+)(?:[ \t]+(\d+))?[ \t]*$", text, re.MULTILINE)

@@ -10,11 +10,13 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import chain
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final
+from typing import Final
 
 import numpy as np
+lazy import pandas as pd
 
 from ....core.errors import InputError
+from ....core.frame_types import AnySeries
 from ... import files
 from ...spreadsheets.decimals import is_number
 from ...spreadsheets.header import format_row
@@ -27,9 +29,6 @@ from .header import asks_for_names, is_measure, names_friends
 from .nominations import CODES, names_in
 from .numbering import numbered
 from .rows import rows_of
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["NOTE", "edges_to", "is_from_networkx", "of_uneven_rows", "read"]
 
@@ -107,12 +106,8 @@ def _drop_codes(row: Sequence[str]) -> list[str]:
     return [entry for entry in row if entry not in CODES]
 
 
-def edges_to(
-    file: Path, nodes: "pd.Series[Any]", named: "pd.Series[Any]", place: Callable[[int], str]
-) -> Edges:
+def edges_to(file: Path, nodes: AnySeries, named: AnySeries, place: Callable[[int], str]) -> Edges:
     """Return the edges from the node of each row to the nodes that it names. The index of `named` has the rows."""
-    import pandas as pd
-
     rows = named.index.to_numpy()
     # `numbered` takes all sources and then all targets. A loop is added for each node, so that nodes without links
     # also get numbers. The slices below leave these loops out again.
@@ -130,8 +125,6 @@ def edges_to(
 
 def _of_rows(sheet: Sheet, lines: Sequence[int], rows: Sequence[Sequence[str]], asked: Asked) -> Edges:
     """Return the edges from the first entry of each row to all others. `lines` has the line of each row."""
-    import pandas as pd
-
     line_without_node = next((line for line, row in zip(lines, rows, strict=True) if not row[0]), None)
     if line_without_node is not None:
         raise sheet.error(line_without_node, "the first entry is empty; add the node")

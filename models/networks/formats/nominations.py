@@ -9,17 +9,16 @@ and no source has a comma.
 
 import re
 from collections.abc import Collection, Sequence
-from typing import TYPE_CHECKING, Any, Final, Literal
+from typing import Final, Literal
 
 import numpy as np
+lazy import pandas as pd
 
 from ....core.errors import quote_value
+from ....core.frame_types import AnySeries
 from ..phrases import count
 from .columns import Columns, texts
 from .header import names_friends
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["CODES", "names_in", "nominations", "seems_plain"]
 
@@ -58,13 +57,11 @@ _Meaning = Literal["nobody", "doubtful", "node"]
 
 def nominations(
     columns: Columns, source: int, targets: Sequence[int]
-) -> tuple["pd.Series[Any] | None", tuple[str, ...]]:
+) -> tuple[AnySeries | None, tuple[str, ...]]:
     """Return the target of each link, with its row as the index, and notes.
 
     The first result is None if each row is one link, as in most tables.
     """
-    import pandas as pd
-
     table = columns.table
     # All target cells, row by row. `texts` converts the entries of a column to names.
     cells = pd.concat([texts(table[target]) for target in targets]).sort_index(kind="stable")
@@ -78,13 +75,13 @@ def nominations(
 
 
 def names_in(
-    sources: "pd.Series[Any]",
-    cells: "pd.Series[Any]",
+    sources: AnySeries,
+    cells: AnySeries,
     nobody: Sequence[str] | None,
     *,
     is_survey: bool,
     has_header: bool,
-) -> tuple["pd.Series[Any]", tuple[str, ...]]:
+) -> tuple[AnySeries, tuple[str, ...]]:
     """Return the names in cells, with their rows as the index, and notes.
 
     `sources` has the node of each row. The index of `cells` has their rows. `nobody` has the user's codes, or is None
@@ -131,7 +128,7 @@ def seems_plain(columns: Columns, source: int, target: int) -> bool:
 
 
 def _find_codes(
-    sources: "pd.Series[Any]", cells: "pd.Series[Any]", usual_codes: frozenset[str], *, is_survey: bool
+    sources: AnySeries, cells: AnySeries, usual_codes: frozenset[str], *, is_survey: bool
 ) -> tuple[list[str], list[str]]:
     """Return the codes for nobody in a table, and notes on those that stay names."""
     possible_codes = [*usual_codes, *_NUMBER_CODES]
@@ -180,8 +177,8 @@ def _look_like_country_codes(names: Collection[str], *, in_capitals: bool) -> bo
 
 def _interpret_number(
     code: str,
-    sources: "pd.Series[Any]",
-    cells: "pd.Series[Any]",
+    sources: AnySeries,
+    cells: AnySeries,
     plain_names: Collection[str],
     *,
     is_survey: bool,
@@ -224,9 +221,7 @@ def _interpret_number(
     return "doubtful" if is_before_name or has_other_rows else "nobody"
 
 
-def _split_cells(
-    sources: "pd.Series[Any]", cells: "pd.Series[Any]", *, are_friends: bool
-) -> tuple["pd.Series[Any] | None", str]:
+def _split_cells(sources: AnySeries, cells: AnySeries, *, are_friends: bool) -> tuple[AnySeries | None, str]:
     """Split the cells into names, and return these with a note. Return None for the names if no cell has several.
 
     A sign separates names if no source has it, as "Lee, Ann" has a comma, and if the parts also occur alone. The note

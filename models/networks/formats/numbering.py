@@ -1,19 +1,15 @@
 """Number the nodes of a list of edges."""
 
-from typing import TYPE_CHECKING, Any
-
 import numpy as np
 from numpy.typing import NDArray
+lazy import pandas as pd
 
-if TYPE_CHECKING:
-    import pandas as pd
+from ....core.frame_types import AnyIndex, AnySeries
 
 __all__ = ["numbered", "renumbered"]
 
 
-def numbered(
-    names: "pd.Series[Any]", *, strip: bool = False
-) -> tuple[NDArray[np.int64], tuple[str, ...] | None]:
+def numbered(names: AnySeries, *, strip: bool = False) -> tuple[NDArray[np.int64], tuple[str, ...] | None]:
     """Return the ids and the names of the nodes in a list of edges.
 
     If all names are whole numbers, the nodes are sorted by these numbers. Otherwise, they are in the order in which
@@ -22,8 +18,6 @@ def numbered(
     `names` has the sources of all edges and then their targets, (2m,). `strip` ignores blanks around names. The ids are
     those of the sources and the targets, (2, m). If there are no names, the second result is None.
     """
-    import pandas as pd
-
     codes, labels = pd.factorize(names)
     if strip and not labels.str.strip().equals(labels):
         stripped_codes, labels = pd.factorize(labels.str.strip())
@@ -46,15 +40,13 @@ def numbered(
 
 def renumbered(ends: NDArray[np.int64]) -> tuple[NDArray[np.int64], tuple[str, ...] | None]:
     """Return the ids and the names of nodes that are whole numbers >= 0; no names if they are equal to the ids."""
-    import pandas as pd
-
     ids, numbers = pd.factorize(ends.ravel(), sort=True)
     has_gaps = numbers[-1] >= len(numbers)
     labels = tuple(map(str, numbers.tolist())) if has_gaps else None
     return ids.reshape(ends.shape), labels
 
 
-def _whole_numbers(labels: "pd.Index[Any]") -> NDArray[np.int64] | None:
+def _whole_numbers(labels: AnyIndex) -> NDArray[np.int64] | None:
     """Return the labels as whole numbers, or None if some label is not a whole number.
 
     A label with leading zeros, such as "017", does not count as a number.

@@ -62,7 +62,7 @@ class _Choice(NamedTuple):
     """A relation that the user can choose. `relation` is its number in the network with the `links`."""
 
     name: str
-    links: "_Links"
+    links: _Links
     relation: int
 
 
@@ -88,7 +88,7 @@ def read(file: Path, weight: str | None, directed: bool | None) -> Network:
     return replace(links.build_edges(relation), column_use=column_use).network(weight, directed)
 
 
-def _read_networks(file: Path, lines: list[str]) -> tuple[list["_Links"], list[str]]:
+def _read_networks(file: Path, lines: list[str]) -> tuple[list[_Links], list[str]]:
     """Return all networks of a file, and the first lines of the sections that belong to none."""
     networks: list[_Links] = []
     name = ""  # of the next network
@@ -129,7 +129,7 @@ def _read_networks(file: Path, lines: list[str]) -> tuple[list["_Links"], list[s
     return networks, skipped_sections
 
 
-def _list_choices(networks: list["_Links"]) -> dict[int, _Choice]:
+def _list_choices(networks: list[_Links]) -> dict[int, _Choice]:
     """Return the relations of all networks, by the numbers with which the user can choose them."""
     if len(networks) == 1:
         (links,) = networks

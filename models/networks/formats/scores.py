@@ -3,18 +3,17 @@
 Such a table could also describe persons, so accord does not guess that it is a network with two modes.
 """
 
-from typing import TYPE_CHECKING, Any, Final
+from typing import Final
 
 import numpy as np
+lazy import pandas as pd
 
 from ....core.errors import InputError
+from ....core.frame_types import AnyIndex, AnySeries
 from .columns import FRAME, Columns, advice
 from .edges import as_numbers
 from .ends import find_traders
 from .header import is_measure, is_time, known_ends, names_friends
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["AS_LIST", "refuse_scores"]
 
@@ -30,7 +29,7 @@ _WIDE: Final = 7  # so many similar columns of integers are not two ends with th
 _NAMED: Final = 4  # the same, if words name the rows
 
 
-def refuse_scores(columns: Columns, index: "pd.Index[Any] | None" = None) -> None:
+def refuse_scores(columns: Columns, index: AnyIndex | None = None) -> None:
     """Raise an InputError if a table without named ends is a matrix of scores, with or without names for its rows.
 
     `index` is that of a data frame, which can name the rows although it is no column.
@@ -58,11 +57,11 @@ def refuse_scores(columns: Columns, index: "pd.Index[Any] | None" = None) -> Non
     )
 
 
-def _are_words(column: "pd.Series[Any]") -> bool:
+def _are_words(column: AnySeries) -> bool:
     return bool(np.isnan(as_numbers(column)).all() and column.astype(str).str.contains(r"[^\W\d]").all())
 
 
-def _are_scores(table: "pd.DataFrame", *, has_names: bool, has_words: bool = False) -> bool:
+def _are_scores(table: pd.DataFrame, *, has_names: bool, has_words: bool = False) -> bool:
     """Return whether all columns have numbers on one scale, so that the first ones are no more nodes than the rest.
 
     Less evidence is needed if the rows have names, and still less if these names are words.

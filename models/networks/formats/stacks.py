@@ -15,9 +15,10 @@ Up to two columns on the left can have the names of the nodes, or a label for ea
 from collections.abc import Iterator, Sequence
 from itertools import chain, islice
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final, NamedTuple
+from typing import Any, Final, NamedTuple
 
 import numpy as np
+lazy import pandas as pd
 
 from ....core.errors import InputError
 from ...spreadsheets.choice import in_condition
@@ -28,9 +29,6 @@ from .columns import FRAME, Asked
 from .header import known_ends
 from .matrix_gaps import is_gap, is_word
 from .matrix_names import as_in_rows
-
-if TYPE_CHECKING:
-    import pandas as pd
 
 __all__ = ["refuse_stack_in_array", "refuse_stack_in_frame", "refuse_stack_in_sheet"]
 
@@ -87,7 +85,7 @@ def refuse_stack_in_sheet(sheet: Sheet, asked: Asked) -> None:
     raise _create_error(sheet.file, blocks, _advise_condition(sheet.rows[0], blocks) or fix)
 
 
-def refuse_stack_in_frame(frame: "pd.DataFrame", asked: Asked) -> None:
+def refuse_stack_in_frame(frame: pd.DataFrame, asked: Asked) -> None:
     """Raise an InputError if a data frame has square matrices below one another."""
     if len(frame) <= frame.shape[1]:
         return

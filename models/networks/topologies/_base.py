@@ -191,7 +191,7 @@ class Topology(Parameters, ABC):
             for note in part.list_notes_on_inputs(describe_use)
         ]
 
-    def sized(self, nodes: int) -> "Topology | None":
+    def sized(self, nodes: int) -> Topology | None:
         """Return this topology with a number of nodes; None if this would change a parameter that the user gave.
 
         A random topology that shrinks keeps the mean number of neighbours of its default, so that it stays connected.

@@ -16,6 +16,7 @@ Examples
 """
 
 import numpy as np
+lazy import networkx as nx
 
 from ..network import Network
 from . import Topology
@@ -31,7 +32,5 @@ class DavisSouthernWomen(Topology):
         return 32, 89
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
-        import networkx as nx
-
         graph = nx.convert_node_labels_to_integers(nx.davis_southern_women_graph(), label_attribute="label")
         return Network.from_networkx(graph, name=str(self), weight=None)

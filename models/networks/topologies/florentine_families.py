@@ -19,6 +19,7 @@ Examples
 """
 
 import numpy as np
+lazy import networkx as nx
 
 from ..network import Network
 from . import Topology
@@ -34,7 +35,5 @@ class FlorentineFamilies(Topology):
         return 15, 20
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
-        import networkx as nx
-
         graph = nx.convert_node_labels_to_integers(nx.florentine_families_graph(), label_attribute="label")
         return Network.from_networkx(graph, name=str(self), weight=None)

@@ -27,6 +27,7 @@ from typing import Annotated, Any
 import numpy as np
 from pydantic import BeforeValidator, Field, model_validator
 from scipy.sparse import issparse
+lazy import pandas as pd
 
 from ....core.errors import InputError
 from ....core.parameters import Parameters
@@ -146,8 +147,6 @@ def _build_from_edges(edges: list[tuple[Any, ...]], *, directed: bool) -> Networ
         raise InputError(
             "only some edges have a weight", "give a weight to all edges or to none", owners=["given"]
         )
-    import pandas as pd
-
     ends = (end for edge in edges for end in edge[:2])
     if any(end is None or end != end for end in ends):  # only NaN differs from itself
         raise InputError(
@@ -159,7 +158,7 @@ def _build_from_edges(edges: list[tuple[Any, ...]], *, directed: bool) -> Networ
     names = pd.Series(source_names + target_names, dtype=str)
     try:
         weights = np.array([float(edge[2]) for edge in edges]) if len(edges[0]) == 3 else None
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         raise InputError(
             "the weight of an edge is not a number",
             "write edges as (source, target, weight)",

@@ -18,6 +18,7 @@ Examples
 
 import numpy as np
 from pydantic import Field
+lazy import networkx as nx
 
 from ..network import Network
 from . import Topology
@@ -39,8 +40,6 @@ class Karate(Topology):
         return 34, 78
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
-        import networkx as nx
-
         return Network.from_networkx(
             nx.karate_club_graph(), name=str(self), weight="weight" if self.weighted else None
         )

@@ -17,6 +17,7 @@ Examples
 
 import numpy as np
 from pydantic import Field
+lazy import networkx as nx
 
 from ..network import Network
 from . import Topology
@@ -38,7 +39,5 @@ class LesMiserables(Topology):
         return 77, 254
 
     def build(self, rng: np.random.Generator | None = None) -> Network:
-        import networkx as nx
-
         graph = nx.convert_node_labels_to_integers(nx.les_miserables_graph(), label_attribute="label")
         return Network.from_networkx(graph, name=str(self), weight="weight" if self.weighted else None)

@@ -21,6 +21,7 @@ from typing import Any
 
 import numpy as np
 from pydantic import Field, NonNegativeFloat
+lazy from scipy.spatial import KDTree
 
 from ..network import Network
 from ..sampling import codes, decode
@@ -55,8 +56,6 @@ class RandomGeometric(RandomTopology):
         yield {"n": nodes, "radius": max(self.radius, round(self.radius * sqrt(self.n / nodes), 2))}
 
     def draw(self, rng: np.random.Generator) -> Network:
-        from scipy.spatial import KDTree
-
         positions = rng.random((self.n, 2))
         near = KDTree(positions).query_pairs(self.radius, output_type="ndarray")
         edges = np.sort(codes(self.n, *near.T))

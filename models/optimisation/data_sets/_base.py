@@ -32,7 +32,7 @@ class Samples(NamedTuple):
     @classmethod
     def of(
         cls, features: Values, targets: Values, network: Network, owners: Indices | None = None
-    ) -> "Samples":
+    ) -> Samples:
         """Return samples with a first feature of 1.
 
         Without `owners`, the parties get the samples in turn: sample k belongs to node k modulo n.

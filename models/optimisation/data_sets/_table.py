@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Annotated, Final, NamedTuple, Self
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field, model_validator
+lazy import pandas as pd
 
 from ....core.errors import InputError, UnknownNameError, quote_value, shorten_text
 from ....core.parameters import is_complete
@@ -193,8 +194,6 @@ def _is_automatic_name(column: str) -> bool:
 
 def _parse_numbers(table: Spreadsheet, column: str) -> NDArray[np.float64]:
     """Return a column as finite numbers."""
-    import pandas as pd
-
     entries = table.numbers(column)
     numbers = pd.to_numeric(pd.Series(entries, dtype=object), errors="coerce").to_numpy(dtype=float)
     if np.isnan(numbers).any():

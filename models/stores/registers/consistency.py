@@ -189,7 +189,7 @@ def monotonic_reads(history: Iterable[Operation], initial: Hashable = None) -> F
     return _session(stale, vacuous=not tested)
 
 
-def _steps_back(register: "_Register", reads: Sequence[Operation]) -> Iterator[tuple[Operation, Operation]]:
+def _steps_back(register: _Register, reads: Sequence[Operation]) -> Iterator[tuple[Operation, Operation]]:
     """Yield each read of one client that returned an older value than an earlier read, together with that read.
 
     A read is earlier if it returned before the other one was invoked. Reads of open-loop clients can overlap.

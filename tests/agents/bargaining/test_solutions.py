@@ -327,7 +327,7 @@ def test_solutions_and_their_ties_are_those_of_exact_numbers(parties: int) -> No
         table, point = rng.integers(-3, 3, (12, parties)), rng.integers(-4, 0, parties)
         gains = {number: row.tolist() for number, row in enumerate(table - point) if row.min() >= 0}
         most = [max(column) or 1 for column in zip(*gains.values(), strict=True)]
-        shares = {number: [*map(Fraction, row, most)] for number, row in gains.items()}
+        shares = {number: [*map(Fraction, row, most, strict=True)] for number, row in gains.items()}
         frontier = [number for number, row in enumerate(table) if not dominated(table, row)]
         found = solve(table / 8, point / 8)
         assert found.frontier.tolist() == sorted(frontier, key=lambda number: (-table[number]).tolist())

@@ -47,7 +47,7 @@ def test_the_slope_uses_root_mean_squares_by_number_of_the_deal(
         clock = 2
         equilibrium = type("Found", (), {"price": 10.0})
 
-        def run(self) -> "Played":
+        def run(self) -> Played:
             return self
 
         def period(self, number: int) -> list[Deal]:

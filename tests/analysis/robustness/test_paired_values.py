@@ -74,7 +74,7 @@ def test_a_change_from_the_thresholds_two_and_four(pair, traitors, thresholds, i
     assumptions = SimpleNamespace(read_threshold=lambda scenario: scenario.f)
     original = SimpleNamespace(
         model=SimpleNamespace(reported_assumptions=assumptions),
-        settings=list(map(build_setting, traitors, (2, 4))),
+        settings=list(map(build_setting, traitors, (2, 4), strict=True)),
         build_scenario=lambda levels: SimpleNamespace(**levels),
     )
     variant = Variant("", "f", {position: {"f": f} for position, f in enumerate(thresholds)})

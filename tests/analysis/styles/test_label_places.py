@@ -95,7 +95,7 @@ def test_nodes_on_a_straight_line_keep_their_names() -> None:
 def test_a_name_is_nearest_to_its_own_node_at_all_sizes(seed: int) -> None:
     rng = np.random.default_rng(seed)
     points, radii, half = rng.random((36, 2)), rng.uniform(5, 16, 36), np.array([8, 6.5])
-    labels = list(map(Label, points, ["name"] * 36, radii))
+    labels = list(map(Label, points, ["name"] * 36, radii, strict=True))
     places = label_places(labels, [2 * half] * 36, [], UNIT, [(300, 160), (470, 290)])
     assert len(places) > 10
     for size in ((300, 160), (470, 160), (380, 220), (300, 290), (470, 290)):

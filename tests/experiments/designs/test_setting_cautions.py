@@ -77,7 +77,7 @@ def test_sentences_that_differ_only_in_numbers_are_issued_once() -> None:
 def test_conducts_need_traitors(model: str, factors: dict[str, Any], sentences: list[str]) -> None:
     said = warned(model, {**factors, "max_steps": 2})
     assert len(said) == len(sentences)
-    assert all(map(str.startswith, said, sentences))
+    assert all(map(str.startswith, said, sentences, strict=True))
 
 
 @pytest.mark.parametrize(

@@ -9,5 +9,4 @@ def unpack_archive(archive: Path | str, place: Path = Path()) -> None:
     if isinstance(archive, str):
         archive = Path(__file__).with_name(f"released_{archive}.tar.xz")
     with tarfile.open(archive) as files:
-        files.extraction_filter = getattr(tarfile, "data_filter", None)  # Python 3.11.4 added filters
         files.extractall(place)

@@ -30,7 +30,7 @@ def ruled(walk: Any) -> Any:
         nodes: tuple[int, ...] = Field((), description="a list")
 
         @model_validator(mode="after")
-        def _ordered(self) -> "RuledScenario":
+        def _ordered(self) -> RuledScenario:
             if self.low > self.high:
                 raise InputError(f"low={self.low} must be at most high={self.high}; raise high")
             return self

@@ -15,9 +15,9 @@ from accord.experiments.replays.replaying import _same, replay_and_compare_run
 from accord.models import Averaging, Negotiation
 
 CODE = {"accord": "9b84cd4471996bdb", "model": None}
-OLD = {"versions": {"python": "3.11.7", "numpy": "2.4.6", "accord": "0.1.0", "pandas": "2"}, "code": CODE}
-NEW = {"versions": {"python": "3.12.1", "numpy": "2.5.0", "accord": "0.1.0", "pandas": "3"}, "code": CODE}
-MADE = "run 4 was made with Python 3.11.7 and numpy 2.4.6, replayed with Python 3.12.1 and numpy 2.5.0; "
+OLD = {"versions": {"python": "3.15.0", "numpy": "2.4.6", "accord": "0.1.0", "pandas": "2"}, "code": CODE}
+NEW = {"versions": {"python": "3.16.1", "numpy": "2.5.0", "accord": "0.1.0", "pandas": "3"}, "code": CODE}
+MADE = "run 4 was made with Python 3.15.0 and numpy 2.4.6, replayed with Python 3.16.1 and numpy 2.5.0; "
 
 
 @pytest.fixture

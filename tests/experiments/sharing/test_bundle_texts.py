@@ -53,15 +53,15 @@ def test_the_versions_are_those_of_the_runs(result: Result) -> None:
     assert f"pydantic-core=={version('pydantic-core')}" in here  # pydantic needs it
     path = result.folder / "manifest.json"
     manifest = json.loads(path.read_text())
-    manifest["sessions"][0]["versions"] |= {"python": "3.12.1", "numpy": "2.2.0"}
+    manifest["sessions"][0]["versions"] |= {"python": "3.16.1", "numpy": "2.2.0"}
     path.write_text(json.dumps(manifest))
     older = Result.open(result.folder)
     lines = format_constraints(older, []).splitlines()
-    assert lines[0].endswith("Python 3.12.1")
+    assert lines[0].endswith("Python 3.16.1")
     assert "numpy==2.2.0" in lines
     assert not [each for each in lines if each.startswith("pydantic-core")]  # this version may not fit
     assert f"pygments=={version('pygments')}" in format_constraints(older, ["Pygments"]).splitlines()
     text = readme(older, older.manifest, ["hypothesis"])
-    assert "- **Python**: 3.12.1\n" in text
+    assert "- **Python**: 3.16.1\n" in text
     assert "--constraint constraints.txt . hypothesis\n" in text
     assert "Code of the authors" not in text

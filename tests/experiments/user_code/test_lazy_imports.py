@@ -1,14 +1,13 @@
-"""A module that a model imports lazily counts like any other. Before Python 3.15, the imports are ordinary ones."""
+"""A module that a model imports lazily counts like any other."""
 
 import subprocess
 import sys
 
 import pytest
 
-LAZY = "lazy " if sys.version_info >= (3, 15) else ""
-TOWN = f"""
+TOWN = """
 import mesa
-{LAZY}import rents
+lazy import rents
 
 class Town(mesa.Model):
     def __init__(self, rng=None):
@@ -29,16 +28,16 @@ print(accord.sweep(town.Town, max_steps=1, replicates=2, workers=2).runs["paid"]
 @pytest.mark.heavy
 def test_workers_get_the_values_of_a_lazily_imported_module(tmp_path):
     (tmp_path / "town.py").write_text(TOWN)
-    (tmp_path / "rents.py").write_text(f"{LAZY}import taxes\nRENT = 100")
+    (tmp_path / "rents.py").write_text("lazy import taxes\nRENT = 100")
     (tmp_path / "taxes.py").write_text("TAX = 1")
     finished = subprocess.run([sys.executable, "-c", SCRIPT], cwd=tmp_path, capture_output=True, text=True)
     assert finished.stdout == "[730, 730]\n", finished.stderr
 
 
-SHOP = f"""
+SHOP = """
 import accord, mesa, policies
-{LAZY}import decimal
-{LAZY}from policies import LOW
+lazy import decimal
+lazy from policies import LOW
 
 class Shop(mesa.Model):
     def __init__(self, policy=None, rng=None):

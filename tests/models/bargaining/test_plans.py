@@ -119,7 +119,9 @@ TACTICS = st.sampled_from(
     deadline=4,
 )
 def test_a_fixed_demand_is_planned_as_it_is_played(utilities, reservations, names, demand, seat, deadline):
-    bargain = Bargain(Space([Integer("number", 0, 3)]), list(map(Profile, utilities, reservations)))
+    bargain = Bargain(
+        Space([Integer("number", 0, 3)]), list(map(Profile, utilities, reservations, strict=True))
+    )
     using = [tactics.choose(name) for name in names]
     honest = using[seat]
     using[seat] = Lying(honest=honest, accept=honest.accept, conduct=Stubborn(value=demand))

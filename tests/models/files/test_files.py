@@ -97,7 +97,6 @@ def test_a_server_reads_nothing_outside_its_folders(tmp_path: Path, path: str) -
 
 def test_a_link_to_itself_is_refused(tmp_path: Path) -> None:
     (tmp_path / "round.toml").symlink_to(tmp_path / "round.toml")
-    # Path.resolve() raises an error for it until Python 3.12
     with only_from(tmp_path), pytest.raises(InputError, match=f"{REFUSED}|there is no such file"):
         checked_path(str(tmp_path / "round.toml"), LIMITS)
 

@@ -9,7 +9,7 @@ from accord.models.matching import balanced
 pytestmark = pytest.mark.skipif(not is_fast(), reason="numba is not installed")
 
 
-def pairs(graph: "nx.Graph[int]") -> set[frozenset[int]]:
+def pairs(graph: nx.Graph[int]) -> set[frozenset[int]]:
     return {frozenset(map(int, pair)) for pair in balanced._matching(graph, set(graph))}
 
 

@@ -29,7 +29,7 @@ def test_weights_that_are_left_out_are_alike() -> None:
 
 
 def test_weights_are_divided_by_their_exact_sum() -> None:
-    # added one after the other, as Python 3.11 does, ten weights of 0.1 give 0.9999999999999999
+    # added one after the other, ten weights of 0.1 give 0.9999999999999999
     space = Space([Integer(f"n{k}", 0, 1) for k in range(10)])
     assert Additive([[0, 1]] * 10, weights=[0.1] * 10)(space)[1] == 0.1
 

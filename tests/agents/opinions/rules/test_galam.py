@@ -24,7 +24,7 @@ def test_plays(heard: list[float], bias: float, expected: float) -> None:
         ("galam(r=4, bias=1)", lambda p: 1 - (1 - p) ** 4 - 4 * p * (1 - p) ** 3),
     ],
 )
-def test_one_step_changes_the_share_as_predicted(rule: str, after: "object") -> None:
+def test_one_step_changes_the_share_as_predicted(rule: str, after: object) -> None:
     n, p = 3000, 0.4
     model = Averaging(
         network=f"complete(n={n})", rule=rule, initial=[1] * int(p * n) + [0] * int((1 - p) * n), rng=1

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from hypothesis.extra import numpy as hnp
 
 
-def median(points: "np.ndarray | list[list[float]]") -> np.ndarray:
+def median(points: np.ndarray | list[list[float]]) -> np.ndarray:
     points = np.asarray(points, dtype=float)
     return GeometricMedian()(points[0], points[1:], np.full(len(points) - 1, 0.1))
 

@@ -587,7 +587,7 @@ class Sessionless:
     def answered(self, client: int) -> tuple[int, Value]:
         return -1, 0
 
-    def after(self, command: Command) -> tuple["Sessionless", Value]:
+    def after(self, command: Command) -> tuple[Sessionless, Value]:
         values = dict(self.values)
         if command.value is not None:
             values[command.key] = command.value

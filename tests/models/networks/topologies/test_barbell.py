@@ -12,7 +12,7 @@ from accord.models.networks.topologies.barbell import Barbell
         (Barbell(4, 3), nx.barbell_graph(4, 3)),
     ],
 )
-def test_edges_are_those_of_networkx(topology: Barbell, oracle: "nx.Graph[int]") -> None:
+def test_edges_are_those_of_networkx(topology: Barbell, oracle: nx.Graph[int]) -> None:
     built = topology.build()
     assert (built.n, built.m) == (len(oracle), oracle.size()) == topology.size
     assert nx.utils.graphs_equal(nx.Graph(built.to_networkx().edges), nx.Graph(oracle.edges))

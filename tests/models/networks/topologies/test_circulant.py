@@ -13,7 +13,7 @@ from accord.models.networks.topologies.circulant import Circulant
         (Circulant(8, (1, 4)), nx.circulant_graph(8, [1, 4])),
     ],
 )
-def test_edges_are_those_of_networkx(topology: Circulant, oracle: "nx.Graph[int]") -> None:
+def test_edges_are_those_of_networkx(topology: Circulant, oracle: nx.Graph[int]) -> None:
     built = topology.build()
     assert (built.n, built.m) == (len(oracle), oracle.size()) == topology.size
     assert nx.utils.graphs_equal(nx.Graph(built.to_networkx().edges), nx.Graph(oracle.edges))

@@ -11,7 +11,7 @@ from accord.models.networks.topologies.complete import Complete
         (Complete(7), nx.complete_graph(7)),
     ],
 )
-def test_edges_are_those_of_networkx(topology: Complete, oracle: "nx.Graph[int]") -> None:
+def test_edges_are_those_of_networkx(topology: Complete, oracle: nx.Graph[int]) -> None:
     built = topology.build()
     assert (built.n, built.m) == (len(oracle), oracle.size()) == topology.size
     assert nx.utils.graphs_equal(nx.Graph(built.to_networkx().edges), nx.Graph(oracle.edges))

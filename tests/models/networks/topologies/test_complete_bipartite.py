@@ -12,7 +12,7 @@ from accord.models.networks.topologies.complete_bipartite import CompleteBiparti
         (CompleteBipartite(4, 2), nx.complete_bipartite_graph(4, 2)),
     ],
 )
-def test_edges_are_those_of_networkx(topology: CompleteBipartite, oracle: "nx.Graph[int]") -> None:
+def test_edges_are_those_of_networkx(topology: CompleteBipartite, oracle: nx.Graph[int]) -> None:
     built = topology.build()
     assert (built.n, built.m) == (len(oracle), oracle.size()) == topology.size
     assert nx.utils.graphs_equal(nx.Graph(built.to_networkx().edges), nx.Graph(oracle.edges))

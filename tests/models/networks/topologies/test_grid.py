@@ -4,7 +4,7 @@ from accord.core.errors import InputError
 from accord.models.networks.topologies.grid import Grid
 
 
-def _grid(rows: int, columns: int) -> "nx.Graph[int]":
+def _grid(rows: int, columns: int) -> nx.Graph[int]:
     return nx.relabel_nodes(nx.grid_2d_graph(rows, columns), lambda place: place[0] * columns + place[1])
 
 
@@ -16,7 +16,7 @@ def _grid(rows: int, columns: int) -> "nx.Graph[int]":
         (Grid(1, 3), _grid(1, 3)),
     ],
 )
-def test_edges_are_those_of_networkx(topology: Grid, oracle: "nx.Graph[int]") -> None:
+def test_edges_are_those_of_networkx(topology: Grid, oracle: nx.Graph[int]) -> None:
     built = topology.build()
     assert (built.n, built.m) == (len(oracle), oracle.size()) == topology.size
     assert nx.utils.graphs_equal(nx.Graph(built.to_networkx().edges), nx.Graph(oracle.edges))

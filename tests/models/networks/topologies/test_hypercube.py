@@ -4,7 +4,7 @@ from accord.core.errors import InputError
 from accord.models.networks.topologies.hypercube import Hypercube
 
 
-def _cube(d: int) -> "nx.Graph[int]":
+def _cube(d: int) -> nx.Graph[int]:
     return nx.relabel_nodes(
         nx.hypercube_graph(d), lambda corner: sum(bit << i for i, bit in enumerate(corner))
     )
@@ -17,7 +17,7 @@ def _cube(d: int) -> "nx.Graph[int]":
         (Hypercube(4), _cube(4)),
     ],
 )
-def test_edges_are_those_of_networkx(topology: Hypercube, oracle: "nx.Graph[int]") -> None:
+def test_edges_are_those_of_networkx(topology: Hypercube, oracle: nx.Graph[int]) -> None:
     built = topology.build()
     assert (built.n, built.m) == (len(oracle), oracle.size()) == topology.size
     assert nx.utils.graphs_equal(nx.Graph(built.to_networkx().edges), nx.Graph(oracle.edges))

@@ -11,7 +11,7 @@ from accord.models.networks.topologies.ring import Ring
         (Ring(20), nx.cycle_graph(20)),
     ],
 )
-def test_edges_are_those_of_networkx(topology: Ring, oracle: "nx.Graph[int]") -> None:
+def test_edges_are_those_of_networkx(topology: Ring, oracle: nx.Graph[int]) -> None:
     built = topology.build()
     assert (built.n, built.m) == (len(oracle), oracle.size()) == topology.size
     assert nx.utils.graphs_equal(nx.Graph(built.to_networkx().edges), nx.Graph(oracle.edges))

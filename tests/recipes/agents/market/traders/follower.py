@@ -16,7 +16,7 @@ __all__ = ["Follower"]
 class Follower(Trader):
     """Follow the latest price."""
 
-    def mind(self, seats: Seats, rng: np.random.Generator) -> "_Latest":
+    def mind(self, seats: Seats, rng: np.random.Generator) -> _Latest:
         """Return the memory of parties that have not heard of a deal yet."""
         return _Latest(seats.n)
 
