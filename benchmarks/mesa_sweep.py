@@ -1,7 +1,4 @@
-"""The processor time of sweeps of Mesa's own examples, compared with `mesa.batch_run`.
-
-Use Mesa 3.5, because Mesa 3.3 keeps all models of `batch_run` in memory, which slows down both sides.
-"""
+"""The processor time of sweeps of Mesa's own examples, compared with `mesa.batch_run`."""
 
 from collections.abc import Iterator
 from functools import partial

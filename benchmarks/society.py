@@ -28,7 +28,7 @@ class Naming(accord.Society):
         self.datacollector.collect(self)
 
 
-class Plain(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
+class Plain(mesa.Model):  # type: ignore[misc]  # Mesa has no types
     def __init__(self, lists: list[list[int]], traitors: int, rng: int) -> None:
         super().__init__(rng=rng)
         self.at: list[Any] = [mesa.Agent(self) for _ in lists]

@@ -111,7 +111,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
     record
         Names of the data to record in addition to the run's row: "steps", "parties" or "trajectories". Some models also
         record the frames that `frame_outcomes` declares.
-    **kwargs
+    **parameters
         The scenario's fields.
 
     Attributes
@@ -182,9 +182,8 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ("steps",),
-        **kwargs: Any,
+        **parameters: Any,
     ) -> None:
-        parameters = kwargs  # SolaraViz of Mesa 3.3 accepts only this name in the signature
         if "seed" in parameters and "seed" not in self.Scenario.model_fields:
             seed = parameters.pop("seed")
             if rng is not None and seed is not None:
@@ -253,7 +252,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
 
     @scenario.setter
     def scenario(self, value: object) -> None:
-        """Ignore the scenario that Mesa 3.5 creates for models without a scenario."""
+        """Ignore the scenario that Mesa creates for models without a scenario."""
 
     # Methods that a model defines -----------------------------------------------------------------
 

@@ -202,7 +202,7 @@ class Scenario(Parameters):
     def __bool__(self) -> bool:
         """Return True, except to Mesa's page `SolaraViz`.
 
-        In Mesa 3.5, this page refuses a model whose `scenario` is true and not of Mesa's own class, from which a
+        This page refuses a model whose `scenario` is true and not of Mesa's own class, from which a
         class of pydantic cannot derive. If the scenario is false, the page passes its controls by name, as we need.
         For all other callers, `scenario or default` must keep its meaning.
         """

@@ -48,8 +48,7 @@ class MesaPageModel(mesa.Model):
     accord_record: ClassVar[Collection[str]]
 
     def __init__(self, *, rng: Any = None, scenario: object = None, **kwargs: Any) -> None:
-        # Mesa 3.5 passes a scenario of its own class, which has no parameters of accord. Mesa 3.3 requires the name
-        # `kwargs`.
+        # Mesa passes a scenario of its own class, which has no parameters of accord.
         if rng is None and "seed" not in self.accord_class.Scenario.model_fields:
             rng = kwargs.pop("seed", None)
         seed = self.accord_seed if rng is None else Seed.of(rng, self.accord_seed.replicate)

@@ -11,7 +11,7 @@ from matplotlib.ticker import MaxNLocator
 
 from ...core.side_effects import guard_repeat
 from ...experiments.user_code.model_types import has_network
-from ...models.mesa_bridge.versions import agent_records, collection_times, counts_time_in_steps
+from ...models.mesa_bridge.versions import collection_times, counts_time_in_steps
 from ...models.networks.network import Network
 from ..labels import axis_label, heading
 from ..styles.lettering import keep_in_legend
@@ -262,8 +262,7 @@ def _find_collection_times(
 ) -> Sequence[float] | None:
     """Return the time of each value of the reporters; None if it is not known."""
     collector = getattr(model, "datacollector", None)
-    records_by_time, _ = agent_records(collector)  # Mesa 3.3 stores the steps only for agent reporters
-    for times in (collection_times(collector), noted_times, [*records_by_time]):
+    for times in (collection_times(collector), noted_times):
         has_time_for_each = all(len(values) == len(times) for values in recorded.values())
         if has_time_for_each and all(map(_is_number, times)):
             # A model with a loop of its own, which never calls `step`, collects all its data at the time 0.

@@ -77,7 +77,7 @@ def find_clock_column(result: Result) -> str | None:
         return "mesa_time"
     if "time" not in names:
         return None
-    # In Mesa 3.3, only a simulator has a clock. Unlike a reporter `time`, it has no final value in the frame of runs.
+    # In folders of Mesa 3.3, only a simulator has a clock. Unlike a reporter `time`, it has no final value in `runs`.
     if mesa_version.startswith("3.3."):
         stores_final_values = "time" in result.columns.get("steps", ()) or has_means(result.manifest)
         if "time" in result.columns["runs"] or not stores_final_values:
@@ -88,7 +88,7 @@ def find_clock_column(result: Result) -> str | None:
 def find_time_column(result: Result, x: str) -> str | None:
     """Return the column of a Mesa model that an axis such as `x="time"` stands for; None if it stands for no time.
 
-    A model reporter `time` comes before Mesa's clock. Without both, as in Mesa 3.3, the steps are the time.
+    A model reporter `time` comes before Mesa's clock. If an old folder has neither, the steps are the time.
     """
     is_factor = x in result.design.levels
     if x not in ("time", "mesa_time") or is_factor or not _read_mesa_version(result):

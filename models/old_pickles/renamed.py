@@ -64,8 +64,6 @@ RENAMED: dict[str, dict[str, str]] = {
         "_ends": "_step_end_times",
         "_seen": "_latest_collector",
         "_noted": "_noted_times",
-        "_agents": "_agent_records_by_time",
-        "_kinds": "_type_records_by_time",
     },
     "models.mesa_model.model:MesaModel": {"_standing": "_unchanging_networks"},
     "models.settlement.book:Book": {"_latest": "_latest_draft", "_checked": "_last_check"},

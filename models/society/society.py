@@ -4,7 +4,6 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
 from functools import cached_property, partial
-from inspect import Signature, isfunction
 from itertools import repeat
 from math import floor
 from numbers import Integral
@@ -20,7 +19,6 @@ from ...core.calls import count_as_one_call
 from ...core.display import Displayed
 from ...core.errors import InputError, quote_value
 from ...core.nodes import resolve_node_names
-from ...core.signatures import read_signature
 from ..mesa_bridge.clock import guard_clock
 from ..mesa_bridge.default_grid import DefaultGrid
 from ..mesa_bridge.versions import count_steps_begun
@@ -221,15 +219,8 @@ class Society(Displayed, SocietyState[_Member]):
         create_member_agents(self, kind, run)
 
     def __init_subclass__(cls, **keywords: Any) -> None:
-        """Show ``**settings`` as ``**kwargs``. With any other name, `SolaraViz` of Mesa 3.3 refuses the model."""
+        """Keep some names from hiding those of a mixin that follows `Society` among the bases."""
         super().__init_subclass__(**keywords)
-        initialiser = vars(cls).get("__init__")
-        if isfunction(initialiser):
-            *named, last = read_signature(initialiser).parameters.values()
-            if last.kind is last.VAR_KEYWORD:
-                vars(initialiser)["__signature__"] = Signature([*named, last.replace(name="kwargs")])
-
-        # these names must not hide those of a mixin that follows `Society` among the bases
         for name in ("spread", "given_network", "plot", "_repr_html_"):
             owners = [owner for owner in cls.__mro__ if name in vars(owner)]
             if owners[0] in (Society, Displayed) and len(owners) > 1:

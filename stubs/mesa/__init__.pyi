@@ -1,6 +1,6 @@
 """Types for the parts of Mesa from which accord's classes inherit.
 
-Mesa 3.3 ships no types. A type checker would thus treat its classes as `Any`, and accept every misspelt attribute of a
+Mesa has no `py.typed`. A type checker would thus treat its classes as `Any`, and accept every misspelt attribute of a
 model or an agent. Only `make lint` reads this file.
 """
 

@@ -13,7 +13,7 @@ DOCS = Path(accord.__file__).resolve().parent / "docs"
 
 
 def wait_for_step(visitor, step):
-    visitor.page.get_by_text(re.compile(rf"(Step|Time): {step}\b")).wait_for()  # Mesa 3.5 shows the time
+    visitor.page.get_by_text(re.compile(rf"Time: {step}\b")).wait_for()
 
 
 @pytest.mark.heavy

@@ -92,7 +92,7 @@ def test_no_fast_path_skips_a_method_of_the_user(name: str, method: str) -> None
 def test_fast_paths_count_their_steps(name: str) -> None:
     model = made(name)
     assert model.can_skip_steps
-    assert model.run().steps == model.clock == getattr(model, "time", model.clock)
+    assert model.run().steps == model.clock == model.time
 
 
 def test_every_party_knows_whether_it_is_a_traitor(name: str) -> None:

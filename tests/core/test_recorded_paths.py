@@ -10,7 +10,6 @@ from accord import Result, Says, Society, compare, sweep
 from accord.core.parameters import get_public_name
 from accord.experiments.user_code.level_contents import compute_object_checksum
 from accord.models import Averaging, Column
-from packaging.version import Version
 
 LEVELS = {
     "says": [Says(price=(0, 7)), Says(price=(1, 3), vote=["yes", "no"])],
@@ -21,14 +20,13 @@ LEVELS = {
 
 @pytest.fixture
 def recorded_draws(monkeypatch):
-    """Call a reporter twice in the first collection, as Mesa did up to 3.5.4. The stored one draws a random number."""
+    """Call a reporter twice in the first collection, as in the stored runs, whose reporter draws a random number."""
 
     def call_twice(collector, name, reporter, model):
         reporter(model)
         return reporter(model)
 
-    if Version(mesa.__version__) >= Version("3.5.5"):
-        monkeypatch.setattr(mesa.DataCollector, "_validate_model_reporter", call_twice)
+    monkeypatch.setattr(mesa.DataCollector, "_validate_model_reporter", call_twice)
 
 
 @pytest.mark.usefixtures("recorded_draws")

@@ -21,7 +21,6 @@ from accord.models.agreement import AgreementModel
 from accord.models.scenario import Scenario
 from accord.models.seeds import Purpose, Seed
 from accord.models.verdict import Judgement, Kind, Property, Status
-from packaging.version import Version
 from pydantic import Field
 
 
@@ -71,7 +70,7 @@ def test_stepping_on_is_refused_and_changes_nothing() -> None:
     clock = model.clock
     with pytest.raises(InputError, match=f"the run ended at step {clock}"):
         model.step()
-    assert (model.clock, model.steps, getattr(model, "time", clock)) == (clock, clock, clock)
+    assert (model.clock, model.steps, model.time) == (clock, clock, clock)
 
 
 @pytest.mark.parametrize("run", [lambda model: model.run_for(1000), lambda model: model.run_until(1000)])
@@ -81,7 +80,7 @@ def test_running_for_a_time_stops_at_the_end_of_the_run(run: Callable[[Countdown
     assert (model.clock, model.steps, model.running) == (whole.clock, whole.clock, False)
     assert model.recorded() == whole.recorded()
     run(model)
-    assert model.clock == getattr(model, "time", model.clock) == whole.clock
+    assert model.clock == model.time == whole.clock
 
 
 def test_running_for_a_time_makes_one_step_for_each_unit() -> None:
@@ -92,16 +91,12 @@ def test_running_for_a_time_makes_one_step_for_each_unit() -> None:
     assert (model.clock, model.running) == (6, True)
 
 
-def test_a_part_of_a_step_needs_events() -> None:
+def test_a_run_can_stop_between_two_steps() -> None:
     model = Countdown(top=1000, rng=3)
-    if hasattr(mesa.Model, "run_for"):
-        model.run_for(0.5)
-        assert (model.clock, model.time) == (0, 0.5)
-        model.run_for(1)
-        assert (model.clock, model.time) == (1, 1.5)
-    else:
-        with pytest.raises(InputError, match=r"makes only whole steps, and cannot stop at time 0\.5"):
-            model.run_for(0.5)
+    model.run_for(0.5)
+    assert (model.clock, model.time) == (0, 0.5)
+    model.run_for(1)
+    assert (model.clock, model.time) == (1, 1.5)
 
 
 def test_the_limit_ends_a_run() -> None:
@@ -194,7 +189,6 @@ def test_parties_come_to_be_when_somebody_looks() -> None:
 
 
 def test_models_are_let_go() -> None:
-    # Mesa 3.3 keeps every model that ever had an agent
     gc.freeze()  # the collector then visits only the objects of this test
     model = Peopled(rng=1)
     list(model.agents)
@@ -207,23 +201,8 @@ def test_models_are_let_go() -> None:
 def test_it_runs_under_mesas_own_batch_run() -> None:
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")  # batch_run's own deprecations
-        rows = (
-            mesa.batch_run(
-                Peopled,
-                {"top": [3, 4], "rng": 5},
-                max_steps=50,
-                display_progress=False,
-                data_collection_period=1,
-            )
-            if Version(mesa.__version__) < Version("3.4")
-            else mesa.batch_run(
-                Peopled,
-                {"top": [3, 4]},
-                rng=[5],
-                max_steps=50,
-                display_progress=False,
-                data_collection_period=1,
-            )
+        rows = mesa.batch_run(
+            Peopled, {"top": [3, 4]}, rng=[5], max_steps=50, display_progress=False, data_collection_period=1
         )
     assert {row["top"] for row in rows} == {3, 4}
     last = max((row for row in rows if row["top"] == 4), key=lambda row: row["Step"])
@@ -253,7 +232,7 @@ def test_generators_of_mesa_can_start_again() -> None:
     model = Countdown(rng=4)
     first = model.random.random()
     with warnings.catch_warnings():
-        warnings.simplefilter("ignore")  # Mesa 3.5 wants no seeds
+        warnings.simplefilter("ignore")  # Mesa wants no seeds
         model.reset_randomizer()
         assert model.random.random() == first
         model.reset_randomizer(7)

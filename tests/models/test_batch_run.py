@@ -5,14 +5,11 @@ from typing import Any
 import mesa
 import pytest
 from accord.models import Averaging, Market
-from packaging.version import Version
 
 pytestmark = pytest.mark.skipif(not hasattr(mesa, "batch_run"), reason="Mesa 4 has no batch_run")
 
 
 def rows_of(model: Any, parameters: dict[str, Any], **options: Any) -> list[dict[str, Any]]:
-    if Version(mesa.__version__) < Version("3.4"):
-        return mesa.batch_run(model, {**parameters, "rng": 5}, display_progress=False, **options)
     return mesa.batch_run(model, parameters, rng=[5], display_progress=False, **options)
 
 

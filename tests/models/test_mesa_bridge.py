@@ -162,12 +162,11 @@ def test_stated_opinions_follow_a_subclass() -> None:
 
 def test_no_fast_path_skips_an_event() -> None:
     model = Chain(rng=1, max_steps=5)
-    if hasattr(model, "schedule_event"):  # since Mesa 3.5
-        clocks = []
+    clocks = []
 
-        def note() -> None:
-            clocks.append(model.clock)
+    def note() -> None:
+        clocks.append(model.clock)
 
-        model.schedule_event(note, at=2.5)
-        model.run()
-        assert clocks == [2]
+    model.schedule_event(note, at=2.5)
+    model.run()
+    assert clocks == [2]

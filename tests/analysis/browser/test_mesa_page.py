@@ -1,6 +1,5 @@
 """Models of accord in the form that Mesa's own page expects."""
 
-from contextlib import nullcontext
 from typing import Any
 
 import ipyvuetify as vw
@@ -16,10 +15,7 @@ from mesa.visualization.components import AgentPortrayalStyle
 
 
 def expect_deprecation() -> Any:
-    """Expect the warning that `draw_space` gives since Mesa 3.5.3."""
-    if ".. deprecated::" in draw_space.__doc__:
-        return pytest.warns(FutureWarning, match=r"draw_space\(\) is deprecated")
-    return nullcontext()
+    return pytest.warns(FutureWarning, match=r"draw_space\(\) is deprecated")
 
 
 @pytest.mark.parametrize("name", models)
@@ -120,4 +116,4 @@ def test_the_page_continues_at_the_time_of_its_model():
     model.run_for(3)
     shown = for_solara_viz(model)
     shown.step()
-    assert (model.clock, shown.steps, getattr(shown, "time", 4)) == (4, 4, 4)  # Mesa 3.3 has no time
+    assert (model.clock, shown.steps, shown.time) == (4, 4, 4)

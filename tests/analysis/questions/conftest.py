@@ -15,7 +15,7 @@ LINEAR = {"network": "path(n=5)", "traitors": 1, "conduct": "stubborn(value=0..9
 CUBE: dict[str, Any] = {name: {"from": -pi, "to": pi} for name in ("x1", "x2", "x3")}
 
 
-class Ishigami(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
+class Ishigami(mesa.Model):  # type: ignore[misc]  # Mesa has no types
     """The function of Ishigami and Homma."""
 
     def __init__(self, x1: float = 0, x2: float = 0, x3: float = 0, rng: Any = None) -> None:

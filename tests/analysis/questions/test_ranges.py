@@ -11,7 +11,7 @@ from accord.models import Averaging
 from accord.models.mesa_model import MesaModel
 
 
-class Untyped(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
+class Untyped(mesa.Model):  # type: ignore[misc]  # Mesa has no types
     """A Mesa model that declares no types, as most do."""
 
     def __init__(self, size=10, p=0.5, rng=None):  # type: ignore[no-untyped-def]

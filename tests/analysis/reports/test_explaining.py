@@ -1,12 +1,10 @@
 """What `accord list` and `accord show` tell, in Python."""
 
-from inspect import signature
 from pathlib import Path
 
 import accord
 import pytest
 from accord.core.errors import InputError
-from mesa.examples import BoltzmannWealth
 
 
 def test_texts_are_shown_with_their_lines() -> None:
@@ -19,8 +17,7 @@ def test_texts_are_shown_with_their_lines() -> None:
 
 def test_a_mesa_model_shows_its_parameters_and_reporters() -> None:
     text = accord.show("mesa.examples:BoltzmannWealth")
-    hint = "int" if "scenario" in signature(BoltzmannWealth).parameters else "int | float"
-    assert f"  n: {hint}, default 100" in text  # only the scenario of Mesa 3.5 declares a type
+    assert "  n: int, default 100" in text
     assert "Model reporters (columns of the frames runs and steps)\n  Gini" in text
     assert "Agent reporters (columns of the frame parties)\n  Wealth" in text
 

@@ -13,7 +13,7 @@ ARRIVALS = {"early": [0.25, 0.5, 2.5], "late": [1.5, 3.0], "daily": [1, 2, 3], "
 
 
 class Exchange(mesa.Model):
-    """A model whose orders arrive in events. With Mesa 3.3, only a simulator has events."""
+    """A model whose orders arrive in events."""
 
     def __init__(self, simulator: DEVSimulator, arrivals="early", at_start=True, closes=False, rng=None):
         super().__init__(rng=rng)

@@ -9,7 +9,7 @@ VALUES = {"error": 3, "status": 5, "seed": 7, "seed_reported": 8, "step": 9, "pa
 VALUES |= {"income": 13, "income_reported": 17}
 
 
-class Clashing(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
+class Clashing(mesa.Model):  # type: ignore[misc]  # Mesa has no types
     def __init__(self, size: int = 0) -> None:
         super().__init__()
         values = VALUES | {"steps": 19}

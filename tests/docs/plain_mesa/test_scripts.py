@@ -1,4 +1,4 @@
-"""The plain Mesa models are short, independent of accord, and print the same tables with each version of Mesa."""
+"""The plain Mesa models are short, independent of accord, and print the expected tables."""
 
 import re
 from runpy import run_path

@@ -19,7 +19,7 @@ NAMES = ["x", "x_low", "x_high", "x_missing", "x_unfinished", "x_step", "X", "fa
 NAMES += ["p_low", "seed", "seed_reported", "time", "mesa_time"]
 
 
-class Named(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
+class Named(mesa.Model):  # type: ignore[misc]  # Mesa has no types
     """Each reporter has its own constant value."""
 
     def __init__(

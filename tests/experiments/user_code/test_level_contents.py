@@ -59,7 +59,7 @@ FORMS: dict[str, Callable[[Any], Any]] = {
 }
 
 
-class Town(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
+class Town(mesa.Model):  # type: ignore[misc]  # Mesa has no types
     def __init__(self, income: Any = None, max_steps: int = 1) -> None:
         super().__init__()
         while isinstance(income, list | dict):

@@ -10,7 +10,7 @@ import numpy as np
 import pytest
 from accord import InputError, sweep
 from accord.experiments.designs.level_forms import level_to_json
-from accord.models.mesa_bridge.versions import MesaScenario
+from mesa.experimental.scenarios import Scenario as MesaScenario
 
 from ..old_folders.archives import unpack_archive
 
@@ -49,7 +49,6 @@ def test_sorted_sets_still_tell_levels_apart(towns):
     assert len({level_to_json(towns.Filled(tax=2, graph=graph)) for graph in graphs}) == len(graphs)
 
 
-@pytest.mark.skipif(MesaScenario is None, reason="Mesa 3.3 has no scenarios")
 def test_an_edit_of_a_scenario_that_only_a_hint_names_is_refused(tmp_path):
     def sweep_town(default, replicates):
         class Policy(MesaScenario):

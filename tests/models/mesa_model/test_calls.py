@@ -327,8 +327,7 @@ def test_copies_and_pickles_continue_with_equal_deals():
     copies = model, deepcopy(model), pickle.loads(pickle.dumps(model))
     for copy in copies:
         copy.step()
-        # Mesa 3.3 counts the ids of new agents from 1 again in a copy
-        assert_frame_equal(deals(copy).drop(columns="buyer"), deals(model).drop(columns="buyer"))
+        assert_frame_equal(deals(copy), deals(model))
     assert deals(model)["step"].tolist() == [1, 1, 1, 2, 2, 2]
 
 

@@ -9,10 +9,8 @@ from accord.models.mesa_model import MesaModel
 from accord.models.mesa_model.collected import Collected
 from mesa.experimental import devs
 
-HAS_TIME = hasattr(mesa.DataCollector(), "_collection_steps")  # since Mesa 3.4
 
-
-class Walker(mesa.Agent):  # type: ignore[misc]  # Mesa 3.3 has no types
+class Walker(mesa.Agent):  # type: ignore[misc]  # Mesa has no types
     def __init__(self, model: Any) -> None:
         super().__init__(model)
         self.height = 0
@@ -146,7 +144,7 @@ def test_agents_of_each_type_have_their_own_reporters() -> None:
             kinds = {
                 Walker: {"own": "height", "id": "unique_id"},
                 Sleeper: {"dreams": "dreams", "id": "unique_id"},
-                mesa.Agent: {"id": "unique_id"},  # Mesa 3.5.4 finds no agents for a base class
+                mesa.Agent: {"id": "unique_id"},  # Mesa finds no agents for a base class
             }
             return mesa.DataCollector({"height": "height"}, agenttype_reporters=kinds)
 
@@ -175,8 +173,7 @@ def test_reporters_keep_their_names() -> None:
     result = of(Named, steps=1)
     assert {*result.runs["time"], *result.steps["time"], *result.parties["time"]} == {7}
     assert [*result.steps["step_reported"]] == [0, 1] == [*result.parties["party_reported"].unique()]
-    if HAS_TIME:
-        assert [*result.steps["mesa_time"]] == [0, 1] == [*result.parties["mesa_time"].unique()]
+    assert [*result.steps["mesa_time"]] == [0, 1] == [*result.parties["mesa_time"].unique()]
 
 
 def test_several_data_collectors_need_a_name() -> None:
@@ -220,5 +217,5 @@ def test_an_agent_in_two_groups_of_reporters_counts_once() -> None:
     reporters = {"wealth": "wealth"}
     model.datacollector = mesa.DataCollector(agent_reporters=reporters, agenttype_reporters={Rich: reporters})
     model.datacollector.collect(model)
-    means = Collected(model, None, ()).means_by_moment(["wealth"], without=[traitor.unique_id])
+    means = Collected(model, ()).means_by_moment(["wealth"], without=[traitor.unique_id])
     assert means["wealth"].tolist() == [6]

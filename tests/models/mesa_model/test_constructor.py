@@ -12,7 +12,7 @@ from accord.models.mesa_model.constructor import inspect_constructor
 from ...waiting import PATIENCE
 
 
-class Room(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
+class Room(mesa.Model):  # type: ignore[misc]  # Mesa has no types
     def __init__(self, width: int = 10, height: int = 5, rng: Any = None) -> None:
         super().__init__(rng=rng)
         self.size = width, height

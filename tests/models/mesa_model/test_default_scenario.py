@@ -1,19 +1,15 @@
-"""The default scenario of a Mesa model. Version 0.6.0 wrote the folders in the archive, with Mesa 3.5."""
+"""The default scenario of a Mesa model. Version 0.6.0 wrote the folders in the archive."""
 
 import mesa
 import pytest
 from accord import sweep
 from accord.core.errors import InputError
 from accord.models import observed
-from accord.models.mesa_bridge.versions import MesaScenario
 from accord.models.mesa_model import MesaModel
-
-pytestmark = [
-    pytest.mark.skipif(MesaScenario is None, reason="this version of Mesa has no scenarios"),
-]
+from mesa.experimental.scenarios import Scenario as MesaScenario
 
 
-class Harvest(MesaScenario or object):
+class Harvest(MesaScenario):
     n: int = 10
     price: int = 1
 

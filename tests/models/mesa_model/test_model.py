@@ -20,7 +20,7 @@ from accord.models.mesa_model import MesaModel
 from mesa import examples
 
 
-class Walk(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
+class Walk(mesa.Model):  # type: ignore[misc]  # Mesa has no types
     """A walker that stops at the height `top`."""
 
     def __init__(self, start: int, top: float = 2, rng: Any = None) -> None:

@@ -9,8 +9,8 @@ import numpy as np
 import pytest
 from accord import Society, sweep
 from accord.agents import SettingWarning
-from accord.models.mesa_bridge.versions import MesaScenario
 from accord.models.mesa_model import MesaModel
+from mesa.experimental.scenarios import Scenario as MesaScenario
 
 pytestmark = pytest.mark.filterwarnings("ignore:The use of the `seed` keyword:FutureWarning")
 
@@ -32,8 +32,8 @@ KEYWORDS = {
     "spawned": lambda seed: {"rng": np.random.SeedSequence(seed).spawn(1)[0]},
     "huge": lambda seed: {"rng": seed + 2**70},
     "text": lambda seed: {"seed": f"run {seed}"},
-    "scenario": lambda seed: {"scenario": MesaScenario(rng=seed)} if MesaScenario else {"rng": seed},
-    "empty-scenario": lambda seed: {"scenario": MesaScenario()} if MesaScenario else {},
+    "scenario": lambda seed: {"scenario": MesaScenario(rng=seed)},
+    "empty-scenario": lambda seed: {"scenario": MesaScenario()},
 }
 
 
@@ -86,17 +86,9 @@ def test_both_generators_get_the_seed_of_accord(way):
     assert runs["y"].tolist() == [np.random.default_rng(seed).random() for seed in seeds]
 
 
-def test_reset_rng_is_reported_only_if_mesa_forgets_the_seed():
-    model = mesa.Model(rng=3)
-    first = model.rng.random()
-    model.reset_rng()
-
-    if model.rng.random() == first:
-        columns = ["x", "y", "model_seed"]
-        assert sweep_draws(way="reset")[columns].equals(sweep_draws()[columns])
-    else:  # Mesa 3.3 takes a new seed from the operating system
-        with pytest.warns(SettingWarning, match="replaces self.rng with a generator that has no seed"):
-            sweep_draws(way="reset")
+def test_reset_rng_keeps_the_seed():
+    columns = ["x", "y", "model_seed"]
+    assert sweep_draws(way="reset")[columns].equals(sweep_draws()[columns])
 
 
 @pytest.mark.parametrize("way", ["generator", "next", "drawn", "used", "spawned", "huge", "text"])

@@ -12,8 +12,8 @@ from accord.analysis.vocabulary.factor_labels import factor_labels
 from accord.analysis.vocabulary.factors import name_factor
 from accord.core.settings_objects import replace_entries
 from accord.experiments.designs.design import grid
-from accord.models.mesa_bridge.versions import MesaScenario
 from accord.models.mesa_model import MesaModel
+from mesa.experimental.scenarios import Scenario as MesaScenario
 from pydantic import BaseModel, Field
 
 
@@ -146,7 +146,6 @@ def test_a_misspelt_key_is_refused_in_nested_factors_and_in_an_address():
         Address("town", {"config.rtae": "7"}).scenario(MesaModel.of(town))
 
 
-@pytest.mark.skipif(MesaScenario is None, reason="this version of Mesa has no scenarios")
 @pytest.mark.parametrize("factor", ["rtae", "scenario.rtae", "scenario.rate"])
 def test_a_misspelt_field_of_a_mesa_scenario_is_refused(factor):
     default = MesaScenario(rate=1)

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 pytestmark = pytest.mark.filterwarnings("ignore:(ABM|DEV)Simulator is deprecated")  # where the tests make one
 
 
-class Clock(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
+class Clock(mesa.Model):  # type: ignore[misc]  # Mesa has no types
     """Ticks each half unit of time, or each unit if its simulator makes only whole steps."""
 
     def __init__(self, simulator: Any, rng: Any = None) -> None:

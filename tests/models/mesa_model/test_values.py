@@ -26,7 +26,7 @@ THIRD = 1 / 3
 MANY = [*range(2000)]
 
 
-class Clerk(mesa.Agent):  # type: ignore[misc]  # Mesa 3.3 has no types
+class Clerk(mesa.Agent):  # type: ignore[misc]  # Mesa has no types
     def __init__(self, model: Any) -> None:
         super().__init__(model)
         self.stock: list[int] = []

@@ -50,7 +50,7 @@ def test_a_whole_run_equals_its_single_steps(make: Any, conduct: str, first_step
         whole.step()
 
     assert whole.run().recorded() == stepped.recorded()
-    assert (whole.steps, getattr(whole, "time", None)) == (stepped.steps, getattr(stepped, "time", None))
+    assert (whole.steps, whole.time) == (stepped.steps, stepped.time)
 
 
 def test_an_interrupted_run_can_continue(make: Any, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,7 +1,5 @@
 """The way of a society's settings from its scenario to its constructor, and the columns of a single run."""
 
-import inspect
-
 import mesa
 import numpy as np
 import pandas as pd
@@ -203,10 +201,6 @@ def test_a_class_of_traitors_cannot_be_imitated():
 
 def test_classes_of_agents_are_found_by_name():
     assert [*map(is_name_of_agent_class, ["Agent", "Traitor", "Triator"])] == [True, True, False]
-
-
-def test_mesa_sees_the_settings_as_kwargs():
-    assert [*inspect.signature(Town.__init__).parameters] == ["self", "call", "kwargs"]
 
 
 @pytest.mark.parametrize("traitors", [2, 4, 3.0])

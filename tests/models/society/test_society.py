@@ -1,6 +1,5 @@
 """Societies: known answers, the results of sweeps, and refusals. The statistical tests allow four standard errors."""
 
-import inspect
 from itertools import product
 from pathlib import Path
 from typing import Any
@@ -508,8 +507,7 @@ def test_workers_resume_and_replay_repeat_the_runs(tmp_path: Path) -> None:
 
 def test_batch_run_takes_dotted_names() -> None:
     factors = {"network": "complete", "network.n": [4, 5], "traitors": 1, "conduct": "honest"}
-    seeds = {"rng": [1]} if "rng" in inspect.signature(mesa.batch_run).parameters else {}
-    rows = mesa.batch_run(Naming, factors, max_steps=2, display_progress=False, **seeds)
+    rows = mesa.batch_run(Naming, factors, max_steps=2, display_progress=False, rng=[1])
     assert [row["old"] for row in rows] == [3 / 4, 4 / 5]
 
 

@@ -13,7 +13,7 @@ from accord.analysis.questions.fitting.waves import Condition, Explored, Wave
 from accord.experiments.user_code.loading import load_model
 
 
-class Line(mesa.Model):  # type: ignore[misc]  # Mesa 3.3 has no types
+class Line(mesa.Model):  # type: ignore[misc]  # Mesa has no types
     """y is a + b x, with a normal error. Runs with a above 5 fail."""
 
     def __init__(
