@@ -6,7 +6,6 @@ model, define its `Scenario`, the `properties` by which its runs are judged, and
 and `outcome`.
 """
 
-import sys
 from abc import abstractmethod
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from copy import copy
@@ -41,6 +40,7 @@ from .declarations import (
 )
 from .mesa_bridge import MesaBridge
 from .mesa_bridge.batches import run_one_by_one
+from .mesa_bridge.restoring import restore_state
 from .records import Detail, Record, RunColumns, format_party_names, parse_details
 from .scenario import Scenario
 from .seeds import NO_NUMBERS, GlobalNumbers, Purpose, Seed
@@ -601,16 +601,7 @@ class AgreementModel(Displayed, MesaBridge, Generic[_Scenario_co]):
 
     def __setstate__(self, state: Any) -> None:
         """Restore a pickled or copied model, and upgrade it if its state has no `_call_id`."""
-        inherited: Any = super()
-        if hasattr(inherited, "__setstate__"):  # of a user's mixin
-            inherited.__setstate__(state)
-        else:
-            attributes, slots = state if isinstance(state, tuple) else (state, {})
-            # interned names keep the attributes fast
-            vars(self).update({sys.intern(name): value for name, value in attributes.items()})
-            for name, value in slots.items():
-                setattr(self, name, value)
-
+        restore_state(self, state, super())
         if "_call_id" not in vars(self):
             # The migration imports this file and several subjects, so it is loaded only when it is needed.
             import_module(".old_pickles.upgrading", __package__).upgrade_model(self)

@@ -21,6 +21,7 @@ from ...core.errors import InputError, quote_value
 from ...core.nodes import resolve_node_names
 from ..mesa_bridge.clock import guard_clock
 from ..mesa_bridge.default_grid import DefaultGrid
+from ..mesa_bridge.restoring import restore_state
 from ..mesa_bridge.versions import count_steps_begun
 from ..mesa_model.acts import Acts
 from ..mesa_model.call_settings import HEAD_START, LIES_USE_CHANNEL
@@ -225,6 +226,10 @@ class Society(Displayed, SocietyState[_Member]):
             owners = [owner for owner in cls.__mro__ if name in vars(owner)]
             if owners[0] in (Society, Displayed) and len(owners) > 1:
                 setattr(cls, name, vars(owners[1])[name])
+
+    def __setstate__(self, state: Any) -> None:
+        """Restore a pickled or copied society."""
+        restore_state(self, state, super())
 
     @cached_property
     def given_network(self) -> Network:

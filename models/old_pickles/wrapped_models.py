@@ -1,0 +1,31 @@
+"""Upgrade a `MesaModel`, which runs a plain Mesa model."""
+
+from typing import Any
+
+from ..mesa_bridge.versions import count_steps_begun
+from ..mesa_model import MesaModel, add_open_parameters
+
+__all__ = ["align_noted_times", "replace_generated_classes"]
+
+
+def replace_generated_classes(model: Any) -> None:
+    """Give a model and its scenario the classes that `MesaModel.of` generates in this process.
+
+    These classes cannot be imported, so cloudpickle stores their methods as bytecode, which crashes another Python.
+    """
+    if "mesa_class" not in vars(type(model)):  # the user has derived this class
+        return
+    kind = add_open_parameters(MesaModel.of(model.mesa_class), model.others)
+    if kind is not type(model):
+        object.__setattr__(model, "__class__", kind)
+        object.__setattr__(model.scenario, "__class__", kind.Scenario)
+
+
+def align_noted_times(model: Any) -> None:
+    """Let the times that accord has noted include the steps of a warm-up in the constructor, as Mesa's clock does."""
+    attributes = vars(model._collected)
+    if "_step_end_times" not in attributes:  # it has another name in a pickle of 0.10.0
+        return
+    warm_up = count_steps_begun(model.mesa_model) - attributes["_step_end_times"][-1]
+    for name in ("_step_end_times", "_noted_times"):
+        attributes[name] = [float(time + warm_up) for time in attributes[name]]
