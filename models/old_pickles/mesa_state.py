@@ -56,7 +56,7 @@ def _add_signals_and_scenario(model: Any) -> None:
     attributes.update(_batch_context=None, _suppress=False, data_registry=DataRegistry())
     if "scenario" in attributes:  # Mesa's property would hide the user's attribute
         attributes["_scenario"] = attributes.pop("scenario")
-    elif "_scenario" not in attributes and type(model).scenario is mesa.Model.scenario:
+    elif not hasattr(model, "scenario"):
         model.scenario = Scenario(rng=attributes.get("_seed"))
 
 
@@ -66,9 +66,7 @@ def _start_clock(model: Any) -> None:
     now = float(count_steps_begun(model))
     attributes.update(_time=now, _event_list=EventList(), _event_generators=set())
     steps = Schedule(interval=1.0, start=now + 1)
-    attributes["_default_schedule"] = mesa.Model.schedule_recurring(
-        model, model._do_step, steps, Priority.HIGH
-    )
+    attributes["_default_schedule"] = model.schedule_recurring(model._do_step, steps, Priority.HIGH)
 
     stored_time = attributes.pop("time", now)
     # Mesa added `time` and `_simulator` together. Before that, `time` was the user's, who can still read it.

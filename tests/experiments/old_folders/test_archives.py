@@ -6,6 +6,7 @@ import pandas as pd
 import pyarrow.parquet as pq
 import pytest
 from accord import Result, verify
+from accord.core.former_defaults import REVISION
 
 from .archives import unpack_archive
 
@@ -59,10 +60,14 @@ def list_changed_columns(shown, stored):
 
 @pytest.mark.filterwarnings("ignore:.*no value in 1 runs without deals")
 @pytest.mark.heavy_except(
-    "released_commits", "released_own_code", "released_090_classes", "released_0130_runs"
+    "released_commits",
+    "released_own_code",
+    "released_090_classes",
+    "released_0130_runs",
+    "released_0150_python311",
 )
 @pytest.mark.parametrize("archive", ARCHIVES, ids=lambda path: path.name.removesuffix(".tar.xz"))
-def test_all_folders_open_with_their_stored_values_and_one_caution(archive):
+def test_all_folders_open_with_their_stored_values_and_one_caution_if_older(archive):
     unpack_archive(archive)
     folders = sorted(file.parent for file in Path().rglob("manifest.json"))
     assert folders
@@ -82,7 +87,8 @@ def test_all_folders_open_with_their_stored_values_and_one_caution(archive):
                 folder,
                 frame,
             )
-        assert repr(result.summary()).count("CHANGELOG.md") == 1, folder
+        caution_count = 0 if result.manifest["identity"].get("revision") == REVISION else 1
+        assert repr(result.summary()).count("CHANGELOG.md") == caution_count, folder
         assert verify(folder) == []
 
 

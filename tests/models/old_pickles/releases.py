@@ -1,4 +1,4 @@
-"""Pickles depend on Python and Mesa, so the releases write them for the tests, from the history of the repository."""
+"""The releases write pickles for the tests with the present Python and Mesa, from the history of the repository."""
 
 import os
 import pickle
@@ -15,6 +15,7 @@ RELEASES = {
     "0.12.0": "a446c866",
     "0.13.0": "ef78739a",
     "0.14.0": "3814923e",
+    "0.15.0": "d05e885c",
 }
 
 
