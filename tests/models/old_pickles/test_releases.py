@@ -46,7 +46,9 @@ for kind in (Town, Village):
     society.step()
     stored["societies"].append((content, [agent.gain for agent in society.at]))
 
-stored["weights"] = pickle.dumps(models["settlement"].Scenario(weights="uniform", periods=2))
+Settings = models["settlement"].Scenario
+weights = {"weights": "uniform"} if "weights" in Settings.model_fields else {}
+stored["weights"] = pickle.dumps(Settings(**weights, periods=2))
 
 factors = {"traitors": [0, 2], "conduct": "breach", "periods": 1}
 result = accord.sweep("market", factors, replicates=2, seed=1, workers=1, record=["parties"])
