@@ -6,7 +6,6 @@ model, define its `Scenario`, the `properties` by which its runs are judged, and
 and `outcome`.
 """
 
-import sys
 from abc import abstractmethod
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from copy import copy
@@ -45,6 +44,7 @@ from .declarations import (
 )
 from .mesa_bridge import MesaBridge
 from .mesa_bridge.batches import run_one_by_one
+from .mesa_bridge.restoring import restore_state
 from .records import Detail, Record, RunColumns, format_party_names, parse_details
 from .scenario import Scenario
 from .seeds import NO_NUMBERS, GlobalNumbers, Purpose, Seed
@@ -113,7 +113,7 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
     record
         Names of the data to record in addition to the run's row: "steps", "parties" or "trajectories". Some models also
         record the frames that `frame_outcomes` declares.
-    **kwargs
+    **parameters
         The scenario's fields.
 
     Attributes
@@ -184,9 +184,8 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ("steps",),
-        **kwargs: Any,
+        **parameters: Any,
     ) -> None:
-        parameters = kwargs  # SolaraViz of Mesa 3.3 accepts only this name in the signature
         if "seed" in parameters and "seed" not in self.Scenario.model_fields:
             seed = parameters.pop("seed")
             if rng is not None and seed is not None:
@@ -257,7 +256,7 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
 
         @scenario.setter
         def scenario(self, value: object) -> None:
-            """Ignore the scenario that Mesa 3.5 creates for models without a scenario."""
+            """Ignore the scenario that Mesa creates for models without a scenario."""
 
     # Methods that a model defines -----------------------------------------------------------------
 
@@ -606,16 +605,7 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
 
     def __setstate__(self, state: Any) -> None:
         """Restore a pickled or copied model, and upgrade it if its state has no `_call_id`."""
-        inherited: Any = super()
-        if hasattr(inherited, "__setstate__"):  # of a user's mixin
-            inherited.__setstate__(state)
-        else:
-            attributes, slots = state if isinstance(state, tuple) else (state, {})
-            # interned names keep the attributes fast
-            vars(self).update({sys.intern(name): value for name, value in attributes.items()})
-            for name, value in slots.items():
-                setattr(self, name, value)
-
+        restore_state(self, state, super())
         if "_call_id" not in vars(self):
             # The migration imports this file and several subjects, so it is loaded only when it is needed.
             import_module(".old_pickles.upgrading", __package__).upgrade_model(self)
