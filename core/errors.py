@@ -45,10 +45,9 @@ __all__ = [
 
 EXTRAS = {
     "browser": (
-        "solara>=1.50,<1.65",
-        "ipyvuetify<3",
-        "ipyvue<3",
-        "solara-assets",
+        "solara[assets]>=1.58.2",
+        "ipyvuetify>=3.1.1",
+        "ipyvue>=3.2.2",
         "altair>=5",
         "pypower>=5.1",
     ),

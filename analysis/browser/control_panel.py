@@ -14,11 +14,12 @@ from ...core.parameters import has_own_code, is_of_accord
 from ...models.mesa_model import MesaModel
 from ...models.society.scenario import SETTINGS
 from .address import Address
+from .button import Button
 from .choice import Choice
 from .controls import Control, controls, with_needs
 from .error_messages import message_of
 from .inputs import use_input
-from .markup import PlainText
+from .markup import Alert, PlainText
 from .menus import list_main_settings, name_controls
 from .playback import Playback
 from .scene_limits import open_changed_run
@@ -37,6 +38,21 @@ _NEEDED_SETTINGS: WeakKeyDictionary[Playback, str] = WeakKeyDictionary()
 @solara.component_vue("error_guide.vue")
 def _ErrorGuide(message: str) -> None:
     """Bring the control that shows this message into sight, and close the menus that could cover it."""
+
+
+@solara.component_vue("part_field.vue")
+def _PartField(
+    label: str,
+    value: str,
+    items: list[str],
+    hint: str,
+    placeholder: str,
+    error_messages: list[str],
+    class_: str,
+    attributes: dict[str, str],
+    event_chosen: Callable[[str], None],
+) -> None:
+    """Show a menu in which the user can also type."""
 
 
 @solara.component
@@ -117,11 +133,11 @@ def ControlPanel(
             )
             other_seed = str(other.address.seed) if other else seed
             Typed(seed_control, edits, path_and_error, edit, "" if other_seed == seed else other_seed)
-            solara.Button(
+            Button(
                 "New",
                 on_click=lambda: edit("seed", str(randbelow(10**6))),
-                text=True,
-                small=True,
+                variant="text",
+                size="small",
                 attributes={"title": "Run again with other random numbers"},
             )
         if error_path == "seed" and is_open:
@@ -150,8 +166,8 @@ def ControlPanel(
 def _Refusal(discard: Callable[[], None]) -> None:
     """Say that the changes have opened no run. This stands below the error, so that the edited field does not move."""
     with solara.Div(classes=["accord-refusal"]):
-        solara.Warning("These settings are not valid. The page still shows the last valid run.", dense=True)
-        solara.Button("Discard changes", on_click=discard, text=True, small=True)
+        Alert("warning", "These settings are not valid. The page still shows the last valid run.", dense=True)
+        Button("Discard changes", on_click=discard, variant="text", size="small")
 
 
 def _list_offered_controls(playback: Playback) -> list[Control]:
@@ -244,9 +260,9 @@ def Typed(
         if text != value:
             edit(control.path, text or "None")
 
-    def on_part(new: str | None) -> None:
+    def on_part(new: str) -> None:
         # The menu shows the words for a part, and the user can add parameters to them, as in "Ring(n=9)".
-        words, bracket, parameters = (new or "").partition("(")
+        words, bracket, parameters = new.partition("(")
         name_by_words = {text: name for name, text in control.words.items()}
         on_value(name_by_words.get(words.strip(), words) + bracket + parameters)
 
@@ -262,30 +278,31 @@ def Typed(
     field_options: dict[str, Any] = {
         "label": control.label,
         "hint": ". ".join(filter(None, [control.help, control.about, other_hint])),
-        "persistent_hint": True,
         "error_messages": errors,
-        "dense": True,
         "class_": " ".join(classes),
         "attributes": {"data-control": control.path, "title": tooltip},
     }
     if control.kind == "switch":
-        rv.Switch(v_model=value == "True", on_v_model=on_value, **field_options)
+        rv.Switch(v_model=value == "True", on_v_model=on_value, persistent_hint=True, **field_options)
     elif control.kind == "part":
-        rv.Combobox(
-            v_model=control.words.get(value, value),
-            on_v_model=on_part,
+        _PartField(
+            value=control.words.get(value, value),
+            event_chosen=on_part,
             items=list(control.words.values()),
             placeholder=_UNSET,
             **field_options,
         )
     elif control.kind == "choice":
-        error_classes = ["error--text"] if errors else []
+        error_classes = ["v-input--error"] if errors else []
         with solara.Div(classes=["v-input", "accord-chosen", *error_classes, *classes]):
             choices = [*control.choices] if value else [*control.choices, _UNSET]
             Choice(control.label, value or _UNSET, choices, on_value, tooltip, control.path, control.words)
             PlainText("small", " ".join([*errors, field_options["hint"]]))
     else:
-        use_input(rv.TextField(placeholder=_UNSET, **field_options), value, on_value)
+        field = rv.TextField(
+            placeholder=_UNSET, persistent_placeholder=True, persistent_hint=True, **field_options
+        )
+        use_input(field, value, on_value)
         if control.ends is not None:
             _Slider(control, value, on_value)
 
@@ -303,7 +320,6 @@ def _Slider(control: Control, value: str, on_value: Callable[[Any], None]) -> No
         min=low,
         max=high,
         step=1 if is_whole else (high - low) / 100,
-        dense=True,
         hide_details=True,
         class_="accord-slider",
         attributes={"aria-label": f"{control.label}, slider"},
@@ -313,3 +329,4 @@ def _Slider(control: Control, value: str, on_value: Callable[[Any], None]) -> No
         on_value(int(new) if is_whole else round(new, 6))
 
     use_input(slider, int(number) if is_whole else number, on_slide)
+    rv.use_event(slider, "end", lambda _, event, new: on_slide(new))  # the end of a drag

@@ -23,4 +23,5 @@ def use_input(element: Any, value: object, on_value: Callable[[Any], None]) -> N
         widget.current.v_model = value
 
     solara.use_effect(show, [value])
-    rv.use_event(element, "change", lambda _, event, data: on_value(data))
+    # assets/custom.js sends this event
+    rv.use_event(element, "finished", lambda _, event, data: on_value(data["detail"]))

@@ -11,6 +11,7 @@ from ...core.errors import InputError
 from ...models.scenario import Scenario
 from ..labels import plural
 from ..runs.cautions import format_caution
+from .button import Button
 from .choice import Choice
 from .controls import Control
 from .drawing import Drawing
@@ -18,7 +19,7 @@ from .error_messages import message_of
 from .held_settings import varies_parameter_of
 from .inputs import use_input
 from .list_heading import ListHeading
-from .markup import ListedLink, PlainText
+from .markup import Alert, ListedLink, PlainText
 from .menus import name_controls, order_settings
 from .playback import Playback
 from .small_sweep import SmallSweep
@@ -156,15 +157,13 @@ def ManyRuns(
 
             # Without keys, these widgets would be replaced when a field appears before them, and lose their input.
             _TextField("Runs for each cell", runs_text.value, runs_text.set).key("runs")
-            solara.Button(
-                "Run", icon_name="mdi-play", on_click=start, color="primary", disabled=bool(refusal)
-            ).key("start")
+            Button("Run", start, icon="mdi-play", color="primary", disabled=bool(refusal)).key("start")
         if refusal:
-            solara.Info(refusal, dense=True)
+            Alert("info", refusal, dense=True)
         if input_error or run_error:
-            solara.Error(input_error or run_error, dense=True)
+            Alert("error", input_error or run_error, dense=True)
         for sentence in warnings:
-            solara.Warning(f"{sentence}.", dense=True)
+            Alert("warning", f"{sentence}.", dense=True)
         if sweep is not None:
             shown_result = shown_result if shown_result in results else results[0]
             _SweepChart(sweep, results, shown_result, set_shown_result, finished, set_cell).key("map")
@@ -189,7 +188,7 @@ def _choose_default_columns(offered: Mapping[str, Control], scenario: Scenario) 
 
 @solara.component
 def _TextField(label: str, value: str, on_value: Callable[[str], None]) -> None:
-    use_input(rv.TextField(label=label, dense=True, hide_details=True), value, on_value)
+    use_input(rv.TextField(label=label, hide_details=True), value, on_value)
 
 
 @solara.component
@@ -199,9 +198,8 @@ def _WideField(label: str, value: str, on_value: Callable[[str], None]) -> None:
         label=label,
         rows=1,
         auto_grow=True,
-        dense=True,
         hide_details=True,
-        style_="flex: 1 1 60%; margin-top: 12px",
+        style_="flex: 1 1 60%",
     )
     use_input(field, value, lambda text: on_value(text.replace("\n", "")))
 
@@ -234,7 +232,7 @@ def _SweepChart(
     title = titles[shown_result]
     PlainText("h3", title)
     for caution in cautions:
-        solara.Warning(format_caution(caution.plain), dense=True)
+        Alert("warning", format_caution(caution.plain), dense=True)
     unfinished_note = _UNFINISHED_NOTE if finished < sweep.total else ""
     if caption := " ".join(filter(None, [unfinished_note, endings, *notes])):
         PlainText("p", caption)

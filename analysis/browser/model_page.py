@@ -21,7 +21,7 @@ from .error_messages import message_of
 from .game import has_person
 from .length import Length, find_length, join_lengths
 from .many_runs import ManyRuns
-from .markup import PlainText
+from .markup import Alert, PlainText
 from .move_panel import MovePanel
 from .node_picker import NodePicker
 from .opening import use_opening
@@ -86,14 +86,16 @@ def ModelPage(kind: type[AgreementModel], address: Address, plays: bool = False)
 
     opened = opening.playback
     if isinstance(opened, str):
-        solara.Error(f"This address cannot be opened: {opened}")
+        Alert("error", f"This address cannot be opened: {opened}")
         solara.Link(str(Address(address.model)), children=[f"Open the first scene of {address.model}"])
         return
     if sweep and sweep.is_watched and sweep.code_version < opened.code_version:
         sweep = None
     if SITE.results and opened.is_watched and opened.code_version:
-        solara.Warning(
-            "Your code has changed, so this run can differ from those in the results folder.", dense=True
+        Alert(
+            "warning",
+            "Your code has changed, so this run can differ from those in the results folder.",
+            dense=True,
         )
     bench = _Bench(
         opening.earlier,
@@ -203,11 +205,11 @@ def Run(
                 note = describe_pinned(bench.pinned, playback)
                 rv.Html(tag="div", class_="accord-pinned", attributes={"role": "status"}, children=[note])
             for sentence in map(str, warned):
-                solara.Warning(f"{sentence}.", dense=True)
+                Alert("warning", f"{sentence}.", dense=True)
             for note in list_repetition_notes(playback, pinned):
-                solara.Warning(note, dense=True)
+                Alert("warning", note, dense=True)
             if player.trouble:
-                solara.Error(player.trouble)
+                Alert("error", player.trouble)
             if isinstance(getattr(playback.model.scenario, "network", None), File | Given):
                 assert has_network(playback.model)
                 solara.Text(playback.model.scenario.describe_network(playback.model.network))

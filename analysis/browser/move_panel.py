@@ -25,10 +25,11 @@ from ..reports.games import (
 )
 from ..subjects.model_types import has_tables
 from .address import Address
+from .button import Button
 from .choice import Choice
 from .error_messages import message_of
 from .game import best_reply, next_game
-from .markup import PlainText
+from .markup import Alert, Markup, PlainText
 from .playback import Playback
 
 if TYPE_CHECKING:
@@ -75,20 +76,20 @@ def MovePanel(playback: Playback, frame: int, go_on: Callable[[], None]) -> None
             status = _format_paragraphs([_introduce_game(playback, turn), describe_decision(turn)])
         else:
             status = result or _format_paragraphs(["This is an earlier step of the game."])
-        solara.HTML(tag="div", attributes={"role": "status"}, unsafe_innerHTML=status)
+        Markup("div", status, attributes={"role": "status"})
 
         if turn is not None:
             _Form(turn, move_number, play).key(f"seat {turn.view.seat}")
             rules = _format_paragraphs(describe_rules(turn)[1:])
-            solara.HTML(tag="details", unsafe_innerHTML=f"<summary>Rules and your points</summary>{rules}")
+            Markup("details", f"<summary>Rules and your points</summary>{rules}")
         elif result:
             again = str(next_game(playback.address, playback.scenario))
-            solara.Button("Play again", on_click=lambda: router.push(again), color="primary")
+            Button("Play again", on_click=lambda: router.push(again), color="primary")
             solara.Text(" with another opponent" if Address.read(again).seed == playback.address.seed else "")
         else:
-            solara.Button("Continue the game", on_click=go_on, color="primary")
+            Button("Continue the game", on_click=go_on, color="primary")
         if error_message:
-            solara.Error(error_message, dense=True)
+            Alert("error", error_message, dense=True)
 
 
 def _introduce_game(playback: Playback, turn: Turn) -> str:
@@ -163,7 +164,6 @@ def _Form(turn: Turn, move_number: int, play: Callable[[Callable[[], Reply], int
         label="your words (optional)",
         v_model=text,
         on_v_model=lambda new: set_draft(_Draft(move_number, new or "")),
-        dense=True,
         hide_details=True,
         attributes={"maxlength": LONGEST_TEXT},
     )

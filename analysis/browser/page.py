@@ -12,7 +12,7 @@ from ..styles.style import BLUE
 from .address import Address
 from .error_messages import message_of
 from .home import Home
-from .markup import PlainText
+from .markup import Alert, Markup, PlainText
 from .model_page import ModelPage
 from .rehearsal import wait_for_rehearsal
 from .results_page import ResultsPage
@@ -22,12 +22,17 @@ from .site import SITE
 
 __all__ = ["Layout", "Page"]
 
-_LOOKS = Path(__file__).with_name("looks.css")
+_LOOKS = Path(__file__).with_name("looks.css").read_text(encoding="utf-8")
 
 
 @solara.component_vue("document.vue")
 def Document() -> None:
-    """Set the language of the page, and let users enlarge it."""
+    """Set the language of the page, let users enlarge it, and name the handles of its sliders."""
+
+
+@solara.component_vue("theme_button.vue")
+def ThemeButton() -> None:
+    """Show a button that chooses light colours, dark colours, or those of the system."""
 
 
 @solara.component
@@ -42,7 +47,7 @@ def Page() -> None:
     wait_for_rehearsal()
     router = solara.use_router()
     solara.use_memo(_colour, [])
-    solara.Style(_LOOKS)
+    Markup("style", _LOOKS)  # `solara.Style` would arrive after the elements that it styles
     Document()
     search = f"?{router.search or ''}"
     results = Selection.asked(search)
@@ -54,7 +59,7 @@ def Page() -> None:
         address, plays, kind, wrong = Address(""), False, None, message_of(error)
     solara.Title(f"accord: {address.model}" if address.model else "accord")
     if wrong:
-        solara.Error(f"This address cannot be opened: {wrong}")
+        Alert("error", f"This address cannot be opened: {wrong}")
     if results:
         ResultsPage(search)
     elif kind is None:
@@ -65,7 +70,7 @@ def Page() -> None:
     with rv.Html(tag="header", class_="accord-header"):
         with solara.Link("/"):
             PlainText("b", "accord")
-        solara.lab.ThemeToggle()
+        ThemeButton()
 
 
 def opened(search: str) -> tuple[Address, bool]:
@@ -89,6 +94,11 @@ def opened(search: str) -> tuple[Address, bool]:
 
 
 def _colour() -> None:
-    """Use the blue of the figures for buttons and links."""
-    solara.lab.theme.themes.light.primary = BLUE
-    solara.lab.theme.themes.dark.primary = "#56B4E9"  # the lighter blue of the same palette
+    """Give Vuetify's buttons, fields and messages the colours of looks.css, which are those of the figures."""
+    light, dark = solara.lab.theme.themes.light, solara.lab.theme.themes.dark
+    light.primary = BLUE
+    light.info = "#00629A"  # darker, because it stands on a blue background
+    light.error = light.warning = "#A84300"
+    dark.primary = dark.info = "#56B4E9"  # the lighter blue of the same palette
+    dark.error = dark.warning = "#FF9E6B"
+    dark.background = dark.surface = "#1E1E1E"

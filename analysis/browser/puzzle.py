@@ -9,7 +9,7 @@ from solara.alias import rv
 
 from ...models.catalogue import models
 from .allegiance import list_traitors
-from .markup import PlainText
+from .markup import Markup, PlainText
 from .playback import Playback
 from .scenes import Scene, named, scenes_of
 
@@ -25,7 +25,7 @@ def PuzzlePanel(scene: Scene, playback: Playback, has_ended: bool) -> None:
     if scene.puzzle is None or reply is None:
         return
     with rv.Html(tag="p", class_="accord-puzzle", attributes={"aria-live": "polite"}):
-        solara.HTML(tag="span", unsafe_innerHTML=f"<b>Puzzle.</b> {escape(scene.puzzle.question)} ")
+        Markup("span", f"<b>Puzzle.</b> {escape(scene.puzzle.question)} ")
         PlainText("b", reply if was_ended.current else "")
 
 

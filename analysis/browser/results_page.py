@@ -21,12 +21,13 @@ from ..statistics.by_factor import has_sampled_design
 from ..statistics.result_cautions import list_result_captions
 from ..vocabulary.factors import name_factor
 from ..vocabulary.sweeps import name_sweep
+from .button import Button
 from .cell_runs import MOST, listed, table
 from .cells import Cells
 from .choice import Boxes, Choice
 from .drawing import Drawing
 from .list_heading import ListHeading
-from .markup import PlainText
+from .markup import Alert, Markup, PlainText
 from .menus import order_settings
 from .picture import offered, picture
 from .reopening import changed_since
@@ -59,15 +60,15 @@ def ResultsPage(asked: str) -> None:
 
     with solara.Div(classes=["accord-results"]):
         if isinstance(result_or_error, str):
-            solara.Error(result_or_error)
-            solara.Button("Reload", icon_name="mdi-reload", on_click=reload, text=True)
+            Alert("error", result_or_error)
+            Button("Reload", icon="mdi-reload", on_click=reload, variant="text")
             return
         result = result_or_error
         try:
             chosen = Selection.read(asked)
             fitted = chosen.fitted(result)
         except InputError as error:
-            solara.Error(f"This address cannot be opened: {error}")
+            Alert("error", f"This address cannot be opened: {error}")
             solara.Link(str(Selection()), children=["Show all runs"])
             return
         Sweep(result, chosen, fitted, lambda selection: router.push(str(selection)), reload)
@@ -97,7 +98,7 @@ def Sweep(
                 Behind(result, chosen, fitted, go_to)
                 Figures(result, chosen, fitted, go_to)
             else:
-                solara.Info("No run has finished yet. Press Reload to look for new runs.")
+                Alert("info", "No run has finished yet. Press Reload to look for new runs.")
 
 
 @solara.component
@@ -111,18 +112,19 @@ def About(result: Result, reload: Callable[[], None]) -> None:
         PlainText("h2", title)
         with solara.Row(gap="12px", style="align-items: center"):
             solara.Text(f"{run_count} of {result.manifest['identity']['model']}: {counts}")
-            solara.Button("Reload", icon_name="mdi-reload", on_click=reload, text=True, small=True)
+            Button("Reload", icon="mdi-reload", on_click=reload, variant="text", size="small")
         cautions = solara.use_memo(lambda: list_unexpected_cautions(result), [id(result)])
         for caution in cautions:
-            solara.Warning(format_caution(caution), dense=True)
+            Alert("warning", format_caution(caution), dense=True)
         for network_description in result.manifest["plan"].get("networks", ()):
             solara.Div(children=[solara.Text(network_description)])
         note = solara.use_memo(lambda: find_headlines(result).note.replace("`", ""), [id(result)])
         if note:
-            solara.Info(note, dense=True)
+            Alert("info", note, dense=True)
         other_versions = solara.use_memo(lambda: changed_since(result), [id(result)])
         if other_versions and not has_other_revision(result.manifest):  # which has its caution above
-            solara.Warning(
+            Alert(
+                "warning",
                 f"These runs were computed with {other_versions}. "
                 "If you open a run, it may differ from its row in the list.",
                 dense=True,
@@ -180,8 +182,8 @@ def Choices(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
                 names=level_texts(result, factor),
             ).key(factor)
         if chosen.kept:
-            solara.Button(
-                "Remove filters", on_click=lambda: go_to(chosen.but(kept={})), text=True, small=True
+            Button(
+                "Remove filters", on_click=lambda: go_to(chosen.but(kept={})), variant="text", size="small"
             )
 
 
@@ -203,7 +205,7 @@ def Map(result: Result, chosen: Selection, fitted: Selection, go_to: Callable[[S
         if caption := f"{_write_map_caption(result, fitted)} {cells.note}".strip():
             PlainText("p", caption)
         for caution in cells.cautions:
-            solara.Warning(format_caution(caution), dense=True)
+            Alert("warning", format_caution(caution), dense=True)
         endings = cells.endings
         if endings:
             PlainText("p", endings)
@@ -226,7 +228,7 @@ def Behind(result: Result, chosen: Selection, fitted: Selection, go_to: Callable
         with solara.Div(classes=["accord-view"]):
             ListHeading(text=cell_title, cell=str(fitted.cell))
             PlainText("p", "Click the number of a run to watch it step by step.")
-            solara.HTML(tag="div", unsafe_innerHTML=table(listed(result, runs, page, SITE.models)))
+            Markup("div", table(listed(result, runs, page, SITE.models)))
             if page_count > 1:
                 rv.Pagination(
                     v_model=page + 1,  # this widget counts from 1
@@ -272,11 +274,11 @@ def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
         PlainText("h3", "Figures of the filtered runs" if chosen.kept else "Figures of all runs")
         with solara.Row(gap="8px", style="align-items: center; flex-wrap: wrap"):
             for figure in study_figures:
-                solara.Button(
+                Button(
                     heading(figure),
                     on_click=lambda figure=figure: toggle(figure),
-                    outlined=True,
-                    small=True,
+                    variant="outlined",
+                    size="small",
                     color="primary" if figure == selected else None,
                 ).key(figure)
             Choice(
@@ -293,10 +295,10 @@ def Figures(result: Result, chosen: Selection, fitted: Selection, go_to: Callabl
             solara.Text(f"Drawing {heading(selected)} ...")
         elif isinstance(drawing.value, bytes):
             for caution in list_result_captions(filtered, figures[selected].needs if selected else ()):
-                solara.Warning(caution, dense=True)
+                Alert("warning", caution, dense=True)
             solara.Image(drawing.value, classes=["accord-picture"])
         elif drawing.value:
-            solara.Info(drawing.value, dense=True)
+            Alert("info", drawing.value, dense=True)
 
 
 def _open_results(folder: Path | None) -> Result | str:

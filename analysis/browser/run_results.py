@@ -7,7 +7,7 @@ import solara
 
 from .deadlocks import explain_deadlocks
 from .error_messages import message_of
-from .markup import PlainText
+from .markup import Alert, PlainText
 from .own_runs import runs_user_code
 from .playback import Playback
 from .story import Cost, Happened, Treachery
@@ -29,7 +29,7 @@ def _guard_component(component: Any, name: str) -> Any:
         except Exception as error:
             if not runs_user_code(playback.kind, playback.scenario):
                 raise
-            solara.Error(f"{name} cannot be shown: {message_of(error)}", dense=True)
+            Alert("error", f"{name} cannot be shown: {message_of(error)}", dense=True)
 
     return Guarded
 
@@ -44,7 +44,7 @@ def show_results(playback: Playback, frame: int, is_playing: bool, deadlocks: li
     """Show the traitors, the warnings about deadlocks, the tiles and the summary."""
     _Treachery(playback, frame)
     for sentence in deadlocks:
-        solara.Warning(f"{sentence}.", dense=True).key(sentence)
+        Alert("warning", f"{sentence}.", dense=True).key(sentence)
     _Cost(playback, frame)
     _Happened(playback, frame, is_playing)
 
@@ -72,6 +72,6 @@ def PinnedResults(
     with solara.Div(classes=["accord-beside", "is-pinned"]):
         PlainText("h3", f"Pinned run, step {pinned.step}")
         if error:
-            solara.Error(error, dense=True)
+            Alert("error", error, dense=True)
         show_results(pinned, frame, is_playing, deadlocks)
         Verdict(pinned, frame, to)

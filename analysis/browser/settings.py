@@ -7,6 +7,7 @@ import solara
 
 from ..labels import heading
 from .address import Address
+from .button import Button
 from .choice import Choice
 from .control_panel import ControlPanel
 from .playback import Playback
@@ -62,12 +63,12 @@ def Settings(
         classes.append("is-brief")
 
     with solara.Div(classes=classes):
-        solara.Button(
+        Button(
             "Settings",
-            icon_name="mdi-chevron-down" if is_open else "mdi-tune",
+            icon="mdi-chevron-down" if is_open else "mdi-tune",
             on_click=toggle,
-            text=True,
-            classes=["accord-opener"],
+            variant="text",
+            class_="accord-opener",
             attributes={"aria-expanded": str(is_open).lower()},
         )
         if is_open:
@@ -75,6 +76,6 @@ def Settings(
             titles = {name: heading(name) for name in SITE.models}
             Choice("Model", model, [*titles], lambda name: open_path(str(Address(name))), model, names=titles)
             label = f"{'Hide' if is_described else 'Show'} descriptions"
-            solara.Button(label, on_click=describe, text=True, small=True, color="primary")
+            Button(label, on_click=describe, variant="text", size="small", color="primary")
         if has_panel:
             ControlPanel(playback, show, other, is_open, telling, get_latest).key("panel")

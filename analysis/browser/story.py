@@ -16,7 +16,7 @@ from ..runs.honest_repeat import find_honest_settings, repeat_without_lies
 from ..runs.reached_limit import name_reached_limit
 from .costs import list_cost_tiles
 from .differences import describe_change
-from .markup import ListedLink, PlainText
+from .markup import ListedLink, Markup, PlainText
 from .own_runs import runs_user_code
 from .playback import Playback
 from .run_summary import summarise_run
@@ -71,7 +71,7 @@ def state_rule(model: AgreementModel) -> str:
 @solara.component
 def Rule(rule: str) -> None:
     """Show the rule that the honest servers follow."""
-    solara.HTML(tag="p", unsafe_innerHTML=_format_rule(rule))
+    Markup("p", _format_rule(rule))
 
 
 def _format_rule(rule: str) -> str:
@@ -96,7 +96,7 @@ def Cost(playback: Playback, frame: int) -> None:
     with playback.lock:
         tiles = list_cost_tiles(playback.model)
         limit = name_reached_limit(playback.model)
-    solara.HTML(tag="div", classes=["accord-cost"], unsafe_innerHTML=_format_tiles(tiles, limit))
+    Markup("div", _format_tiles(tiles, limit), classes=["accord-cost"])
 
 
 @solara.component
@@ -148,9 +148,9 @@ def Happened(playback: Playback, frame: int, is_playing: bool) -> None:
         PlainText("span", spoken_text, classes=["accord-spoken"])
         # no line break may separate a number from its percent sign
         html = re.sub(r"\S+ %", r"<nobr>\g<0></nobr>", escape(visible_text))
-        solara.HTML(tag="span", unsafe_innerHTML=html)
+        Markup("span", html)
     if tiles:
-        solara.HTML(tag="div", classes=["accord-deals"], unsafe_innerHTML=_format_tiles(tiles, limit))
+        Markup("div", _format_tiles(tiles, limit), classes=["accord-deals"])
     if note:
         PlainText("small", note)
     do_lies_matter = any(tile.usual not in ("", tile.value) for tile in tiles)
@@ -200,7 +200,7 @@ def Question(told: Told, rule: str = "", has_ended: bool = False) -> None:
             text += f" {_EXPECTATION}"
     with solara.Div(classes=["accord-question"]):
         PlainText("h2", side.title)
-        solara.HTML(tag="p", unsafe_innerHTML=text)
+        Markup("p", text)
 
 
 @solara.component
@@ -215,7 +215,7 @@ def Changed(scene: Scene, playback: Playback, rule: str = "", has_ended: bool = 
     with solara.Div(classes=["accord-question"]):
         rv.Html(tag="h2", attributes={"title": typed}, children=[f"Your change to the scene: {words}"])
         # this line takes the place of the question, so that a clicked node stays under the pointer
-        solara.HTML(tag="p", unsafe_innerHTML=text)
+        Markup("p", text)
 
 
 @solara.component

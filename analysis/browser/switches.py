@@ -19,6 +19,7 @@ from ..vocabulary.levels import shorten_factor_title, write_value
 from .controls import changed
 from .error_messages import message_of
 from .game import has_person
+from .markup import Alert
 from .menus import tabulate_parts
 from .playback import Playback
 from .scene_limits import open_changed_run
@@ -116,9 +117,9 @@ def Switches(
                 for text, value in values.items():
                     show_button(text, field, value, explain(field, value))
         if reason:  # a touch screen shows no tooltips
-            solara.Info(reason, dense=True)
+            Alert("info", reason, dense=True)
         if wrong:
-            solara.Error(wrong, dense=True)
+            Alert("error", wrong, dense=True)
 
 
 def _explain_refusal(scenario: Scenario, field: str, value: str) -> str:

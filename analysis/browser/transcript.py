@@ -13,7 +13,7 @@ from ..run_plots.diagrams.plots import Axis, Mark, Plot
 from ..run_plots.diagrams.session_labels import write_terms
 from ..styles.style import BLUE, GREY, VERMILION
 from .drawing import Drawing
-from .markup import PlainText
+from .markup import Markup, PlainText
 from .playback import Playback
 from .plots import plots_to_chart
 
@@ -118,9 +118,9 @@ def Transcript(playback: Playback, frame: int, is_pinned: bool = False) -> None:
         PlainText("p", " ".join(notes))
         if playback.is_secret and playback.turn:
             Drawing(option=plots_to_chart([_own_points(playback.turn)]), name="Your points", height=230)
-        solara.HTML(
-            tag="div",
+        Markup(
+            "div",
+            as_html(moves),
             classes=["accord-scroll", "accord-offers"],
             attributes={"tabindex": "0", "role": "region", "aria-label": title},
-            unsafe_innerHTML=as_html(moves),
         )

@@ -10,10 +10,12 @@ from solara.alias import rv
 
 from ...models.files.safe_names import file_name
 from ..runs.reached_limit import name_reached_limit
+from .button import Button
 from .choice import Choice
 from .download import frames_of
 from .film import film
 from .length import Length
+from .markup import Markup
 from .playback import Playback
 from .python_line import write_python
 from .save_button import SaveButton
@@ -65,7 +67,7 @@ def Transport(
             on_v_model=lambda chosen: None if chosen == step else to(int(chosen)),
             min=0,
             max=max(runs.seen, length.last_step if running else 0, 1),
-            dense=True,
+            step=1,
             hide_details=True,
             style_="min-width: 90px",
             attributes={"aria-label": "step"},
@@ -75,7 +77,7 @@ def Transport(
             remark = f"<span class='ended'>, {_name_halt(playback)}</span>"
         elif length.is_guess:
             remark = "<span class='open-ended'>, end unknown</span>"
-        solara.HTML(tag="div", classes=["accord-step"], unsafe_innerHTML=f"step {step}{remark}")
+        Markup("div", f"step {step}{remark}", classes=["accord-step"])
         speeds = {f"{rate:,} {'steps' if rate > 1 else 'step'}/s": rate for rate in SPEEDS}
         now = next(text for text, rate in speeds.items() if rate == speed)
         Choice("speed", now, list(speeds), lambda text: set_speed(speeds[text]))
@@ -87,13 +89,13 @@ def Tools(playback: Playback, frame: int, is_pinned: bool, pin: Callable[[], Non
     code = solara.use_memo(lambda: write_python(playback), [playback, playback.address])
     with solara.Row(classes=["accord-tools"], gap="0", style="align-items: center"):
         if not playback.is_secret:  # charts and data would show the rivals' preferences
-            solara.Button(
+            Button(
                 "Unpin" if is_pinned else "Pin",
-                icon_name="mdi-pin-off" if is_pinned else "mdi-pin",
+                icon="mdi-pin-off" if is_pinned else "mdi-pin",
                 on_click=pin,
-                style="width: 84px",  # the same for both texts
-                text=True,
-                small=True,
+                style_="width: 84px",  # the same for both texts
+                variant="text",
+                size="small",
                 color="primary" if is_pinned else None,
                 attributes={"title": "Keep this run beside the next ones"},
             )
@@ -124,4 +126,4 @@ def _name_halt(playback: Playback) -> str:
 
 def _button(icon: str, name: str, on_click: Callable[[], None], disabled: bool) -> None:
     attributes = {"aria-label": name, "title": name}
-    solara.Button(icon_name=icon, on_click=on_click, disabled=disabled, icon=True, attributes=attributes)
+    Button("", on_click, icon, variant="text", disabled=disabled, attributes=attributes)

@@ -11,7 +11,7 @@ from ..labels import heading, join_names
 from ..runs.reached_limit import name_reached_limit
 from ..vocabulary.title import lower_first_word
 from .bound_notes import explain_bounds, reword_bound
-from .markup import PlainText
+from .markup import Markup, PlainText
 from .playback import Playback
 
 __all__ = ["VerdictPanel"]
@@ -109,9 +109,7 @@ def Judged(each: Property, judgement: Judgement, text: str, to: Callable[[int], 
         class_=classes,
         attributes={"title": hint, "data-property": each.name, "data-status": status},
         children=[
-            solara.HTML(
-                tag="b", unsafe_innerHTML=f"<i>{_STATUS_SYMBOLS[status]}</i> {escape(_name_property(each))}"
-            ),
+            Markup("b", f"<i>{_STATUS_SYMBOLS[status]}</i> {escape(_name_property(each))}"),
             PlainText("small", text),
         ],
     )

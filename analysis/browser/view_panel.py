@@ -12,7 +12,7 @@ from .axes import share_axes
 from .drawing import Drawing
 from .earlier import with_earlier
 from .error_messages import message_of
-from .markup import PlainText
+from .markup import Alert, Markup, PlainText
 from .playback import Playback
 from .scenes import Scene, views_in
 from .shared_colours import have_same_colours, share_colours
@@ -95,7 +95,7 @@ def _show_chart(
     remark: str = "",
 ) -> None:
     if isinstance(chart, str):
-        solara.Error(chart)
+        Alert("error", chart)
         return
 
     title = view.heading(playback.model)
@@ -106,7 +106,7 @@ def _show_chart(
         caption += " Click a node to make it a traitor or honest."
     with solara.Div(classes=["accord-view", *(["is-pinned"] if is_pinned else [])]):
         PlainText("h3", f"{title} (pinned run)" if is_pinned else title)
-        solara.HTML(tag="p", unsafe_innerHTML=escape(caption, quote=False))
+        Markup("p", escape(caption, quote=False))
         Drawing(chart, title, view.height, event_step=to, event_go=turn, run=str(playback.address))
 
 

@@ -39,7 +39,7 @@ def test_a_page_suits_light_dark_and_phones(visitor: Visitor, path: str) -> None
     assert busy.get_attribute("aria-label") == "The server is working"
     assert violations(visitor) == {}
     colours.click()
-    visitor.wait("() => document.querySelector('.theme--dark')")
+    visitor.wait("() => document.querySelector('.v-application.v-theme--dark')")
     assert violations(visitor) == {}
     colours.click()  # the system's colours again
     with visitor.window(390, 800):

@@ -22,7 +22,7 @@ def test_a_pinned_run_shares_the_controls(visitor: Visitor) -> None:
     pinned = visitor.page.locator(".accord-view.is-pinned .accord-chart").first
     expected = json.loads(before["Network"])
     del expected["nodes"]  # the targets of clicks, which only the present run has
-    assert json.loads(pinned.evaluate("each => JSON.stringify(each.__vue__.whole)")) == expected
+    assert json.loads(pinned.evaluate("each => JSON.stringify(each.accordChart.whole)")) == expected
     assert "Other run: 1" in visitor.message("traitors")
     visitor.button("Unpin").click()
     visitor.page.get_by_text("Network (pinned run)").wait_for(state="detached")

@@ -57,7 +57,7 @@ def test_each_kind_of_control_shows_a_ring(themed: tuple[Visitor, str], path: st
     page = visitor.page
     visitor.goto(path)
     page.wait_for_selector(last, state="attached")
-    page.wait_for_selector(f".v-application.theme--{theme}")
+    page.wait_for_selector(f".v-application.v-theme--{theme}")
     page.evaluate("() => document.querySelectorAll('details').forEach((fold) => (fold.open = true))")
 
     new_pixels = {}

@@ -34,7 +34,7 @@ def test_everything_fits_in_the_window_and_has_light_and_dark_colours(visitor: V
     looks = set()
     for _ in range(3):  # light, dark, and the system's setting
         visitor.page.locator("header button").click()
-        looks.add(visitor.page.evaluate("() => !!document.querySelector('.v-application.theme--dark')"))
+        looks.add(visitor.page.evaluate("() => !!document.querySelector('.v-application.v-theme--dark')"))
     assert looks == {True, False}
     visitor.press("Step")
 

@@ -115,7 +115,7 @@ def test_a_crowd_has_colours_and_tooltips(visitor: Visitor) -> None:
     visitor.press("Step")
     place, colour = visitor.page.evaluate(
         """() => {
-          const chart = document.querySelector(".accord-chart").__vue__;
+          const chart = document.querySelector(".accord-chart").accordChart;
           const place = chart.chart.convertToPixel("grid", chart.sent.series[0].data[200].slice(0, 2));
           return [place, [...chart.$refs.crowd.getContext("2d").getImageData(...place, 1, 1).data]];
         }"""

@@ -17,7 +17,7 @@ NETWORKS = {
 }
 # the middle, the width and the height of each name as it is drawn, by the number of its node
 READ_NAMES = """element => {
-  const { chart } = element.__vue__;
+  const { chart } = element.accordChart;
   const names = chart.getZr().storage.getDisplayList(true).filter((shape) => shape.type === "tspan");
   return Object.fromEntries(names.filter((name) => /^\\d+$/.test(name.style.text)).map((name) => {
     const box = name.getBoundingRect().clone();
@@ -26,7 +26,7 @@ READ_NAMES = """element => {
   }));
 }"""
 # the rectangles of the text that begins with a name, and of the colour bar
-MEASURE_SCALE = """({ __vue__: { chart } }, name) => {
+MEASURE_SCALE = """({ accordChart: { chart } }, name) => {
   const shapes = chart.getZr().storage.getDisplayList(true);
   const text = shapes.find((shape) => shape.style.text === name).parent;
   const bar = shapes.find((shape) => shape.style.fill?.colorStops);
@@ -37,7 +37,7 @@ MEASURE_SCALE = """({ __vue__: { chart } }, name) => {
   });
 }"""
 IS_FITTED = """() => {
-  const { chart, $refs } = document.querySelector(".is-main .accord-chart").__vue__;
+  const { chart, $refs } = document.querySelector(".is-main .accord-chart").accordChart;
   const isMeasured = document.querySelector(".accord-run").style.getPropertyValue("--above");
   return isMeasured && chart.getWidth() === $refs.canvas.clientWidth && chart.getHeight() === $refs.canvas.clientHeight;
 }"""
@@ -47,7 +47,7 @@ def tap_node(visitor: Visitor, node: int) -> None:
     """Tap a little beside a node of the main chart, as a finger does."""
     visitor.wait(IS_FITTED)
     chart = visitor.page.locator(".is-main .accord-chart")
-    x, y = chart.evaluate("(chart, node) => chart.__vue__.locateNode(node)", node)
+    x, y = chart.evaluate("(chart, node) => chart.accordChart.locateNode(node)", node)
     chart.get_by_role("img").tap(position={"x": x + 8, "y": y + 8})
 
 
@@ -62,7 +62,7 @@ def test_each_name_is_nearest_to_its_own_node(
         visitor.wait(IS_FITTED)
         chart = visitor.page.locator(".is-main .accord-chart")
         nodes = np.array(
-            chart.evaluate("({ __vue__: chart }) => chart.sent.nodes.map((_, n) => chart.locateNode(n))")
+            chart.evaluate("({ accordChart: chart }) => chart.sent.nodes.map((_, n) => chart.locateNode(n))")
         )
         names = chart.evaluate(READ_NAMES)
     assert len(names) >= least
@@ -100,7 +100,7 @@ def test_a_tap_at_the_foot_of_the_screen_misses_the_button_that_it_raises(phone_
         visitor.switch_to(FIRST_SCENE)
         visitor.wait(IS_FITTED)
         chart = visitor.page.locator(".is-main .accord-chart")
-        x, y = chart.evaluate("chart => chart.__vue__.locateNode(34)")
+        x, y = chart.evaluate("chart => chart.accordChart.locateNode(34)")
         corner = chart.bounding_box()
         visitor.page.evaluate("top => scrollTo({ top, behavior: 'instant' })", corner["y"] + y - 575)
         visitor.page.touchscreen.tap(corner["x"] + x, 575)

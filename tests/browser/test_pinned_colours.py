@@ -46,7 +46,7 @@ def test_both_spaces_have_the_same_scale_after_an_edit(browser: Any, tmp_path: P
         visitor.wait_for_step(5)
 
         def read_scales() -> list[list[str]]:
-            script = "charts => charts.map(chart => [chart.__vue__.name, chart.__vue__.option])"
+            script = "charts => charts.map(chart => [chart.accordChart.name, chart.accordChart.option])"
             charts = visitor.page.locator(".accord-chart").evaluate_all(script)
             return [json.loads(option)["visualMap"]["text"] for name, option in charts if name == "Space"]
 

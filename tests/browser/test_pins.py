@@ -14,7 +14,7 @@ pytestmark = pytest.mark.heavy
 
 def read_axes(visitor: Visitor, title: str) -> list[Any]:
     """Return the axes of the present and of the pinned chart with a title."""
-    script = "charts => charts.map(chart => [chart.__vue__.name, chart.__vue__.option])"
+    script = "charts => charts.map(chart => [chart.accordChart.name, chart.accordChart.option])"
     charts = visitor.page.locator(".accord-chart").evaluate_all(script)
     options = [json.loads(option) for name, option in charts if name == title]
     return [(option["xAxis"], option["yAxis"]) for option in options]

@@ -11,7 +11,7 @@ from .visitor import Visitor
 
 # the centre of a label in the legend or the colour scale of a chart
 LOCATE = """(element, name) => {
-  const spans = element.__vue__.chart.getZr().storage.getDisplayList(true);
+  const spans = element.accordChart.chart.getZr().storage.getDisplayList(true);
   const span = spans.findLast(span => span.style.text === name);
   const box = span.getBoundingRect().clone();
   box.applyTransform(span.transform);

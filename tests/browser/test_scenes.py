@@ -65,7 +65,7 @@ def test_a_short_run_plays_message_by_message(visitor: Visitor) -> None:
         visitor.button("Play").click()
     visitor.wait(
         "before => JSON.stringify([...document.querySelectorAll('.accord-chart')]"
-        ".find(each => each.__vue__.name === 'Messages in flight').__vue__.whole) !== before",
+        ".find(each => each.accordChart.name === 'Messages in flight').accordChart.whole) !== before",
         first,
     )
     assert visitor.step == 1

@@ -10,7 +10,7 @@ from .visitor import STILL, WATCH, Visitor, serving
 
 SCENE = "/?scene=true-and-false-price&step=0"
 IS_ERROR_IN_SIGHT = """text => {
-  const message = document.querySelector(".accord-controls .error--text .v-messages");
+  const message = document.querySelector(".accord-controls .v-input--error .v-messages");
   if (!message?.innerText.includes(text)) return false;
   const { left, top, bottom } = message.getBoundingClientRect();
   return [top + 3, bottom - 3].every((y) => message.contains(document.elementFromPoint(left + 20, y)));
@@ -35,7 +35,7 @@ def test_nothing_covers_the_message_about_a_typo(visitor: Visitor, path: str, ty
     visitor.control(path).press("Enter")
     visitor.wait(IS_ERROR_IN_SIGHT, told)
     visitor.control(path).press("ArrowDown")  # the keyboard still reaches the menu
-    visitor.page.locator(".menuable__content__active").wait_for()
+    visitor.page.locator(".v-overlay--active .accord-menu").wait_for()
 
 
 @pytest.mark.heavy

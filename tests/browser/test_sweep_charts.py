@@ -24,7 +24,7 @@ LEDGERS = {"traitors": [0, 1, 2, 3, 4, 6], "mechanism": ["merkle", "quorum"], "n
 CHART = ".accord-chart.has-cells"
 # the rectangle of each upright text that a chart has drawn, and the width of its grid
 MEASURE = """element => {
-  const chart = element.__vue__.chart;
+  const chart = element.accordChart.chart;
   const shapes = chart.getZr().storage.getDisplayList(true);
   const spans = shapes.filter(shape => shape.type === "tspan" && shape.style.text.trim());
   const texts = spans.filter(span => !span.transform || !span.transform[1]).map(span => {
@@ -249,7 +249,7 @@ def test_the_keyboard_opens_a_point(visitor: Visitor) -> None:
 
 def test_equal_cells_do_not_get_the_lowest_colour(reader: Visitor, folder: Path) -> None:
     accord.sweep("price-ledger", {"mechanism": ["merkle", "quorum"]}, traitors=0, replicates=2, out=folder)
-    read_fill = """({ __vue__: { chart } }) =>
+    read_fill = """({ accordChart: { chart } }) =>
       chart.getModel().getSeriesByIndex(0).getData().getItemVisual(0, "style").fill"""
     yellow, teal = "rgba(253,231,37,1)", "rgba(33,145,140,1)"
     for shown, colour in {"true_share": yellow, "steps": teal}.items():

@@ -12,7 +12,7 @@ def test_a_click_solves_the_puzzle(visitor: Visitor) -> None:
     assert "65 % of the prices are true, 35 % false and 0 % missing" in visitor.text
     assert visitor.button("table of Shares of entries").count()
     chart = visitor.page.locator(".is-main .accord-chart")
-    x, y = chart.evaluate("chart => chart.__vue__.locateNode(20)")
+    x, y = chart.evaluate("chart => chart.accordChart.locateNode(20)")
     chart.get_by_role("img").click(position={"x": x, "y": y})
     visitor.page.get_by_text("Your change to the scene").wait_for()
     assert "enough neighbours vote (size = 2)" in visitor.text
@@ -35,7 +35,7 @@ def test_the_first_screen_has_a_large_network_and_leads_to_the_comparison(visito
         visitor.switch_to(str(named(FIRST[0]).side.address.at(3)))
         visitor.wait_until_inside(".is-main .accord-chart, .accord-many > summary", 1366, 768)
         chart = visitor.page.locator(".is-main .accord-chart")
-        (left, top), (right, bottom) = chart.evaluate("chart => [0, 35].map(chart.__vue__.locateNode)")
+        (left, top), (right, bottom) = chart.evaluate("chart => [0, 35].map(chart.accordChart.locateNode)")
         assert (right - left) * (bottom - top) >= 1366 * 768 / 4
         visitor.page.locator(".accord-many > summary").click()
         visitor.wait_until_inside(".accord-many .accord-choices", 1366, 768)

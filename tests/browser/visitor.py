@@ -53,10 +53,6 @@ listener = socket.create_server(("127.0.0.1", 0))
 print(f"http://localhost:{{listener.getsockname()[1]}}", flush=True)
 uvicorn.Server(uvicorn.Config(site, log_level="error")).run(sockets=[listener])
 """
-# Console messages that are allowed.
-NOT_OURS = (
-    "Failed to evaluate Vue script and find module.exports",  # from templates of Solara
-)
 # Transitions and ripples take half of the time of a click, because the browser has no graphics card.
 STILL = """addEventListener("DOMContentLoaded", () => document.head.insertAdjacentHTML("beforeend", `<style>
   *, ::before, ::after { transition: none !important; animation: none !important; }
@@ -93,8 +89,10 @@ def showing(page: str) -> tuple[str, str]:
 
 
 @contextmanager
-def serving(command: Sequence[str] = WATCH, python: str = sys.executable) -> Iterator[tuple[str, int]]:
-    """Run a server, and yield its address and its process id.
+def serving(
+    command: Sequence[str] = WATCH, python: str = sys.executable, environment: dict[str, str] | None = None
+) -> Iterator[tuple[str, int]]:
+    """Run a server, and yield its address and its process id. `environment` has further variables for it.
 
     Raises
     ------
@@ -108,7 +106,7 @@ def serving(command: Sequence[str] = WATCH, python: str = sys.executable) -> Ite
                 [python, *command],
                 stdout=out,
                 stderr=subprocess.STDOUT,
-                env=os.environ | {"PYTHONUNBUFFERED": "1"},
+                env=os.environ | {"PYTHONUNBUFFERED": "1"} | (environment or {}),
             )
         try:
             address = re.compile(r"http://\S+?:\d+")
@@ -172,7 +170,7 @@ class Visitor:
         self.page.on("request", self._requested)
 
     def _logged(self, message: Any) -> None:
-        if message.type in ("warning", "error") and not any(each in message.text for each in NOT_OURS):
+        if message.type in ("warning", "error"):
             self.troubles.append(f"{message.type}: {message.text}")
 
     def _requested(self, request: Any) -> None:
@@ -298,7 +296,7 @@ class Visitor:
         return dict(
             self.page.evaluate(
                 "() => Object.fromEntries([...document.querySelectorAll('.accord-chart')].map("
-                "each => [each.__vue__.name, JSON.stringify(each.__vue__.whole)]))"
+                "each => [each.accordChart.name, JSON.stringify(each.accordChart.whole)]))"
             )
         )
 

@@ -181,7 +181,7 @@ def check_page(element: Any, cautions=()) -> None:
     every = list(widgets(box))
     alerts = [widget.children for widget in every if type(widget).__name__ == "Alert"]
     assert alerts == [[f"Caution: {caution}."] for caution in cautions]
-    check_html(" ".join(getattr(each, "unsafe_innerHTML", None) or "" for each in every))
+    check_html(" ".join(getattr(each, "innerHTML", None) or "" for each in every))
     charts = [json.dumps(json.loads(each.option)) for each in every if hasattr(each, "option")]
     assert any(PRICE in chart for chart in charts)
     for chart in charts:  # the browser reads the template of a tooltip as HTML

@@ -11,6 +11,37 @@ window.addEventListener("DOMContentLoaded", () => {
   if (page) page.text = page.text.replace("<v-progress-linear", '$& aria-label="The server is working"');
 }
 
+// The looks of all fields and sliders.
+{
+  const field = { variant: "underlined", density: "compact", color: "primary" };
+  vuetifyPlugin.defaults.value = {
+    VTextField: field,
+    VTextarea: field,
+    VCombobox: field,
+    VSwitch: { density: "compact", color: "primary" },
+    VSlider: { density: "compact", color: "primary", trackSize: 2, thumbSize: 12, elevation: 0 },
+    VPagination: { density: "comfortable", activeColor: "primary" },
+  };
+}
+
+// A field or a slider sends the event "finished" when the user has finished a change (see inputs.py). The browser's own
+// events reach the server without the value.
+{
+  const SLIDING_KEYS = /^(Arrow|Page|Home|End)/;
+  const finish = (element, detail) => element.dispatchEvent(new CustomEvent("finished", { detail }));
+
+  window.addEventListener("change", ({ target }) => target.closest(".v-text-field, .v-textarea") && finish(target, target.value));
+  window.addEventListener("keydown", (event) => {
+    if (event.key !== "Enter" || event.isComposing || !event.target.closest(".v-textarea")) return;
+    event.preventDefault(); // the text has only one line, which wraps
+    finish(event.target, event.target.value);
+  });
+  window.addEventListener("keyup", ({ key, target }) => {
+    const slider = target.closest(".v-slider");
+    if (slider && SLIDING_KEYS.test(key)) finish(slider, Number(target.ariaValueNow));
+  });
+}
+
 // A double click, a double tap or a held key counts as one press. The second would play another move, undo a toggle,
 // or hit whatever has taken the place of the button. Only the buttons that move a run by one step may repeat.
 {

@@ -23,7 +23,7 @@ def test_restoring_a_value_removes_the_error(rendered: Callable[..., Any]) -> No
     widgets = rendered(ControlPanel(start_run(1), lambda playback: None))
     for text, has_error in (("99", True), ("1", False)):
         (field,) = (widget for widget in widgets() if getattr(widget, "label", "") == "Number of traitors")
-        field.fire_event("change", text)
+        field.fire_event("finished", {"detail": text})
         assert any(isinstance(widget, vw.Alert) for widget in widgets()) is has_error
 
 

@@ -29,9 +29,11 @@ class Panel:
     def type(self, path: str, text: Any) -> None:
         field = self.field(path)
         if isinstance(field, vw.TextField):
-            field.fire_event("change", text)
-        else:
+            field.fire_event("finished", {"detail": text})
+        elif isinstance(field, vw.Switch):
             field.v_model = text
+        else:
+            field.vue_event_chosen(text)
 
     def click(self, name: str) -> None:
         next(each for each in self.every() if isinstance(each, vw.Btn) and name in each.children).click()
@@ -128,7 +130,7 @@ def test_the_rule_network_traitors_and_conduct_come_first(rendered: Callable[...
 
 def test_a_menu_shows_words_and_its_tooltip_what_can_be_typed(panel: Panel) -> None:
     field = panel.field("network")
-    assert (field.v_model, field.attributes["title"]) == ("Karate club", "Network: network=karate")
+    assert (field.value, field.attributes["title"]) == ("Karate club", "Network: network=karate")
     assert "Barabási-Albert" in field.items
 
 
@@ -151,7 +153,7 @@ def test_a_scene_offers_its_settings_after_the_main_ones_and_names_a_needed_sett
     paths = [field.attributes["data-control"] for field in fields]
     own_paths = [path for path in paths if "." not in path]
     assert own_paths[:7] == ["institution", "network", "traitors", "conduct", "reputation", "periods", "seed"]
-    fields[paths.index("reputation")].v_model = "Bans after accusations"
+    fields[paths.index("reputation")].vue_event_chosen("Bans after accusations")
     texts = [getattr(widget, "children", ()) for widget in rendered(ControlPanel(shown[0], shown.append))()]
     assert ["Your change needs network=complete(n=22), so the page has set this too."] in texts
 

@@ -14,11 +14,11 @@ from accord.models.catalogue import models
 
 def test_the_first_page_shows_scenes_and_all_models(rendered: Callable[..., Any]) -> None:
     every = rendered(Home())()
-    told = [each.unsafe_innerHTML for each in every if getattr(each, "tag", "") == "b"]
+    told = [each.innerHTML for each in every if getattr(each, "tag", "") == "b"]
     game = "Play: negotiate a job offer"
     assert sorted(told) == sorted([game, *(named(each).title for each in FIRST), *map(heading, models)])
     assert sorted(name for names in TOPICS.values() for name in names) == sorted(models)
-    topics = [each.unsafe_innerHTML for each in every if getattr(each, "tag", "") == "h2"]
+    topics = [each.innerHTML for each in every if getattr(each, "tag", "") == "h2"]
     assert topics[:3] == ["Averaging, quorum voting and Merkle proofs", "Negotiations", "Markets"]
     links = [each.attributes["href"] for each in every if getattr(each, "tag", "") == "a"]
     assert links[len(models)] == "/?scene=true-and-false-price"
@@ -30,11 +30,11 @@ def test_the_core_models_come_first_and_the_others_are_folded(rendered: Callable
     widgets = rendered(Home())()
     tags = [getattr(widget, "tag", "") for widget in widgets]
     unfolded = [widget for widget in widgets[: tags.index("details")] if getattr(widget, "tag", "") == "b"]
-    titles = [widget.unsafe_innerHTML for widget in unfolded]
+    titles = [widget.innerHTML for widget in unfolded]
     assert titles == ["Price ledger", "Negotiation", "Market", "Averaging", "Generals", "Servers"]
     assert unfolded[0].attributes == {"title": "price-ledger"}
     summary, folded = widgets[tags.index("details")].children
-    assert (summary.unsafe_innerHTML, len(folded.children)) == ("20 more models", 20)
+    assert (summary.innerHTML, len(folded.children)) == ("20 more models", 20)
 
 
 @pytest.mark.parametrize("name", ["chain", "negotiation"])

@@ -20,6 +20,6 @@ def test_a_frame_keeps_unfinished_input_and_a_new_value_replaces_it(rendered: Ca
     field.v_model = "4"
     frame.value = 1
     assert (field.v_model, finished) == ("4", [])
-    field.fire_event("change", "42")
+    field.fire_event("finished", {"detail": "42"})
     value.value = "7"
     assert (field.v_model, finished) == ("7", ["42"])

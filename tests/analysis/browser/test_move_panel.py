@@ -46,7 +46,7 @@ def test_a_game_without_a_story_names_the_roles(rendered: Any) -> None:
 
 
 def texts(widgets: Any) -> str:
-    return " ".join(str(getattr(widget, "unsafe_innerHTML", "")) for widget in widgets())
+    return " ".join(str(getattr(widget, "innerHTML", "")) for widget in widgets())
 
 
 def test_the_game_has_a_story_and_ends_with_the_best_reply(rendered: Any) -> None:

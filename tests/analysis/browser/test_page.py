@@ -106,7 +106,7 @@ def failing_scene(monkeypatch):
 @pytest.mark.heavy
 def test_the_home_page_shows_an_error_in_place_of_one_picture(rendered, failing_scene):
     widgets = rendered(At("/"))()
-    texts = [str(getattr(widget, "unsafe_innerHTML", "")) for widget in widgets]
+    texts = [str(getattr(widget, "innerHTML", "")) for widget in widgets]
     assert sum("This scene cannot run: RuntimeError: out of order" in text for text in texts) == 1
     assert sum(hasattr(widget, "is_small") for widget in widgets) == len(FIRST) - 1
 

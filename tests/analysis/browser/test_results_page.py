@@ -28,9 +28,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def texts(every: list[Any]) -> str:
-    told = (
-        str(getattr(each, name, "")) for each in every for name in ("children", "value", "unsafe_innerHTML")
-    )
+    told = (str(getattr(each, name, "")) for each in every for name in ("children", "value", "innerHTML"))
     return " ".join(told)
 
 

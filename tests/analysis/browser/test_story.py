@@ -15,7 +15,7 @@ from ...waiting import wait_until
 
 
 def texts(every: list[Any]) -> str:
-    return " ".join(str(getattr(each, "unsafe_innerHTML", "")) for each in every)
+    return " ".join(str(getattr(each, "innerHTML", "")) for each in every)
 
 
 def test_the_answer_appears_only_after_the_run(rendered: Callable[..., Any]) -> None:
@@ -172,7 +172,7 @@ def test_tiles_are_compared_when_the_run_rests(rendered: Callable[..., Any]) -> 
 def test_the_numbers_of_the_tiles_are_visible_once(rendered: Callable[..., Any]) -> None:
     playback = Playback(models["negotiation"], named("patience-pays").side.address.at(28))
     widgets = rendered(Happened(playback, 0, True))()
-    spoken, *visible = (widget for widget in widgets if getattr(widget, "unsafe_innerHTML", ""))
+    spoken, *visible = (widget for widget in widgets if getattr(widget, "innerHTML", ""))
     assert "accord-spoken" in str(spoken.get_state())
     assert "Share of possible gains realised 100 %" in texts([spoken])
     assert texts(visible).count("100 %") == texts(visible).count("0.87") == 1

@@ -39,10 +39,9 @@ def test_violations_name_their_witnesses(rendered: Callable[..., Any]) -> None:
     judgement = playback.model.verdict["agreement"]
     parties = " and ".join(playback.model.label(node) for node in judgement.witnesses[:5])
     assert any(
-        f"violated at step {judgement.step}: {judgement.reason} (see parties {parties})"
-        in each.unsafe_innerHTML
+        f"violated at step {judgement.step}: {judgement.reason} (see parties {parties})" in each.innerHTML
         for each in every
-        if hasattr(each, "unsafe_innerHTML")
+        if hasattr(each, "innerHTML")
     )
 
 
