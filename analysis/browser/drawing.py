@@ -2,15 +2,11 @@
 
 import json
 from collections.abc import Callable, Mapping
-from pathlib import Path
 from typing import Any
 
 import solara
-from ipyvue import register_component_from_string
 
 __all__ = ["Drawing", "format_json"]
-
-_TABLE_SOURCE = Path(__file__).with_name("chart_table.vue").read_text(encoding="utf-8")
 
 
 # Solara passes the arguments to the Vue component in chart.vue, which does the drawing. The function needs no body.
@@ -44,8 +40,6 @@ def Drawing(
     ECharts is slow with thousands of marks. The page therefore paints a series of circles itself if it has the entry
     ``"crowd": True``. Such a chart needs a continuous colour scale, and its first series must be a flat list of links.
     """
-    # chart.vue uses this component. Each tab has its own registry, and receives the source only once.
-    register_component_from_string("accord-chart-table", _TABLE_SOURCE)
     links = ""
     if any("crowd" in series for series in option.get("series", ())):
         # The first series draws the links of a network.

@@ -1,7 +1,6 @@
 """The entry point of the site. It shows the page that an address names."""
 
 from dataclasses import replace
-from pathlib import Path
 from urllib.parse import parse_qsl
 
 import solara
@@ -19,10 +18,9 @@ from .results_page import ResultsPage
 from .scenes import named, scenes_of
 from .selection import Selection
 from .site import SITE
+from .vue_modules import collect_styles, send_modules
 
 __all__ = ["Layout", "Page"]
-
-_LOOKS = Path(__file__).with_name("looks.css").read_text(encoding="utf-8")
 
 
 @solara.component_vue("document.vue")
@@ -47,7 +45,8 @@ def Page() -> None:
     wait_for_rehearsal()
     router = solara.use_router()
     solara.use_memo(_colour, [])
-    Markup("style", _LOOKS)  # `solara.Style` would arrive after the elements that it styles
+    solara.use_memo(send_modules, [])
+    Markup("style", collect_styles())  # `solara.Style` would arrive after the elements that it styles
     Document()
     search = f"?{router.search or ''}"
     results = Selection.asked(search)
