@@ -9,8 +9,11 @@ from functools import cache
 import mesa
 import networkx as nx
 import solara
+from accord.analysis.browser.mesa_grid import replace_broken_grid
 from mesa.discrete_space import FixedAgent, Network
 from mesa.visualization import SolaraViz, make_plot_component, make_space_component
+
+replace_broken_grid()
 
 
 @cache

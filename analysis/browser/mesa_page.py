@@ -5,6 +5,7 @@ which also keeps the other parameters and the seed.
 """
 
 from collections.abc import Collection
+from importlib.util import find_spec
 from typing import TYPE_CHECKING, Any, ClassVar
 
 import mesa
@@ -124,6 +125,10 @@ def for_solara_viz(model: AgreementModel) -> MesaPageModel:
     >>> shown.steps, len(shown.grid.all_cells), shown.network.n
     (1, 10, 10)
     """
+    if find_spec("solara"):
+        from .mesa_grid import replace_broken_grid
+
+        replace_broken_grid()
     name = type(model).__name__
     own = {
         "accord_class": type(model),

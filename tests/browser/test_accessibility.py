@@ -41,6 +41,7 @@ def test_a_page_suits_light_dark_and_phones(visitor: Visitor, path: str) -> None
     colours.click()
     visitor.wait("() => document.querySelector('.v-application.v-theme--dark')")
     assert violations(visitor) == {}
+    colours.click()  # light colours
     colours.click()  # the system's colours again
     with visitor.window(390, 800):
         visitor.wait("() => document.documentElement.scrollWidth <= 390")

@@ -44,10 +44,10 @@ def test_an_error_at_a_distant_setting_comes_into_sight(visitor: Visitor) -> Non
     visitor.type("max_steps", "0")
     visitor.wait(IS_ERROR_IN_SIGHT, "max_steps=0")
     visitor.page.locator(".accord-more > summary").click()
-    visitor.page.locator('input[data-control="seed"]').fill("x")
+    visitor.page.locator('[data-control="seed"] input').fill("x")
     visitor.page.keyboard.press("Enter")
     visitor.wait(IS_ERROR_IN_SIGHT, "must be a whole number")
-    visitor.page.locator('input[data-control="seed"]').fill("4")
+    visitor.page.locator('[data-control="seed"] input').fill("4")
     visitor.page.keyboard.press("Enter")
     visitor.wait(IS_ERROR_IN_SIGHT, "max_steps=0")  # it is in the closed fold
 
@@ -55,7 +55,7 @@ def test_an_error_at_a_distant_setting_comes_into_sight(visitor: Visitor) -> Non
 @pytest.mark.heavy
 def test_only_the_user_closes_more(visitor: Visitor) -> None:
     def change(path: str, text: str) -> None:
-        visitor.page.locator(f'input[data-control="{path}"]').fill(text)
+        visitor.page.locator(f'[data-control="{path}"] input').fill(text)
         visitor.page.keyboard.press("Enter")
         visitor.wait_for(lambda: f"{path}={text}" in visitor.page.url)
         visitor.press("Step")  # the settings of the new run have been drawn

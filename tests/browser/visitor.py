@@ -313,7 +313,7 @@ class Visitor:
         self.page.evaluate(
             "() => document.querySelectorAll('.accord-more').forEach(each => (each.open = true))"
         )
-        return self.page.locator(f'input[data-control="{path}"], [data-control="{path}"] input').first
+        return self.page.locator(f'[data-control="{path}"] input').first
 
     def type(self, path: str, text: str) -> None:
         """Type a text into a control."""

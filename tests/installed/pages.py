@@ -1,14 +1,20 @@
 """Open the home page and the core pages of another environment in Chromium: python -m tests.installed.pages PYTHON.
 
-Only the server runs in that environment, which therefore needs nothing but the extra `browser`.
+Only the server runs in that environment, which therefore needs nothing but the extra `browser`. Neither the
+browser nor the server may send a request to the internet.
+
+With `--nearest-scripts`, the scripts of the environment's Solara may be missing, as after an upgrade of Solara alone.
+For each of them, the nearest version from the package solara-assets is then served under the expected name.
 """
 
 import sys
+from argparse import ArgumentParser
 from contextlib import chdir
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from ..browser.visitor import Visitor, browsing, chromium, serving
+from .cdn import running_cdn
 
 CORE_MODELS = "price-ledger", "negotiation", "market", "averaging", "generals", "servers"
 
@@ -28,19 +34,41 @@ def open_model_page(visitor, model):
     assert visitor.charts, model
 
 
-if __name__ == "__main__":
-    if not chromium():
-        sys.exit("needs Chromium: apt-get install chromium")
-    python = str(Path(sys.argv[1]).absolute())
-    with (
-        TemporaryDirectory() as folder,
-        chdir(folder),
-        serving(python=python) as (address, _),
-        browsing() as browser,
-    ):
+def open_core_pages(python: Path, environment: dict[str, str]) -> None:
+    with serving(python=str(python), environment=environment) as (address, _), browsing() as browser:
         visitor = Visitor(browser, address)
         open_home_page(visitor)
         for model in CORE_MODELS:
             open_model_page(visitor, model)
         assert not visitor.troubles, visitor.troubles
+
+
+def check_without_internet(python: Path) -> None:
+    with running_cdn(scripts=None) as cdn:
+        try:
+            open_core_pages(python, cdn.environment)
+        finally:  # a missing script also stops the page, but this message names it
+            assert not cdn.requests, f"the server has asked the internet for {cdn.requests}"
+
+
+def check_with_nearest_scripts(python: Path) -> None:
+    with running_cdn(scripts=python.parents[1] / "share/solara/cdn") as cdn, TemporaryDirectory() as cache:
+        # Solara keeps what it fetches. In its own cache, the wrong versions would stay after the test.
+        open_core_pages(python, cdn.environment | {"SOLARA_ASSETS_PROXY_CACHE_DIR": cache})
+    for expected, version in cdn.replaced.items():
+        print(f"{expected} is not installed, so version {version} was served under its name")
+
+
+if __name__ == "__main__":
+    parser = ArgumentParser(description=__doc__)
+    parser.add_argument("python", type=lambda path: Path(path).absolute())
+    parser.add_argument("--nearest-scripts", action="store_true")
+    arguments = parser.parse_args()
+    if not chromium():
+        sys.exit("needs Chromium: apt-get install chromium")
+    with TemporaryDirectory() as folder, chdir(folder):
+        if arguments.nearest_scripts:
+            check_with_nearest_scripts(arguments.python)
+        else:
+            check_without_internet(arguments.python)
     print("opened the home page and the core pages")

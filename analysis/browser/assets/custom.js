@@ -5,10 +5,17 @@ window.addEventListener("DOMContentLoaded", () => {
   requirejs([`${solara.cdn}/echarts@5.4.0/dist/echarts.min.js`]);
 });
 
-// Solara shows a bar while the server is busy. Screen readers need its name.
+// Changes to Solara's frame around the page.
 {
   const page = document.getElementById("vue-app-template");
-  if (page) page.text = page.text.replace("<v-progress-linear", '$& aria-label="The server is working"');
+  if (page) {
+    page.text = page.text
+      // A bar shows that the server is busy. Screen readers need its name.
+      .replace("<v-progress-linear", '$& aria-label="The server is working"')
+      // Some versions of Solara never show the veil "Server disconnected", and others omit the dialog with "Refresh now".
+      .replace(/(<v-overlay [^>]*):value=("[^"]*")/g, '$1v-if=$2 :model-value="true" persistent')
+      .replace(/<v-dialog( v-if="!vue3")?/, '<v-dialog v-if="needsRefresh" class="accord-refresh"');
+  }
 }
 
 // The looks of all fields and sliders.
