@@ -9,11 +9,11 @@ from functools import cache
 import mesa
 import networkx as nx
 import solara
-from accord.analysis.browser.mesa_grid import replace_broken_grid
+from accord.analysis.browser.mesa_repairs import repair_solara_viz
 from mesa.discrete_space import FixedAgent, Network
 from mesa.visualization import SolaraViz, make_plot_component, make_space_component
 
-replace_broken_grid()
+repair_solara_viz()
 
 
 @cache

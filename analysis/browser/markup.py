@@ -1,6 +1,7 @@
 """Texts and links on a page. They are escaped here, so that a user's names cannot become markup."""
 
 from collections.abc import Sequence
+from functools import cache
 from html import escape
 from typing import Any, Literal
 
@@ -18,6 +19,12 @@ class _HtmlWithContent(ipyvuetify.Html):
     innerHTML = Unicode().tag(sync=True)  # noqa: N815
 
 
+@cache
+def _make_widget_class(tag: str) -> type[_HtmlWithContent]:
+    """Return a class for each tag. Solara reuses widgets of the same class, but an element cannot change its tag."""
+    return type(f"Html_{tag}", (_HtmlWithContent,), {})
+
+
 def Markup(
     tag: str, html: str, classes: Sequence[str] = (), attributes: dict[str, str] | None = None
 ) -> solara.Element:
@@ -25,7 +32,7 @@ def Markup(
 
     `solara.HTML` is slower, because the browser compiles a template for each of its elements.
     """
-    return _HtmlWithContent.element(
+    return _make_widget_class(tag).element(
         tag=tag, innerHTML=html, class_=" ".join(classes), attributes=attributes or {}
     )
 

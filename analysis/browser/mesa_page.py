@@ -126,9 +126,9 @@ def for_solara_viz(model: AgreementModel) -> MesaPageModel:
     (1, 10, 10)
     """
     if find_spec("solara"):
-        from .mesa_grid import replace_broken_grid
+        from .mesa_repairs import repair_solara_viz
 
-        replace_broken_grid()
+        repair_solara_viz()
     name = type(model).__name__
     own = {
         "accord_class": type(model),

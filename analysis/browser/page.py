@@ -101,3 +101,4 @@ def _colour() -> None:
     dark.primary = dark.info = "#56B4E9"  # the lighter blue of the same palette
     dark.error = dark.warning = "#FF9E6B"
     dark.background = dark.surface = "#1E1E1E"
+    dark.surface_bright = "#BDBDBD"  # the knob of a switch

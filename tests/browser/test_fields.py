@@ -39,12 +39,13 @@ def test_the_menu_of_a_part_takes_a_click_or_keys(visitor: Visitor) -> None:
     visitor.switch_to(RUN)
     field, menu = visitor.control("rule"), visitor.page.locator(OPEN_MENU)
     field.click()
-    menu.get_by_text("W-MSR").click()
-    wait_for_setting(visitor, "rule=w-msr")
+    menu.get_by_text("Median", exact=True).click()
+    wait_for_setting(visitor, "rule=median")
     menu.wait_for(state="detached")
+    visitor.page.locator('[data-control="rule"] [title*="rule=median"]').wait_for()  # the settings come last
 
     field.fill("Trimm")
-    menu.get_by_text("W-MSR").wait_for(state="detached")
+    menu.get_by_text("Median", exact=True).wait_for(state="detached")
     menu.get_by_text("ed mean").wait_for()
     field.press("ArrowDown")
     visitor.page.locator(f"{OPEN_MENU} .v-list-item:focus").press("Enter")

@@ -121,3 +121,13 @@ def test_the_page_continues_at_the_time_of_its_model():
     shown = for_solara_viz(model)
     shown.step()
     assert (model.clock, shown.steps, getattr(shown, "time", 4)) == (4, 4, 4)  # Mesa 3.3 has no time
+
+
+def test_mesa_shows_the_error_of_a_step(monkeypatch: pytest.MonkeyPatch) -> None:
+    model = for_solara_viz(Averaging(rng=1))
+    page = SolaraViz(model, components=[lambda _: solara.Text("shown")])
+    _, shown = solara.render(solara.AppLayout(children=[page]), handle_error=False)
+    monkeypatch.setattr(model, "step", lambda: 1 / 0)
+    shown.find(vw.Btn, children=["Step"]).widget.click()
+    assert "division by zero" in str(shown.find(vw.Alert).widget.children)
+    shown.close()

@@ -39,7 +39,7 @@ def test_an_invalid_host_is_reported() -> None:
 
 def test_a_missing_extra_is_reported_with_its_installation(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(sys.modules, "uvicorn", None)
-    command = "pip install 'solara[assets]>=1.58.2' 'ipyvuetify>=3.1.1' 'ipyvue>=3.2.2' 'altair>=5'"
+    command = "pip install 'solara[assets]>=1.58.2' 'ipyvuetify>=3.1.1' 'ipyvue>=3.2.2' 'altair>=6.4.0'"
     assert command in told(port=0)
 
 

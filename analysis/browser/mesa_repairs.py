@@ -1,30 +1,37 @@
-"""A grid for the pictures of Mesa's page SolaraViz, on versions of Solara whose own grid stays empty with Vue 3."""
+"""Repairs for Mesa's page SolaraViz. With ipyvuetify 3, Solara 1.58.2 shows neither its pictures nor its errors."""
 
 from pathlib import Path
 from typing import Any
 
 import solara
 
-from .markup import Markup
+from .markup import Alert, Markup
 
-__all__ = ["replace_broken_grid"]
+__all__ = ["repair_solara_viz"]
 
 _BROKEN_SCRIPT = "@widgetti/vue-grid-layout@2."
-# These versions also put the settings over the pictures, and show the label of a checkbox twice.
+# Such a Solara also puts the settings over the pictures, shows the label of a checkbox twice, and is purple.
 _STYLE = """
 @media (min-width: 1280px) {
   .v-application:has(.v-navigation-drawer--active) .v-main { padding-left: 400px; }
   .v-application:has(.v-navigation-drawer--active) .v-app-bar { padding-left: 400px; }
 }
-.v-checkbox .v-selection-control__input { font-size: 0; }
-.v-checkbox .v-selection-control__input .v-icon { font-size: 24px; }
+.v-checkbox .v-selection-control { font-size: 0; }
+.v-checkbox .v-selection-control .v-icon { font-size: 24px; }
+.v-application, .v-application .v-theme--light { --v-theme-primary: 25, 118, 210 !important; }
 """
 
 
-def replace_broken_grid() -> None:
-    """Let SolaraViz use a plain grid, if that of the installed Solara does not work."""
+def repair_solara_viz() -> None:
+    """Replace Solara's grid and its box for errors, if the installed Solara has the broken ones."""
     if _BROKEN_SCRIPT in Path(solara.widgets.GridLayout.template_file).read_text(encoding="utf-8"):
         solara.GridDraggable = _PlainGrid
+        solara.Error = _ErrorBox
+
+
+@solara.component
+def _ErrorBox(label: str, dense: bool = False, **_: Any) -> None:
+    Alert("error", label, dense)
 
 
 @solara.component
