@@ -40,7 +40,7 @@ def watching_walk(browser: Any, file: Path) -> Iterator[Visitor]:
     with serving((*WATCH, f"{file}:Walk")) as (address, _), closing(Visitor(browser, address)) as visitor:
         visitor.context.add_init_script(STILL)
         yield visitor
-        assert not visitor.troubles
+        assert not visitor.troubles, visitor.troubles
 
 
 def read_film(page: bytes) -> dict[str, Any]:
