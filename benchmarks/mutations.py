@@ -7,7 +7,7 @@ code that the README shows, and `--subject economics` to markets, negotiations, 
 Cosmic Ray changes the code. The sample first draws a place, and then one of the changes at this place, so that an
 operator with many replacements counts no more than a number. Each change is made in a copy of the repository. It is
 tried with the subject's quick tests that execute its statement. Other quick tests can catch more, so the share is a
-lower bound. The program needs Linux and the extra `mutations`.
+lower bound. The program needs Linux and the dependency group `mutations`.
 """
 
 import argparse
@@ -17,7 +17,6 @@ import os
 import random
 import re
 import resource
-import runpy
 import shutil
 import signal
 import sys
@@ -39,14 +38,13 @@ from cosmic_ray.operators.provider import OperatorProvider
 from coverage import Coverage
 
 ROOT = Path(__file__).resolve().parents[1]
-TIERS = runpy.run_path(str(ROOT / "tests/tiers.py"))  # an import would hide the tests of the changed copies
 OTHER_MODEL = "legislature"
 DEFAULTS = "tests/contracts/test_defaults.py"
 
 ECONOMIC_SOURCES = (
     *(f"agents/{folder}/**/*.py" for folder in ("market", "bargaining", "reputation", "settlement")),
     *(f"models/{folder}/**/*.py" for folder in ("market", "bargaining", "deals", "settlement")),
-    *(f"models/catalogue/{model}.py" for model in TIERS["ECONOMIC_MODELS"]),
+    *(f"models/catalogue/{model}.py" for model in ("market", "negotiation", "settlement")),
 )
 SOCIETY_FILES = (
     *("society", "channel", "constructor", "kinds", "reporters", "run", "scenario", "state"),
@@ -69,19 +67,8 @@ CORE_SOURCES = (
     *(f"analysis/statistics/{name}.py" for name in ("cells", "ending_notes")),
 )
 
-
-class Subject(NamedTuple):
-    """The patterns of some source files, and the paths of their tests."""
-
-    sources: tuple[str, ...]
-    tests: tuple[str, ...]
-
-
-SUBJECTS = {
-    "core": Subject(CORE_SOURCES, TIERS["CORE"]),
-    "economics": Subject(ECONOMIC_SOURCES, TIERS["ECONOMIC"]),
-    "all": Subject(CORE_SOURCES + ECONOMIC_SOURCES, TIERS["CORE"] + TIERS["ECONOMIC"]),
-}
+SUBJECTS = {"core": CORE_SOURCES, "economics": ECONOMIC_SOURCES, "all": CORE_SOURCES + ECONOMIC_SOURCES}
+"""The patterns of the source files of each subject."""
 
 # Any test would catch a shift in place of a sum, because it crashes. Only faults that a person could make count.
 _ARITHMETIC = "(Add|Sub|Mul|Div|FloorDiv|Mod|Pow)"
@@ -115,10 +102,10 @@ class Record(NamedTuple):
     tests: dict[str, dict[str, list[str]]]  # by file and line
 
 
-def list_sources(root: Path, subject: Subject) -> list[str]:
-    if lost := [pattern for pattern in subject.sources if not any(root.glob(pattern))]:
+def list_sources(root: Path, subject: tuple[str, ...]) -> list[str]:
+    if lost := [pattern for pattern in subject if not any(root.glob(pattern))]:
         sys.exit(f"no file matches {lost[0]}; correct it in benchmarks/mutations.py")
-    files = {file for pattern in subject.sources for file in root.glob(pattern)}
+    files = {file for pattern in subject for file in root.glob(pattern)}
     return sorted(file.relative_to(root).as_posix() for file in files if OTHER_MODEL not in file.parts)
 
 
@@ -144,7 +131,7 @@ def places(root: Path, file: str) -> list[list[Change]]:
     return list(found.values())
 
 
-def sample(root: Path, subject: Subject, size: int, seed: int) -> list[Change]:
+def sample(root: Path, subject: tuple[str, ...], size: int, seed: int) -> list[Change]:
     """Return random changes at different places. A larger sample begins with the smaller one of the same seed."""
     rng = random.Random(seed)  # noqa: S311
     everywhere = [place for file in list_sources(root, subject) for place in places(root, file)]
@@ -191,7 +178,7 @@ def _pytest(paths: list[str], plugin: object, *options: str) -> int:
     return pytest.main([*fixed, "--basetemp=../temporary", *options, *paths], [plugin])
 
 
-def record(root: Path, subject: Subject, file: Path) -> Record:
+def record(root: Path, subject: tuple[str, ...], file: Path) -> Record:
     """Run the tests without a change, and note the lines that each one executes. An existing file is read instead."""
     sources = list_sources(root, subject)
 
@@ -210,8 +197,7 @@ def record(root: Path, subject: Subject, file: Path) -> Record:
                 return result
 
         coverage.start()
-        paths = [f"tests/{path}" for path in subject.tests]
-        code = _pytest(paths, Plugin(), f"--ignore-glob=*/{OTHER_MODEL}/*")
+        code = _pytest(["tests"], Plugin())
         coverage.stop()
         data = coverage.get_data()
         tests = {source: data.contexts_by_lineno(str(root / source)) for source in sources}

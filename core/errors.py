@@ -45,19 +45,18 @@ __all__ = [
 
 EXTRAS = {
     "browser": (
-        "solara>=1.50,<1.65",
-        "ipyvuetify<3",
-        "ipyvue<3",
-        "solara-assets",
-        "altair>=5",
-        "pypower>=5.1",
+        "solara[assets]>=1.58.2",
+        "ipyvuetify>=3.1.1",
+        "ipyvue>=3.2.2",
+        "altair>=6.4.0",
+        "pypower>=5.1.21",
     ),
-    "cluster": ("dask>=2025.1", "distributed>=2025.1"),
-    "grid": ("pypower>=5.1",),
-    "learning": ("pettingzoo>=1.25",),
-    "league": ("negmas>=0.16",),
-    "search": ("optuna>=4",),
-    "sensitivity": ("salib>=1.5",),
+    "cluster": ("dask>=2027.1.0", "distributed>=2027.1.0"),
+    "grid": ("pypower>=5.1.21",),
+    "learning": ("pettingzoo>=1.28.0",),
+    "league": ("negmas>=0.16.0",),
+    "search": ("optuna>=5.1.0",),
+    "sensitivity": ("salib>=1.6.0",),
 }
 """The packages of the extras in pyproject.toml. Advice names them, because accord is not on PyPI."""
 

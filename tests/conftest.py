@@ -17,7 +17,7 @@ import pytest
 from hypothesis.internal.conjecture import providers
 from hypothesis.internal.entropy import deterministic_PRNG
 
-from .tiers import TESTS, find_tier, has_quick_tests, mark_heavy_cases
+from .tiers import TESTS, find_tier, has_quick_marker, mark_heavy_cases
 from .waiting import PATIENCE
 
 # The first path that matches a test gives its group.
@@ -72,7 +72,11 @@ def pytest_addoption(parser):
 
 def pytest_ignore_collect(collection_path, config):
     """Do not even import the files of the other tiers, which takes time and can need packages that are missing."""
-    if config.option.tier == "quick" and not has_quick_tests(collection_path):
+    if (
+        config.option.tier == "quick"
+        and collection_path.suffix == ".py"
+        and not has_quick_marker(collection_path)
+    ):
         return True
     return None
 

@@ -25,13 +25,16 @@ def sources() -> list[Path]:
     return sorted(file for folder in LAYERS for file in (ROOT / folder).rglob("*.py"))
 
 
-def statements(node: ast.AST, *, typing: bool = False) -> Iterator[tuple[ast.AST, bool]]:
-    """Yield all statements inside a node, and whether only type checkers use them."""
-    for each in ast.iter_child_nodes(node):
-        if not isinstance(each, ast.expr):  # expressions contain no statements
-            only = typing or (isinstance(each, ast.If) and getattr(each.test, "id", "") == "TYPE_CHECKING")
-            yield each, only
-            yield from statements(each, typing=only)
+def list_names_outside_hints(node: ast.AST) -> Iterator[str]:
+    """Yield the names that code uses when it runs."""
+    if isinstance(node, ast.Name):
+        yield node.id
+    if isinstance(node, ast.TypeAlias | ast.TypeVar):
+        return
+    hints = getattr(node, "annotation", None), getattr(node, "returns", None)
+    for child in ast.iter_child_nodes(node):
+        if child not in hints:
+            yield from list_names_outside_hints(child)
 
 
 def imports(file: Path, *, typing: bool = True) -> list[tuple[str, ...]]:
@@ -43,13 +46,21 @@ def imports(file: Path, *, typing: bool = True) -> list[tuple[str, ...]]:
 def every_import(file: Path) -> list[tuple[tuple[str, ...], bool]]:
     here = ("accord", *file.relative_to(ROOT).parts[:-1])
     found: list[tuple[tuple[str, ...], bool]] = []
-    for node, only in statements(ast.parse(file.read_text())):
-        if isinstance(node, ast.Import):
-            found += [(tuple(each.name.split(".")), only) for each in node.names]
-        elif isinstance(node, ast.ImportFrom):
-            base = here[: len(here) - node.level + 1] if node.level else ()
-            path = (*base, *(node.module.split(".") if node.module else ()))
-            found += [(each, only) for each in (path, *((*path, each.name) for each in node.names))]
+    tree = ast.parse(file.read_text())
+    used = {*list_names_outside_hints(tree)}
+    for node in ast.walk(tree):
+        if not isinstance(node, ast.Import | ast.ImportFrom):
+            continue
+        for alias in node.names:
+            name = alias.asname or alias.name.partition(".")[0]
+            is_for_hints = name == "*" or (bool(node.is_lazy) and name not in used)
+            if isinstance(node, ast.Import):
+                paths = [tuple(alias.name.split("."))]
+            else:
+                base = here[: len(here) - node.level + 1] if node.level else ()
+                module = (*base, *(node.module.split(".") if node.module else ()))
+                paths = [module, (*module, alias.name)]
+            found += [(path, is_for_hints) for path in paths]
     return found
 
 
@@ -69,15 +80,9 @@ def test_layers_import_no_layer_above() -> None:
 
 
 @pytest.mark.parametrize("file", DISPLAYS, ids=["core", "experiments"])
-def test_displays_import_analysis_only_inside_functions(file: Path) -> None:
-    def find_imports(node: ast.AST) -> set[ast.AST]:
-        found = (each for each in ast.walk(node) if isinstance(each, ast.ImportFrom))
-        return {each for each in found if (each.module or "").startswith("analysis")}
-
-    tree = ast.parse(file.read_text())
-    functions = [node for node in ast.walk(tree) if isinstance(node, ast.FunctionDef)]
-    assert find_imports(tree)
-    assert find_imports(tree) == {each for function in functions for each in find_imports(function)}
+def test_displays_import_analysis_only_lazily(file: Path) -> None:
+    found = [node for node in ast.walk(ast.parse(file.read_text())) if isinstance(node, ast.ImportFrom)]
+    assert {bool(node.is_lazy) for node in found if (node.module or "").startswith("analysis")} == {True}
 
 
 def test_no_lower_layer_names_a_module_of_analysis_in_a_string() -> None:
@@ -123,7 +128,7 @@ def test_the_folders_of_experiments_import_only_those_that_its_readme_lists_earl
 
 @pytest.mark.parametrize("layer", LAYERS)
 def test_files_import_each_other_without_a_cycle(layer: str) -> None:
-    """This includes imports inside functions. Imports for type checkers may point back within a layer."""
+    """This includes lazy imports. Those that only hints use may point back within a layer."""
     graph = {
         str(file.relative_to(ROOT)): {
             "/".join(path[1:]) + ".py"

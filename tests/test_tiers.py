@@ -8,10 +8,14 @@ import pytest
 from accord.analysis.reports.catalogue_entries import CORE_MODELS
 
 from .test_checkout import copy_test_setup
-from .tiers import EXCEPTIONS, QUICK, QUICK_MODELS, TESTS, has_quick_tests
+from .tiers import QUICK_MODELS, TESTS, has_quick_marker
+
+pytestmark = pytest.mark.quick
 
 MARKED_TESTS = """
 import pytest
+
+pytestmark = pytest.mark.quick
 
 def test_plain(): ...
 
@@ -28,37 +32,17 @@ def test_case(network): ...
 QUICK_FILE = "tests/test_tiers.py"
 
 
-def test_the_tiers_name_existing_files_and_folders():
-    assert [name for name in (*QUICK, *EXCEPTIONS) if not (TESTS / name).exists()] == []
-
-
 def test_the_core_models_are_in_the_quick_tier():
     assert set(CORE_MODELS) <= set(QUICK_MODELS)
-
-
-@pytest.mark.parametrize(
-    ("name", "is_quick"),
-    [
-        ("models/market/test_judge.py", True),
-        ("models/bargaining/test_checks.py", False),
-        ("models/catalogue/test_price_ledger.py", True),
-        ("models/catalogue/test_swarm.py", False),
-        ("contracts", True),
-        ("contracts/test_models.py", True),
-        ("contracts/test_figures.py", False),
-        ("browser", False),
-        ("experiments/studies/test_bluffs.py", False),
-    ],
-)
-def test_a_path_has_the_tier_of_its_entry(name, is_quick):
-    assert has_quick_tests(TESTS / name) == is_quick
+    files = [TESTS / f"models/catalogue/test_{model.replace('-', '_')}.py" for model in QUICK_MODELS]
+    assert [file for file in files if not has_quick_marker(file)] == []
 
 
 def test_only_files_of_the_quick_tier_have_the_marker_slow():
     """This marker has no effect in the other files."""
     marked = [file for file in TESTS.rglob("*.py") if "mark." + "slow" in file.read_text(encoding="utf-8")]
     assert marked
-    assert [file for file in marked if not has_quick_tests(file)] == []
+    assert [file for file in marked if not has_quick_marker(file)] == []
 
 
 def collect_tests(checkout, marked_tests, *arguments):
@@ -83,6 +67,14 @@ def collect_tests(checkout, marked_tests, *arguments):
 def test_the_tiers_divide_the_tests_but_a_named_file_has_all(tmp_path, argument, selected):
     printed = collect_tests(tmp_path, MARKED_TESTS, argument)
     assert set(re.findall(r"::test_(\S+)", printed)) == selected
+
+
+@pytest.mark.slow
+def test_the_quick_tier_imports_no_other_file(tmp_path):
+    collect_tests(tmp_path, MARKED_TESTS)
+    (tmp_path / "tests/test_new.py").write_text("import a_missing_package")
+    command = [sys.executable, "-m", "pytest", "--collect-only", "--tier=quick"]
+    assert subprocess.run(command, cwd=tmp_path, capture_output=True).returncode == 0
 
 
 @pytest.mark.slow

@@ -5,6 +5,7 @@ which also keeps the other parameters and the seed.
 """
 
 from collections.abc import Collection
+from importlib.util import find_spec
 from typing import TYPE_CHECKING, Any, ClassVar
 
 import mesa
@@ -16,6 +17,7 @@ from ...models.mesa_bridge import RecordedData
 from ...models.mesa_bridge.versions import set_steps_begun
 from ...models.scenario import Scenario
 from ...models.seeds import Seed
+lazy from .mesa_repairs import repair_solara_viz
 
 __all__ = ["MesaPageModel", "for_solara_viz"]
 
@@ -122,6 +124,8 @@ def for_solara_viz(model: AgreementModel) -> MesaPageModel:
     >>> shown.steps, len(shown.grid.all_cells), shown.network.n
     (1, 10, 10)
     """
+    if find_spec("solara"):
+        repair_solara_viz()
     name = type(model).__name__
     own = {
         "accord_class": type(model),

@@ -4,6 +4,8 @@ import pytest
 from accord import Votes
 from accord.agents import Mail
 
+pytestmark = pytest.mark.quick
+
 
 def test_each_sender_has_one_vote_for_each_topic():
     votes = Votes()

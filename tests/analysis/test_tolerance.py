@@ -14,6 +14,8 @@ from accord.analysis.tolerance.rows import Bracket, Row, build_rows
 from accord.analysis.tolerance.table import _format_level
 from accord.models.catalogue import models
 
+pytestmark = pytest.mark.quick
+
 
 def sweep(model="generals", replicates=3, **factors):
     return accord.sweep(model, **{"conduct": "byzantine", **factors}, replicates=replicates, seed=1)

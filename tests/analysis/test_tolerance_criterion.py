@@ -7,7 +7,7 @@ import pytest
 
 from ..latex_texts import read_comments, read_note
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
+pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")]
 
 
 class Town(accord.Society):

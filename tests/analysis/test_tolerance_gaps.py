@@ -10,7 +10,7 @@ from accord.analysis.vocabulary.cautions import list_paper_cautions
 
 from ..latex_texts import read_note
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
+pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")]
 
 
 class Clocks(accord.Society):

@@ -14,6 +14,8 @@ from accord.models.catalogue import models
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 WORDS = {"conduct": "byzantine", "placement": "weak-spots"}
 PLACES = ("random", "cut", "around")
 

@@ -10,7 +10,7 @@ from .visitor import STILL, WATCH, Visitor, serving
 
 SCENE = "/?scene=true-and-false-price&step=0"
 IS_ERROR_IN_SIGHT = """text => {
-  const message = document.querySelector(".accord-controls .error--text .v-messages");
+  const message = document.querySelector(".accord-controls .v-input--error .v-messages");
   if (!message?.innerText.includes(text)) return false;
   const { left, top, bottom } = message.getBoundingClientRect();
   return [top + 3, bottom - 3].every((y) => message.contains(document.elementFromPoint(left + 20, y)));
@@ -35,7 +35,7 @@ def test_nothing_covers_the_message_about_a_typo(visitor: Visitor, path: str, ty
     visitor.control(path).press("Enter")
     visitor.wait(IS_ERROR_IN_SIGHT, told)
     visitor.control(path).press("ArrowDown")  # the keyboard still reaches the menu
-    visitor.page.locator(".menuable__content__active").wait_for()
+    visitor.page.locator(".v-overlay--active .accord-menu").wait_for()
 
 
 @pytest.mark.heavy
@@ -44,10 +44,10 @@ def test_an_error_at_a_distant_setting_comes_into_sight(visitor: Visitor) -> Non
     visitor.type("max_steps", "0")
     visitor.wait(IS_ERROR_IN_SIGHT, "max_steps=0")
     visitor.page.locator(".accord-more > summary").click()
-    visitor.page.locator('input[data-control="seed"]').fill("x")
+    visitor.page.locator('[data-control="seed"] input').fill("x")
     visitor.page.keyboard.press("Enter")
     visitor.wait(IS_ERROR_IN_SIGHT, "must be a whole number")
-    visitor.page.locator('input[data-control="seed"]').fill("4")
+    visitor.page.locator('[data-control="seed"] input').fill("4")
     visitor.page.keyboard.press("Enter")
     visitor.wait(IS_ERROR_IN_SIGHT, "max_steps=0")  # it is in the closed fold
 
@@ -55,7 +55,7 @@ def test_an_error_at_a_distant_setting_comes_into_sight(visitor: Visitor) -> Non
 @pytest.mark.heavy
 def test_only_the_user_closes_more(visitor: Visitor) -> None:
     def change(path: str, text: str) -> None:
-        visitor.page.locator(f'input[data-control="{path}"]').fill(text)
+        visitor.page.locator(f'[data-control="{path}"] input').fill(text)
         visitor.page.keyboard.press("Enter")
         visitor.wait_for(lambda: f"{path}={text}" in visitor.page.url)
         visitor.press("Step")  # the settings of the new run have been drawn

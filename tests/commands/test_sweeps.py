@@ -14,6 +14,8 @@ from accord.experiments import Result
 from ..systems import skip_on_windows
 from ..waiting import PATIENCE, wait_until
 
+pytestmark = pytest.mark.quick
+
 Called = Callable[..., int]
 QUICK = ["network=petersen", "max_steps=20"]
 

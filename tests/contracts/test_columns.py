@@ -28,6 +28,8 @@ from accord.models.deals.base import DealingModel
 from accord.models.declarations import AGREEMENT
 from accord.models.society.run import SocietyRun
 
+pytestmark = pytest.mark.quick
+
 ATTACKED = [
     model
     for model in (*models.values(), SocietyRun)

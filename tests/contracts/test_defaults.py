@@ -11,6 +11,8 @@ import pytest
 from accord.core.parameters import Parameters
 from accord.core.signatures import read_annotations
 
+pytestmark = pytest.mark.quick
+
 PACKAGES = [
     *(f"accord.agents.{subject}" for subject in ("market", "bargaining", "reputation")),
     *(f"accord.models.{subject}" for subject in ("market", "bargaining", "deals", "settlement")),

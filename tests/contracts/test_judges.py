@@ -9,6 +9,8 @@ import accord
 import pytest
 from accord.models.verdict import Property
 
+pytestmark = pytest.mark.quick
+
 ROOT = Path(accord.__file__).resolve().parent
 
 

@@ -69,7 +69,7 @@ def test_an_environment_without_pip_gets_a_command_of_uv(monkeypatch):
     monkeypatch.setitem(sys.modules, "pip", None)
     monkeypatch.setattr(sys, "executable", "my work/python")
     message = str(MissingPackageError("a search needs Optuna", "search"))
-    assert message.endswith("with: uv pip install 'optuna>=4' --python 'my work/python'")
+    assert message.endswith("with: uv pip install 'optuna>=5.1.0' --python 'my work/python'")
 
 
 def test_the_advice_has_the_packages_and_bounds_of_the_project() -> None:

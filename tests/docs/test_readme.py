@@ -10,6 +10,8 @@ import pytest
 from ..tiers import TESTS
 from .outputs import outputs_of
 
+pytestmark = pytest.mark.quick
+
 README = (TESTS.parent / "README.md").read_text(encoding="utf-8")
 HUBS = "barabasi-albert(n=36, m=2)"
 # The alternative text of the figure of tolerance has three mechanisms for each of the two networks.

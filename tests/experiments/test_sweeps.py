@@ -21,6 +21,8 @@ from accord.experiments.executors.forks import Fork
 from ..systems import skip_on_windows
 from ..waiting import PATIENCE
 
+pytestmark = pytest.mark.quick
+
 FACTORS: dict[str, Any] = {"drift": [0.0, 1.0], "length": [2, 5], "trouble": ["none", "raise"]}
 
 

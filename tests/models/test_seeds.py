@@ -9,6 +9,8 @@ import pytest
 from accord.core.errors import InputError
 from accord.models.seeds import GlobalNumbers, Purpose, Seed, defer_restoring_generators
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_stream_starts_anew_each_time() -> None:
     assert Seed(1).stream(Purpose.NETWORK).random() == Seed(1).stream(Purpose.NETWORK).random()

@@ -8,6 +8,8 @@ from . import storage
 from .cases import compute_outcome
 from .storage import REWRITE, StoredRun, compare_runs, read_runs, rewrite_runs, write_runs
 
+pytestmark = pytest.mark.quick
+
 STORED_REVISION, RUNS = read_runs()
 MODELS = [*models, "society"]
 

@@ -5,10 +5,48 @@ window.addEventListener("DOMContentLoaded", () => {
   requirejs([`${solara.cdn}/echarts@5.4.0/dist/echarts.min.js`]);
 });
 
-// Solara shows a bar while the server is busy. Screen readers need its name.
+// Changes to Solara's frame around the page.
 {
   const page = document.getElementById("vue-app-template");
-  if (page) page.text = page.text.replace("<v-progress-linear", '$& aria-label="The server is working"');
+  if (page) {
+    page.text = page.text
+      // A bar shows that the server is busy. Screen readers need its name.
+      .replace("<v-progress-linear", '$& aria-label="The server is working"')
+      // Some versions of Solara never show the veil "Server disconnected", and others omit the dialog with "Refresh now".
+      .replace(/(<v-overlay [^>]*):value=("[^"]*")/g, '$1v-if=$2 :model-value="true" persistent')
+      .replace(/<v-dialog( v-if="!vue3")?/, '<v-dialog v-if="needsRefresh" class="accord-refresh"');
+  }
+}
+
+// The looks of all fields and sliders.
+{
+  const field = { variant: "underlined", density: "compact", color: "primary" };
+  vuetifyPlugin.defaults.value = {
+    VTextField: field,
+    VTextarea: field,
+    VCombobox: field,
+    VSwitch: { density: "compact", color: "primary" },
+    VSlider: { density: "compact", color: "primary", trackSize: 2, thumbSize: 12, elevation: 0 },
+    VPagination: { density: "comfortable", activeColor: "primary" },
+  };
+}
+
+// A field or a slider sends the event "finished" when the user has finished a change (see inputs.py). The browser's own
+// events reach the server without the value.
+{
+  const SLIDING_KEYS = /^(Arrow|Page|Home|End)/;
+  const finish = (element, detail) => element.dispatchEvent(new CustomEvent("finished", { detail }));
+
+  window.addEventListener("change", ({ target }) => target.closest(".v-text-field, .v-textarea") && finish(target, target.value));
+  window.addEventListener("keydown", (event) => {
+    if (event.key !== "Enter" || event.isComposing || !event.target.closest(".v-textarea")) return;
+    event.preventDefault(); // the text has only one line, which wraps
+    finish(event.target, event.target.value);
+  });
+  window.addEventListener("keyup", ({ key, target }) => {
+    const slider = target.closest(".v-slider");
+    if (slider && SLIDING_KEYS.test(key)) finish(slider, Number(target.ariaValueNow));
+  });
 }
 
 // A double click, a double tap or a held key counts as one press. The second would play another move, undo a toggle,

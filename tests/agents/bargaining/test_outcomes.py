@@ -17,6 +17,8 @@ from accord.core.errors import InputError, UnknownNameError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 
 def issues() -> st.SearchStrategy[list[Issue]]:
     sizes = st.lists(st.tuples(st.sampled_from("cois"), st.integers(2, 4)), min_size=1, max_size=4)

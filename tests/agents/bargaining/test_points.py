@@ -10,6 +10,8 @@ from accord.agents.bargaining.points import issue_text, outcome_text, points_tex
 from accord.agents.bargaining.profile import Profile
 from accord.models.bargaining.domains import domains
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("seed", range(3))
 def test_the_listed_points_add_up_to_each_utility(seed: int) -> None:

@@ -8,6 +8,8 @@ from accord.agents import InputError, Integer, Profile, Space
 from accord.agents.bargaining import Answer, View
 from accord.agents.bargaining.policy import Policy, act_of, observation_of
 
+pytestmark = pytest.mark.quick
+
 VIEW = View(Space([Integer("x", 0, 4)]), Profile([-9, 1, 2, 4, 6], reservation=2), round=5, deadline=20)
 
 

@@ -10,6 +10,8 @@ from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 UTILITIES = st.lists(st.integers(-5, 5), min_size=1, max_size=20)
 
 

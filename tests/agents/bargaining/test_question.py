@@ -9,6 +9,8 @@ from accord.agents.bargaining.question import Question
 from accord.agents.bargaining.transcript import Move, Transcript
 from accord.agents.bargaining.view import Answer, View
 
+pytestmark = pytest.mark.quick
+
 SPACE = Space([Integer("price", 1, 2), Categorical("colour", ["red", "green"])])
 VIEW = View(SPACE, Profile([0, 1, 2, 3], reservation=1.5), 0, 5)
 GREEN = {"price": 1, "colour": "green"}

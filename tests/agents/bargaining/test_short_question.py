@@ -16,6 +16,8 @@ from accord.agents.language.records import kept_in
 from accord.agents.language.scripted import any_valid
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 GAME = {"domain": "trade(value=80, cost=30)", "tactic": "language-model(model=m, tries=1)", "deadline": 2}
 
 

@@ -22,6 +22,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from numpy.typing import NDArray
 
+pytestmark = pytest.mark.quick
+
 Table = NDArray[np.float64]
 SOLUTIONS: list[Callable[..., int | None]] = [nash, kalai_smorodinsky, egalitarian, utilitarian]
 

@@ -8,6 +8,8 @@ from accord.agents.bargaining.speaking import Speaking
 from accord.agents.bargaining.view import Act, Answer, View
 from accord.core.errors import InputError
 
+pytestmark = pytest.mark.quick
+
 VIEW = View(Space([Integer("x", 0, 1)]), Profile([0, 1], reservation=2), 0, 5)
 
 

@@ -1,6 +1,9 @@
 """A transcript says who made each move, and with which words."""
 
+import pytest
 from accord.agents.bargaining.transcript import Move, Transcript
+
+pytestmark = pytest.mark.quick
 
 
 def test_answers_and_texts_have_their_places_among_the_offers() -> None:

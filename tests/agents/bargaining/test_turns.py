@@ -10,6 +10,8 @@ from accord.agents.bargaining.turns import Reply, Turn, played_by, player, recor
 from accord.agents.bargaining.view import Answer, View
 from accord.core.errors import InputError
 
+pytestmark = pytest.mark.quick
+
 SPACE = Space([Continuous("share", 0, 1, levels=11), Categorical("size", ["1", "large"])])
 
 

@@ -6,6 +6,8 @@ from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.transcript import Transcript
 from accord.agents.bargaining.view import Offered, View, frequencies
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("number", "deadline", "time"),

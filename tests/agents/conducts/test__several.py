@@ -12,7 +12,7 @@ from accord.models import Market, Negotiation, models
 
 from ...tiers import QUICK_MODELS
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
+pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")]
 
 TRADERS = {"valuation": "uniform(buyers=3, sellers=3)", "periods": 2}
 SIX: dict[str, dict[str, Any]] = {

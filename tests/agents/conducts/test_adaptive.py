@@ -7,6 +7,8 @@ from accord.agents.messages.protocols import Faults
 from accord.core.errors import InputError, SettingWarning
 from accord.models import Generals, Servers
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("conduct", "to", "tempted"),

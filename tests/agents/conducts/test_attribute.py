@@ -10,6 +10,8 @@ from accord.models.seeds import Seed
 
 from ...stepping import run_by_steps
 
+pytestmark = pytest.mark.quick
+
 
 def given(*conducts: str | None) -> dict[str, Any]:
     table = pd.DataFrame({"name": [*"abcdefg"][: len(conducts)], "conduct": conducts})

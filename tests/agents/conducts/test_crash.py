@@ -13,6 +13,8 @@ from accord.models import Servers
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 HONEST = [f"{now}: word(0, {now}) -> 1 2 3 4" for now in range(3)]
 
 

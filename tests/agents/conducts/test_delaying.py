@@ -6,6 +6,8 @@ import pytest
 from accord.agents.conducts import conducts
 from accord.agents.messages.protocols import Faults
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("conduct", "times"),

@@ -9,6 +9,8 @@ from accord.agents.conducts import View, conducts
 from accord.models import Averaging, Generals
 from numpy.typing import ArrayLike
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("conduct", "quotes"),

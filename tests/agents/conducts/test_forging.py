@@ -6,6 +6,8 @@ from dataclasses import replace
 import pytest
 from accord.models import Generals
 
+pytestmark = pytest.mark.quick
+
 FORGED = [  # unasked: 1 and 2 hear of 0 only, 3 and 4 of 1, and all hear what names no value
     *("0: word(0, 0) -> 1", "0: word(0, 0) -> 2", "0: word(1, 0) -> 3", "0: word(1, 0) -> 4"),
     *("0: letter(word(1, 7)) -> 3", "0: letter(word(1, 7)) -> 4"),

@@ -7,6 +7,8 @@ import pytest
 from accord import sweep
 from accord.agents.conducts import conducts
 
+pytestmark = pytest.mark.quick
+
 _DEALING: dict[str, dict[str, Any]] = {
     "market": {
         "trader": ["zero-intelligence", "zip"],

@@ -10,6 +10,8 @@ from accord.agents.messages.protocols import Faults
 from accord.core.errors import InputError
 from accord.models import Generals, Servers
 
+pytestmark = pytest.mark.quick
+
 BUSY: dict[str, Any] = {"clients": 2, "commands": 20, "pause": 5, "max_steps": 2000, "record": (), "rng": 1}
 
 

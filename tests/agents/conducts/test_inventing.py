@@ -5,6 +5,8 @@ from accord.agents import InputError
 from accord.agents.conducts.inventing import Inventing
 from accord.models import Market, Matching, Negotiation
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(("share", "true", "told"), [(0, 4, 4), (0.5, 4, 14), (1, 0, 24), (0.5, 30, 30)])
 def test_the_told_offer_lies_between_the_true_one_and_the_best(share, true, told):

@@ -13,6 +13,8 @@ from accord.models import Averaging, Market, models
 from accord.models.market.supply_demand import Schedules
 from accord.models.market.valuations.given import Given
 
+pytestmark = pytest.mark.quick
+
 CONDUCT = "language-model(model=scripted)"
 RING: dict[str, Any] = {"network": "ring(n=6)", "traitors": 1, "max_steps": 4, "rng": 1}
 

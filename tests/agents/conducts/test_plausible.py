@@ -5,6 +5,8 @@ import pytest
 from accord.agents.conducts import View, conducts
 from accord.models import Averaging
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("conduct", "end"), [("plausible", "honest_high"), ("plausible(side=low)", "honest_low")]

@@ -4,6 +4,8 @@ from collections.abc import Callable
 
 import pytest
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def again(transcript: Callable, chatter: Callable, letter: Callable) -> Callable[..., list[str]]:

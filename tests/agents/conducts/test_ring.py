@@ -5,6 +5,8 @@ import pytest
 from accord.agents.conducts import Claims, conducts
 from numpy.typing import ArrayLike
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("conduct", "claimed"),

@@ -8,6 +8,8 @@ from accord.agents.conducts import conducts
 from accord.agents.messages.protocols import Faults
 from accord.core.errors import InputError
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("conduct", "heard_by"),

@@ -8,6 +8,8 @@ from accord.agents.conducts import View, conducts
 from accord.agents.messages.protocols import Faults
 from numpy.typing import ArrayLike
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("conduct", "quotes"),

@@ -6,6 +6,8 @@ from accord.agents import InputError
 from accord.models import Dispatch, Market, Negotiation
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 
 def slandered(traitors, rule, conduct="slander"):
     graph = nx.complete_graph(12)

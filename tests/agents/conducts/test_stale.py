@@ -11,6 +11,8 @@ from accord.agents.messages.protocols import Faults
 from accord.core.errors import InputError
 from accord.models import Generals, Servers
 
+pytestmark = pytest.mark.quick
+
 
 class Counting(Machine):
     """Tells whoever writes how many have written, adds a coin, and sets a timer."""

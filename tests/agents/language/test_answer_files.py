@@ -12,6 +12,8 @@ from accord.core.errors import InputError
 
 from ...waiting import PATIENCE
 
+pytestmark = pytest.mark.quick
+
 ONE, TWO = "1" * 64, "2" * 64
 YES, NO = {"text": "yes\nü", "tokens": 1}, {"text": "no", "tokens": 2}
 

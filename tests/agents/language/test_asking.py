@@ -5,6 +5,8 @@ from accord.agents.language.asking import MissingAnswerError, answered_by, ask, 
 from accord.agents.language.records import kept_in, key_of
 from accord.agents.language.scripted import scripted_server
 
+pytestmark = pytest.mark.quick
+
 REQUEST = {"model": "scripted", "messages": [{"role": "user", "content": "12345678"}]}
 
 

@@ -6,6 +6,8 @@ from typing import Any
 import pytest
 from accord.agents.language.briefing import Numbers
 
+pytestmark = pytest.mark.quick
+
 PRICES = Numbers("prices", 2, 3 * 0.1, 7 * 0.1, 0.1, optional=True)
 
 

@@ -18,7 +18,7 @@ from accord.models import Negotiation
 
 from ...experiments.old_folders.archives import unpack_archive
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
+pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")]
 
 GAME: dict[str, Any] = {"domain": "pie(steps=10)", "deadline": 2, "rng": 7}
 SPEAKER = {"name": "language-model", "model": "scripted"}

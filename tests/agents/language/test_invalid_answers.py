@@ -9,6 +9,8 @@ from accord.agents.language.records import Usage
 from accord.agents.language.speaker import Speaker
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 DRAFT = '{"n": 1}'
 
 

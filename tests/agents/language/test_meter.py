@@ -12,6 +12,8 @@ from accord.analysis.browser.allowance import Allowance, Meter
 from accord.experiments import resume
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 GAME = {
     "domain": "trade(steps=10, value=80, cost=30)",
     "tactic": "language-model(model=scripted)",

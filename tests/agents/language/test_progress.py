@@ -15,6 +15,8 @@ from accord.agents.language.server import Server, ServerError
 
 from ...waiting import PATIENCE
 
+pytestmark = pytest.mark.quick
+
 REQUEST = {"model": "m", "messages": []}
 GOOD = 200, json.dumps({"choices": [{"message": {"content": "hello"}}]})
 REFUSED = UNREACHED, "Connection refused"

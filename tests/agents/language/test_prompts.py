@@ -13,6 +13,8 @@ from accord.core.errors import InputError
 from accord.experiments.result import Result
 from accord.models import Market, Negotiation
 
+pytestmark = pytest.mark.quick
+
 SPEAKER = "language-model(model=scripted)"
 GAME = {"domain": "trade(steps=10, value=80, cost=30)", "deadline": 2}
 

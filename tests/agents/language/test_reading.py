@@ -3,6 +3,8 @@ import json
 import pytest
 from accord.agents.language.reading import as_quotation, split_answer
 
+pytestmark = pytest.mark.quick
+
 MOVE = '{"text": "</think> ```a```"}'
 
 

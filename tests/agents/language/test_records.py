@@ -3,10 +3,13 @@
 import json
 from pathlib import Path
 
+import pytest
 from accord.agents.language.asking import ask
 from accord.agents.language.records import Usage, kept_in, key_of, recorded_in
 from accord.agents.language.scripted import scripted_server
 from accord.models import Negotiation
+
+pytestmark = pytest.mark.quick
 
 SETTINGS = {"tactic": "language-model(model=scripted)", "deadline": 4}
 

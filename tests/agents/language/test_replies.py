@@ -10,6 +10,8 @@ from accord.agents.language.scripted import scripted_server
 from accord.agents.language.server import Server
 from accord.core.errors import InputError
 
+pytestmark = pytest.mark.quick
+
 
 def reply(finish="stop", **message):
     return {"choices": [{"finish_reason": finish, "message": message}]}

@@ -10,6 +10,8 @@ from accord.agents.language.briefing import Numbers
 from accord.agents.language.scripted import any_valid, scripted_server
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 
 def test_the_address_is_set_only_inside_the_block() -> None:
     with scripted_server() as outer:

@@ -12,6 +12,8 @@ from accord.agents.language import server as module
 from accord.agents.language.server import HaltError, Server, ServerError, read_parallel_request_limit
 from accord.core.errors import InputError
 
+pytestmark = pytest.mark.quick
+
 KEY = "sk-made/up-0123456789"
 REQUEST = {"model": "m", "messages": []}
 GOOD = {"choices": [{"message": {"content": "hello"}}], "usage": {"prompt_tokens": 5, "completion_tokens": 2}}

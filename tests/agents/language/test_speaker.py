@@ -8,6 +8,8 @@ from accord.agents.language.records import Usage, kept_in
 from accord.agents.language.speaker import InvalidAnswers, Speaker, find_language_model_parts
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 
 def positive(answer: dict[str, Any]) -> int:
     if answer["n"] <= 0:

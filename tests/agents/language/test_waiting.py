@@ -3,6 +3,8 @@
 import pytest
 from accord.agents.language.waiting import Stopped, Team, pause, waiting_for
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_member_lets_others_compute_only_while_it_waits() -> None:
     team = Team()

@@ -6,6 +6,8 @@ from accord.agents.market.beliefs import Common, Format, Private
 from accord.analysis.theory.auctions import all_pay_bid, first_price_bid
 from scipy.integrate import solve_ivp
 
+pytestmark = pytest.mark.quick
+
 
 def test_private_values_of_the_textbook() -> None:
     values, beliefs = np.linspace(0, 1, 11), Private(5, 0, 1)

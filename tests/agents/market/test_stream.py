@@ -5,7 +5,7 @@ import pytest
 from accord.agents.market import stream
 from accord.core.compiled import compiled, is_fast
 
-pytestmark = pytest.mark.skipif(not is_fast(), reason="numba is not installed")
+pytestmark = [pytest.mark.quick, pytest.mark.skipif(not is_fast(), reason="numba is not installed")]
 
 
 @pytest.fixture(scope="module", autouse=True)

@@ -11,6 +11,8 @@ from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 
 def nodes(*disks: Disk) -> int:
     """Return how many nodes some disks are made of, shared ones counted once."""

@@ -11,6 +11,8 @@ from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 NAMES = get_args(Hashing.model_fields["name"].annotation)
 
 

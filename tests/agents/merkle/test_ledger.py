@@ -12,6 +12,8 @@ from accord.agents.merkle import ledger as ledger_module
 from hypothesis import given
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 
 def test_the_root_is_that_of_rfc_6962():
     leaves = [sha256(b"\0" + each).digest() for each in (b"7", b"'paid'")]

@@ -11,6 +11,8 @@ from accord.agents.merkle.hashing import Hashing
 from accord.core.errors import InputError
 from accord.models import Disks
 
+pytestmark = pytest.mark.quick
+
 LEAVES = [b"a", b"b", b"c", b"d", b"e"]
 TREE = MerkleTree(LEAVES)
 SHORT = Hashing(bits=12)

@@ -18,6 +18,8 @@ from accord.core.errors import InputError
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 # the vectors that implementations of Certificate Transparency share; recomputed with five of them
 VECTORS = [
     bytes.fromhex(leaf)

@@ -9,6 +9,8 @@ from accord.agents.messages.machine import Flip, Machine, Message, Seat, Send, S
 from accord.agents.messages.protocols import Problem, protocols
 from accord.agents.messages.protocols.bracha import _Echo, _Initial, _Ready
 
+pytestmark = pytest.mark.quick
+
 
 def party(*approved: int) -> tuple[Abstaining, Any]:
     machine = Abstaining(protocols.choose("bracha").machine(Seat(1, 4, 1)), frozenset(approved))

@@ -2,7 +2,10 @@
 
 from collections.abc import Mapping
 
+import pytest
 from accord.agents.messages.base import Faults, Problem, Protocol, Timing, at_least, exactly
+
+pytestmark = pytest.mark.quick
 
 
 class Unclaimed(Protocol):

@@ -1,8 +1,11 @@
 """Crowds: who hears whom, and what it costs."""
 
 import numpy as np
+import pytest
 from accord.agents.messages.batch import Batch
 from accord.agents.messages.faulty_machine import HonestCopy
+
+pytestmark = pytest.mark.quick
 
 NAN = np.nan
 

@@ -21,6 +21,8 @@ from accord.agents.messages.machine import (
     Timer,
 )
 
+pytestmark = pytest.mark.quick
+
 
 @dataclass(frozen=True, slots=True)
 class _Word(Message):

@@ -7,6 +7,8 @@ from accord.agents.messages.keys import Joint, Keys, Signature
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 CONTENT = st.recursive(
     st.none() | st.integers() | st.text(max_size=5), lambda part: st.tuples(part, part), max_leaves=4
 )

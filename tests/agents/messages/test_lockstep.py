@@ -9,6 +9,8 @@ import pytest
 from accord.agents.messages.lockstep import Lockstep, Memory, Said, Values
 from accord.agents.messages.machine import Decide, Message, Seat, Send, Timer
 
+pytestmark = pytest.mark.quick
+
 
 @dataclass(frozen=True)
 class Adder(Lockstep):

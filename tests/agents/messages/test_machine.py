@@ -8,6 +8,8 @@ import pytest
 from accord.agents.messages.keys import Keys
 from accord.agents.messages.machine import Decide, Flip, Machine, Message, Persist, Seat, Send, Step, Timer
 
+pytestmark = pytest.mark.quick
+
 
 @dataclass(frozen=True, slots=True)
 class _Vote(Message):

@@ -19,6 +19,8 @@ from accord.agents.messages.machine import (
 )
 from accord.agents.messages.outage import Falling, Life, Phase
 
+pytestmark = pytest.mark.quick
+
 
 class Diary(Machine):
     """Writes down how many messages it has heard, tells party 1, and asks to be woken."""

@@ -3,8 +3,11 @@
 from dataclasses import dataclass
 from typing import Any
 
+import pytest
 from accord.agents.messages.machine import Machine, Message, Persist, Seat, Send, Step, Timer
 from accord.agents.messages.queueing_server import QueueingServer
+
+pytestmark = pytest.mark.quick
 
 
 @dataclass(frozen=True, slots=True)

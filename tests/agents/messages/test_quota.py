@@ -7,6 +7,8 @@ from accord.core.parameters import Parameters
 from hypothesis import given
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 
 class Chamber(Parameters):
     quota: Quota = "majority"

@@ -31,6 +31,8 @@ from accord.models.networks.topologies import topologies
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 # five parties: 0 reaches 4 by way of 1, 2 and 3
 THREE = Routes(
     neighbours=(frozenset({1, 2, 3}), *[frozenset({0, 4})] * 3, frozenset({1, 2, 3})),

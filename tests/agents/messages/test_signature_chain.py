@@ -13,6 +13,8 @@ from accord.agents.messages.signature_chain import Signed
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 N = 5
 ALL = Keys(tuple(range(N)), b"run")
 PROTOCOLS = pytest.mark.parametrize("protocol", [SignedMessages(), DolevStrong()], ids=str)

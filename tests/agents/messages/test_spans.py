@@ -1,8 +1,11 @@
 """Spans behave like sets of integers."""
 
+import pytest
 from accord.agents.messages.spans import Spans, add_to_spans, is_in_spans, remove_span
 from hypothesis import given
 from hypothesis import strategies as st
+
+pytestmark = pytest.mark.quick
 
 
 @given(st.lists(st.integers(-6, 6), unique=True))

@@ -3,9 +3,12 @@
 from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 
+import pytest
 from accord.agents.messages.faulty_machine import Puppet, Role
 from accord.agents.messages.machine import Decide, Effect, Flip, Machine, Message, Seat, Send, Step, Timer
 from accord.agents.messages.twins import Twins
+
+pytestmark = pytest.mark.quick
 
 
 @dataclass(frozen=True, slots=True)

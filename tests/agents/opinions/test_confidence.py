@@ -8,6 +8,8 @@ from accord.models.seeds import Seed
 
 from ...stepping import run_by_steps
 
+pytestmark = pytest.mark.quick
+
 
 def test_each_party_hears_the_opinions_within_its_own_bound() -> None:
     rule = "hegselmann-krause(epsilon=[0.1, 0.3, 1])"

@@ -5,6 +5,8 @@ from accord.agents.opinions.resilient import ResilientRule
 from accord.agents.opinions.rules.trimmed_mean import TrimmedMean
 from accord.agents.opinions.rules.w_msr import WMSR
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("rule", [TrimmedMean, WMSR])
 def test_the_number_of_traitors_counts_unless_the_user_gives_another(rule: type[ResilientRule]) -> None:

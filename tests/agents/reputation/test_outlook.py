@@ -4,6 +4,8 @@ import pytest
 from accord.agents.reputation.outlook import Outlook, Plan
 from accord.agents.reputation.tally import Tally
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("share", "traitors", "members"),

@@ -5,6 +5,8 @@ from accord.agents.reputation.record import Entry, PublicRecord, proves_ban
 from accord.agents.reputation.tally import Accusation, Dealt
 from accord.agents.settlement.evidence import Statement
 
+pytestmark = pytest.mark.quick
+
 ACCUSATIONS = [Accusation(1, 0, 7), Accusation(1, 3, 8), Accusation(1, 1, 7), Accusation(2, 2, 7)]
 
 

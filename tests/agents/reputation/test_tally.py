@@ -1,4 +1,7 @@
+import pytest
 from accord.agents.reputation.tally import Accusation, Tally
+
+pytestmark = pytest.mark.quick
 
 
 def test_only_different_accusers_within_their_quota_count():

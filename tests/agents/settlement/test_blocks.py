@@ -10,6 +10,8 @@ from accord.agents.settlement.blocks import Block, Receipt, broken_link, leaves
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 ROWS = [(0, 1, 1, 30, 0), (1, 0, 0, 1, 0), (2, 0, 1, 7, 0)]
 
 

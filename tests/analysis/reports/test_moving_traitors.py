@@ -12,6 +12,8 @@ from accord.analysis.runs.reporters import average_honest_reporters
 from accord.analysis.subjects.opinions import traitors_of
 from accord.experiments.migration.assumption_lines import migrate_choices
 
+pytestmark = pytest.mark.quick
+
 SETTINGS = {"network": "complete(n=5)", "placement": "last", "max_steps": 3}
 STAYED = "Of 5 agents, 3 stayed honest"
 

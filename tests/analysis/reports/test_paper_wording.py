@@ -11,7 +11,7 @@ from accord.models.catalogue import models
 
 from ...latex_texts import read_comments, read_note, remove_comments
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
+pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")]
 
 
 def sweep(model, **factors):

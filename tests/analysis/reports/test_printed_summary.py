@@ -10,7 +10,7 @@ from accord.analysis.reports.summary_layout import SummaryLayout
 from accord.analysis.statistics.result_titles import find_result_title
 from accord.models.catalogue import models
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
+pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")]
 
 
 @pytest.fixture(scope="module")

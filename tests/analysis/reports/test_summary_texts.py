@@ -16,7 +16,7 @@ from accord.commands.options import levels_of
 from accord.commands.outcome_lines import show_report, show_summary
 from accord.core.errors import InputError
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
+pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")]
 
 
 class Shop(mesa.Model):

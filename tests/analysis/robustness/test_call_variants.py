@@ -10,6 +10,8 @@ from accord.analysis.robustness.variants import can_test_assumptions
 from accord.analysis.vocabulary.setting_sentences import state_settings
 from accord.core.errors import InputError
 
+pytestmark = pytest.mark.quick
+
 LIAR = {"network": "path(n=3)", "traitors": 1, "placement": "last", "conduct": "stubborn(value=70)"}
 
 

@@ -14,6 +14,8 @@ from accord.core.cautions import Caution
 
 from .test_trials import Line, read_text
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture(scope="module")
 def original():

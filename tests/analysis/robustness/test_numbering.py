@@ -10,7 +10,7 @@ from accord.analysis.reports.assumptions import describe_assumptions
 from accord.analysis.robustness.original import Original
 from accord.analysis.robustness.variants import build_variants, can_test_assumptions
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.core.cautions.SettingWarning")
+pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.core.cautions.SettingWarning")]
 
 BLUFFING_HUB = {"traitors": 1, "conduct": "bluff(share=0.6)", "placement": "highest-degree"}
 TRADE = {**BLUFFING_HUB, "domain": "trade(value=80, cost=30, high=100, steps=100)", "deadline": 20}

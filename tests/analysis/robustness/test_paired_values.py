@@ -10,6 +10,8 @@ from accord.analysis.robustness.changes import Variant
 from accord.analysis.robustness.verdicts import Finding, Verdict
 from accord.analysis.statistics.endings import Outcome
 
+pytestmark = pytest.mark.quick
+
 
 def build_values(ends=(), unfinished=(), **kind):
     outcome = Outcome(pd.Series(dtype=float), **kind)

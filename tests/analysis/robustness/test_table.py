@@ -11,7 +11,7 @@ from accord.analysis.robustness.variants import build_variants
 
 from .test_trials import Line, read_text
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.core.cautions.SettingWarning")
+pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.core.cautions.SettingWarning")]
 
 PARAMS = {"size": 1, "seed": 4, "bank": {"rate": 2, "fee": 3}}
 

@@ -19,7 +19,7 @@ from accord.analysis.robustness.remarks import describe_unusual_endings
 from accord.analysis.robustness.variants import build_variants, can_test_assumptions
 from accord.core.cautions import Caution
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.core.cautions.SettingWarning")
+pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.core.cautions.SettingWarning")]
 
 RARE_BONUS = 0
 SMALL_MARKET = {"network": "ring(n=4)", "periods": 1, "shouts": 9, "tick": 0.01}

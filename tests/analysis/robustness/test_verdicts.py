@@ -10,6 +10,8 @@ from accord.analysis.robustness.verdicts import Finding, judge_alternative
 from accord.analysis.statistics.endings import Outcome
 from scipy.stats import t
 
+pytestmark = pytest.mark.quick
+
 NOISE = np.tile([-1.0, 1.0], 5)  # its mean has the standard error 1/3
 
 

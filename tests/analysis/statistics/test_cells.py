@@ -11,6 +11,8 @@ from accord.analysis.statistics.cells import (
     format_plain_table,
 )
 
+pytestmark = pytest.mark.quick
+
 
 def test_an_interval_with_a_missing_end_is_left_out() -> None:
     table = pd.DataFrame({"mean": [0.123456, 2], "mean_low": [0.1, 1], "mean_high": [float("nan"), 4]})

@@ -6,6 +6,8 @@ import pytest
 from accord.analysis.statistics.comparisons import mark_significant_rows
 from scipy.stats import norm
 
+pytestmark = pytest.mark.quick
+
 
 def summary(means: np.ndarray, confidence: float) -> pd.DataFrame:
     low, high = norm.interval(confidence, loc=means)

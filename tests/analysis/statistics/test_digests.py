@@ -12,6 +12,8 @@ from accord.analysis.statistics.digests import (
     split_into_parameters,
 )
 
+pytestmark = pytest.mark.quick
+
 TABLE = pd.DataFrame(
     {
         "rule": "linear",

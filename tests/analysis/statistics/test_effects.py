@@ -3,6 +3,8 @@ import pandas as pd
 import pytest
 from accord.analysis.statistics.effects import compute_effects
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_known_example() -> None:
     # three groups with the means 2, 3 and 7: F = 12 with 2 and 6 degrees of freedom, so epsilon squared is 22/30

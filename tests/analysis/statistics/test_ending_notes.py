@@ -12,6 +12,8 @@ from accord.analysis.statistics.ending_notes import (
 )
 from accord.analysis.sweep_plots.estimates import by_setting
 
+pytestmark = pytest.mark.quick
+
 DECIDED = "Only the runs that decided it count."
 RUNS = pd.DataFrame(
     {

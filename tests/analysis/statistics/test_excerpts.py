@@ -12,6 +12,8 @@ from accord.analysis.reports.tables import format_markdown_table, typeset_table
 from accord.analysis.statistics.cells import format_plain_table
 from accord.analysis.statistics.excerpts import describe_excerpt, select_excerpt
 
+pytestmark = pytest.mark.quick
+
 GRID = pd.DataFrame(product(["ring", "grid", "star"], range(5), range(9)), columns=["network", "f", "k"])
 
 

@@ -10,6 +10,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy.stats import binomtest, ttest_1samp
 
+pytestmark = pytest.mark.quick
+
 # Shares -------------------------------------------------------------------------------------------
 
 

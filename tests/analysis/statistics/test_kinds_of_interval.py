@@ -16,6 +16,8 @@ from accord.analysis.sweep_plots.estimates import over_time
 from accord.models import Column, Market
 from scipy.stats import binomtest, sem, t
 
+pytestmark = pytest.mark.quick
+
 BITS = [1.0, 0, 0, 1, 0, 0, 0]
 EXACT = list(binomtest(2, 7).proportion_ci())
 STUDENT = list(t.interval(0.95, 6, np.mean(BITS), sem(BITS)))

@@ -6,6 +6,8 @@ import pytest
 from accord.analysis.statistics.misleading_means import describe_misleading_means
 from accord.core.errors import InputError
 
+pytestmark = pytest.mark.quick
+
 NOTE = "averages over different parties at each number of traitors"
 STAR = {"network": "star(n=5)", "domain": "trade(value=80, cost=30)"}
 

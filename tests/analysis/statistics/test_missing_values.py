@@ -15,6 +15,8 @@ from accord.analysis.statistics.missing_values import (
 )
 from accord.analysis.statistics.result_cautions import list_result_cautions
 
+pytestmark = pytest.mark.quick
+
 
 class Firm(mesa.Model):
     """The hurdle changes no firm, but only which ones report a profit. A tax lowers each profit."""

@@ -10,6 +10,8 @@ from accord.analysis.reports.short_summary import build_short_summary
 from accord.analysis.runs.headlines import find_headlines
 from accord.analysis.subjects.incentives import pairs_of
 
+pytestmark = pytest.mark.quick
+
 WEIGHTS = "gives each run equal weight"
 OMITTED = "omit those without a node"
 INCLUDED = "also covers agents without a node"

@@ -6,6 +6,8 @@ from accord.analysis.statistics.result_titles import find_result_title
 from accord.experiments.user_code.loading import get_model_address
 from accord.models import Matching, Negotiation, PriceLedger
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("model", "title"), [(Negotiation, "Deals kept"), (Matching, "Deals kept"), (PriceLedger, "Deals")]

@@ -6,6 +6,8 @@ import accord
 import pytest
 from accord.analysis.statistics.result_cautions import list_result_cautions
 
+pytestmark = pytest.mark.quick
+
 NAMES = ["latency", "latency_median", "latency_p95", "latency_p99", "latency_max", "messages"]
 TAILS = ("latency_p95", "latency_p99", "latency_max")
 ELECTING = "raft(initial_election=true)"

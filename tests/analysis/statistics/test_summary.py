@@ -7,6 +7,8 @@ from accord.analysis.statistics.intervals import mean_interval, share_interval
 from accord.analysis.statistics.summary import factors, summarise
 from accord.core.errors import InputError
 
+pytestmark = pytest.mark.quick
+
 RUNS = pd.DataFrame(
     {
         "rule": ["b", "b", "a", "a", "a", "a", "c"],

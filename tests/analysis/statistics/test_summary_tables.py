@@ -1,7 +1,10 @@
 """Shorter forms of a summary keep its settings."""
 
 import pandas as pd
+import pytest
 from accord.analysis.statistics.summary_tables import drop_intervals
+
+pytestmark = pytest.mark.quick
 
 
 def test_a_setting_is_not_mistaken_for_the_end_of_an_interval() -> None:

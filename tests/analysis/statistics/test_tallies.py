@@ -10,6 +10,8 @@ from accord.analysis.statistics.endings import judge_properties
 from accord.analysis.statistics.summary import summarise
 from accord.analysis.statistics.summary_tables import spread_levels
 
+pytestmark = pytest.mark.quick
+
 RUNS = pd.DataFrame(
     {
         "network": "karate",

@@ -11,6 +11,8 @@ from accord.analysis.theory.auctions import (
 )
 from accord.core.errors import InputError
 
+pytestmark = pytest.mark.quick
+
 
 def test_known_revenues() -> None:
     assert [revenue(n) for n in (1, 2, 5)] == [0, pytest.approx(1 / 3), pytest.approx(2 / 3)]

@@ -6,6 +6,8 @@ from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 discounts = st.floats(0.01, 0.999)
 
 

@@ -12,6 +12,8 @@ from accord.analysis.theory.ben_or import best_rounds, random_rounds, worst_roun
 from accord.core.errors import InputError
 from scipy.stats import binom
 
+pytestmark = pytest.mark.quick
+
 # Known answers
 
 

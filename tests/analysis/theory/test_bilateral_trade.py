@@ -7,6 +7,8 @@ from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 GRID = np.linspace(0, 1, 2001)
 
 

@@ -6,6 +6,8 @@ from accord.analysis.theory.bounded_confidence import expected_clusters
 from accord.core.errors import InputError
 from accord.models import Averaging
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(("epsilon", "measured"), [(0.05, 7.75), (0.10, 3.80), (0.15, 2.50), (0.20, 1.95)])
 def test_it_fits_the_measured_means(epsilon: float, measured: float) -> None:

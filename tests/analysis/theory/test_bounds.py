@@ -4,6 +4,8 @@ import pytest
 from accord.agents.messages.protocols import protocols
 from accord.analysis.theory.bounds import LEAST_PARTIES, least_parties
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("protocol", sorted(set(LEAST_PARTIES) & set(protocols)))
 def test_protocols_claim_what_was_proven(protocol: str) -> None:

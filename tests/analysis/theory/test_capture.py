@@ -6,6 +6,8 @@ from accord.analysis.theory.capture import captured_rate
 from accord.models import Averaging
 from scipy.sparse import csr_array, eye_array
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("n", [2, 5, 40])
 def test_complete_network_with_equal_weights(n: int) -> None:

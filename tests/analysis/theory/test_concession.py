@@ -7,6 +7,8 @@ from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 betas = st.floats(0.05, 20)
 parts = st.floats(0, 1)
 TIMES = np.linspace(0, 1, 201)

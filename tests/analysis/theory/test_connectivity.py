@@ -5,6 +5,8 @@ from accord.analysis.theory.connectivity import least_connectivity
 from accord.models import Generals
 from accord.models.messages.guarantees import count_routes_against
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("f", range(4))
 @pytest.mark.parametrize(("protocol", "liars"), [("bracha", True), ("ben-or", False)])

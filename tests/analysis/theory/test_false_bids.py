@@ -12,6 +12,8 @@ from accord.models.market.valuations import valuations
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 UNITS = st.lists(st.integers(0, 9).map(lambda unit: (unit,)), min_size=1, max_size=3)
 
 

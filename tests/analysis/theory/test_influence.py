@@ -5,6 +5,8 @@ from accord.core.errors import InputError
 from accord.models import Averaging
 from scipy.sparse import csr_array
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("trust", "known"),

@@ -15,6 +15,8 @@ from accord.analysis.theory.merkle import (
 )
 from accord.core.errors import InputError
 
+pytestmark = pytest.mark.quick
+
 
 def split(size: int) -> int:
     """Return the greatest power of two below a size (RFC 6962, section 2.1)."""

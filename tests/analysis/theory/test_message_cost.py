@@ -19,6 +19,8 @@ from accord.analysis.theory.message_cost import (
 )
 from accord.models import Generals, Servers
 
+pytestmark = pytest.mark.quick
+
 
 def test_known_counts() -> None:
     # recomputed: OM(m) as counted by running it; Bracha with messages to oneself, 2n + 1 of them

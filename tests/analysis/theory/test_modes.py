@@ -8,6 +8,8 @@ from accord.core.errors import InputError
 from accord.models import Averaging
 from scipy.sparse import csr_array
 
+pytestmark = pytest.mark.quick
+
 
 def test_one_mode_of_the_petersen_graph() -> None:
     # W = I - L/4 has the eigenvalues 1/2 (5 times) and -1/4 (4 times) off the constant vector

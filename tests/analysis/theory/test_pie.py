@@ -14,6 +14,8 @@ from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 powers = st.floats(0.1, 5)
 scales = st.floats(0.01, 100)
 SHARES = np.linspace(0, 1, 100_001)

@@ -19,6 +19,8 @@ from accord.analysis.theory.quorums import (
 from accord.core.errors import InputError
 from accord.models import Servers
 
+pytestmark = pytest.mark.quick
+
 
 def sets(n: int, size: int) -> Iterable[frozenset[int]]:
     return map(frozenset, combinations(range(n), size))

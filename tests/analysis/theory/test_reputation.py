@@ -18,6 +18,8 @@ from accord.models.market.supply_demand import Schedules
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 INSTITUTIONS = [
     "call-auction(price_rule=pairs)",
     "continuous-double-auction",

@@ -11,6 +11,8 @@ from accord.models.networks.topologies import topologies
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 R = {  # LeBlanc et al. 2013 for complete networks, ceil(n/2); the others recomputed from the definition
     "complete(2)": 1,
     "complete(5)": 3,

@@ -10,6 +10,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy.sparse import csr_array
 
+pytestmark = pytest.mark.quick
+
 RATES = {  # best constant; metropolis 1/max; metropolis 1/(1 + max); fastest
     "boyd-8": (0.711858, 0.774303, 0.812555, 0.643331),
     "petersen": (0.428571, 0.666667, 0.500000, 0.428571),

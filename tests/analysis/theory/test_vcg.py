@@ -9,6 +9,8 @@ from accord.models.market.valuations.smith import Smith
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 amounts = st.integers(0, 9)
 tables = st.integers(1, 4).flatmap(
     lambda n: st.lists(st.lists(st.integers(-9, 9), min_size=n, max_size=n), min_size=1, max_size=4)

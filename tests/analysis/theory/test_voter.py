@@ -6,6 +6,8 @@ import pytest
 from accord.analysis.theory.voter import consensus_time
 from accord.core.errors import InputError
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(("n", "steps"), [(10, 5.810714), (50, 33.479111), (100, 68.129046)])
 def test_known_times(n: int, steps: float) -> None:

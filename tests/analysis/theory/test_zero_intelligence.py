@@ -12,6 +12,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy.optimize import linprog
 
+pytestmark = pytest.mark.quick
+
 units = st.lists(st.integers(0, 20), min_size=1, max_size=3)
 markets = st.builds(
     lambda values, costs: Schedules(tuple(map(tuple, values)), tuple(map(tuple, costs)), low=0, high=20),

@@ -19,7 +19,7 @@ from .comparison import (
     read_columns,
 )
 
-pytestmark = IGNORE_SETTING_WARNINGS
+pytestmark = [pytest.mark.quick, IGNORE_SETTING_WARNINGS]
 
 FAULTS = {
     "smaller degree": ("max(degree[self.node]", "min(degree[self.node]"),

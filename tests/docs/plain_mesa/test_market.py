@@ -30,7 +30,7 @@ from .comparison import (
     read_columns,
 )
 
-pytestmark = IGNORE_SETTING_WARNINGS
+pytestmark = [pytest.mark.quick, IGNORE_SETTING_WARNINGS]
 
 FAULTS = {
     "newest of equal quotes wins": ("max(self.book,", "max(reversed(self.book),"),

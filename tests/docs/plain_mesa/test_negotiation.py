@@ -22,7 +22,7 @@ from .comparison import (
     read_columns,
 )
 
-pytestmark = IGNORE_SETTING_WARNINGS
+pytestmark = [pytest.mark.quick, IGNORE_SETTING_WARNINGS]
 
 FAULTS = {
     "seller begins": ("this_round % 2 == 0", "this_round % 2 == 1"),

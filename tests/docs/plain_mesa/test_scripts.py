@@ -7,6 +7,8 @@ import pytest
 
 from .comparison import PLAIN_MODELS
 
+pytestmark = pytest.mark.quick
+
 LAST_ROWS = {
     "averaging": "2 1.0 0.0 0.0 0.8",
     "market": "8 0.57 0.20",

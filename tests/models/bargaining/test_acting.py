@@ -10,6 +10,8 @@ import pytest
 from accord.agents import NoEffectWarning
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 SHOP = {
     "network": "star(n=6)",
     "roles": "{0: seller, '*': buyer}",

@@ -19,6 +19,8 @@ from accord.models.bargaining.session import Table
 from accord.models.bargaining.stability import STABILITY
 from accord.models.deals.deal import Ending
 
+pytestmark = pytest.mark.quick
+
 LINEAR, STAR = "time-dependent(beta=1)", "star(n=9)"
 PIE = {"domain": "pie(size=24, steps=24)", "tactic": LINEAR, "capacity": 1}
 LIAR = {"traitors": 1, "placement": "first", "conduct": "inventing(share=0.8)"}

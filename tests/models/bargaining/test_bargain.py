@@ -8,6 +8,8 @@ from accord.agents.bargaining.profile import Profile
 from accord.core.errors import InputError
 from accord.models.bargaining.bargain import Bargain
 
+pytestmark = pytest.mark.quick
+
 SPACE = Space([Integer("price", 0, 2)])
 
 

@@ -11,6 +11,8 @@ from accord.agents.bargaining.tactics import Tactic
 from accord.analysis.reports.short_summary import build_short_summary
 from accord.models import Averaging, Market, Negotiation, Settlement
 
+pytestmark = pytest.mark.quick
+
 TRADE = "trade(value=80, cost=30)"
 SHOP: dict[str, Any] = {"domain": TRADE, "network": "star(n=4)", "roles": "{0: seller, '*': buyer}"}
 NAMES = ["price", "buyer_gain", "seller_gain"]

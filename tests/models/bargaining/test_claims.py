@@ -10,6 +10,8 @@ from accord.agents.conducts.bluff import Bluff
 from accord.analysis.runs.headlines import find_headlines
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 RATIONAL = {"tactic": "equilibrium", "rivals": "equilibrium", "information": "complete"}
 BUILT_IN = [name for name in tactics if name not in ("language-model", "negmas", "person")]
 LIMITS = "trade(value=attribute(name=limit), cost=attribute(name=limit))"

@@ -11,6 +11,8 @@ from accord.models import Negotiation
 from accord.models.bargaining.columns import OUTCOMES, PARTY_OUTCOMES, STEP_OUTCOMES
 from accord.models.bargaining.session import Table
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_run_has_exactly_the_declared_columns() -> None:
     model = Negotiation(domain="pie(steps=10)", rng=1).run()

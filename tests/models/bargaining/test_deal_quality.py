@@ -15,6 +15,8 @@ from accord.models.bargaining.session import Table
 from accord.models.bargaining.stability import realised_efficiency
 from accord.models.deals.deal import Ending
 
+pytestmark = pytest.mark.quick
+
 # Nash 1 (product .42), Kalai-Smorodinsky and egalitarian 2 (least .5), utilitarian 0 (sum 1.35)
 UTILITIES = [[1.0, 0.35], [0.7, 0.6], [0.62, 0.64], [0.2, 0.2], [0.0, 0.7]]
 

@@ -10,6 +10,8 @@ import pytest
 from accord.agents import SettingWarning
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 RATIONAL = {"tactic": "equilibrium", "rivals": "equilibrium", "information": "complete"}
 HAGGLERS = {"tactic": "time-dependent", "rivals": "time-dependent"}
 MICRO = {"tactic": "micro", "rivals": "micro"}

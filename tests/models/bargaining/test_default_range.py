@@ -7,6 +7,8 @@ import pandas as pd
 import pytest
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 INFORMED = {"tactic": "zeuthen", "rivals": "zeuthen", "information": "complete"}
 
 

@@ -4,6 +4,8 @@ import accord
 import pytest
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 TRADE = "trade(value=80, cost=30)"
 HAGGLERS = {"tactic": "time-dependent", "rivals": "time-dependent"}
 

@@ -5,6 +5,8 @@ from accord.agents.conducts.equivocating import Equivocating
 from accord.models import Negotiation
 from accord.models.bargaining import demands
 
+pytestmark = pytest.mark.quick
+
 STAR = {
     "network": "star(n=5)",
     "domain": "trade(discount=0.95)",

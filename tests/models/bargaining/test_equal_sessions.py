@@ -6,6 +6,8 @@ from accord.models.bargaining import columns, stability
 from accord.models.bargaining.history import RecordedSession
 from accord.models.catalogue import negotiation
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     "settings",

@@ -7,6 +7,8 @@ from accord.agents.bargaining.outcomes import Categorical, Continuous, Integer, 
 from accord.core.errors import InputError
 from accord.models.bargaining.files import digest, read
 
+pytestmark = pytest.mark.quick
+
 FLAT = Path(__file__).parent / "bargains" / "flat.toml"
 
 

@@ -11,6 +11,8 @@ from accord.core.errors import InputError
 from accord.models.bargaining import genius
 from accord.models.bargaining.bargain import Bargain
 
+pytestmark = pytest.mark.quick
+
 HERE = Path(__file__).parent / "bargains"
 DOMAIN, CAPTAIN, OWNER = (HERE / f"boat_{name}.xml" for name in ("domain", "captain", "owner"))
 

@@ -9,6 +9,8 @@ import pytest
 from accord.core.errors import InputError
 from accord.models.bargaining.domains.file import File
 
+pytestmark = pytest.mark.quick
+
 DOMAIN = {
     "name": "flat",
     "issuesValues": {"pets": {"values": ["yes", "no"]}, "rent": {"range": ["800", "1000", "75"]}},

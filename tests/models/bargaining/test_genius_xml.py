@@ -11,6 +11,8 @@ from accord.models.bargaining.genius_xml import parsed
 
 from ...waiting import PATIENCE
 
+pytestmark = pytest.mark.quick
+
 BOMB = '<?xml version="1.0"?>\n<!DOCTYPE b [<!ENTITY a "ha">' + "".join(
     f'<!ENTITY {new} "{f"&{old};" * 10}">' for old, new in zip("abcdefgh", "bcdefghi", strict=True)
 )

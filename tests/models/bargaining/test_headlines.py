@@ -4,6 +4,8 @@ import pytest
 from accord import sweep
 from accord.analysis.runs.headlines import find_headlines
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     "factors",

@@ -3,12 +3,15 @@
 from collections.abc import Sequence
 
 import numpy as np
+import pytest
 from accord.agents.bargaining.outcomes import Integer, Space
 from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics import tactics
 from accord.models.bargaining.bargain import Bargain
 from accord.models.bargaining.session import Table
 from accord.models.deals.deal import Deal, Ending
+
+pytestmark = pytest.mark.quick
 
 
 def seated(*utilities: Sequence[float], reservation: float = 0.0, discount: float = 1.0) -> Table:

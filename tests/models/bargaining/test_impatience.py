@@ -4,6 +4,8 @@ import accord
 import pytest
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 RATIONAL = {"tactic": "equilibrium", "rivals": "equilibrium", "information": "complete"}
 
 

@@ -12,6 +12,8 @@ from accord.models.bargaining.bargain import Bargain
 from accord.models.bargaining.domains import Domain
 from matplotlib.figure import Figure
 
+pytestmark = pytest.mark.quick
+
 
 def agreeing(*issues, reservation=0.0):
     """Return a bargain in which both parties like the last value of each issue best."""

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+import pytest
 from accord.agents.bargaining.outcomes import Integer, Space
 from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics.stubborn import Stubborn
@@ -10,6 +11,8 @@ from accord.models.bargaining.judge import PROPERTIES, Account, judge
 from accord.models.bargaining.session import Table
 from accord.models.deals.deal import Ending
 from accord.models.verdict import Verdict
+
+pytestmark = pytest.mark.quick
 
 # the second party would rather have no deal than outcome 0
 BARGAIN = Bargain(Space([Integer("x", 0, 1)]), [Profile([1.0, 0.5], 0.5), Profile([0.2, 0.5], 0.4)])

@@ -4,6 +4,8 @@ import pytest
 from accord.core.errors import NoEffectWarning
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("placement", ["first", "last"])
 @pytest.mark.parametrize(

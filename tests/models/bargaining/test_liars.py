@@ -13,6 +13,8 @@ from accord.models.bargaining.liars import Lying
 from accord.models.deals.deal import Catch, Ending
 from accord.models.networks.network import Network
 
+pytestmark = pytest.mark.quick
+
 PIE = {"domain": "pie(steps=10)", "tactic": "time-dependent(beta=1)", "rivals": "time-dependent(beta=1)"}
 
 

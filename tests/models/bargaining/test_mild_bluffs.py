@@ -3,6 +3,8 @@
 import pytest
 from accord import sweep
 
+pytestmark = pytest.mark.quick
+
 MEDIATION = {"procedure": "single-text", "traitors": [0, 1]}
 
 

@@ -8,6 +8,8 @@ import pytest
 from accord.core.errors import InputError
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 LINEAR = {
     "domain": "pie(size=4, steps=4)",
     "tactic": "time-dependent(beta=1)",

@@ -7,6 +7,8 @@ from accord.agents.bargaining.tactics.time_dependent import TimeDependent
 from accord.models import Negotiation
 from accord.models.bargaining.history import RecordedSession
 
+pytestmark = pytest.mark.quick
+
 COSTS = np.array([0.03, 0.11])
 
 

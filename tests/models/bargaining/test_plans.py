@@ -20,6 +20,8 @@ from accord.models.bargaining.session import Table
 from accord.models.bargaining.setup import Luck
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 # the planned sessions close in different rounds, and lie before, between and after those of node 3
 RING = {
     "network": "ring(n=8)",

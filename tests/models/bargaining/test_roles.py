@@ -11,6 +11,8 @@ from accord.core.errors import InputError, NoEffectWarning
 from accord.experiments.result import Result
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 LINEAR = {"tactic": "time-dependent(beta=1)", "rivals": "time-dependent(beta=1)"}
 PEOPLE = pd.DataFrame(
     {"name": ["owner", "ann", "bob"], "role": ["seller", "buyer", "buyer"], "limit": [20, 60, 80]}

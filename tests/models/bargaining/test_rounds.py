@@ -3,6 +3,8 @@
 import pytest
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 THREE = {"network": "complete(n=3)", "domain": "random(issues=1, levels=9, parties=3)"}
 
 

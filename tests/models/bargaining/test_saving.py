@@ -13,6 +13,8 @@ from accord.models.bargaining.bargain import Bargain
 from accord.models.bargaining.domains import domains
 from accord.models.bargaining.domains.file import File
 
+pytestmark = pytest.mark.quick
+
 HERE = Path(__file__).parent / "bargains"
 FLAT = str(HERE / "flat.toml")
 BOAT = {

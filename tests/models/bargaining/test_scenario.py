@@ -9,6 +9,8 @@ from accord.core.errors import InputError
 from accord.models.bargaining.scenario import NegotiationScenario
 from accord.models.limits import UTILITIES
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("settings", "message"),

@@ -10,6 +10,8 @@ from accord.analysis.browser.controls import controls
 from accord.core.errors import SettingWarning
 from accord.models import Bargain, Negotiation
 
+pytestmark = pytest.mark.quick
+
 PLAY = "chatterjee-samuelson"
 TRADE = {"domain": "trade(value=70, cost=10)", "procedure": "sealed-offers(k=0.25)"}
 

@@ -12,6 +12,8 @@ from accord.agents.bargaining.tactics.time_dependent import TimeDependent
 from accord.models import Negotiation
 from mesa import DataCollector
 
+pytestmark = pytest.mark.quick
+
 PIE = {"domain": "pie(steps=10)", "deadline": 12}
 RING = {**PIE, "network": "ring(n=5)"}
 ALL = ("steps", "trajectories", "deals", "offers")

@@ -15,6 +15,8 @@ from accord.models.bargaining.bargain import Bargain
 from accord.models.bargaining.session import Table
 from accord.models.deals.deal import Ending
 
+pytestmark = pytest.mark.quick
+
 SEEN: list[View] = []
 
 

@@ -9,6 +9,8 @@ from accord.core.errors import InputError
 from accord.experiments.result import Result
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 THREE = {"domain": "random(parties=3, levels=3)", "network": "complete(n=3)", "deadline": 5}
 LINEAR = "time-dependent(beta=1.0)"
 

@@ -11,6 +11,8 @@ from accord.models import Negotiation
 from accord.models.bargaining import stability
 from accord.models.bargaining.stability import STABILITY
 
+pytestmark = pytest.mark.quick
+
 LIMITS = "value=attribute(name=limit), cost=attribute(name=limit)"
 STAR = {
     "network": "star(n=4)",

@@ -8,6 +8,8 @@ from accord.agents.bargaining.profile import Profile
 from accord.models.bargaining.stable_deals import find_efficient_outcomes, find_stable_deals, has_two_sides
 from scipy.optimize import linear_sum_assignment, linprog
 
+pytestmark = pytest.mark.quick
+
 SEATS = [(0, 2), (0, 3), (0, 4), (1, 2), (1, 3)]
 
 

@@ -8,6 +8,8 @@ from accord.core.errors import InputError
 from accord.models import Negotiation
 from accord.models.bargaining.tactics import OwnTactics
 
+pytestmark = pytest.mark.quick
+
 LINEAR = "time-dependent(beta=1.0)"
 
 

@@ -16,6 +16,8 @@ from accord.models.bargaining.deal_quality import solve_bargain
 from accord.models.bargaining.domains import domains
 from accord.models.seeds import Seed
 
+pytestmark = pytest.mark.quick
+
 
 def listed(utilities: Any) -> Bargain:
     space = Space([Categorical("deal", list(range(len(utilities))))])

@@ -3,6 +3,8 @@
 import pytest
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 UNEVEN = [*range(20), *range(20, 101, 10)]
 
 

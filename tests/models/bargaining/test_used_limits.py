@@ -5,6 +5,8 @@ import pytest
 from accord import InputError
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 ROLES = "attribute(name=role)"
 TWO_COLUMNS = "trade(value=attribute(name=value), cost=attribute(name=cost))"
 

@@ -19,6 +19,8 @@ from accord.models.seeds import Seed
 
 from ...stepping import run_by_steps
 
+pytestmark = pytest.mark.quick
+
 # measured contraction of a long run, against the published spectral rate
 RATES = [
     ("petersen", "best-constant", 0.428571),

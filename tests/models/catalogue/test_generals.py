@@ -15,6 +15,8 @@ from accord.models.messages.shrinking import shrink
 from accord.models.messages.trace import Schedule
 from accord.models.seeds import Seed
 
+pytestmark = pytest.mark.quick
+
 
 def run(**settings: Any) -> Generals:
     return Generals(**{"network": "complete(n=4)", "rng": 1, **settings}).run()

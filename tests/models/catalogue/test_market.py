@@ -12,6 +12,8 @@ from accord.models.seeds import Seed
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 
 def market(**parameters: Any) -> Market:
     return Market(**{"rng": 1, **parameters}).run()

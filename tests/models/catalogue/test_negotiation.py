@@ -23,6 +23,8 @@ from accord.models.seeds import Seed
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 LINEAR = "time-dependent(beta=1)"
 EQUAL = [[1.0, 0.0], [0.7, 0.6], [0.5, 0.5], [0.0, 1.0]]
 

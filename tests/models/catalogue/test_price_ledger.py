@@ -12,6 +12,8 @@ from accord.agents import Mechanism, NoEffectWarning, SettingWarning
 from accord.agents.mechanisms import mechanisms
 from accord.models import PriceLedger
 
+pytestmark = pytest.mark.quick
+
 PATH = {"network": "path(n=5)", "witnesses": [0], "traitors": 1, "placement": "last", "pairs": 1, "rng": 1}
 
 

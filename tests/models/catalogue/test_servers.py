@@ -22,6 +22,8 @@ from accord.models.messages.simulation import Choice
 from accord.models.messages.trace import Schedule
 from accord.models.stores.histories import Access
 
+pytestmark = pytest.mark.quick
+
 
 def run(**settings: Any) -> Servers:
     return Servers(**{"network": "complete(n=3)", "rng": 1, **settings}).run()

@@ -16,6 +16,8 @@ from accord.models.market.supply_demand import Schedules
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 SAFE = ("conservation", "uniqueness", "atomicity", "soundness")
 GREEDY = "misreport(factor=2)"  # claims twice the units that it owns
 

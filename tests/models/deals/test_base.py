@@ -7,6 +7,8 @@ from accord.models import Dispatch, Negotiation
 from accord.models.deals.deal import Catch, Deal, Ending
 from accord.models.networks import network
 
+pytestmark = pytest.mark.quick
+
 SOME = {"network": "path(n=4)", "domain": "pie(steps=10)"}
 
 

@@ -1,7 +1,10 @@
 """Clarke's payments, from whatever finds what is best for some parties."""
 
 import numpy as np
+import pytest
 from accord.models.deals.clarke import clarke
+
+pytestmark = pytest.mark.quick
 
 
 def test_any_way_to_find_what_is_best_will_do() -> None:

@@ -2,7 +2,10 @@
 
 import pickle
 
+import pytest
 from accord.models.deals.deal import Deal, Ending, Offer
+
+pytestmark = pytest.mark.quick
 
 
 def test_they_read_well_and_travel() -> None:

@@ -10,6 +10,8 @@ from accord.models.seeds import Seed
 
 from ...tiers import QUICK_MODELS
 
+pytestmark = pytest.mark.quick
+
 DEALING = [
     name if name in QUICK_MODELS else pytest.param(name, marks=pytest.mark.slow)
     for name, model in models.items()

@@ -8,6 +8,8 @@ import pytest
 from accord.agents import NoEffectWarning
 from accord.models import Exchange, Market, Matching, Negotiation, Settlement
 
+pytestmark = pytest.mark.quick
+
 MARKET = {"traitors": 2, "periods": 1, "valuation": "smith(buyers=4, sellers=4)", "shouts": 60}
 CALL = {"traitors": 2, "periods": 1, "institution": "call-auction"}
 BIDDERS = {"traitors": 2, "periods": 1, "valuation": "private-values(buyers=4)"}

@@ -4,6 +4,8 @@ from accord.models.deals.inequality import gini, lorenz, top_share
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 held = st.lists(st.integers(0, 1000), min_size=1, max_size=30).filter(any)
 
 

@@ -8,6 +8,8 @@ from accord.agents.conducts import Conduct, conducts
 from accord.models.deals.quotes import Quotes, average_quotes
 from accord.models.networks import network
 
+pytestmark = pytest.mark.quick
+
 PRICES = np.array([1.0, 2.0, 3.0, 4.0])
 
 

@@ -6,6 +6,8 @@ from accord import Society, sweep
 from accord.core.errors import SettingWarning
 from accord.models import Market, Negotiation, Schedules
 
+pytestmark = pytest.mark.quick
+
 TRADE = {"domain": "trade(value=80, cost=30)", "conduct": "bluff(share=0.4)"}
 AUCTION = {
     "valuation": Schedules(values=((100,), (60,)), costs=((20,), (40,)), low=0, high=100),

@@ -5,6 +5,8 @@ import pytest
 from accord.agents import Seller, Traitor
 from accord.models import Market, Negotiation
 
+pytestmark = pytest.mark.quick
+
 AUCTION = {"institution": "second-price", "valuation": "private-values(buyers=4)", "trader": "truthful"}
 PROCUREMENT = {"valuation": "uniform(buyers=1, sellers=3)"}
 STAR = {"network": "star(n=5)", "domain": "trade(value=80, cost=30)"}

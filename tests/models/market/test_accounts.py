@@ -1,6 +1,9 @@
 """The accounts: who gets what from a deal and from a payment."""
 
+import pytest
 from accord.models.market.accounts import Accounts, Payment
+
+pytestmark = pytest.mark.quick
 
 
 def test_the_seller_pays_the_tax_out_of_the_price() -> None:

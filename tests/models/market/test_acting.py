@@ -13,6 +13,8 @@ from accord.analysis.runs.reporter_names import find_reporters
 from accord.models import Market, Schedules
 from accord.models.market.institutions import institutions
 
+pytestmark = pytest.mark.quick
+
 PAIRS = {"network": "complete(n=22)", "institution": "call-auction(price_rule=pairs)", "periods": 4}
 THEFT = PAIRS | {"traitors": 6, "escrow": False}
 ONE_PAIR = PAIRS | {

@@ -5,6 +5,8 @@ from accord.agents.market.traders import Trader
 from accord.agents.market.traders.truthful import Truthful
 from accord.models import Market
 
+pytestmark = pytest.mark.quick
+
 THIEVES = {"network": "complete(n=22)", "traitors": 2, "placement": "seller", "periods": 5, "shouts": 80}
 CALLS = {"institution": "call-auction(price_rule=pairs)", "trader": "truthful"}
 

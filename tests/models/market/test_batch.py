@@ -18,7 +18,7 @@ from accord.models.market.valuations.uniform import Uniform
 from accord.models.seeds import Seed
 from numpy.typing import NDArray
 
-pytestmark = pytest.mark.skipif(not is_fast(), reason="numba is not installed")
+pytestmark = [pytest.mark.quick, pytest.mark.skipif(not is_fast(), reason="numba is not installed")]
 
 SEEDS = [Seed(3, replicate) for replicate in range(4)]
 

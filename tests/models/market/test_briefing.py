@@ -13,6 +13,8 @@ from accord.models.market.briefing import MarketBriefing
 from accord.models.market.supply_demand import Schedules
 from accord.models.market.valuations.given import Given
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_trader_on_a_network_knows_its_partners_and_the_tax() -> None:
     with kept_in({}), scripted_server() as server:

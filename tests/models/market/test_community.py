@@ -13,6 +13,8 @@ from accord.models import Market
 from accord.models.market.institutions.call_auction import CallAuction
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 INSTITUTIONS = ["call-auction(price_rule=pairs)", "continuous-double-auction", "posted-prices"]
 
 

@@ -7,6 +7,8 @@ from accord.models import Market, Schedules
 from accord.models.market.competitive import competitive_trades, greatest_surplus, rank_orders
 from scipy.optimize import linprog
 
+pytestmark = pytest.mark.quick
+
 
 def random_orders(seed, most=7):
     """Return bids, asks and links. Prices are small whole numbers in half of the markets, so there are many ties."""

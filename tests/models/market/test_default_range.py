@@ -6,6 +6,8 @@ from accord import observed_deals
 from accord.agents import InputError, SettingWarning
 from accord.models import Market
 
+pytestmark = pytest.mark.quick
+
 FAR = pd.DataFrame(
     {
         "trader": [*"ABCDEFGH"],

@@ -9,6 +9,8 @@ from accord.analysis.subjects.market import auction_revenue
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 AUCTION = {"valuation": "private-values(buyers=4)", "institution": "first-price"}
 SPEAKER = "language-model(model=any)"
 

@@ -9,6 +9,8 @@ from accord.agents import Conduct
 from accord.core.errors import InputError
 from accord.models import Market
 
+pytestmark = pytest.mark.quick
+
 MARKET: dict[str, Any] = {
     "valuation": "uniform(buyers=6, sellers=6, low=0.75, high=3.25, redraw=true)",
     "network": "complete(n=12)",

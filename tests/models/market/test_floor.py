@@ -9,6 +9,8 @@ from accord.agents.conducts import Conduct, View
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 
 def test_everybody_hears_a_public_quote() -> None:
     floor = Market(rng=1).session

@@ -5,6 +5,8 @@ import pytest
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 
 def test_two_periods_worked_out_by_hand() -> None:
     calm, boom = (Schedules(((value, 1),), ((2, 9),), 0, 10, labels=("ann", "bob")) for value in (5, 9))

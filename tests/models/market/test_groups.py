@@ -1,7 +1,10 @@
 """Groups have the same sums, means and spreads as single arrays, to the last bit."""
 
 import numpy as np
+import pytest
 from accord.models.market.groups import means, spreads, sums
+
+pytestmark = pytest.mark.quick
 
 
 def test_groups_equal_single_arrays() -> None:

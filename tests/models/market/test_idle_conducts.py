@@ -9,6 +9,8 @@ from accord.agents.reputation.tally import Accusation
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 AUCTION = {
     "valuation": "private-values(buyers=4)",
     "institution": "first-price",

@@ -9,6 +9,8 @@ from accord.agents import NoEffectWarning
 from accord.models import Market
 from accord.models.market.institutions import institutions
 
+pytestmark = pytest.mark.quick
+
 AUCTION = {"valuation": "private-values(buyers=4)", "institution": "second-price"}
 OTHERS = [each for each in institutions if each != "continuous-double-auction"]
 

@@ -11,6 +11,8 @@ from accord.models.market.institutions import institutions
 from accord.models.market.interventions import Interventions
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 
 def lines(falls: float, rises: float, n: int = 40) -> Schedules:
     """Return straight demand and supply with these slopes. They cross at 20 units and the price 100."""

@@ -13,6 +13,8 @@ from accord.models.market.supply_demand import Schedules
 from accord.models.seeds import Seed
 from accord.models.verdict import Judgement
 
+pytestmark = pytest.mark.quick
+
 
 def market(**parameters: Any) -> Market:
     return Market(**{"rng": 1, **parameters}).run()

@@ -15,6 +15,7 @@ from accord.models.market.institutions import continuous_double_auction
 from accord.models.market.supply_demand import Schedules
 
 pytestmark = [
+    pytest.mark.quick,
     pytest.mark.skipif(not is_fast(), reason="numba is not installed"),
     pytest.mark.filterwarnings("ignore:zip sellers with a cost of 0", "ignore:zip traders"),
 ]

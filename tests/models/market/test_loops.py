@@ -15,7 +15,7 @@ from accord.models.market.supply_demand import Schedules
 from accord.models.seeds import Seed
 from numpy.typing import NDArray
 
-pytestmark = pytest.mark.skipif(not is_fast(), reason="numba is not installed")
+pytestmark = [pytest.mark.quick, pytest.mark.skipif(not is_fast(), reason="numba is not installed")]
 # `equilibrium` refuses the double auction, and no compiled loop can ask a language model
 # the traders that learn from their gain have no compiled form
 SHOUTING = [

@@ -10,6 +10,8 @@ from accord.agents.market.traders.truthful import Truthful
 from accord.models import Market
 from accord.models.market.minds import TraderPopulation
 
+pytestmark = pytest.mark.quick
+
 
 def minds(*types: int) -> TraderPopulation:
     strategies = [traders.choose(each) for each in ("truthful", "zero-intelligence", "truthful", "zip")]

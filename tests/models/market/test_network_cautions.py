@@ -7,6 +7,8 @@ from accord import sweep
 from accord.agents import InputError, SettingWarning
 from accord.models import Market
 
+pytestmark = pytest.mark.quick
+
 AUCTION = {
     "valuation": "private-values(buyers=4)",
     "institution": "second-price",

@@ -8,6 +8,8 @@ from accord import sweep
 from accord.analysis.questions.fitting.own_statistics import OwnStatistics
 from accord.models import Market
 
+pytestmark = pytest.mark.quick
+
 
 def offers_of(**setting: Any) -> tuple[Market, pd.DataFrame]:
     model = Market(periods=2, rng=3, record=["offers"], **setting).run()

@@ -8,6 +8,8 @@ from accord.models.market.order_book import LocalBook, Match, OrderBook
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 NAN = float("nan")
 BUYS = [True, True, True, False, False, False]
 PARTNERS = [[3, 4, 5]] * 3 + [[0, 1, 2]] * 3

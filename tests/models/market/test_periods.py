@@ -15,6 +15,8 @@ from accord.models.market.institutions import institutions
 from accord.models.market.supply_demand import Schedules
 from accord.models.seeds import Seed
 
+pytestmark = pytest.mark.quick
+
 BIDDERS = Schedules(values=((8,), (5,)), costs=((1,),), low=0, high=10)
 AUCTION: dict[str, Any] = {"valuation": BIDDERS, "institution": "first-price", "tick": 0.5, "rng": 1}
 TOLD: list[Any] = []

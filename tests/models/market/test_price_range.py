@@ -11,6 +11,8 @@ from accord.agents import InputError, SettingWarning
 from accord.models import Market, Schedules
 from accord.models.market.valuations import valuations
 
+pytestmark = pytest.mark.quick
+
 
 def table(values, costs, **columns):
     rows = [

@@ -8,6 +8,8 @@ from accord.agents.conducts.equivocating import Equivocating
 from accord.models import Market
 from accord.models.market import floor
 
+pytestmark = pytest.mark.quick
+
 QUOTING = [
     name for name, kind in conducts.items() if kind.defines("quote") and name not in ("honest", "attribute")
 ]

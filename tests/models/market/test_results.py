@@ -2,6 +2,8 @@ import numpy as np
 import pytest
 from accord.models.market.results import Benchmark, Results
 
+pytestmark = pytest.mark.quick
+
 
 def results(
     paid: list[list[list[float]]], gained: list[list[list[float]]], due: list[list[float]]

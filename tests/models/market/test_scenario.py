@@ -8,6 +8,8 @@ from accord.models.limits import PARTIES, UNITS
 from accord.models.market import batch
 from accord.models.market.scenario import MarketScenario
 
+pytestmark = pytest.mark.quick
+
 HALVES = {"zip": 0.5, "truthful": 0.5}
 DISTURBING = {
     "network": "ring(n=22)",

@@ -8,6 +8,8 @@ from accord.agents import InputError
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 BIDDERS = Schedules(values=((8,), (5,)), costs=((1,),), low=0, high=10)
 AUCTION: dict[str, Any] = {"valuation": BIDDERS, "institution": "first-price", "tick": 0.5, "rng": 1}
 

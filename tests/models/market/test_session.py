@@ -13,6 +13,8 @@ from accord.models.market.supply_demand import Schedules
 from accord.models.networks import network as network_of
 from accord.models.seeds import Seed
 
+pytestmark = pytest.mark.quick
+
 WORTHS = [[8.0, 5.0], [6.0], [2.0, 7.0], [4.0]]  # two buyers, two sellers
 BUYS = np.array([True, True, False, False])
 

@@ -10,6 +10,8 @@ from accord.models.market.setup import everybody, seat_traders_and_name_nodes
 from accord.models.market.supply_demand import Schedules
 from accord.models.networks import network
 
+pytestmark = pytest.mark.quick
+
 NAMED = Schedules(((8,), (6,)), ((3,),), 0, 10, labels=("ann", "bob", "cid"))
 
 

@@ -6,6 +6,8 @@ import pandas as pd
 import pytest
 from accord.models import Market
 
+pytestmark = pytest.mark.quick
+
 
 def test_the_late_surplus_is_that_of_the_second_half_of_each_period():
     model = Market(valuation="uniform(buyers=9, sellers=7, units=3)", shouts=20, periods=30, rng=1).run()

@@ -9,6 +9,8 @@ from accord.core.errors import InputError
 from accord.models import Market
 from accord.models.market.strategies import Mix, OwnStrategies
 
+pytestmark = pytest.mark.quick
+
 
 def test_shares_apply_to_each_side_with_exact_counts() -> None:
     settings = {

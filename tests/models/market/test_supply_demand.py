@@ -9,6 +9,8 @@ from accord.models.market.supply_demand import Equilibrium, Schedules, alpha, al
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 units = st.lists(st.integers(0, 12), min_size=1, max_size=3)
 markets = st.builds(
     lambda values, costs: Schedules(tuple(map(tuple, values)), tuple(map(tuple, costs)), low=-1, high=13),

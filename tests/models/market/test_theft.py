@@ -7,6 +7,8 @@ from accord.agents import InputError, NoEffectWarning
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 PAIR = {
     "valuation": Schedules(((10,),), ((4,),), 0, 20),
     "institution": "call-auction(price_rule=pairs)",

@@ -2,6 +2,8 @@ import numpy as np
 import pytest
 from accord.models.market.ticks import digits, fine_tick, limits, padded, permitted
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("tick", [1.0, 0.1, 1e-3, 1e-12])
 def test_the_number_of_ticks_can_be_recovered_from_a_price(tick: float) -> None:

@@ -4,6 +4,8 @@ import pandas as pd
 import pytest
 from accord.models import Market
 
+pytestmark = pytest.mark.quick
+
 GD = "gjerstad-dickhaut"
 
 

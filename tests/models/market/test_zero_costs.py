@@ -6,6 +6,8 @@ from accord import sweep
 from accord.agents import SettingWarning
 from accord.models import Market
 
+pytestmark = pytest.mark.quick
+
 
 def build_table(*costs):
     rows = [(f"town{value}", "buyer", value) for value in range(6, 11)]

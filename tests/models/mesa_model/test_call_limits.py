@@ -10,6 +10,8 @@ from accord.agents import SettingWarning
 from ..society.test_spreading import build_society, list_entries
 from .test_calls import Conceder, people
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("prices", [(5, 5), (9, 2), (1,), (1, 5, 9), [1], [1, 5, 9], (0, inf)])
 def test_a_range_has_two_ascending_numbers(prices):

@@ -17,6 +17,8 @@ from accord.models import Market, Negotiation
 from accord.models.mesa_bridge.versions import count_steps_begun
 from pandas.testing import assert_frame_equal
 
+pytestmark = pytest.mark.quick
+
 PRICES = {"prices": (0, 100)}
 
 

@@ -9,6 +9,8 @@ from accord.agents.conducts import Conduct, conducts
 from accord.core.errors import SettingWarning
 from accord.models.mesa_model.acts import can_act
 
+pytestmark = pytest.mark.quick
+
 Grade = IntEnum("Grade", "LOW HIGH")
 FAIR_PRICE = 60.8
 

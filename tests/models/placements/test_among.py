@@ -6,6 +6,8 @@ import pandas as pd
 import pytest
 from accord.models import Averaging
 
+pytestmark = pytest.mark.quick
+
 PEOPLE = pd.DataFrame(
     {
         "name": [*"abcde"],

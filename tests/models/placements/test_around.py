@@ -6,6 +6,8 @@ import pytest
 from accord.models.networks import network
 from accord.models.placements.around import Around
 
+pytestmark = pytest.mark.quick
+
 # Node 5 hears four others and node 6 hears three, whereas node 1 has the most listeners.
 HEARD = {0: [1], 1: [6], 2: [1], 3: [1], 4: [1], 5: [0, 2, 3, 4], 6: [1, 2, 5]}
 

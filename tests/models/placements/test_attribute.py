@@ -6,6 +6,8 @@ from accord import sweep
 from accord.core.errors import InputError
 from accord.models import Averaging
 
+pytestmark = pytest.mark.quick
+
 FRIENDS = nx.complete_graph(5)
 
 

@@ -11,6 +11,8 @@ from accord.models.networks.route_search import RouteSearch
 from accord.models.networks.vertex_cuts import find_smallest_cuts
 from accord.models.placements.cut import Cut
 
+pytestmark = pytest.mark.quick
+
 
 def draw_graph(seed, directed):
     """Two dense groups with few links between them, so that a cut is often smaller than any neighbourhood."""

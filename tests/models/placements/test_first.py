@@ -6,6 +6,8 @@ from accord.core.errors import InputError
 from accord.models.networks.network import Network
 from accord.models.placements.first import First
 
+pytestmark = pytest.mark.quick
+
 
 def test_the_first_ids() -> None:
     line = Network.from_edges(5, [0, 1, 2, 3], [1, 2, 3, 4])

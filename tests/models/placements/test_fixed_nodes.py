@@ -5,6 +5,8 @@ import pytest
 from accord.models import Averaging
 from accord.models.placements import placements
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("placement", "nodes"),

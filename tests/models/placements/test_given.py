@@ -6,6 +6,8 @@ from accord.core.errors import InputError
 from accord.models.networks.network import Network
 from accord.models.placements.given import Given
 
+pytestmark = pytest.mark.quick
+
 RNG = np.random.default_rng(1)
 PLAIN = Network.from_edges(4, [0, 1, 2], [1, 2, 3], name="path")
 NAMED = Network.from_edges(3, [0, 1], [1, 2], labels=("Medici", "Strozzi", "7"), name="families")

@@ -9,6 +9,8 @@ from accord.models.networks.topologies import topologies
 from accord.models.placements._ties import Same, draw_degrees
 from accord.models.placements.highest_degree import HighestDegree
 
+pytestmark = pytest.mark.quick
+
 
 def test_hubs_first_equals_by_id() -> None:
     tail = Network.from_edges(5, [2, 2, 2, 3], [0, 1, 3, 4])  # degrees 1, 1, 3, 2, 1

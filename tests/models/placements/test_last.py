@@ -1,8 +1,11 @@
 """Traitors on the last nodes."""
 
 import numpy as np
+import pytest
 from accord.models.networks.network import Network
 from accord.models.placements.last import Last
+
+pytestmark = pytest.mark.quick
 
 
 def test_the_last_ids() -> None:

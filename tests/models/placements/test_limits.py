@@ -8,6 +8,8 @@ from accord.models.placements import placements
 from accord.models.placements._ties import describe_ties
 from accord.models.placements.named import Named
 
+pytestmark = pytest.mark.quick
+
 PATH = Network.from_edges(7, range(6), range(1, 7))
 ROLES = ["seller", "buyer", "agent", "seller", "buyer", "seller", "tailor"]
 

@@ -10,6 +10,8 @@ from accord.models.networks import network
 from accord.models.placements import placements
 from accord.models.placements._base import NoRoomError
 
+pytestmark = pytest.mark.quick
+
 
 def list_candidates(placement, graph, traitors, seed):
     return placement.candidates(

@@ -8,6 +8,8 @@ from accord.core.errors import InputError
 from accord.models.networks.network import Network
 from accord.models.placements.random import Random
 
+pytestmark = pytest.mark.quick
+
 PATH = Network.from_edges(6, range(5), range(1, 6))
 
 

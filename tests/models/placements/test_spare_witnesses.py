@@ -5,6 +5,8 @@ from accord.agents import NoEffectWarning
 from accord.core.errors import InputError
 from accord.models import Averaging, Generals, PriceLedger, Treaty
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("inner", "nodes"),

@@ -10,6 +10,8 @@ from accord.models.seeds import Seed
 
 from ...stepping import run_by_steps
 
+pytestmark = pytest.mark.quick
+
 STAR = {"network": "star(n=8)", "traitors": 1, "conduct": "silent", "max_steps": 200}
 
 

@@ -9,7 +9,7 @@ from accord.models.placements import _search, placements
 from accord.models.placements._weak_spots import list_weak_spots
 from accord.models.seeds import Seed
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
+pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")]
 
 # Node 10 is the only bridge between two rings, and has the lowest degree.
 BRIDGED = nx.disjoint_union_all(

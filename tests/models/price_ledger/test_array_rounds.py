@@ -22,6 +22,8 @@ from accord.models.price_ledger.setup import build_dissemination_task
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 
 class Flatterer(accord.Traitor):
     """Its quotes depend on the listener, the round and the order of the calls."""

@@ -15,6 +15,8 @@ from accord.models import PriceLedger, Seed
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 COMPILED = [name for name in mechanisms if name != "signed-median"]
 CONDUCTS = [
     "misreport(factor=1.5)",

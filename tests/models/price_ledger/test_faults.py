@@ -7,6 +7,8 @@ from accord import InputError, attack, sweep
 from accord.agents.mechanisms import mechanisms
 from accord.models import Averaging, PriceLedger
 
+pytestmark = pytest.mark.quick
+
 PATH = {"network": "path(n=5)", "witnesses": [0], "pairs": 1, "mechanism": "merkle"}
 CHANNELS = [
     "loss(p=0.4)",

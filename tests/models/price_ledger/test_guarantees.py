@@ -7,6 +7,8 @@ from accord.agents import Conduct
 from accord.agents.mechanisms.merkle import Merkle
 from accord.models import PriceLedger
 
+pytestmark = pytest.mark.quick
+
 ATTACKS = [
     "misreport(factor=1.02)",
     "misreport(factor=0.4)",

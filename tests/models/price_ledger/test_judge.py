@@ -3,7 +3,7 @@
 import accord
 import pytest
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
+pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")]
 
 
 def judge_script(factors):

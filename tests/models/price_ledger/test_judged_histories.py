@@ -11,6 +11,8 @@ from accord.models.dissemination.history import Ending, History
 from accord.models.price_ledger.judge import Account, judge
 from accord.models.verdict import Judgement, Status
 
+pytestmark = pytest.mark.quick
+
 TRUE = [100, 200, 400]
 FALSE = [100, 230, 400]
 EMPTY = [nan] * 3

@@ -6,6 +6,8 @@ import pytest
 from accord.agents import Mechanism, NoEffectWarning, SettingWarning
 from accord.models import PriceLedger
 
+pytestmark = pytest.mark.quick
+
 PATH = {"network": "path(n=5)", "witnesses": [0], "pairs": 1}
 LIAR = {"traitors": 1, "placement": "last"}
 

@@ -7,6 +7,8 @@ import numpy as np
 import pytest
 from accord.models import PriceLedger
 
+pytestmark = pytest.mark.quick
+
 LIE = 1.3
 SEEDS = range(12)
 

@@ -8,6 +8,8 @@ from accord.models.settlement.book import Book
 from accord.models.settlement.endowments import Endowments
 from accord.models.settlement.trading import Agreed
 
+pytestmark = pytest.mark.quick
+
 ENDOWMENTS = Endowments([(100.0,), (100.0,), (1.0, 2.0)], np.array([True, True, False]), tick=1)
 DEALS = [Agreed(0, 2, 30), Agreed(1, 2, 40)]
 ONCE = np.ones(3, dtype=np.int64)

@@ -14,6 +14,8 @@ from accord.models.settlement.endowments import Endowments
 from accord.models.settlement.lies import Lies
 from accord.models.settlement.trading import Agreed
 
+pytestmark = pytest.mark.quick
+
 # buyers 0 and 1 with one unit each, and seller 2
 BUYS = np.array([True, True, False])
 DEALS = [Agreed(0, 2, 30), Agreed(1, 2, 40)]

@@ -7,6 +7,8 @@ import pytest
 from accord.models import Servers, Settlement
 from accord.models.settlement.committee import Committee
 
+pytestmark = pytest.mark.quick
+
 
 def committee(*, quorum: bool = True, patience: int = 50, rng: int = 1, **parameters: Any) -> Committee:
     scenario = Settlement.Scenario(**{"periods": 4, **parameters}).voting

@@ -7,6 +7,8 @@ from accord.models.settlement.draft import Draft
 from accord.models.settlement.endowments import Endowments
 from accord.models.settlement.trading import Agreed
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.fixture
 def draft() -> Draft:

@@ -4,6 +4,8 @@ import numpy as np
 import pytest
 from accord.models.settlement.endowments import Endowments
 
+pytestmark = pytest.mark.quick
+
 ENDOWMENTS = Endowments([(5.0, 3.0), (2.0,)], np.array([True, False]), tick=0.01)
 
 

@@ -10,6 +10,8 @@ from accord.models.networks import network
 from accord.models.networks.topologies import topologies
 from accord.models.settlement.forwarding import Forwarding
 
+pytestmark = pytest.mark.quick
+
 SAID = np.array([1.0, 2.0, 3.0, 4.0])
 
 

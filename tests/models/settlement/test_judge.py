@@ -8,6 +8,8 @@ from accord.models.market.supply_demand import Equilibrium
 from accord.models.settlement.judge import PROPERTIES, Account, judge
 from accord.models.verdict import Judgement
 
+pytestmark = pytest.mark.quick
+
 FOUND = Equilibrium(low=5.0, high=6.0, quantity=2, gainful=2, surplus=6.0)
 
 

@@ -1,6 +1,9 @@
 """The record of lies."""
 
+import pytest
 from accord.models.settlement.lies import Check, Lies
+
+pytestmark = pytest.mark.quick
 
 
 def test_caught_and_missed_lies_are_counted() -> None:

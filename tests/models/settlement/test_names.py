@@ -10,6 +10,8 @@ from accord.experiments.replays.replaying import VersionWarning, replay_and_comp
 from accord.models import Market, Settlement
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 UNEQUAL = "uniform(buyers=15, sellers=7)"
 
 

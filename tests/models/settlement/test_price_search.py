@@ -14,6 +14,8 @@ from accord.models.settlement.price_search import PriceSearch, ignored, tolerate
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 MARKETS = [
     "smith",
     *(f"gode-sunder(market={number})" for number in range(1, 6)),

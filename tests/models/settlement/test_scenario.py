@@ -9,6 +9,8 @@ from accord.models.limits import PARTIES, PLACED, SETTLED, TRADER_PAIRS
 from accord.models.market.supply_demand import Schedules
 from accord.models.settlement.scenario import SettlementScenario
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(("servers", "traitors", "faulty"), [(4, 0, 0), (7, 6, 1), (7, 11, 3), (2, 0, 0)])
 def test_the_same_share_of_servers_as_of_traders_lies(servers: int, traitors: int, faulty: int) -> None:

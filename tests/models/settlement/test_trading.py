@@ -5,6 +5,8 @@ from typing import Any
 import pytest
 from accord.models.settlement.trading import strike
 
+pytestmark = pytest.mark.quick
+
 LINKED = {0: [2, 3], 1: [2, 3]}  # buyers 0 and 1 know the sellers 2 and 3
 
 

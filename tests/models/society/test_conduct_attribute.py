@@ -7,6 +7,8 @@ import mesa
 import pytest
 from accord import Society
 
+pytestmark = pytest.mark.quick
+
 
 class Lenient(mesa.Agent):
     def __getattr__(self, name):

@@ -11,6 +11,8 @@ from accord import Society
 from accord.models import Averaging
 from accord.models.mesa_bridge.default_grid import find_own_space
 
+pytestmark = pytest.mark.quick
+
 
 def test_the_graph_of_a_renderer_follows_rewire() -> None:
     society = Society(network="path(n=3)", rng=1)

@@ -9,6 +9,8 @@ from accord import Society
 from accord.agents import Conduct, SettingWarning
 from accord.models.society import honest_values
 
+pytestmark = pytest.mark.quick
+
 
 class Person(mesa.Agent):
     def adopt_opinion(self, opinion):

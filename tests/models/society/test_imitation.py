@@ -9,6 +9,8 @@ import pytest
 from accord import InputError, Society
 from accord.models.society.imitation import imitate_neighbours
 
+pytestmark = pytest.mark.quick
+
 
 def build_star(gains):
     star = Society(network="star(n=4)", rng=1)

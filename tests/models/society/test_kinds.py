@@ -8,6 +8,8 @@ import pandas as pd
 import pytest
 from accord import InputError, Society
 
+pytestmark = pytest.mark.quick
+
 
 class Clerk(accord.Server):
     pass

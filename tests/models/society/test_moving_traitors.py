@@ -12,6 +12,8 @@ from accord.agents.conducts import conducts
 
 from ..mesa_model.test_talk import bargain, clear, hear, spread
 
+pytestmark = pytest.mark.quick
+
 
 class Crook(accord.Traitor):
     def __init__(self, model, markup=5):

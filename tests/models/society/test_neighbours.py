@@ -5,6 +5,8 @@ import pickle
 import accord
 import pytest
 
+pytestmark = pytest.mark.quick
+
 
 def list_neighbours(town):
     return [[other.node for other in agent.neighbours] for agent in town.at]

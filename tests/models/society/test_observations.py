@@ -12,6 +12,8 @@ from accord.models import PriceLedger
 from accord.models.dissemination import playing
 from accord.models.messages.channels import Channel
 
+pytestmark = pytest.mark.quick
+
 PANEL = {1: 41, 2: 44, 3: 52, 4: 59, 5: 73}
 
 

@@ -9,6 +9,8 @@ from accord.agents.conducts import conducts
 
 from ..mesa_model.test_talk import bargain, build_town, clear, hear, spread
 
+pytestmark = pytest.mark.quick
+
 TRUE_LEDGER = Ledger([10, 20, 30])
 FORGED_LEDGER = Ledger([10, 99, 30])
 OMITTING = Says(other=(0, 1))

@@ -7,6 +7,8 @@ import mesa
 import pytest
 from accord.core.errors import SettingWarning
 
+pytestmark = pytest.mark.quick
+
 WEALTH = {"wealth": "wealth"}
 ADVISED = {"wealth": lambda agent: getattr(agent, "wealth", None)}
 

@@ -14,6 +14,8 @@ from accord import InputError, Says, Society
 from accord.agents import SettingWarning
 from accord.agents.messages.mail import Mail
 
+pytestmark = pytest.mark.quick
+
 VOTES = ["yes", "no", "blank"]
 Health = Enum("Health", ["WELL", "ILL"])
 

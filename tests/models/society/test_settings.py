@@ -12,6 +12,8 @@ from accord.models.society.constructor import takes_channel, takes_traitor_share
 from accord.models.society.kinds import is_name_of_agent_class
 from accord.models.society.scenario import ChannelScenario
 
+pytestmark = pytest.mark.quick
+
 
 class Town(Society):
     def __init__(self, call="", **settings):

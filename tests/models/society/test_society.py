@@ -16,6 +16,8 @@ from accord.analysis.measures import measures
 from accord.analysis.runs.headlines import find_headlines
 from accord.core.errors import SettingWarning
 
+pytestmark = pytest.mark.quick
+
 PIE = {"domain": "pie(size=24, steps=24)", "tactic": "time-dependent(beta=1)", "deadline": 24}
 
 

@@ -12,6 +12,8 @@ from accord.models.dissemination import playing
 from accord.models.mesa_model.acts import can_act
 from accord.models.networks.network import Network
 
+pytestmark = pytest.mark.quick
+
 
 class Gullible(Mechanism):
     def learn(self, entry, inbox):

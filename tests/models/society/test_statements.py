@@ -14,6 +14,8 @@ from accord.models.messages.channels import Channel
 from accord.models.society import arrivals, spreading
 from accord.models.society.evidence_check import EvidenceCheck
 
+pytestmark = pytest.mark.quick
+
 CALLS = []
 
 

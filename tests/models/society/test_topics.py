@@ -12,6 +12,8 @@ from accord.models.society.says import Choices
 
 from .test_says import VOTES, build_society, hear_traitor
 
+pytestmark = pytest.mark.quick
+
 
 class Revealing(Conduct):
     fact: str

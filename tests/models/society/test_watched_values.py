@@ -7,6 +7,8 @@ import numpy as np
 import pytest
 from accord.models.society.honest_values import Assignments, HonestValues
 
+pytestmark = pytest.mark.quick
+
 
 class Person:
     _conduct_of_accord = None

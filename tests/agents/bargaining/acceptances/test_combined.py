@@ -4,6 +4,8 @@ import pytest
 from accord.agents.bargaining.acceptances.combined import Combined
 from accord.agents.bargaining.profile import Profile
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("time", "offered", "planned", "taken"),

@@ -5,6 +5,8 @@ from accord.agents.bargaining.acceptances.constant import Constant
 from accord.agents.bargaining.profile import Profile
 from accord.core.errors import InputError
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("level", "offered", "taken"),

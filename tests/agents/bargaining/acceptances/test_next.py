@@ -4,6 +4,8 @@ import pytest
 from accord.agents.bargaining.acceptances.next import Next
 from accord.agents.bargaining.profile import Profile
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("scale", "plus", "offered", "planned", "taken"),

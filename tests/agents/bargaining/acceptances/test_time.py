@@ -4,6 +4,8 @@ import pytest
 from accord.agents.bargaining.acceptances.time import Time
 from accord.agents.bargaining.profile import Profile
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("after", "time", "offered", "taken"),

@@ -10,6 +10,8 @@ from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics.time_dependent import TimeDependent
 from accord.agents.bargaining.view import View
 
+pytestmark = pytest.mark.quick
+
 SPACE = Space([Integer(name, 0, 4) for name in ("a", "b", "c")])
 
 

@@ -11,6 +11,8 @@ from accord.agents.bargaining.profile import Profile
 from accord.agents.bargaining.tactics.time_dependent import TimeDependent
 from accord.agents.bargaining.view import View
 
+pytestmark = pytest.mark.quick
+
 PRICE = Space([Integer("price", 0, 2)])
 
 

@@ -7,6 +7,8 @@ from accord.agents.bargaining.outcomes import Integer, Space
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 frequency = Frequency().estimate
 SPACE = Space([Integer("colour", 0, 2), Integer("size", 0, 1)])  # outcome 2 * colour + size
 ALL = np.arange(SPACE.size)

@@ -9,6 +9,8 @@ from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 SPACE = Space([Integer("price", 1, 3), Categorical("colour", ["red", "green"])])
 
 

@@ -8,6 +8,8 @@ from accord.core.errors import InputError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 SPACE = Space([Integer("a", 1, 3), Integer("b", 1, 4)])
 
 

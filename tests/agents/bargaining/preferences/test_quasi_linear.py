@@ -7,6 +7,8 @@ from accord.core.errors import InputError, UnknownNameError
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 SPACE = Space([Categorical("colour", ["red", "green"]), Integer("price", 0, 10), Integer("weeks", 1, 2)])
 
 

@@ -5,6 +5,8 @@ from accord.agents.bargaining.outcomes import Categorical, Integer, Space
 from accord.agents.bargaining.preferences.table import Table
 from accord.core.errors import InputError
 
+pytestmark = pytest.mark.quick
+
 SPACE = Space([Categorical("where", ["opera", "football"]), Integer("seats", 1, 2)])
 
 

@@ -7,6 +7,8 @@ import pytest
 from accord.agents.bargaining.tactics.annealing import Annealing
 from accord.agents.bargaining.view import View
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("text", "standing", "number", "luck", "agreed"),

@@ -5,6 +5,8 @@ import pytest
 from accord.core.errors import InputError
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 TABLE = pd.DataFrame({"name": ["ann", "bob", "cy"], "tactic": ["micro", "time-dependent(beta=3)", "micro"]})
 
 

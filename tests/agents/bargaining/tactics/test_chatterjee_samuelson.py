@@ -10,6 +10,8 @@ from accord.analysis.theory import bilateral_trade
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 SPACE = Space([Continuous(name="price", low=0, high=1, levels=1201)])
 PRICES = SPACE.issues[0].quantities
 

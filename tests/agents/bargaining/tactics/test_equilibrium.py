@@ -17,6 +17,8 @@ from accord.models.deals.deal import Ending
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 PAIRS = [(0.9, 0.8), (0.8, 0.9), (0.9, 0.9), (0.99, 0.99), (0.5, 0.5)]
 STEPS = 100_000
 

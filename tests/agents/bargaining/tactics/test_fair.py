@@ -10,6 +10,8 @@ from accord.agents.bargaining.view import Answer, View
 from accord.core.errors import InputError
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 See = Callable[..., View]
 
 

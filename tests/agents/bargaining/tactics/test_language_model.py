@@ -10,6 +10,8 @@ from accord.agents.language.scripted import scripted_server
 from accord.core.errors import InputError
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 MODEL = "language-model(model=scripted)"
 PIE = {"domain": "pie(size=10, steps=10, reservation=[2, 2])", "deadline": 6, "tactic": MODEL, "rng": 1}
 ACCEPT, LEAVE = '{"move": "accept", "text": "Yes."}', '{"move": "leave", "text": "Bye."}'

@@ -11,6 +11,8 @@ from accord.agents.bargaining.view import Answer, Offered, View
 from accord.models import Negotiation
 from accord.models.bargaining.liars import Lying
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("heard", "mine", "luck", "bid"),

@@ -9,6 +9,8 @@ from accord.agents.language.records import kept_in
 from accord.core.errors import InputError
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 
 def game(**more: str) -> Negotiation:
     return Negotiation(

@@ -7,6 +7,8 @@ import pytest
 from accord.agents.bargaining.tactics.random import Random
 from accord.agents.bargaining.view import View
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("luck", "reservation", "bid"),

@@ -12,6 +12,8 @@ from accord.models import Negotiation
 from accord.models.bargaining.liars import Lying
 from accord.models.bargaining.procedures import procedures
 
+pytestmark = pytest.mark.quick
+
 PIE = {"domain": "pie(steps=40, discount=0.99)", "deadline": 12}
 
 

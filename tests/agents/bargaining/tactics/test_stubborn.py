@@ -7,6 +7,8 @@ import pytest
 from accord.agents.bargaining.tactics.stubborn import Stubborn
 from accord.agents.bargaining.view import Answer, View
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("seen", "offer", "answer"),

@@ -10,6 +10,8 @@ from accord.agents.bargaining.tactics.time_dependent import TimeDependent
 from accord.agents.bargaining.view import Answer, View
 from accord.core.errors import InputError
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(("later", "refusal"), [(0.8, 10), (1.2, Answer.LEAVE)])
 def test_an_offer_is_judged_by_the_reservation_value_of_its_round(

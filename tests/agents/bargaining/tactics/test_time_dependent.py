@@ -12,6 +12,8 @@ from accord.analysis.theory.concession import exponential, polynomial
 from accord.core.errors import InputError
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 QUARTERS = np.array([0.25, 0.5, 0.75])
 
 

@@ -12,6 +12,8 @@ from accord.agents.bargaining.transcript import Transcript
 from accord.agents.bargaining.view import View
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("kind", "lag", "heard", "mine", "aspiration"),

@@ -12,6 +12,8 @@ from accord.agents.bargaining.tactics.zeuthen import Zeuthen
 from accord.agents.bargaining.view import Answer, View
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 PROCEDURES = ["alternating-offers", "monotonic-concession"]
 
 

@@ -9,7 +9,7 @@ from accord.agents.market.traders import Asked, Report, Seats, traders
 from accord.models import Market
 from accord.models.market.institutions import institutions
 
-pytestmark = pytest.mark.parametrize("name", ["q-learning", "roth-erev"])
+pytestmark = [pytest.mark.quick, pytest.mark.parametrize("name", ["q-learning", "roth-erev"])]
 
 
 def test_one_choice_gives_the_prices_of_all_units_in_a_period(name: str) -> None:

@@ -5,6 +5,8 @@ import pytest
 from accord.core.errors import InputError
 from accord.models import Market
 
+pytestmark = pytest.mark.quick
+
 NAMES = [f"{side} {number}" for side in ("seller", "buyer") for number in range(1, 12)]
 TABLE = pd.DataFrame({"name": NAMES, "trader": ["zip"] * 8 + ["truthful"] * 14})
 

@@ -18,6 +18,8 @@ from accord.models import Market
 from accord.models.market.institutions import institutions
 from accord.models.market.valuations import valuations
 
+pytestmark = pytest.mark.quick
+
 
 def auctions(count: int, **settings: Any) -> list[Market]:
     settings = {"trader": "equilibrium", "periods": 1, "tick": 1e-5, **settings}

@@ -10,6 +10,8 @@ from accord.agents.market.traders.gjerstad_dickhaut import GjerstadDickhaut
 from accord.models import Market
 from scipy.interpolate import CubicHermiteSpline
 
+pytestmark = pytest.mark.quick
+
 LIMITS = np.array([90.0, 10.0])
 
 

@@ -18,6 +18,8 @@ from accord.models.market.institutions import institutions
 from accord.models.market.supply_demand import Schedules
 from accord.models.market.valuations.given import Given
 
+pytestmark = pytest.mark.quick
+
 TRADER = "language-model(model=scripted, role='Be fair.')"
 SMALL: dict[str, Any] = {
     "valuation": Given(Schedules(values=((9, 7), (6,)), costs=((2, 4), (8,)), low=0, high=10)),

@@ -10,6 +10,8 @@ from accord.agents.market.traders.q_learning import QLearning
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 SEATS = Seats(np.array([True]), 0, 100, tick=0.1)  # the price range is 10
 
 

@@ -9,6 +9,8 @@ from accord.agents.market.traders.roth_erev import RothErev
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 
 def learner(**parameters: float) -> Any:
     mind: Any = RothErev(prices=3, **parameters).mind(Seats(np.array([True]), 0, 9), np.random.default_rng(1))

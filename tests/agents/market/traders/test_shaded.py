@@ -5,6 +5,8 @@ import pytest
 from accord.agents.market.traders import Asked
 from accord.agents.market.traders.shaded import Shaded
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("share", "bid", "ask"),

@@ -5,6 +5,8 @@ import pytest
 from accord.agents.market.traders import Asked, OwnDeal, Seats, Shout, traders, whole
 from accord.agents.market.traders.truthful import Truthful
 
+pytestmark = pytest.mark.quick
+
 
 def test_prices_are_rounded_in_the_favour_of_the_party_unless_they_are_whole_up_to_rounding() -> None:
     buys, prices = np.arange(10) < 5, np.array([7.9, 8 - 1e-9, 1, 9, 10, 11.1, 11 + 1e-9, 30, 9, 8])

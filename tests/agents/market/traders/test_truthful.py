@@ -1,8 +1,11 @@
 """The truth, in whole ticks."""
 
 import numpy as np
+import pytest
 from accord.agents.market.traders import Asked
 from accord.agents.market.traders.truthful import Truthful
+
+pytestmark = pytest.mark.quick
 
 
 def test_prices() -> None:

@@ -1,12 +1,15 @@
 """Prices of those who know nothing: where they can lie, and that they lie anywhere there alike."""
 
 import numpy as np
+import pytest
 from accord.agents.market.traders import Asked
 from accord.agents.market.traders.zero_intelligence import ZeroIntelligence
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from numpy.typing import NDArray
 from scipy.stats import chisquare
+
+pytestmark = pytest.mark.quick
 
 
 def prices(

@@ -15,6 +15,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from numpy.typing import NDArray
 
+pytestmark = pytest.mark.quick
+
 BUYS = np.array([True, True, False, False])
 LIMITS = np.array([100.0, 80.0, 40.0, 60.0])
 EVERYBODY = slice(None)

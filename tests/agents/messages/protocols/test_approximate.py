@@ -16,6 +16,8 @@ from accord.models import Generals
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 SIZES = [(4, 1), (5, 1), (7, 1), (7, 2), (9, 2), (10, 3), (13, 3)]
 
 

@@ -11,6 +11,8 @@ from accord.analysis.theory.ben_or import best_rounds, random_rounds, worst_roun
 from accord.models import Generals
 from scipy.stats import binom
 
+pytestmark = pytest.mark.quick
+
 ALL = (0, 1, 2, 3, 4)
 
 

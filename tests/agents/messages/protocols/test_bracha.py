@@ -10,6 +10,8 @@ from accord.models import Generals
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 
 def party(node: int = 1, n: int = 4, f: int = 1, **thresholds: int):  # type: ignore[no-untyped-def]
     machine = Bracha(**thresholds).machine(Seat(node, n, f, 1))

@@ -14,6 +14,8 @@ from accord.models import Generals
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_third_value_is_passed_on_to_nobody() -> None:
     traitors = Keys((0, 1, 2), b"")

@@ -2,6 +2,8 @@ import pytest
 from accord.experiments import explore
 from accord.models import Generals
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("f", [0, 1, 2])
 def test_all_decide_the_smallest_input_after_f_plus_1_rounds(f: int) -> None:

@@ -3,6 +3,8 @@ from accord.agents.messages.protocols import protocols
 from accord.core.errors import InputError
 from accord.models import Generals
 
+pytestmark = pytest.mark.quick
+
 
 def run(protocol: str, **settings: object) -> Generals:
     return Generals(

@@ -16,6 +16,8 @@ from accord.models import Generals
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 
 def lieutenant(node: int = 2, n: int = 4, f: int = 1, **parameters: int) -> tuple[Machine, Any]:
     machine = OralMessages(**parameters).machine(Seat(node, n, f))

@@ -13,6 +13,8 @@ from accord.models.messages.channels import channels
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 SAMPLE = "exponential(mean=5) + loss(p=0.3) + stabilisation(at=30, bound=1)"
 
 

@@ -10,6 +10,8 @@ from accord.agents.messages.machine import Decide, Seat, Send, Timer
 from accord.agents.messages.protocols.phase_king import PhaseKing
 from accord.models import Generals
 
+pytestmark = pytest.mark.quick
+
 # A table of plays: one party of n = 5, f = 1; four votes keep a majority
 
 

@@ -8,6 +8,8 @@ from accord.agents.messages.machine import Effect, Seat, Send
 from accord.agents.messages.protocols.signed_messages import SignedMessages
 from accord.models import Generals
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_lieutenant_passes_every_order_to_parties_that_have_not_signed() -> None:
     everybody = Keys((0, 1, 2), b"")

@@ -18,6 +18,8 @@ from accord.models import Generals
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 
 def party(node: int, value: int = 1, n: int = 3, **settings: Any) -> tuple[Machine, Any, Any]:
     machine = TwoPhaseCommit(**settings).machine(Seat(node, n, 1, value))

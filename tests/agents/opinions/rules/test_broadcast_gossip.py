@@ -5,6 +5,8 @@ import pytest
 from accord.models import Averaging
 from accord.models.seeds import Seed
 
+pytestmark = pytest.mark.quick
+
 
 def test_all_listeners_move_and_the_speaker_does_not() -> None:
     model = Averaging(

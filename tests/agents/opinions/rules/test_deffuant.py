@@ -5,6 +5,8 @@ import pytest
 from accord.agents.opinions.rules.deffuant import Deffuant
 from accord.models import Averaging
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("mu", "own", "other", "expected"),

@@ -7,6 +7,8 @@ from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.seeds import Seed
 
+pytestmark = pytest.mark.quick
+
 # Parsegov et al. (2017), equations 2, 15 and 16
 TRUST = [
     [0.220, 0.120, 0.360, 0.300],

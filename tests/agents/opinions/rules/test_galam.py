@@ -7,6 +7,8 @@ from accord.core.errors import InputError
 from accord.models import Averaging
 from accord.models.seeds import Seed
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("heard", "bias", "expected"),

@@ -5,6 +5,8 @@ import pytest
 from accord.agents.opinions.rules.hegselmann_krause import HegselmannKrause
 from accord.models import Averaging
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("n", "epsilon", "clusters", "steps"),

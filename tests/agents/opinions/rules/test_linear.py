@@ -1,7 +1,10 @@
 """Linear averaging against DeGroot's arithmetic."""
 
 import numpy as np
+import pytest
 from accord.agents.opinions.rules.linear import Linear
+
+pytestmark = pytest.mark.quick
 
 
 def test_degroot_limit_of_a_row_stochastic_matrix() -> None:

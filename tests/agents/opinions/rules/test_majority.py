@@ -5,6 +5,8 @@ import pytest
 from accord.agents.opinions.rules.majority import Majority
 from accord.models import Averaging
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("own", "heard", "expected"),

@@ -1,8 +1,11 @@
 """Max-consensus ends after as many steps as the longest distance between two parties."""
 
 import numpy as np
+import pytest
 from accord.agents.opinions.rules.max import Max
 from accord.models import Averaging
+
+pytestmark = pytest.mark.quick
 
 
 def test_the_opinion_travels_along_a_path() -> None:

@@ -4,6 +4,8 @@ import numpy as np
 import pytest
 from accord.agents.opinions.rules.median import Median
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("own", "heard", "expected"),

@@ -8,6 +8,8 @@ from accord.agents.opinions.rules.momentum import Momentum
 from accord.analysis.theory.spectral import momentum_rate, spectral_rate
 from accord.models import Averaging
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(("network", "rate"), [("petersen", 0.225148), ("grid(rows=4, columns=4)", 0.546918)])
 def test_known_rates(network: str, rate: float) -> None:

@@ -5,6 +5,8 @@ import pytest
 from accord.models import Averaging
 from accord.models.seeds import Seed
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.slow
 def test_variance_decays_by_an_exact_factor() -> None:

@@ -10,6 +10,8 @@ from accord.models.networks.schemes import schemes
 from accord.models.opinions.engine import Opinions
 from accord.models.opinions.setup import Setting
 
+pytestmark = pytest.mark.quick
+
 
 def potential(n: int, seed: int, steps: int) -> list[float]:
     """Return the potential, the variance of the contributions of each party's first opinion, after each step.

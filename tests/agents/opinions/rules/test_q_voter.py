@@ -4,6 +4,8 @@ import numpy as np
 import pytest
 from accord.agents.opinions.rules.q_voter import QVoter
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("epsilon", "heard", "luck", "expected"),

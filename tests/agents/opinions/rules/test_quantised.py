@@ -5,6 +5,8 @@ import pytest
 from accord.agents.opinions.rules.quantised import Quantised
 from accord.models import Averaging
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(("one", "other"), [(0, 0), (0, 1), (0, 2), (0, 3), (7, 2), (-3, 5)])
 def test_the_sum_is_conserved_and_the_difference_is_at_most_one(one: int, other: int) -> None:

@@ -7,6 +7,8 @@ from accord.agents.opinions.rules.sznajd import Sznajd
 from accord.models import Averaging
 from accord.models.seeds import Seed
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("heard", "expected"), [([1, 1], 1), ([1, 0], 0), ([0, 1], 0), ([1, np.nan], 0), ([np.nan, np.nan], 0)]

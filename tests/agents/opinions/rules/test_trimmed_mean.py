@@ -5,6 +5,8 @@ import pytest
 from accord.agents.opinions.rules.trimmed_mean import TrimmedMean
 from scipy import stats
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("f", "own", "heard", "expected"),

@@ -9,6 +9,8 @@ from accord.models import Averaging
 from accord.models.networks.network import Network
 from accord.models.seeds import Seed
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.slow
 def test_mean_time_to_agreement_is_exact() -> None:

@@ -6,6 +6,8 @@ from accord.agents.reputation.rules import accusers
 from accord.agents.reputation.rules.accusers import Accusers
 from accord.agents.reputation.tally import Accusation, Dealt
 
+pytestmark = pytest.mark.quick
+
 
 def begun(**parameters):
     rule = Accusers(**parameters)

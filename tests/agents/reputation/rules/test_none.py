@@ -3,6 +3,8 @@ from accord.agents.reputation.rules.none import NoMemory
 from accord.agents.reputation.tally import Dealt
 from accord.models import Market
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize("none", ["none", None])
 def test_no_memory_is_the_default(none):

@@ -1,5 +1,8 @@
+import pytest
 from accord.agents.reputation.rules.own import Own
 from accord.agents.reputation.tally import Accusation, Dealt
+
+pytestmark = pytest.mark.quick
 
 
 def test_only_the_victim_refuses():

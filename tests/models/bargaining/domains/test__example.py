@@ -7,6 +7,8 @@ from accord.core.errors import InputError
 from accord.models import Negotiation
 from accord.models.bargaining.domains import domains
 
+pytestmark = pytest.mark.quick
+
 NAMES = ["job-offer", "flat", "supply-contract"]
 
 

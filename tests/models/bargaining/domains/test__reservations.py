@@ -9,6 +9,8 @@ from accord.core.errors import InputError
 from accord.models.bargaining.domains import domains
 from accord.models.bargaining.domains.file import File
 
+pytestmark = pytest.mark.quick
+
 FLAT = str(Path(__file__).parents[1] / "bargains" / "flat.toml")
 
 

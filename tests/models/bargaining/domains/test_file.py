@@ -9,6 +9,8 @@ from accord.core.errors import InputError
 from accord.models.bargaining.domains import domains
 from accord.models.bargaining.domains.file import File
 
+pytestmark = pytest.mark.quick
+
 HERE = Path(__file__).parents[1] / "bargains"
 FLAT = str(HERE / "flat.toml")
 BOAT = str(HERE / "boat_domain.xml")

@@ -7,6 +7,8 @@ from accord.models.bargaining.domains import domains
 from accord.models.bargaining.domains.given import Given
 from accord.models.bargaining.domains.pie import Pie
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_bargain_is_taken_as_it_is() -> None:
     bargain = Pie(steps=4).build()

@@ -5,6 +5,8 @@ from accord.agents.language import kept_in, scripted_server
 from accord.core.errors import InputError
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 BOOKS = "items(goods=[books, hats], counts=[3, 1], first=[1, 7], second=[2, 4], reservation=[1, 2])"
 
 

@@ -3,7 +3,10 @@
 from itertools import product
 
 import numpy as np
+import pytest
 from accord.models.bargaining.domains.job_offer import JobOffer
+
+pytestmark = pytest.mark.quick
 
 
 def test_the_deals_with_the_greatest_total_gain() -> None:

@@ -1,7 +1,10 @@
 from itertools import product
 
 import numpy as np
+import pytest
 from accord.models.bargaining.domains.job_points import JobPoints
+
+pytestmark = pytest.mark.quick
 
 
 def test_points_range_from_0_to_100_and_have_the_greatest_sum_at_26_days() -> None:

@@ -5,6 +5,8 @@ from accord.agents.bargaining.solutions import egalitarian, kalai_smorodinsky, n
 from accord.core.errors import InputError
 from accord.models.bargaining.domains.pie import Pie
 
+pytestmark = pytest.mark.quick
+
 
 def test_a_pie_of_100_with_reservations_20_and_10() -> None:
     bargain = Pie(size=100, reservation=[20, 10]).build()

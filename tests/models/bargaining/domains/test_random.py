@@ -8,6 +8,8 @@ from accord.models.bargaining.domains.random import Random
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+pytestmark = pytest.mark.quick
+
 
 @settings(deadline=None, max_examples=60)
 @given(

@@ -5,6 +5,8 @@ import inspect
 import pytest
 from accord.models.bargaining.domains import domains
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("name", "prices"),

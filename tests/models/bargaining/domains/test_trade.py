@@ -10,6 +10,8 @@ from accord.models import Negotiation
 from accord.models.bargaining.domains import domains
 from accord.models.bargaining.domains.trade import Trade
 
+pytestmark = pytest.mark.quick
+
 
 def test_the_zone_of_agreement_lies_between_cost_and_value() -> None:
     bargain = Trade(value=80, cost=30).build()

@@ -13,6 +13,8 @@ from accord.models.bargaining.procedures.alternating_offers import AlternatingOf
 from accord.models.bargaining.session import Table
 from accord.models.deals.deal import Deal, Ending
 
+pytestmark = pytest.mark.quick
+
 Played = Callable[..., Table]
 YES, OUT = Answer.ACCEPT, Answer.LEAVE
 THREE: dict[str, Any] = {"domain": "random(parties=3)", "network": "complete(n=3)"}

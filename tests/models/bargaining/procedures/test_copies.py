@@ -11,6 +11,8 @@ from accord.models import Negotiation, Table
 from accord.models.bargaining.procedures import procedures
 from accord.models.bargaining.procedures.alternating_offers import AlternatingOffers
 
+pytestmark = pytest.mark.quick
+
 
 def pickled(model: Negotiation) -> Any:
     return pickle.loads(pickle.dumps(model))

@@ -14,6 +14,8 @@ from accord.analysis.measures.incentives import incentives
 from accord.core.errors import InputError, NoEffectWarning
 from accord.models import Negotiation
 
+pytestmark = pytest.mark.quick
+
 PEOPLE = pd.DataFrame({"name": [*"OABCD"], "limit": [900, 1200, 1150, 1100, 920]})
 JOBS = {"network": "complete-bipartite(a=3, b=5)", "roles": "{0: buyer, 1: buyer, 2: buyer, '*': seller}"}
 SECOND = "deferred-acceptance(proposers=second)"

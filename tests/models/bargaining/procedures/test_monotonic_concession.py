@@ -11,6 +11,8 @@ from accord.models import Negotiation
 from accord.models.bargaining.session import Table
 from accord.models.deals.deal import Deal, Ending
 
+pytestmark = pytest.mark.quick
+
 Played = Callable[..., Table]
 
 

@@ -12,6 +12,8 @@ from accord.models.agreement import AgreementModel
 from accord.models.bargaining.procedures.sealed_offers import SealedOffers
 from accord.models.seeds import Seed
 
+pytestmark = pytest.mark.quick
+
 
 class Naming(Stubborn):
     """Names one price."""

@@ -15,6 +15,8 @@ from accord.models.bargaining.session import Table
 from accord.models.deals.deal import Deal, Ending
 from numpy.typing import NDArray
 
+pytestmark = pytest.mark.quick
+
 Played = Callable[..., Table]
 CLIMBER = Stubborn()  # every tactic but annealing votes for what is worth no less
 SQUARE = Space([Integer("a", 0, 1), Integer("b", 0, 1)])  # outcome 2 a + b

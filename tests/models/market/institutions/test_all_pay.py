@@ -5,6 +5,8 @@ from accord.core.errors import InputError
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 
 def test_all_bids_are_paid_unless_they_are_below_the_reserve_price() -> None:
     schedules = Schedules(((10,), (6,), (2,)), ((2,),), 0, 10)

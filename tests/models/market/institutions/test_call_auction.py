@@ -11,6 +11,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy.stats import norm
 
+pytestmark = pytest.mark.quick
+
 units = st.lists(st.integers(0, 20).map(float), min_size=1, max_size=3).map(tuple)
 sides = st.lists(units, min_size=1, max_size=5).map(tuple)
 

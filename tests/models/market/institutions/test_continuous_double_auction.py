@@ -9,6 +9,8 @@ from accord.agents.market.traders.truthful import Truthful
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules, equilibrium
 
+pytestmark = pytest.mark.quick
+
 PRINTED = {True: [99.9, 99.2, 99.0, 98.2, 97.1], False: [90.0, 90.0, 76.7, 48.8, 86.0]}
 RUNS = 12
 

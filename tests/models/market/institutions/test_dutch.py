@@ -4,6 +4,8 @@ import pytest
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 
 def sale(step: int, seed: int = 1) -> tuple[int, float]:
     schedules = Schedules(((15,), (13,), (1,)), ((2,),), 0, 20)

@@ -8,6 +8,8 @@ from accord.agents.market.traders import Asked, Seats, Shout, Trader
 from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 
 def auction(values: tuple[float, ...], costs: tuple[float, ...] = (2,), **but: Any) -> Market:
     schedules = Schedules(tuple((each,) for each in values), (costs,), 0, 20)

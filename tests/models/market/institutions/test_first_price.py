@@ -7,6 +7,8 @@ from accord.models import Market
 from accord.models.market.supply_demand import Schedules
 from scipy.stats import norm
 
+pytestmark = pytest.mark.quick
+
 
 def auction(schedules: Schedules | str, **but: object) -> Market:
     return Market(

@@ -6,6 +6,8 @@ from accord.models import Market
 from accord.models.market.institutions import institutions
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("name", "textbook", "shouts", "refusals"),

@@ -6,6 +6,8 @@ from accord.models import Market
 from accord.models.market.session import Session
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 
 def shop(schedules: Schedules, **but: object) -> Market:
     return Market(

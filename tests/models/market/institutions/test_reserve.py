@@ -15,6 +15,8 @@ from accord.models.market.institutions import institutions
 from accord.models.market.institutions.second_price import SecondPrice
 from accord.models.market.supply_demand import Schedules
 
+pytestmark = pytest.mark.quick
+
 AUCTIONS = ["first-price", "second-price", "english", "dutch", "uniform-price", "all-pay"]
 THREE = Schedules(values=((8,), (7,), (3,)), costs=((1,),), low=0, high=10)
 

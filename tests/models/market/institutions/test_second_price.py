@@ -8,6 +8,8 @@ from accord.models.deals.deal import Catch, Ending
 from accord.models.market.supply_demand import Schedules
 from scipy.stats import norm
 
+pytestmark = pytest.mark.quick
+
 SCHEDULES = Schedules(((9.0,), (7.0,), (4.0,)), ((2.0,),), 0.0, 10.0)
 
 

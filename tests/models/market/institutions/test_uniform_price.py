@@ -5,6 +5,8 @@ import pytest
 from accord.core.errors import InputError
 from accord.models import Market
 
+pytestmark = pytest.mark.quick
+
 
 def test_it_is_the_call_auction_with_k_0() -> None:
     named, call, middle = (

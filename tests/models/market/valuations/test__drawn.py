@@ -11,6 +11,8 @@ from accord.models.market.supply_demand import equilibrium
 from accord.models.market.valuations import valuations
 from accord.models.seeds import Purpose, Seed
 
+pytestmark = pytest.mark.quick
+
 NEW = "uniform(buyers=3, sellers=3, redraw=true)"
 OLD = "uniform(buyers=3, sellers=3)"
 CLEARED = {"institution": "call-auction", "trader": "truthful", "tick": 1e-6}

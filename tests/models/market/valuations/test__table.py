@@ -2,7 +2,10 @@
 
 from pathlib import Path
 
+import pytest
 from accord.models.market.valuations import valuations
+
+pytestmark = pytest.mark.quick
 
 
 def test_names_stay_and_values_are_numbers(tmp_path: Path) -> None:

@@ -4,6 +4,8 @@ import pytest
 from accord.models.market.supply_demand import equilibrium
 from accord.models.market.valuations.cliff import Cliff
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("kind", "quantity"),

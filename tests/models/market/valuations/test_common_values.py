@@ -6,6 +6,8 @@ from accord.core.errors import InputError
 from accord.models.market.valuations.common_values import CommonValues
 from scipy.stats import kstest
 
+pytestmark = pytest.mark.quick
+
 
 def test_signals_are_uniform_around_one_value() -> None:
     schedules = CommonValues(buyers=500).build(np.random.default_rng(1))

@@ -9,6 +9,8 @@ from accord.models.market.supply_demand import equilibrium
 from accord.models.market.valuations import valuations
 from accord.models.market.valuations.file import File
 
+pytestmark = pytest.mark.quick
+
 GOOD = "trader,side,value\nann,buyer,8\nbob, Seller ,3\nann,buyer,5\n\ncid,seller,4.5\neve,buyer,6\n"
 
 

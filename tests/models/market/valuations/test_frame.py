@@ -8,6 +8,8 @@ from accord.core.errors import InputError
 from accord.models import Market
 from accord.models.market.valuations import valuations
 
+pytestmark = pytest.mark.quick
+
 TABLE = pd.DataFrame({"trader": ["a", "b"], "side": ["buyer", "seller"], "value": [6, 2]})
 
 

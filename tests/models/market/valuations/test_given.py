@@ -6,6 +6,8 @@ from accord.models.market.supply_demand import Schedules
 from accord.models.market.valuations import valuations
 from accord.models.market.valuations.given import Given
 
+pytestmark = pytest.mark.quick
+
 MARKET = Schedules(values=((8,), (6, 5)), costs=((3,),), low=0, high=10, name="mine")
 
 

@@ -4,6 +4,8 @@ import pytest
 from accord.models.market.supply_demand import equilibrium
 from accord.models.market.valuations.gode_sunder import GodeSunder
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("market", "price", "units", "surplus"),

@@ -6,6 +6,8 @@ from accord.core.errors import InputError
 from accord.models.market.valuations.private_values import PrivateValues
 from scipy.stats import kstest
 
+pytestmark = pytest.mark.quick
+
 
 def test_values_are_uniform_and_the_seller_has_one_cost() -> None:
     schedules = PrivateValues(buyers=500, units=2, low=20, high=60, cost=5).build(np.random.default_rng(1))

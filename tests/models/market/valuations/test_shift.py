@@ -4,6 +4,8 @@ import pytest
 from accord.models.market.supply_demand import Schedules, equilibrium
 from accord.models.market.valuations.shift import Shift
 
+pytestmark = pytest.mark.quick
+
 
 @pytest.mark.parametrize(
     ("demand", "supply", "price", "quantity"), [(1, 0, 2.5, 8), (0, 1, 2.5, 4), (-0.5, 0, 1.75, 5)]

@@ -13,6 +13,8 @@ from accord.models.market.supply_demand import Schedules
 from accord.models.market.valuations import valuations
 from accord.models.seeds import Seed
 
+pytestmark = pytest.mark.quick
+
 BOOM = "shocks([smith, shift(smith, demand=1)], starts=[1, 3])"
 
 

@@ -1,7 +1,10 @@
 """Smith's chart 1 (V. L. Smith, Journal of Political Economy 70 (1962) 111-137)."""
 
+import pytest
 from accord.models.market.supply_demand import Equilibrium, equilibrium
 from accord.models.market.valuations.smith import Smith
+
+pytestmark = pytest.mark.quick
 
 
 def test_the_numbers_of_chart_1() -> None:

@@ -6,6 +6,8 @@ from accord.core.errors import InputError
 from accord.models.market.supply_demand import equilibrium
 from accord.models.market.valuations.uniform import Uniform
 
+pytestmark = pytest.mark.quick
+
 
 def test_so_many_traders_with_so_many_units_each_within_the_interval() -> None:
     valuation = Uniform(buyers=3, sellers=2, units=4, low=5, high=6)

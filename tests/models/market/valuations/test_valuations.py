@@ -5,6 +5,8 @@ import pytest
 from accord.core.errors import InputError, UnknownNameError
 from accord.models.market.valuations import Valuation, valuations
 
+pytestmark = pytest.mark.quick
+
 FIXED = [name for name in valuations if name not in ("file", "given")]
 
 
