@@ -161,9 +161,9 @@ def blank_figures(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture
 def no_suggestions(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let a report suggest no other measures and figures. It would try all of them, which takes a second."""
-    for module in ("report", "suggestions"):
+    for module in ("commands.reports", "analysis.reports.report", "analysis.reports.suggestions"):
         monkeypatch.setattr(
-            f"accord.analysis.reports.{module}.find_suitable_entries",
+            f"accord.{module}.find_suitable_entries",
             lambda result: {"measure": (), "figure": ()},
         )
 

@@ -3,6 +3,7 @@
 import ast
 import inspect
 import json
+import pydoc
 import re
 import tomllib
 from collections.abc import Iterator
@@ -68,6 +69,30 @@ def test_the_generated_reference_is_current() -> None:
     }
     assert files <= pages.keys(), "delete the pages of removed names"
     assert not [name for name, text in pages.items() if text_of(f"docs/{name}") != text], "run make generate"
+
+
+def list_public_objects() -> Iterator[tuple[str, object]]:
+    for package in map(import_module, PACKAGES):
+        for name in exports(package):
+            yield f"{package.__name__}.{name}", getattr(package, name)
+
+
+def test_each_public_name_has_a_signature_and_help() -> None:
+    """Python evaluates the hints here, so that one such as ``pd.Series[bool]`` would raise an error."""
+    checked = set()
+    for path, public in list_public_objects():
+        assert pydoc.render_doc(public), path
+        functions = [public]
+        if inspect.isclass(public):
+            inspect.get_annotations(public)
+            functions += [method for name, method in inspect.getmembers(public) if not name.startswith("_")]
+        for function in functions:
+            is_ours = str(getattr(function, "__module__", "")).startswith("accord")
+            is_error = inspect.isclass(function) and issubclass(function, BaseException)
+            if is_ours and callable(function):
+                inspect.signature(function.__init__ if is_error else function)
+                checked.add(path)
+    assert {"accord.sweep", "accord.Result", "accord.models.Market"} <= checked
 
 
 def test_the_page_lists_the_methods_that_a_subclass_defines() -> None:

@@ -248,23 +248,22 @@ def test_the_description_of_the_package_has_no_relative_links() -> None:
     assert not re.findall(r'(?:\]\(|src="|href=")(?!https://)\S+', description)
 
 
-def test_tested_versions_are_pinned() -> None:
+def test_each_lower_bound_is_the_tested_version() -> None:
     project = PROJECT["project"]
-    extras = project["optional-dependencies"]
-    own = {name for name in (*extras["test"], *extras["test-all"]) if name.startswith("accord[")}
-    wanted = {
-        *project["dependencies"],
-        *extras["test"],
-        *extras["test-all"],
-        *extras["grid"],
-        *(
-            each
-            for extra in ("browser", "cluster", "docs", "fast", "learning", "search", "sensitivity")
-            for each in extras[extra]
-        ),
-    } - own
-    pinned = {line.split("==")[0] for line in (ROOT / "constraints.txt").read_text().splitlines()}
-    assert {re.match(r"[\w-]+", each)[0].lower() for each in wanted} <= pinned  # type: ignore[index]
+    lists = project["dependencies"], *project["optional-dependencies"].values()
+    lists += tuple(PROJECT["dependency-groups"].values())
+    requirements = [entry for entries in lists for entry in entries if isinstance(entry, str)]
+    bounds = dict(re.findall(r"(?m)^([\w-]+)(?:\[\w+\])?>=([\d.]+)", "\n".join(requirements)))
+    tested = dict(re.findall(r"(?m)^([\w-]+)[=>]=([\d.]+)", (ROOT / "constraints.txt").read_text()))
+    assert len(bounds) == len({*requirements})
+    assert bounds == {name: tested.get(name) for name in bounds}
+
+
+def test_the_version_of_python_is_the_same_everywhere() -> None:
+    version = (ROOT / ".python-version").read_text().strip()
+    assert PROJECT["project"]["requires-python"] == f">={version}"
+    assert f"PYTHON_VERSION = {version}\n" in (ROOT / "Makefile").read_text()
+    assert f'python: "{version}"' in (ROOT / ".readthedocs.yaml").read_text()
 
 
 def test_names_of_files_and_folders_are_specific() -> None:

@@ -34,20 +34,24 @@ def test_a_failed_attempt_leaves_no_interpreter(tmp_path):
     assert not (tmp_path / ".venv/bin/python").exists()
 
 
-def test_an_old_interpreter_is_refused(tmp_path):
-    assert "needs Python 3.11 or newer" in make_environment(tmp_path, "PYTHON=false").stderr
+def write_old_python(path):
+    fake = "import sys; sys.version_info = (3, 14, 8); exec(sys.argv[1])"
+    write_program(path, f'exec "{sys.executable}" -c "{fake}" "$2"')
 
 
-def test_an_environment_must_have_the_version_of_the_chosen_interpreter(tmp_path):
-    write_program(tmp_path / ".venv/bin/python", "echo 3.12")
-    write_program(tmp_path / "same", "echo 3.12")
-    write_program(tmp_path / "other", "echo 3.14")
+def test_an_old_interpreter_is_refused_with_one_line(tmp_path):
+    write_old_python(tmp_path / "old")
+    refused = make_environment(tmp_path, "PYTHON=./old")
+    (line,) = (refused.stdout + refused.stderr).splitlines()
+    assert "needs Python 3.15 or newer; docs/install.md says how to get it" in line
+    assert not (tmp_path / ".venv").exists()
 
-    refused = make_environment(tmp_path, "PYTHON=./other")
-    assert refused.returncode
-    assert "is Python 3.14, but .venv has Python 3.12; add VENV=.venv-3.14" in refused.stderr
-    assert make_environment(tmp_path, "PYTHON=./same").returncode == 0
-    assert make_environment(tmp_path).returncode == 0
+
+def test_an_environment_with_an_old_interpreter_is_refused_with_one_line(tmp_path):
+    write_old_python(tmp_path / ".venv/bin/python")
+    refused = make_environment(tmp_path, f"PYTHON={sys.executable}")
+    (line,) = (refused.stdout + refused.stderr).splitlines()
+    assert ".venv has an older one; delete this folder" in line
 
 
 def test_an_environment_without_pip_gets_advice(tmp_path):

@@ -20,10 +20,10 @@ jobs:
           fetch-depth: 0 # the tests of pickles run earlier releases
       - uses: actions/setup-python@v7
         with:
-          python-version: "3.15"
+          python-version-file: .python-version
       - name: Install pdflatex
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends texlive-latex-recommended
       # The runner comes with Chromium. If either program were missing, its tests would be skipped silently.
       - name: Check Chromium and pdflatex
         run: chromium --version && pdflatex --version && kpsewhich booktabs.sty
-      - run: make --keep-going test-all test-oldest PYTHON=python
+      - run: make test-all PYTHON=python

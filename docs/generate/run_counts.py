@@ -25,7 +25,7 @@ def count_runs(study: Study) -> int:
     if study.until:
         raise ValueError(f"the study {study.name} uses until, so its number of runs is not known in advance")
     # a subclass can change its factors in `run`, so this is the only way to get the real plan
-    with patch("accord.experiments.executors.running.run_plan") as run_plan:
+    with patch("accord.experiments.study.run_plan") as run_plan:
         study.run()
     plan = run_plan.call_args.args[0]
     return int(len(plan.design) * plan.replicates)

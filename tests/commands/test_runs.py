@@ -222,7 +222,7 @@ def test_a_search_that_is_stopped_keeps_the_shortest_so_far(
 
     with monkeypatch.context() as patch:
         if code:
-            patch.setattr("accord.models.messages.shrinking.shrink", interrupted)
+            patch.setattr("accord.commands.runs.shrink_", interrupted)
         limit = [] if code else ["--time-limit", "0"]
         assert called("shrink", "split", str(runs[0]), "--out", "some.json", *limit) == code
     first, where, *_ = capsys.readouterr().out.splitlines()
@@ -253,7 +253,7 @@ def test_an_output_file_that_cannot_be_written_is_reported_before_the_search(
     def fail(*_: object) -> None:
         pytest.fail("searched")
 
-    monkeypatch.setattr("accord.models.messages.shrinking.shrink", fail)
+    monkeypatch.setattr("accord.commands.runs.shrink_", fail)
     Path("file").touch()
     assert called("shrink", "split", str(runs[0]), "--out", "file/run.json") == 2
     told = capsys.readouterr()

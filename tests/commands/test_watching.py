@@ -13,10 +13,11 @@ Called = Callable[..., int]
 @pytest.fixture
 def served(monkeypatch: pytest.MonkeyPatch) -> list[tuple[Any, str, dict[str, Any]]]:
     """Replace the server, and return the list of calls to it."""
-    from accord.analysis.browser import server
 
     asked: list[tuple[Any, str, dict[str, Any]]] = []
-    monkeypatch.setattr(server, "serve", lambda site, page, **where: asked.append((site, page, where)))
+    monkeypatch.setattr(
+        "accord.commands.watching.serve", lambda site, page, **where: asked.append((site, page, where))
+    )
     return asked
 
 

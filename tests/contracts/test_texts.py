@@ -119,9 +119,9 @@ def report(result: Result) -> Path:
 
     with pytest.MonkeyPatch.context() as patch, plt.rc_context({"savefig.dpi": 50}):
         # the suggestions of other measures and figures have no names of the user, and take seconds
-        for module in ("report", "suggestions"):
+        for module in ("commands.reports", "analysis.reports.report", "analysis.reports.suggestions"):
             patch.setattr(
-                f"accord.analysis.reports.{module}.find_suitable_entries",
+                f"accord.{module}.find_suitable_entries",
                 lambda result: {"measure": (), "figure": ()},
             )
         patch.setattr(FigureCanvasPdf, "print_pdf", print_pdf)

@@ -62,7 +62,7 @@ def test_no_public_name_is_the_name_of_a_module(package: str) -> None:
 def test_editors_know_every_subject(layer: str) -> None:
     text = (ROOT / layer / "__init__.py").read_text()
     subjects = [each.name for each in iter_modules([str(ROOT / layer)]) if each.ispkg]
-    assert [name for name in subjects if f"from . import {name} as {name}\n" not in text] == []
+    assert [name for name in subjects if f"lazy from . import {name} as {name}\n" not in text] == []
 
 
 def test_dir_lists_public_names_only() -> None:

@@ -51,7 +51,7 @@ def run_command(command):
 
 def open_site(command):
     """Set up the site of a command, and return the address of its first page."""
-    with patch("accord.analysis.browser.server.serve") as serve:
+    with patch("accord.commands.watching.serve") as serve:
         assert run_command(command) == 0
     site, path = serve.call_args.args
     vars(SITE).update(vars(site))

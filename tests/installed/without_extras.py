@@ -51,7 +51,7 @@ def plan_every_study():
         study = studies[name]
         if name == "language-models":  # only the small version names a model
             study = study.at_small_size()
-        with patch("accord.experiments.executors.running.run_plan") as run_plan:
+        with patch("accord.experiments.study.run_plan") as run_plan:
             study.run()
         (plan,) = run_plan.call_args.args
         assert len(plan.design), name

@@ -7,9 +7,9 @@ claims, and the price that it demands.
 """
 
 from ....core.catalogue import Catalogue
-from ._base import ExchangeRule, Meeting, TradingPairs
+from ._base import ExchangeRule, TradingPairs
 
-__all__ = ["ExchangeRule", "Meeting", "TradingPairs", "exchanges"]
+__all__ = ["ExchangeRule", "TradingPairs", "exchanges"]
 
 
 exchanges: Catalogue[type[ExchangeRule]] = Catalogue(__name__, "exchange")

@@ -9,7 +9,7 @@ from numpy.typing import NDArray
 
 from ....core.parameters import Parameters
 
-__all__ = ["ExchangeRule", "Meeting", "TradingPairs"]
+__all__ = ["ExchangeRule", "TradingPairs"]
 
 
 Units = NDArray[np.int64]
@@ -40,9 +40,6 @@ class TradingPairs:
     second_odds: Values
     price: Values
     luck: Values
-
-
-Meeting = TradingPairs  # the API has both names
 
 
 class ExchangeRule(Parameters, ABC):

@@ -128,7 +128,9 @@ def test_a_sweep_needs_no_configuration_folder(
 def test_the_chosen_configuration_folder_applies_on_all_systems(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("typer.get_app_dir", lambda name: tmp_path / "AppData" / name)
+    monkeypatch.setattr(
+        "accord.experiments.user_code.model_source.get_app_dir", lambda name: tmp_path / "AppData" / name
+    )
     monkeypatch.setenv("XDG_CONFIG_HOME", str(tmp_path / "chosen"))
     (tmp_path / "mine.py").write_text("class Mine: ...")
     ModelSource.of(f"{tmp_path}/mine.py:Mine").remember()

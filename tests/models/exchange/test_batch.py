@@ -4,7 +4,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from accord.agents.exchange.exchanges import Meeting
+from accord.agents.exchange.exchanges import TradingPairs
 from accord.agents.exchange.exchanges._base import Units
 from accord.agents.exchange.exchanges.coin import Coin
 from accord.models import Exchange
@@ -54,7 +54,7 @@ def test_runs_together_equal_single_runs(
 class Forger(Coin):
     """Give a coin that does not exist."""
 
-    def transfer(self, meeting: Meeting) -> Units:
+    def transfer(self, meeting: TradingPairs) -> Units:
         return np.ones_like(meeting.first)
 
 
