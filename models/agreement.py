@@ -13,12 +13,7 @@ from dataclasses import replace
 from functools import wraps
 from importlib import import_module
 from math import inf
-from typing import (
-    TYPE_CHECKING,
-    Any,
-    ClassVar,
-    Self,  # with a default, which `typing` has only from Python 3.13
-)
+from typing import TYPE_CHECKING, Any, ClassVar, Self
 
 import numpy as np
 from numpy.typing import NDArray
