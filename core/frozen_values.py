@@ -6,6 +6,7 @@ from typing import Any
 
 from .calls import identify_call
 from .code_owners import is_user_code
+from .lazy_globals import resolve_global
 from .parameters import is_of_accord
 from .signatures import nested_code
 
@@ -22,7 +23,7 @@ def describe_frozen_values(function: Callable[..., Any]) -> tuple[str, ...]:
 
     variables = function.__globals__
     names = [name for code in nested_code(function.__code__) for name in code.co_names]
-    values = [variables[name] for name in names if name in variables]
+    values = [resolve_global(variables, name) for name in names if name in variables]  # numba cannot do this
     values += [cell.cell_contents for cell in function.__closure__ or ()]
     own_values = [value for value in values if not _is_library_code(value)]
     return tuple(repr(value) if isinstance(value, int | float) else identify_call() for value in own_values)

@@ -10,9 +10,7 @@ from math import ceil, floor, isfinite, log10
 from textwrap import wrap
 from typing import Any, NamedTuple
 
-from ...core.columns import Column
 from ..styles.style import GREY
-from ..vocabulary.results import name_column
 
 __all__ = [
     "LINE_LEGEND",
@@ -22,7 +20,6 @@ __all__ = [
     "chart",
     "curve",
     "mark",
-    "meaning",
     "named_axis",
     "rounded",
     "span",
@@ -48,16 +45,6 @@ _LETTERS_PER_LINE = 66  # letters in one line of an axis name
 
 # a line that only guides the eye, and does not react to the mouse
 _GUIDE: dict[str, Any] = {"type": "line", "symbol": "none", "silent": True, "tooltip": {"show": False}}
-
-
-def meaning(column: Column) -> str:
-    """Return the axis name for a column: its title, or else its description up to the first semicolon, with the unit.
-
-    >>> meaning(Column("float64", "money", "mean price of the deals; missing without deals"))
-    'Mean price of the deals (monetary units)'
-    """
-    name = column.meaning.partition(";")[0]
-    return column.title or str(name_column("", column)._replace(words=name[:1].upper() + name[1:]))
 
 
 def named_axis(name: str, gap: int) -> dict[str, Any]:

@@ -69,9 +69,9 @@ class _Bench:
     set_sweep: Callable[[SmallSweep | None], None]
     scene: Scene | None
     habits: Habits
-    load_edits: Callable[[], None] = lambda: None
-    get_latest: Callable[[], Playback] | None = None
-    key: str = ""
+    load_edits: Callable[[], None]
+    get_latest: Callable[[], Playback] | None
+    key: str
 
 
 @solara.component

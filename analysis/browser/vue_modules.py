@@ -1,4 +1,4 @@
-"""Sends the Vue components of the pages to a tab, as JavaScript modules.
+"""Sends the Vue components of the pages to a tab, as JavaScript modules, and collects their styles.
 
 Given a .vue file, ipyvue loads a large compiler into the browser, and runs it again for every chart, menu and field. A
 module needs no such compiler, and the browser prepares it only once. A script imports another component by the name of

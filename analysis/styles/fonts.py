@@ -126,5 +126,3 @@ def _silence_glyph_warnings(missing: set[str]) -> None:
     """Turn off matplotlib's warnings of these letters. They would appear later, when the user saves the figure."""
     for letter in missing:
         warnings.filterwarnings("ignore", f"Glyph {ord(letter)} ", UserWarning)
-    if missing:
-        warnings.filterwarnings("ignore", "Matplotlib currently does not support .* natively", UserWarning)

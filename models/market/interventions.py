@@ -96,7 +96,7 @@ class Interventions:
         """Whether there is a ceiling or a floor."""
         return self.ceiling is not None or self.floor is not None
 
-    def permitted(self, low: float, high: float, tick: float) -> tuple[float, float]:
+    def _permitted(self, low: float, high: float, tick: float) -> tuple[float, float]:
         """Return the lowest and the highest permitted price in ticks, for a market with prices from `low` to `high`."""
         return permitted(
             low if self.floor is None else max(low, self.floor),
@@ -109,7 +109,7 @@ class Interventions:
 
         Before a shock widens the range from `low` to `high`, a limit can lie beyond it. Deals then have this price.
         """
-        lowest, highest = self.permitted(low, high, tick)
+        lowest, highest = self._permitted(low, high, tick)
         if self.ceiling is not None and self.ceiling < low:
             lowest = highest
         reserve = lowest if self.reserve is None else max(lowest, permitted(self.reserve, high, tick)[0])
@@ -117,7 +117,7 @@ class Interventions:
 
     def check(self, schedules: Schedules, tick: float) -> None:
         """Raise InputError unless two prices and the reserve price are permitted, and the tax is in whole ticks."""
-        lowest, highest = self.permitted(schedules.low, schedules.high, tick)
+        lowest, highest = self._permitted(schedules.low, schedules.high, tick)
         if self.controls_prices and highest <= lowest:
             named = (("floor", self.floor), ("ceiling", self.ceiling))
             given = " and ".join(f"{name}={price:g}" for name, price in named if price is not None)

@@ -15,6 +15,8 @@ from mesa.experimental.scenarios import Scenario as MesaScenario
 
 from ...core.closures import read_closure_variables
 from ...core.errors import InputError
+from ...core.lazy_globals import resolve_global
+from ...core.signatures import read_signature
 from .default_scenario import list_changed_fields
 
 __all__ = ["Fallback", "find_fallback"]
@@ -37,7 +39,7 @@ class Fallback:
         if self.expression is None:
             return None
         namespace = _read_outer_names(self.init)
-        for name, parameter in inspect.signature(self.init).parameters.items():
+        for name, parameter in read_signature(self.init).parameters.items():
             is_kwargs = parameter.kind is parameter.VAR_KEYWORD
             default = None if parameter.default is parameter.empty else parameter.default
             namespace[name] = {} if is_kwargs else arguments.get(name, default)
@@ -152,4 +154,6 @@ def _names_scenario_class(expression: ast.expr, init: Any) -> bool:
 
 def _read_outer_names(init: Any) -> dict[str, Any]:
     """Return the global and the enclosed variables of a function."""
+    for name in init.__code__.co_names:
+        resolve_global(init.__globals__, name)
     return {**init.__globals__, **read_closure_variables(init)}

@@ -8,6 +8,7 @@ from typing import Any
 
 import mesa
 
+from ...core.lazy_globals import resolve_global
 from ...core.signatures import read_members
 from .constructor import nodes
 
@@ -39,7 +40,7 @@ def missing_data(kind: type[mesa.Model]) -> str:
             mentions_collector = True
         if "DataCollector" in names and _makes_tables(function):
             return NO_TABLES
-        unexamined += [function.__globals__.get(name) for name in names]
+        unexamined += [resolve_global(function.__globals__, name) for name in names]
     return "" if mentions_collector else _NO_DATA.format(kind.__name__)
 
 

@@ -13,7 +13,8 @@ def replace_generated_classes(model: Any) -> None:
 
     These classes cannot be imported, so cloudpickle stores their methods as bytecode, which crashes another Python.
     """
-    if "mesa_class" not in vars(type(model)):  # the user has derived this class
+    is_generated = {"mesa_class", "others", "Scenario"} <= vars(type(model)).keys()
+    if not is_generated:  # the user has derived this class
         return
     kind = add_open_parameters(MesaModel.of(model.mesa_class), model.others)
     if kind is not type(model):

@@ -1,6 +1,5 @@
 """The disagreement of the parties by step, with theoretical predictions."""
 
-from dataclasses import replace
 from logging import getLogger
 from math import floor, isfinite, log10
 from typing import Any
@@ -22,7 +21,8 @@ from ...subjects.bargaining import proposer_share
 from ...subjects.model_types import has_coalition_theory, has_mesa_model, has_protocol_theory, has_spectrum
 from ...subjects.opinions import Decay, decay
 from ...theory.message_cost import delays
-from ..curves import Panel, chart, curve, mark, meaning, rounded, span, upto
+from ...vocabulary.results import name_column
+from ..curves import Panel, chart, curve, mark, rounded, span, upto
 from ..playback import Playback
 from . import HEIGHT, Chart, view
 
@@ -89,7 +89,8 @@ def _name_axis(model: AgreementModel, column: Column) -> str:
     if isinstance(model, Matching):
         is_replacing = isinstance(model.scenario.matching, Replacement)
         text = _CHANGE_OF_GAINS if is_replacing else _CHANGE_OF_MESSAGES
-    return meaning(replace(column, meaning=text))
+    words, _, _ = text.partition(";")
+    return column.title or str(name_column("", column)._replace(words=words[:1].upper() + words[1:]))
 
 
 def _build_log_axis(lowest: float, highest: float) -> dict[str, Any]:
