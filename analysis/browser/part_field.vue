@@ -3,7 +3,7 @@
     <v-combobox
       v-bind="attributes" :class="class_" :label="label" :hint="hint" persistent-hint :placeholder="placeholder" persistent-placeholder
       :items="items" :error-messages="error_messages" :menu-props="{ contentClass: 'accord-menu' }"
-      :model-value="text" @update:model-value="change" v-model:menu="isOpen"
+      :model-value="text || null" @update:model-value="change" v-model:menu="isOpen"
     ></v-combobox>
   </div>
 </template>

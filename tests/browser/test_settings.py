@@ -73,6 +73,13 @@ def test_only_the_user_closes_more(visitor: Visitor) -> None:
 
 
 @pytest.mark.heavy
+def test_a_part_without_a_value_says_that_it_is_not_set(visitor: Visitor) -> None:
+    visitor.switch_to("/?model=market&step=0")
+    field = visitor.control("network")
+    field.wait_for()
+    assert (field.input_value(), field.get_attribute("placeholder")) == ("", "not set")
+
+
 def test_parameters_stand_under_their_part(visitor: Visitor) -> None:
     visitor.switch_to(SCENE)
     visitor.button("Settings").click()
