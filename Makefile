@@ -40,7 +40,7 @@ endef
 
 # A failed `python -m venv` leaves an interpreter without pip, which the next call must not take for an environment.
 .DELETE_ON_ERROR:
-.PHONY: run watch test test-all test-wheel lint docs generate bench mutations clean check-python
+.PHONY: run watch test test-all wheel test-wheel lint docs generate bench mutations clean check-python
 run: $(VENV)/with-run
 ifeq ($(origin STUDY) $(origin OUT),file file) # neither was given
 	$(call run_study,mechanisms,results/mechanisms)
@@ -82,12 +82,14 @@ test: $(VENV)/with-test
 test-all: $(VENV)/with-dev docs
 	$(VENV)/bin/python $(PYTEST) --numprocesses $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(ARGS)
 
-# The wheel gets an empty environment and no constraints, as with a user. Where the scripts of the latest Solara cannot be
-# installed, the extra `browser` brings an earlier one, so the last two lines also try the latest.
-test-wheel: $(VENV)/with-dev
+# The wheel gets an empty environment and no constraints, as with a user.
+wheel: $(VENV)/with-dev
 	$(UV) venv --clear --python $(VENV)/bin/python $(VENV)-wheel
 	$(UV) build --python $(VENV)-wheel --out-dir $(VENV)-wheel
 	$(UV) pip install --python $(VENV)-wheel $(VENV)-wheel/*.whl
+
+# If the scripts of the latest Solara cannot be installed, the extra brings an earlier one. The last two lines try the latest.
+test-wheel: wheel
 	$(VENV)-wheel/bin/python -I tests/installed/without_extras.py
 	$(UV) pip install --python $(VENV)-wheel "$$(echo $(VENV)-wheel/*.whl)[browser]"
 	$(VENV)-wheel/bin/python -I tests/installed/scenes.py

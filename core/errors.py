@@ -266,7 +266,7 @@ class MissingPackageError(InputError):
 
     >>> print(MissingPackageError("sweeps on a cluster need Dask", "cluster"))
     sweeps on a cluster need Dask; install accord's extra `cluster` with:
-    ... pip install 'dask>=2025.1' 'distributed>=2025.1'...
+    ... pip install 'dask>=2027.1.0' 'distributed>=2027.1.0'...
 
     Parameters
     ----------

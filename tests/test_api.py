@@ -88,9 +88,9 @@ def test_each_public_name_has_a_signature_and_help() -> None:
             functions += [method for name, method in inspect.getmembers(public) if not name.startswith("_")]
         for function in functions:
             is_ours = str(getattr(function, "__module__", "")).startswith("accord")
-            is_error = inspect.isclass(function) and issubclass(function, BaseException)
+            is_built_in = inspect.isclass(function) and issubclass(function, BaseException | dict)
             if is_ours and callable(function):
-                inspect.signature(function.__init__ if is_error else function)
+                inspect.signature(function.__init__ if is_built_in else function)
                 checked.add(path)
     assert {"accord.sweep", "accord.Result", "accord.models.Market"} <= checked
 

@@ -140,6 +140,7 @@ def compute_padded_interval(values: FloatSeries, padding: Padding) -> tuple[floa
     NaN is ignored. Whole numbers, such as exactly 0 or 1, are a sign of an all-or-nothing result, so the extremes get
     more weight if there are more of them. Ten runs with full efficiency, for example, do not prove that the mean is 1:
 
+    >>> import pandas as pd
     >>> low, high = compute_padded_interval(pd.Series([1.0] * 10), padding=(0, 1))
     >>> round(low, 2), high
     (0.73, 1.0)
@@ -262,6 +263,7 @@ def compute_ratio_terms(part: FloatSeries, whole: FloatSeries, by: Sequence[AnyS
     The usual interval for a mean then gives an interval for the ratio. Terms are missing if the mean of `whole` is 0.
     Runs with the same ratio, such as 1 of 2 and 2 of 4, show no uncertainty, although their `whole` differs:
 
+    >>> import pandas as pd
     >>> group = [pd.Series([1, 1])]
     >>> compute_ratio_terms(pd.Series([1.0, 2.0]), pd.Series([2.0, 4.0]), group).tolist()
     [0.5, 0.5]

@@ -124,6 +124,7 @@ def choose_result_scale(means: FloatSeries) -> Scale:
 
     The scale is linear below the smallest mean, so that it can also show 0.
 
+    >>> import pandas as pd
     >>> [choose_result_scale(pd.Series(means)).name for means in ([1, 4, 30, 900], [1, 300, 600], [1e-9, 1e-8, 1])]
     ['symlog', 'linear', 'linear']
     """

@@ -13,7 +13,10 @@ def replace_generated_classes(model: Any) -> None:
 
     These classes cannot be imported, so cloudpickle stores their methods as bytecode, which crashes another Python.
     """
-    is_generated = {"mesa_class", "others", "Scenario"} <= vars(type(model)).keys()
+    # A generated class takes the name of the Mesa model.
+    is_generated = (
+        "mesa_class" in vars(type(model)) and type(model).__qualname__ == model.mesa_class.__qualname__
+    )
     if not is_generated:  # the user has derived this class
         return
     kind = add_open_parameters(MesaModel.of(model.mesa_class), model.others)

@@ -80,6 +80,7 @@ def test_a_part_without_a_value_says_that_it_is_not_set(visitor: Visitor) -> Non
     assert (field.input_value(), field.get_attribute("placeholder")) == ("", "not set")
 
 
+@pytest.mark.heavy
 def test_parameters_stand_under_their_part(visitor: Visitor) -> None:
     visitor.switch_to(SCENE)
     visitor.button("Settings").click()

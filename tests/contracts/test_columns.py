@@ -45,6 +45,7 @@ HOMONYMS = {
     "browser/cell_summaries.py": {"unanswered"},  # a field of its cells
     "browser/download.py": {"deal"},  # the number of a row
     "browser/home.py": {"coalition"},  # the model
+    "browser/inputs.py": {"finished"},  # an event of a control
     "browser/plots.py": {"distance"},  # an option of ECharts
     "browser/reel.py": {"offers"},  # a key for the script of a film
     "browser/transport.py": {"ended"},  # a word on the page

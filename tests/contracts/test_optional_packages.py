@@ -95,7 +95,7 @@ def test_no_text_advises_the_name_accord_or_other_bounds() -> None:
         for word in re.sub(r"accord\S* @ git\+", "git+", words).split()  # with an address, pip asks no index
     ]
     known = {each for packages in (PROJECT["dependencies"], *DECLARED.values()) for each in packages}
-    assert ("sensitivity.md", "salib>=1.5") in advice
+    assert ("sensitivity.md", "salib>=1.6.0") in advice
     assert [each for each in advice if re.match(r"accord\b", each[1])] == []
     assert [each for each in advice if re.search("[<>]", each[1]) and each[1] not in known] == []
 

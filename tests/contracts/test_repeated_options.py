@@ -55,8 +55,8 @@ def test_each_option_is_listed(command: str) -> None:
     assert found == dict.fromkeys(single, False) | dict.fromkeys(combined, True)
 
 
-SWEEP, RESUME = "experiments.plans.planning:build_plan", "experiments:resume"
-THRESHOLD = "analysis.questions.threshold:threshold"
+SWEEP, RESUME = "commands.sweeps:build_plan", "commands.sweeps:resume_"
+THRESHOLD = "commands.threshold:threshold_"
 
 
 def arguments_of(function: str, line: str, monkeypatch: pytest.MonkeyPatch) -> dict[Any, Any]:
@@ -101,13 +101,13 @@ def arguments_of(function: str, line: str, monkeypatch: pytest.MonkeyPatch) -> d
         ),
         (THRESHOLD, "threshold m --response a<1 --response b<2", {"response": "(a<1) and (b<2)"}),
         (THRESHOLD, "threshold m --response validity --response solved", {"response": "solved"}),
-        ("experiments:explore", "explore minimum --inputs 0,1 --inputs 2", {2: [0, 1, 2]}),
+        ("commands.exploring:explore_", "explore minimum --inputs 0,1 --inputs 2", {2: [0, 1, 2]}),
         (
-            "analysis.questions.fitting.fit:fit",
+            "commands.fit:calibrate",
             "fit m --data d.csv --where a<1 --where b<2",
             {"where": "(a<1) and (b<2)"},
         ),
-        ("experiments:explore", "explore minimum --inputs all", {2: "all"}),
+        ("commands.exploring:explore_", "explore minimum --inputs all", {2: "all"}),
     ],
 )
 def test_repetitions_reach_the_function(

@@ -143,7 +143,7 @@ def test_morris_reaches_every_category(tmp_path: Path) -> None:
 
 def test_a_missing_package_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(sys.modules, "SALib", None)
-    with pytest.raises(InputError, match=r"pip install 'salib>=1\.5'"):
+    with pytest.raises(InputError, match=r"pip install 'salib>=1\.6\.0'"):
         sensitivity("averaging", {"traitors": "0..1"}, "steps")
 
 

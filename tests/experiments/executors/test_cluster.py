@@ -338,5 +338,5 @@ def test_a_scheduler_that_does_not_answer_is_reported(walks: Any, tmp_path: Path
 
 def test_without_dask_an_error_names_the_extra(walks: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(sys.modules, "distributed", None)
-    with pytest.raises(InputError, match=r"pip install 'dask>=2025\.1' 'distributed>=2025\.1'"):
+    with pytest.raises(InputError, match=r"pip install 'dask>=2027\.1\.0' 'distributed>=2027\.1\.0'"):
         sweep(walks, {}, cluster="my cluster")

@@ -37,5 +37,5 @@ def test_without_pypower_it_says_so_before_anything_runs(monkeypatch: pytest.Mon
 
     built._build_fixed_part.cache_clear()
     monkeypatch.setattr("accord.models.dispatch.cases.ieee.find_spec", lambda name: None)
-    with pytest.raises(InputError, match=r"pip install 'pypower>=5\.1'"):
+    with pytest.raises(InputError, match=r"pip install 'pypower>=5\.1\.21'"):
         STUDY.at_small_size().run()

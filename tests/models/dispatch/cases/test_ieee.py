@@ -51,5 +51,5 @@ def test_without_pypower_the_extra_is_named(monkeypatch: pytest.MonkeyPatch) -> 
         return None
 
     monkeypatch.setattr("accord.models.dispatch.cases.ieee.find_spec", nothing)
-    with pytest.raises(InputError, match=r"pip install 'pypower>=5\.1'"):
+    with pytest.raises(InputError, match=r"pip install 'pypower>=5\.1\.21'"):
         IEEE().build()
