@@ -13,7 +13,7 @@ from traitlets import Unicode
 __all__ = ["Alert", "ListedLink", "Markup", "PlainText"]
 
 
-class _HtmlWithContent(ipyvuetify.Html):
+class _HtmlWithContent(ipyvuetify.Html):  # type: ignore[misc]
     """An element whose content is a text in HTML. Vue sets each trait as a property of the element."""
 
     innerHTML = Unicode().tag(sync=True)  # noqa: N815

@@ -2,8 +2,8 @@
 
 **Case.** The units are the generators that are in service in the test case, with their cost curves and limits. All of
 them are always on. The demand is the total active demand of the buses. The model ignores the grid, its losses and its
-line limits. This case needs pypower, which ``pip install "pypower>=5.1.21"`` installs. The default, `case30`, has 30 buses
-and six generators, but differs from the IEEE 30-bus system. MATPOWER combined it from two publications.
+line limits. This case needs pypower, which ``pip install "pypower>=5.1.21"`` installs. The default, `case30`, has 30
+buses and six generators, but differs from the IEEE 30-bus system. MATPOWER combined it from two publications.
 **Known.** Lambda (the price per MWh) and the total cost per hour are 11.898949 and 3046.4125 in case6ww, 24.044190 and
 5216.0266 in case9, 39.016168 and 7642.5937 in case14, and 3.789196 and 565.2060 in case30.
 **Names.** IEEE 14-, 57-, 118- and 300-bus systems; IEEE reliability test system (24 buses); New England system (39
