@@ -72,11 +72,7 @@ def pytest_addoption(parser):
 
 def pytest_ignore_collect(collection_path, config):
     """Do not even import the files of the other tiers, which takes time and can need packages that are missing."""
-    if (
-        config.option.tier == "quick"
-        and collection_path.suffix == ".py"
-        and not has_quick_marker(collection_path)
-    ):
+    if config.option.tier == "quick" and not has_quick_marker(collection_path):
         return True
     return None
 

@@ -73,6 +73,8 @@ def test_the_tiers_divide_the_tests_but_a_named_file_has_all(tmp_path, argument,
 def test_the_quick_tier_imports_no_other_file(tmp_path):
     collect_tests(tmp_path, MARKED_TESTS)
     (tmp_path / "tests/test_new.py").write_text("import a_missing_package")
+    (tmp_path / "tests/pages").mkdir()
+    (tmp_path / "tests/pages/conftest.py").write_text("import a_missing_package")
     command = [sys.executable, "-m", "pytest", "--collect-only", "--tier=quick"]
     assert subprocess.run(command, cwd=tmp_path, capture_output=True).returncode == 0
 
