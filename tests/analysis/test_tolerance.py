@@ -53,6 +53,7 @@ def quorum_row(quorums):
     return build_rows(models["generals"], quorums)[0]
 
 
+@pytest.mark.slow
 def test_a_quorum_trades_safety_against_liveness(quorums):
     # a quorum q of n is safe against 2q - n - 1 traitors, and live against n - q
     table = quorums.tolerance()
@@ -64,11 +65,13 @@ def test_a_quorum_trades_safety_against_liveness(quorums):
     assert "only safety" not in read_text(quorums.select(protocol="ratification(quorum=7)").tolerance())
 
 
+@pytest.mark.slow
 def test_the_named_runs_show_the_failures(quorums):
     fork, stall, veto = (quorums.replay(run).verdict for run in quorums.tolerance()["run"])
     assert (fork.agreement, stall.termination, veto.termination) == ("violated", "inconclusive", "violated")
 
 
+@pytest.mark.slow
 @pytest.mark.heavy_except("averaging-factors2-expected2", "price-ledger-factors3-expected3")
 @pytest.mark.parametrize(
     ("model", "factors", "expected"),
@@ -143,6 +146,7 @@ def test_only_unchanged_numbers_keep_their_printed_form(quorums):
     assert "tried" not in repr(table)
 
 
+@pytest.mark.slow
 def test_a_lying_sender_does_not_make_a_ring_look_perfect():
     table = sweep(network="ring(n=7)", traitors=[0, 1], placement="first", conduct="equivocating").tolerance()
     assert table["tolerated"].tolist() == [0]
@@ -164,6 +168,7 @@ def test_the_note_says_if_the_sender_was_always_a_traitor(model, protocol):
     assert advised["tolerated"].tolist() == [0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "settings", "placement"),
     [
@@ -189,6 +194,7 @@ def test_the_advised_placement_finds_a_hidden_failure(model, settings, placement
     assert advised["fails_at"].tolist() == [settings["traitors"]]
 
 
+@pytest.mark.slow
 def test_safe_needs_a_fixed_f_even_with_one_number_of_traitors():
     assert read_columns(
         sweep(network="complete(n=4)", traitors=1, f=["traitors", 1]).tolerance(), "safe"
@@ -207,16 +213,19 @@ def test_a_failure_without_traitors_names_no_attack():
     assert "limit: " in read_text(table)
 
 
+@pytest.mark.slow
 def test_a_lost_quorum_is_not_blamed_on_the_limit():
     table = sweep("servers", conduct="silent", traitors=[2, 3], commands=1, max_steps=150).tolerance()
     assert read_columns(table, "tolerated", "safe", "failure") == [[2], [3], ["unfinished"]]
 
 
+@pytest.mark.slow
 def test_opinions_that_stay_apart_are_safe():
     table = sweep("averaging", network="complete(n=7)", conduct="equivocating", traitors=[0, 2]).tolerance()
     assert read_columns(table, "tolerated", "safe", "failure") == [[0], [2], ["unfinished"]]
 
 
+@pytest.mark.slow
 def test_a_treaty_may_outvote_a_country():
     result = sweep("treaty", traitors=[0, 1])
     assert "inconclusive" in set(result.select(traitors=0).runs["consent"])
@@ -251,6 +260,7 @@ def test_other_conducts_have_their_own_rows_and_an_error_is_not_safe():
     assert "configured to tolerate 1 traitor, and there are 2" in read_text(table)
 
 
+@pytest.mark.slow
 def test_a_sweep_with_only_errors_has_a_table():
     table = sweep(f=1, traitors=[1, 2], conduct=Broken).tolerance()
     assert read_columns(table, "tolerated", "safe", "proven", "failure") == [
@@ -261,6 +271,7 @@ def test_a_sweep_with_only_errors_has_a_table():
     ]
 
 
+@pytest.mark.slow
 def test_nested_attacks_share_the_runs_without_traitors():
     nested = {"traitors > 0": {"conduct": "byzantine"}}
     table = accord.sweep(
@@ -270,6 +281,7 @@ def test_nested_attacks_share_the_runs_without_traitors():
     assert "not in all combinations" not in read_text(table)
 
 
+@pytest.mark.slow
 def test_the_note_admits_gaps():
     text = read_text(
         sweep(
@@ -279,6 +291,7 @@ def test_the_note_admits_gaps():
     assert "not in all combinations" in text
 
 
+@pytest.mark.slow
 def test_shares_become_numbers_of_traitors():
     networks = accord.named({"Small": "complete(n=4)", "Large": "complete(n=8)"})
     table = sweep(network=networks, traitor_share=[0, 0.25, 0.5]).tolerance()
@@ -357,6 +370,7 @@ def test_levels_are_printed_without_rounding_errors():
     assert list(map(_format_level, [None, 0.1 + 0.2, "ring"])) == ["none", "0.3", "ring"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("replicates", [1, 9, 10])
 def test_advice_on_replicates(replicates):
     result = accord.sweep(
@@ -438,6 +452,7 @@ def test_the_notes_are_wrapped_and_belong_only_to_the_original_numbers(quorums):
         assert table._repr_html_() is None
 
 
+@pytest.mark.slow
 def test_a_class_with_the_name_of_a_built_in_protocol_has_no_proof():
     class Bracha(accord.Server):
         def step(self):

@@ -52,6 +52,7 @@ def town():
     return sweep(traitors=range(5), placement=accord.named({"Front": "first", "Back": "last"}))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("criterion", "front", "back"),
     [
@@ -95,6 +96,7 @@ class TaxedTown(Town):
         super().step()
 
 
+@pytest.mark.slow
 def test_other_criteria_and_gains_that_do_not_change_get_no_caution(town):
     assert "all are 0" not in read_text(town.tolerance("calm"))
     assert "all are 0" not in read_text(sweep(TaxedTown, traitors=[0, 1]).tolerance("honest_change >= 0"))
@@ -122,6 +124,7 @@ def test_a_dead_cluster_fails_a_bound_on_its_latency(cluster, criterion, tolerat
     assert "Not tried" not in read_text(table)
 
 
+@pytest.mark.slow
 def test_a_failed_run_is_a_failure():
     table = sweep(traitors=range(4), fatal=[0, 2]).tolerance("harm < 100")
     assert read_rows(table, "tolerated", "fails_at", "failure") == [[None, 0, "error"], [1, 2, "error"]]
@@ -136,6 +139,7 @@ def test_a_run_without_a_value_was_not_tried(town, criterion):
     assert "Front not tried" in read_text(town.select(traitors=[3, 4]).tolerance(criterion))
 
 
+@pytest.mark.slow
 def test_the_own_code_of_a_society_can_make_honest_traitors_attack():
     table = sweep(traitors=range(3), placement="first", conduct="honest").tolerance("calm")
     assert table["tolerated"].tolist() == [1]
@@ -184,6 +188,7 @@ def test_only_the_weak_spots_share_a_row(ledger):
     assert "no honest node hears more than 1 of them" in read_comments(table.latex())
 
 
+@pytest.mark.slow
 def test_traitors_without_room_were_not_tried(ledger):
     assert read_rows(ledger.tolerance(), "tolerated", "safe", "failure") == [[2, 3, "unfinished"]]
     table = ledger.select(placement="local").tolerance()

@@ -107,6 +107,7 @@ def test_the_map_refers_a_society_to_the_table(clocks):
         clocks.plot(figure="tolerance-map")
 
 
+@pytest.mark.slow
 def test_local_is_a_choice_of_its_own():
     result = sweep("price-ledger", network="ring(n=6)", pairs=1, traitors=[1, 5], placement="local(most=1)")
     text = read_text(result.tolerance())
@@ -119,6 +120,7 @@ def test_local_is_a_choice_of_its_own():
     assert caption in list_paper_cautions(result, ["true_share"])
 
 
+@pytest.mark.slow
 def test_the_table_says_if_runs_fail_without_traitors(clocks):
     note = "none: runs already fail without traitors."
     assert note in read_text(clocks.tolerance("not synced"))

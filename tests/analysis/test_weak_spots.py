@@ -33,6 +33,7 @@ def cube():
     return sweep(mechanism="merkle", network="hypercube(d=5)", traitors=[4, 5])
 
 
+@pytest.mark.slow
 def test_five_traitors_cut_a_cube_of_five_dimensions(cube):
     table = cube.tolerance()
     assert table.columns[-1] == "placement"
@@ -162,6 +163,7 @@ def test_select_accepts_both_words():
         result.select(placement="weak_spots")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("factor", "typo"), [("conduct", "byzantin"), ("placement", "weak_spots")])
 def test_the_words_are_explained_and_suggested(factor, typo):
     word = WORDS[factor]
@@ -188,6 +190,7 @@ def test_the_advice_keeps_the_placement_around_the_word():
     assert set(sweep("price-ledger", 1, traitors=1, placement=levels).runs["traitor_witnesses"]) == {0}
 
 
+@pytest.mark.slow
 def test_no_caution_advises_a_weaker_placement():
     factors = {
         "protocol": "dolev-strong",
@@ -227,6 +230,7 @@ def test_a_tolerated_number_beyond_the_search_for_stalls_can_be_too_high(changes
     assert ("a tolerance of 4 or more can be too high" in " ".join(table.latex().split())) == is_warned
 
 
+@pytest.mark.slow
 def test_the_numbers_of_local_can_be_too_high():
     placements = ["weak-spots", "local(most=2)"]
     result = sweep(replicates=1, conduct="silent", pairs=1, traitors=[1], placement=placements)

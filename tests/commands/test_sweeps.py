@@ -20,6 +20,7 @@ Called = Callable[..., int]
 QUICK = ["network=petersen", "max_steps=20"]
 
 
+@pytest.mark.slow
 def test_sweep_leaves_a_folder_and_says_so(called: Called, capsys: pytest.CaptureFixture[str]) -> None:
     assert (
         called("sweep", "averaging", "--set", *QUICK, "traitors=0..2", "--replicates", "3", "--out", "first")
@@ -50,6 +51,7 @@ def test_a_grown_sweep_says_that_its_report_is_old(
     assert "note     report.md describes only 1 of the 3 runs" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_points_can_be_left_out(called: Called, tmp_path: Path) -> None:
     settings = ["network=complete", "network.n=3..5", "traitors=0..3", "max_steps=2"]
     assert (
@@ -67,6 +69,7 @@ def test_levels_may_be_texts_with_commas_inside(called: Called) -> None:
     assert Result.open("a").runs["network"].tolist() == ["watts-strogatz(n=20, k=6, p=0.2)", "karate"]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_a_user_model_is_swept_from_its_file(called: Called, tmp_path: Path) -> None:
     (tmp_path / "mine.py").write_text(
@@ -141,6 +144,7 @@ def test_a_stopped_sweep_says_how_to_go_on_and_resume_does(tmp_path: Path) -> No
     assert 0 < done < 20000
 
 
+@pytest.mark.slow
 def test_resume_of_a_finished_sweep_runs_nothing(called: Called, capsys: pytest.CaptureFixture[str]) -> None:
     assert called("sweep", "averaging", "--set", QUICK[0], "--set", QUICK[1], "--out", "first") == 0
     before = Result.open("first").runs

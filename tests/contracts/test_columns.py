@@ -150,6 +150,7 @@ def plan(result, name):
     return plan_picture(result, [name], Choice(), None, has_one_panel=False, wraps_columns=False)
 
 
+@pytest.mark.slow
 def test_the_plot_of_a_new_column_shows_the_worst_attack(audited):
     shown = ["traitors", "network", "mechanism"]
     means = audited.runs.groupby([*shown, "conduct", "placement"], sort=False)["faulty"].mean()
@@ -160,6 +161,7 @@ def test_the_plot_of_a_new_column_shows_the_worst_attack(audited):
     assert "worse=" not in str(picture.hints)
 
 
+@pytest.mark.slow
 def test_a_mean_over_attacks_points_to_a_forgotten_direction(audited):
     assert 'give the Column of undeclared worse="lower" or worse="higher"' in str(
         plan(audited, "undeclared").hints

@@ -18,6 +18,7 @@ HUBS = "barabasi-albert(n=36, m=2)"
 TOLERATED = [int(digit) for digit in re.findall(r"\d", re.search('alt="Tolerated traitors.*', README)[0])]
 
 
+@pytest.mark.slow
 def test_the_readme_shows_the_outputs_of_its_examples(check_outputs, tmp_path, caplog, recwarn):
     with patch("accord.core.side_effects._install_hooks") as install_hooks:
         names = check_outputs("README.md").names
@@ -50,6 +51,7 @@ def test_the_lesson_of_the_bluffers_holds_with_shuffled_nodes_and_an_early_deadl
     assert few["honest_change"] < 0
 
 
+@pytest.mark.slow
 def test_the_command_in_the_readme_runs(tmp_path):
     (command,) = [line for line in README.splitlines() if line.startswith("accord sweep")]
     page = tmp_path / "command.md"

@@ -74,6 +74,7 @@ def assert_same(one: Result, two: Result) -> None:
         assert left.equals(right), frame
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("copied_workers")
 def test_frames_do_not_depend_on_the_number_of_workers(walk: Any, walks: Any) -> None:
     settings: Any = {"replicates": 4, "seed": 2, "record": ("steps", "parties")}
@@ -83,6 +84,7 @@ def test_frames_do_not_depend_on_the_number_of_workers(walk: Any, walks: Any) ->
     assert_same(sweep(walks, FACTORS, workers=2, **settings), alone)
 
 
+@pytest.mark.slow
 def test_operations_and_leaders_are_recorded_for_each_run() -> None:
     factors: dict[str, Any] = {"network": "complete(n=3)", "commands": [1, 3]}
     result = sweep("servers", factors, record=["operations", "leaders"], seed=1)
@@ -160,6 +162,7 @@ def test_points_that_are_left_out_may_be_impossible(walk: Any) -> None:
     assert sweep(walk, {"length": [0, 1]}, where="length > 0").counts == {"ok": 1}
 
 
+@pytest.mark.slow
 def test_a_finished_sweep_is_only_read(walk: Any, tmp_path: Path, monkeypatch: Any) -> None:
     first = sweep(walk, FACTORS, replicates=2, out=tmp_path)
     monkeypatch.setattr(walk, "run_many", None)  # fails if any run starts

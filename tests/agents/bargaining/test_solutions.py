@@ -151,6 +151,7 @@ def test_all_at_once_is_each_by_itself(table: Table, floor: int) -> None:
     assert whole[1:] == one_by_one
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("parties", [2, 3, 5])
 def test_frontiers_of_many_outcomes(parties: int) -> None:
     table = np.random.default_rng(parties).random((1500, parties))
@@ -177,6 +178,7 @@ def test_sums_that_rounding_makes_equal() -> None:
 # ---------------------------------------------------------------- axioms
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=100)
 @given(tables(), st.integers(0, 5))
 def test_solutions_are_efficient_and_rational(table: Table, floor: int) -> None:
@@ -193,6 +195,7 @@ def test_solutions_are_efficient_and_rational(table: Table, floor: int) -> None:
     assert not dominated(table, table[utilitarian(table)])
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=100)
 @given(tables(), st.integers(0, 3))
 def test_solutions_maximise_what_defines_them(table: Table, floor: int) -> None:

@@ -25,6 +25,7 @@ def test_each_traitor_has_its_own_conduct_and_nobody_counts_them() -> None:
     assert (model.quotes(0), model.quotes(3)) == ({1: 7, 2: 7}, {1: -2, 2: -2})
 
 
+@pytest.mark.slow
 def test_batches_equal_single_runs() -> None:
     scenario = Averaging.Scenario(
         **given("random", "", "", "silent", "", "drift"), rule="median", max_steps=20

@@ -32,6 +32,7 @@ def test_plays_with_messages(chatter: Callable, transcript: Callable, letter: Ca
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("network", ["switching(of=star(n=5), parts=3)", "failing(of=star(n=5), p=0.6)"])
 def test_each_listener_keeps_its_lie_while_links_change(network):
     """The leaves hear only the hub, which spreads its lies evenly from 1 to 7."""
@@ -40,6 +41,7 @@ def test_each_listener_keeps_its_lie_while_links_change(network):
     assert model.opinions[1:] == pytest.approx([1, 3, 5, 7], abs=0.001)
 
 
+@pytest.mark.slow
 def test_listeners_keep_their_lies_after_other_runs_of_a_batch_have_ended():
     settings = {"network": "failing(of=complete(n=7), p=0.3)", "rule": "w-msr(f=1)", "max_steps": 150}
     result = accord.sweep("averaging", traitors=1, conduct="equivocating", replicates=4, seed=1, **settings)

@@ -75,6 +75,7 @@ def test_a_party_that_leads_again_crashes_again() -> None:
     assert model.simulation.states[hunted].memory.number >= 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "loses"), [("pbft", "memory"), ("pbft", "disk"), ("hotstuff", "disk")])
 def test_a_party_that_forgets_the_end_of_its_reign_does_not_crash_again(protocol: str, loses: str) -> None:
     conduct = f"hunting(recover=15, loses={loses})"

@@ -34,6 +34,7 @@ def chatty(request: dict[str, Any]) -> str:
     return " " if len(request["messages"]) == 2 else f"I think so. {any_valid(request)}"
 
 
+@pytest.mark.slow
 def test_released_answers_replay_without_a_server(talks: Path) -> None:
     shown = Result(talks).answers[["run", "answer", "reasoning", "outcome"]]
     assert shown.to_numpy().tolist() == json.loads(talks.with_name("answers.json").read_text())

@@ -29,6 +29,7 @@ def decide(prompts="third"):
     return move["n"], [(row["answer"], row["outcome"]) for row in usage.dialogue]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("first_reply", "text", "outcome"),
     [

@@ -70,6 +70,7 @@ def test_another_model_stops_a_sweep_and_its_continuation(server, tmp_path, work
     assert '"model": "second"' not in (tmp_path / "answers" / "packed.txt").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_wrong_and_shared_models_are_named(server, caplog):
     report(server, lambda _: "tiny")
     sweep("negotiation", {**GAME, "tactic": ["language-model(model=a)", "language-model(model=b)"]})

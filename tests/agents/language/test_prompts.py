@@ -42,6 +42,7 @@ def test_templates_and_facts_stay_text(tmp_path: Path) -> None:
     assert filled == "{reason.x} $5 $reason.upper()"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("as_factor", [True, False])
 def test_a_file_is_stored_with_the_results_and_printed(tmp_path: Path, as_factor: bool) -> None:
     (file := tmp_path / "mine.toml").write_text('[negotiation]\nquestion = "Be kind. $state"')
@@ -112,6 +113,7 @@ def test_a_trader_reads_the_quotes_that_stand_now() -> None:
     assert "together: 1." in after
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("institution", ["posted-prices", "first-price", "continuous-double-auction"])
 @pytest.mark.parametrize("network", [{}, {"network": "ring(n=22)"}])
 def test_buyers_read_the_ask_that_they_can_meet(institution: str, network: dict[str, str]) -> None:

@@ -97,6 +97,7 @@ def gemini(quota: str) -> dict[str, Any]:
     return {"details": [{"violations": [{"quotaId": f"GenerateRequests{quota}"}]}, {"retryDelay": "6.5s"}]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("status", "error", "retry_after", "expected"),
     [
@@ -213,6 +214,7 @@ def test_a_key_of_few_digits_stays_inside_a_longer_number(
     assert Server().answer(REQUEST)["text"] == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "key", ["4711", "sk-1234", "hunter2", "password", "anything1", "any-thing", "correct-horse-battery"]
 )

@@ -49,6 +49,7 @@ def test_the_formulas_of_kagel_and_levin() -> None:
     assert beliefs.bids(Format.ENGLISH, signals) == pytest.approx(signals)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("auction", [Format.FIRST_PRICE, Format.SECOND_PRICE])
 @pytest.mark.parametrize(("n", "high"), [(2, 100), (5, 100), (3, 40)])
 def test_no_bidder_gains_from_the_bid_of_another_signal(auction: Format, n: int, high: int) -> None:

@@ -110,6 +110,7 @@ def test_vectors() -> None:
     assert tree.consistency_proof(2, 5) == (NODE_2_3, LEAF_4)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", range(1, 42))
 def test_proofs_are_those_of_the_recursion(size: int) -> None:
     tree, entries = MerkleTree(ENTRIES), ENTRIES[:size]
@@ -134,6 +135,7 @@ def test_every_proof_is_verified(hashing: Hashing) -> None:
         )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hashing", HASHINGS, ids=str)
 def test_the_way_to_the_root_goes_by_the_hashes_of_ever_larger_parts(hashing: Hashing) -> None:
     for size in (1, 2, 7, 8, 41):

@@ -155,6 +155,7 @@ def test_two_orders_accuse_the_general_once(protocol: Protocol) -> None:
     assert effects[-1] == Decide(0, 3)
 
 
+@pytest.mark.slow
 @PROTOCOLS
 def test_the_order_of_arrival_within_a_round_does_not_matter(protocol: Protocol) -> None:
     messages = [chain(1, 0), chain(0, 0, 2), chain(0, 0, 1), chain(2, 0), chain(3, 0), chain(2, 0, 1, 2)]

@@ -113,6 +113,7 @@ def test_no_transfers_change_the_totals_or_make_debts(
             assert (results[place] == Result.SETTLED) == (results[place - 1] == Result.SETTLED)
 
 
+@pytest.mark.slow
 @settings(max_examples=25, deadline=None)
 @given(st.integers(0, 2**32), st.integers(1, 60), st.booleans())
 def test_many_transfers_at_once_have_the_results_of_single_ones(seed: int, most: int, broken: bool) -> None:

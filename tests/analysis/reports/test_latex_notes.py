@@ -31,6 +31,7 @@ def ledger():
     return accord.sweep("price-ledger", factors, mechanism="merkle", pairs=1, replicates=2, seed=1, workers=1)
 
 
+@pytest.mark.slow
 def test_the_comments_define_each_result_and_the_note_only_those_whose_heading_does_not(servers):
     latex = servers.latex("latency", "all_answered", "agreement", "served_share")
     comments = read_comments(latex)
@@ -68,6 +69,7 @@ def test_derived_columns_are_defined_but_the_note_omits_those_of_the_user():
     assert "Gain per buyer: gain of the first party" in comments
 
 
+@pytest.mark.slow
 def test_a_note_omits_neutral_values_and_the_comments_have_them(servers, ledger):
     latex = servers.latex("latency")
     assert (
@@ -86,6 +88,7 @@ def test_a_note_omits_neutral_values_and_the_comments_have_them(servers, ledger)
     )
 
 
+@pytest.mark.slow
 def test_levels_have_their_proper_names(servers):
     for across in (None, "traitors", "protocol"):
         latex = remove_comments(servers.latex("latency", across=across))
@@ -97,6 +100,7 @@ def test_levels_have_their_proper_names(servers):
     assert r"micro & MiCRO & raft \\" in typeset_table(levels, "Levels.", "levels")
 
 
+@pytest.mark.slow
 def test_the_comments_name_the_method_of_padded_intervals(ledger):
     method = (
         "the t interval after adding the values 0 and 1 (−1 and 1 for differences), each weighted by the squared "
@@ -123,6 +127,7 @@ def test_a_note_gives_the_reason_for_a_missing_interval(counts, reasons):
     ]
 
 
+@pytest.mark.slow
 def test_both_forms_of_a_summary_explain_missing_intervals(servers):
     for across in (None, "traitors"):
         assert "Entries without brackets did not vary." in read_note(servers.latex("asked", across=across))

@@ -103,6 +103,7 @@ def test_a_run_with_corrupted_agents_is_no_baseline():
     )
 
 
+@pytest.mark.slow
 def test_texts_name_only_the_conduct_that_acted(replaced, tmp_path):
     odd = write_odd(replaced, tmp_path).read_text()
     assert "### misreport" not in odd
@@ -115,6 +116,7 @@ def test_texts_name_only_the_conduct_that_acted(replaced, tmp_path):
     assert "report" not in latex + str(replaced.summary())
 
 
+@pytest.mark.slow
 def test_runs_without_moves_keep_their_conduct():
     result = accord.sweep(Town, {**SETTINGS, "traitors": 1, "successor": ["nobody", "at-once"]})
     words = " ".join(str(result.summary()).split())
@@ -166,11 +168,13 @@ def test_the_liars_can_be_the_baseline_of_honest_runs():
     assert (row["honest_gain"], row["traitor_gain"]) == pytest.approx((2, -3))
 
 
+@pytest.mark.slow
 def test_the_count_of_honest_agents_covers_only_the_runs_with_moves():
     result = accord.sweep(Town, {**SETTINGS, "traitors": 1, "successor": ["nobody", "same"]})
     assert f"{STAYED} in these runs," in " ".join(str(result.summary()).split())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("column", "difference"), [("honest_gain", -2), ("traitor_gain", 3), ("honest_gain_Poor", -3)]
 )

@@ -59,6 +59,7 @@ _OLD_LINE = (
 _THRESHOLD = "the fault threshold `f` follows the number of traitors"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "old_choices",
     [

@@ -49,12 +49,14 @@ def test_requested_results_continue_in_blocks_with_their_intervals(bluffs):
     assert max(map(len, lines)) <= 100
 
 
+@pytest.mark.slow
 def test_a_notebook_shows_one_column_for_each_result(bluffs):
     html = bluffs.summary()._repr_html_()
     assert html.count("<th>") == 2 + 7
     assert "<td>0.899 (0.862 to 0.936)</td>" in html
 
 
+@pytest.mark.slow
 def test_exports_stay_plain(bluffs):
     summary = bluffs.summary()
     assert summary.to_string() == pd.DataFrame(summary).to_string()
@@ -107,6 +109,7 @@ def test_counts_and_levels_survive_a_narrow_table():
     assert "Not shown: y (3 untested)" in legend[-1]
 
 
+@pytest.mark.slow
 def test_cautions_come_last_and_are_set_apart():
     result = accord.sweep("averaging", network=["ring(n=9)", "path(n=9)"], max_steps=2, workers=1)
     notes, cautions = str(result.summary()).split("\n\n")
@@ -151,11 +154,13 @@ def test_the_label_of_lies_says_that_it_counts_only_deals():
     assert find_result_title("lies", [*totals, "lies_of_deals"]) == "Lies"  # the user's own reporter
 
 
+@pytest.mark.slow
 def test_a_headline_without_values_takes_no_room(bluffs):
     assert "no value" not in str(bluffs.summary(against={"traitors": 0}))
     assert "no value" in str(bluffs.summary("traitor_gain", against={"traitors": 0}))
 
 
+@pytest.mark.slow
 def test_each_difference_keeps_its_interval():
     result = accord.sweep(
         "negotiation",

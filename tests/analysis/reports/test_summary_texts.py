@@ -42,6 +42,7 @@ def networks():
     )
 
 
+@pytest.mark.slow
 def test_a_summary_with_a_control_gives_the_call_for_paired_effects(shops):
     lines = str(shops.select(cost=14).summary("price")).splitlines()
     assert lines == [
@@ -116,6 +117,7 @@ def test_a_long_summary_prints_every_level(shops):
         assert "These are" not in str(summary)
 
 
+@pytest.mark.slow
 def test_pandas_decides_how_many_rows_are_printed():
     lines = str(accord.sweep(Shop, tax=range(7), cost=range(7), workers=1).summary("price")).splitlines()
     assert lines[49] == "6    6     24.0"

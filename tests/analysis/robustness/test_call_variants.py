@@ -63,6 +63,7 @@ def read_caption(result):
     return state_settings(result, result.runs).write().lower()
 
 
+@pytest.mark.slow
 def test_default_head_start_is_stated_and_varied():
     result = sweep(Town, **LIAR)
     assert "liars speak first (head_start=True)" in " ".join(str(result.summary()).split())
@@ -76,6 +77,7 @@ def test_default_head_start_is_stated_and_varied():
     assert sweep(Town, **LIAR).runs["honest_gain"].tolist() == [35, 35]  # the default is back
 
 
+@pytest.mark.slow
 def test_saved_folder_is_varied_by_two_workers(tmp_path, copied_workers):
     accord.sweep(Town, LIAR, max_steps=1, seed=1, out=tmp_path / "town")
     table = accord.Result.open(tmp_path / "town").robustness("honest_gain", replicates=3, workers=2)
@@ -92,6 +94,7 @@ def test_typed_head_start_is_stated_but_not_varied(typed, clause):
         result.robustness("honest_gain")
 
 
+@pytest.mark.slow
 def test_only_calls_that_omit_an_argument_change():
     result = sweep(Town, **LIAR, typed=[None, True])
     table = result.robustness("honest_gain", replicates=3)
@@ -99,11 +102,13 @@ def test_only_calls_that_omit_an_argument_change():
     assert table["after"].abs().tolist() == [20]
 
 
+@pytest.mark.slow
 def test_own_alternatives_leave_the_defaults_unvaried():
     table = sweep(Town, **LIAR).robustness("honest_gain", replicates=3, mechanism="merkle")
     assert table.attrs["notes"][-1] == "Not varied: spread(head_start=True), and all other settings."
 
 
+@pytest.mark.slow
 def test_settings_that_cannot_matter_are_left_out():
     result = sweep(Town, **LIAR | {"traitors": [0, 1], "conduct": ["silent", "extreme"]}, mechanism="quorum")
     for quiet in (result.select(traitors=0), result.select(conduct="silent")):
@@ -114,6 +119,7 @@ def test_settings_that_cannot_matter_are_left_out():
     assert "prices spread by" not in read_caption(result)  # the factor has its own clause
 
 
+@pytest.mark.slow
 def test_lies_that_bypass_a_partition_are_tried():
     result = sweep(Town, **LIAR, channel="partition(groups=[[2]], at=0, until=5)")
     assert "`lies_use_channel=True`" in describe_call_settings(result)[0]
@@ -121,6 +127,7 @@ def test_lies_that_bypass_a_partition_are_tried():
     assert table.loc["spread(lies_use_channel=False)", ["before", "after"]].tolist() == [15, 35]
 
 
+@pytest.mark.slow
 def test_defaults_of_bargain_give_the_results_of_typed_values():
     result = sweep(Bazaar)
     assert describe_call_settings(result) == [
@@ -147,6 +154,7 @@ def test_escrow_counts_if_agents_can_break_deals():
     assert rows.loc["bargain(escrow=False)", ["before", "after"]].tolist() == [55.5, 0]
 
 
+@pytest.mark.slow
 def test_swept_setting_is_left_to_its_factor():
     (sentence,) = describe_call_settings(sweep(Bazaar, deadline=[200, 1000]))
     assert "deadline" not in sentence

@@ -54,6 +54,7 @@ def test_a_numbered_role_is_named_and_tested(model, factors, role, is_shuffled):
     assert any(variant.parameter == "network" for variant in variants) == is_shuffled
 
 
+@pytest.mark.slow
 def test_a_swept_network_is_shuffled_as_in_a_second_sweep():
     factors = {**TRADE, "network.n": 6}
     result = sweep("negotiation", factors, network=["ring", "star"], replicates=20, seed=1)

@@ -37,6 +37,7 @@ def test_a_misspelt_alternative_is_refused(banks: Any) -> None:
         banks[7].robustness(**{"params.bank.fees": 5})
 
 
+@pytest.mark.slow
 def test_an_unused_key_is_identical() -> None:
     result = sweep(Bank, {"params.size": [1, 2]})
     table = result.robustness(replicates=3, **{"params.bank.unused": 5, "params.bank.rate": 2.001})
@@ -46,6 +47,7 @@ def test_an_unused_key_is_identical() -> None:
     assert text.endswith("Not varied: all other settings.")
 
 
+@pytest.mark.slow
 def test_only_the_new_caution_of_an_alternative_is_shown() -> None:
     class Audit(Bank):
         def __init__(self, last: int = 20, rng: Any = None) -> None:
@@ -110,6 +112,7 @@ def test_an_assumption_is_varied_if_one_of_its_parameters_is() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_only_the_users_own_alternatives_get_cautions() -> None:
     result = sweep("generals", network="complete(n=4)", protocol="flood-set", traitors=1, seed=1)
     declared = result.robustness(replicates=3)
@@ -129,6 +132,7 @@ def test_a_notebook_shows_the_printed_cells_and_notes() -> None:
     assert "after_low" in table[["after_low"]]._repr_html_()
 
 
+@pytest.mark.slow
 def test_an_unclear_row_asks_for_four_times_the_runs() -> None:
     table = sweep(Line, seed=[1, 2]).robustness(slope=9)
     assert read_text(table).endswith("To decide an unclear row, try a sweep with 8 seeds.")

@@ -237,6 +237,7 @@ def test_own_alternatives_in_an_own_model() -> None:
         result.robustness()
 
 
+@pytest.mark.slow
 def test_a_control_of_two_factors_is_compared() -> None:
     result = sweep(Line, x=4, slope=3, control={"x": 1, "slope": 2})
     check_finding(result.robustness(divisor=-2, replicates=3), "divisor=-2", "reverses", 10, -5)
@@ -269,6 +270,7 @@ def test_a_reopened_selection_with_graphs_and_a_class_stays_as_it_is(tmp_path: P
     assert read_files() == files
 
 
+@pytest.mark.slow
 def test_a_run_that_now_fails_is_refused_with_its_error(
     lines: Result, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -277,6 +279,7 @@ def test_a_run_that_now_fails_is_refused_with_its_error(
         lines.robustness(slope=3, replicates=3)
 
 
+@pytest.mark.slow
 def test_an_edit_that_changes_only_one_run_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     result = sweep(Line, seed=list(range(10)))
     monkeypatch.setattr(sys.modules[__name__], "RARE_BONUS", 1)
@@ -334,6 +337,7 @@ def test_durations_that_hit_the_limit_decide_nothing():
     assert "only lower bounds; too many runs lack a final value" in read_text(checks)
 
 
+@pytest.mark.slow
 def test_a_conduct_that_cannot_act_is_no_alternative():
     order = {"protocol": "oral-messages", "initial": "bits(p=1)", "placement": "spare-witnesses"}
     result = accord.sweep("generals", order, traitors=1, seed=1)
@@ -352,6 +356,7 @@ def test_the_users_conduct_leaves_the_control_honest():
     assert checks.after[0] == pytest.approx(expected)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "count"), [({"replicates": 3}, 20), ({"replicates": 21}, 21), ({"seed": [4, 5, 7, 8]}, 4)]
 )
@@ -369,6 +374,7 @@ def test_equal_weights_make_the_star_fast() -> None:
     assert table[["alternative", "verdict"]].to_numpy().tolist() == [['weights="uniform"', "reverses"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "arguments", [{"network": ["ring", "random-regular"]}, {"rule": "median"}, {"rule": "voter"}]
 )
@@ -401,6 +407,7 @@ class Patient(accord.General):
             self.decide(1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("network", "traitors", "expected"),
     [
@@ -432,6 +439,7 @@ def test_traitors_are_not_blamed_for_a_larger_quorum(traitors: list[int]) -> Non
     assert "unequal thresholds are not compared" in read_text(table)
 
 
+@pytest.mark.slow
 def test_only_thresholds_that_the_alternative_makes_unequal_prevent_a_comparison() -> None:
     result = sweep(
         "averaging", network="complete(n=5)", rule="w-msr(f=1)", traitors=[0, 1], max_steps=2, seed=1
@@ -451,6 +459,7 @@ def test_only_a_result_with_values_can_be_tested(markets: Result) -> None:
     assert trials._choose_column(markets, "") == "efficiency"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("count", "runs"), [(2, 2), (3, 6)])
 def test_one_replicate_checks_a_complete_sweep(markets: Result, count: int, runs: int) -> None:
     def run(plan: Any) -> Result:

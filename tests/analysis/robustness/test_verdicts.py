@@ -40,6 +40,7 @@ def judge(
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "verdict", "baseline"),
     [
@@ -69,6 +70,7 @@ def test_shares_have_a_fixed_smallest_effect_and_a_fall_does_not_hold() -> None:
     assert judge([1, 1], [1, [0] * 3 + [1] * 7], is_share=True).verdict == "unclear"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sign", [1, -1])
 @pytest.mark.parametrize(
     ("old", "new", "verdict"),

@@ -71,6 +71,7 @@ def test_times_of_failures_are_counted(name, note):
     assert describe_misleading_times(RUNS, name) == note
 
 
+@pytest.mark.slow
 def test_all_outputs_of_steps_count_the_runs_without_agreement():
     # on a ring, trimming one opinion on each side leaves the parties apart
     networks = ["complete(n=8)", "ring(n=8)"]
@@ -101,6 +102,7 @@ def test_a_stalled_quorum_is_not_a_fast_agreement():
     assert result.summary("rounds")["no_agreement"].tolist() == [0, 3]
 
 
+@pytest.mark.slow
 def test_a_blocked_protocol_is_counted_once():
     result = accord.sweep(
         "generals", network="ring(n=7)", traitors=[0, 1], conduct="silent", replicates=3, seed=1, workers=1

@@ -34,6 +34,7 @@ def test_levels_come_before_the_limit(results: dict) -> None:
         assert "star" in text
 
 
+@pytest.mark.slow
 def test_summaries_have_the_last_level_and_those_in_the_middle() -> None:
     factors = {
         "lie": ["balance", "minority", "random"],

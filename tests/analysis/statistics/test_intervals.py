@@ -117,6 +117,7 @@ def test_a_stratum_without_trials_leaves_nothing_to_say() -> None:
     assert np.isnan(combine_strata([8, 0], [10, 0], [0.5, 0.5])).all()
 
 
+@pytest.mark.slow
 def test_stratified_intervals_cover_what_they_promise() -> None:
     rng = np.random.default_rng(1)
     shares, weights = np.array([0.98, 0.6, 0.1]), np.array([0.6, 0.3, 0.1])

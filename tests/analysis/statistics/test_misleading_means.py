@@ -25,6 +25,7 @@ class Town(accord.Society):
         self.datacollector.collect(self)
 
 
+@pytest.mark.slow
 def test_tables_say_that_hubs_leave_the_honest_mean():
     factors = {"traitors": [0, 1], "placement": ["highest-degree", "random"], "conduct": ["bluff", "honest"]}
     result = accord.sweep("negotiation", factors | STAR)
@@ -41,6 +42,7 @@ def test_tables_say_that_hubs_leave_the_honest_mean():
         assert NOTE not in harmless.latex("honest_gain")
 
 
+@pytest.mark.slow
 def test_the_sentence_says_how_to_get_the_changes():
     result = accord.sweep("negotiation", STAR, traitors=[1, 2], placement="first", conduct="bluff")
     assert "add `traitors=0`" in result.summary().attrs["note"]
@@ -53,6 +55,7 @@ def test_a_model_without_changes_does_not_name_them():
     assert "honest_change" not in sentence
 
 
+@pytest.mark.slow
 def test_one_sentence_covers_the_honest_means_and_the_gain():
     result = accord.sweep(Town, traitors=[0, 1], conduct="honest", placement="last", max_steps=1)
     table = result.summary(against={"traitors": 0})
@@ -63,6 +66,7 @@ def test_one_sentence_covers_the_honest_means_and_the_gain():
     assert not describe_misleading_means(result.runs, ["wealth"])
 
 
+@pytest.mark.slow
 def test_the_placement_need_not_be_a_factor():
     by_default = accord.sweep(Town, traitors=[1, 2], conduct="honest", max_steps=1)
     assert NOTE in by_default.summary().attrs["note"]

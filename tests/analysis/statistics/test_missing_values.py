@@ -77,6 +77,7 @@ def test_failed_runs_are_not_missing_values():
     assert read_incomplete_outcomes(runs, ["price"]) == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "baselines", "is_cautioned"),
     [
@@ -185,6 +186,7 @@ def test_the_default_sweeps_over_traitors_have_no_such_caution(model):
     assert "unfair-comparison" not in [caution.kind for caution in result.cautions]
 
 
+@pytest.mark.slow
 def test_a_summary_and_a_table_give_the_reason_only_for_the_results_that_they_show():
     result = accord.sweep("negotiation", domain="trade", deadline=40, replicates=4, seed=1, workers=1)
     reason = "The means of price omit runs without a deal."

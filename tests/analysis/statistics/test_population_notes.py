@@ -68,6 +68,7 @@ def test_the_means_per_run_and_per_party_can_have_opposite_signs():
     assert buyers["change"].mean() == pytest.approx(16 / 7)
 
 
+@pytest.mark.slow
 def test_the_weights_are_stated_only_if_the_size_of_a_shown_group_varies():
     placements = ["random", "buyer", "first"]
     result = accord.sweep("negotiation", BLUFFS, traitors=[0, 3], placement=placements, replicates=4, seed=1)
@@ -88,6 +89,7 @@ def test_a_default_summary_does_not_state_the_weights():
     assert WEIGHTS not in flatten(printed) + build_short_summary(result)[1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("traitors", [{}, {"traitors": 1, "placement": "first", "conduct": "honest"}])
 def test_random_classes_vary_in_size(traitors):
     result = accord.sweep(Village, traitors, max_steps=1, replicates=4, seed=1)
@@ -101,6 +103,7 @@ def test_robustness_states_the_weights_of_an_alternative():
     assert WEIGHTS not in flatten(result.robustness("traitor_change_buyer", placement="first", replicates=6))
 
 
+@pytest.mark.slow
 def test_tables_name_the_agents_without_a_node_after_all_have_left(tmp_path):
     accord.sweep(
         Inns, guests=[0, 2], traitors=[0, 1], conduct="honest", do_leave=True, max_steps=4, out=tmp_path
@@ -125,6 +128,7 @@ def test_captions_name_the_agents_without_a_node_once():
     assert INCLUDED in result.plot("honest_wealth", x="step").caption
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("reporter", "do_leave", "gains"),
     [("gain", False, [7, 14, 21]), ("gain", True, [7, 14, 21]), ("wealth", False, [21])],
@@ -134,6 +138,7 @@ def test_the_parties_keep_the_gains_of_agents_without_a_node(reporter, do_leave,
     assert result.parties.query("party == 4 and step > 0")["gain"].dropna().tolist() == gains
 
 
+@pytest.mark.slow
 def test_welfare_does_not_depend_on_the_reporters_of_agents_without_a_node():
     result = accord.sweep(Inns, traitors=[0, 1], conduct="honest", max_steps=1, record=["parties"])
     assert pairs_of(result.runs, result.parties)["total"].tolist() == [4 * 3]

@@ -84,6 +84,7 @@ def test_a_client_that_never_had_a_quorum_causes_no_caution():
     assert list_quorum_cautions(result) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["servers", "registers"])
 def test_a_dead_cluster_counts_as_not_having_answered_all_commands(model):
     factors = {"network": "complete(n=3)", "traitors": [1, 2], "conduct": "crash(at=9)", "max_steps": 200}

@@ -235,6 +235,7 @@ def test_thieves_reach_the_bounds_without_a_quota(institution):
     assert banned["cheated"] == bounds(quorum, 2).cheated == 6
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("institution", INSTITUTIONS)
 def test_slanderers_reach_the_bound_on_bans(institution):
     rule, conduct = Accusers(q=3, quota=2), Scripted(((0, 1, 2, 3), (1, 0, 3, 2), (2, 2, 0, 1)), steals=False)

@@ -96,11 +96,13 @@ def repeat_run(plain, run):
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cases", CASE_RANGES)
 def test_the_plain_model_repeats_the_runs_of_accord(cases):
     compare_runs(cases, run_accord, repeat_run, load_plain_model("averaging"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", FAULTS)
 def test_a_planted_fault_is_caught(fault):
     faulty = load_plain_model("averaging", FAULTS[fault])

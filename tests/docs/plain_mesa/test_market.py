@@ -207,6 +207,7 @@ def test_a_planted_fault_is_caught(fault):
         compare_runs(QUICK_CASES, run_accord, repeat_run, faulty)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["speaker_draws", "price_draws"])
 def test_the_double_auctions_of_accord_draw_uniformly_like_the_plain_model(kind):
     """A replay accepts any possible speaker or random price. Correct code fails this test with probability 0.001."""

@@ -149,6 +149,7 @@ def repeat_run(plain, run):
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cases", CASE_RANGES)
 def test_the_plain_model_repeats_the_runs_of_accord(cases):
     compare_runs(cases, run_accord, repeat_run, load_plain_model("negotiation"))

@@ -141,6 +141,7 @@ def repeat_run(plain, run):
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cases", CASE_RANGES)
 def test_the_plain_model_repeats_the_runs_of_accord(cases):
     compare_runs(cases, run_accord, repeat_run, load_plain_model("price_ledger"))
@@ -153,6 +154,7 @@ def test_a_planted_fault_is_caught(fault):
         compare_runs(QUICK_CASES, run_accord, repeat_run, faulty)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cases", CASE_RANGES)
 def test_accord_stops_averaging_near_the_limiting_values(cases):
     """The manual promises a distance of about a hundredth of the tolerance, which is 1 % of the price."""

@@ -24,6 +24,7 @@ def test_a_model_is_short_and_imports_nothing_from_accord(name):
     assert not re.search(r"^\s*(from|import) (accord|\.)", source, re.MULTILINE)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", LAST_ROWS)
 def test_a_script_prints_the_table_of_its_sweep(name, capsys, monkeypatch):
     # mesa.batch_run would change how all later tests start their processes

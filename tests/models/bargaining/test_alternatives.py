@@ -208,6 +208,7 @@ def test_efficiency_compares_with_the_best_choice_of_partners():
     assert run("ring(n=5)").outcome()["realised_efficiency"] == 1  # two deals, and not two and a half
 
 
+@pytest.mark.slow
 def test_the_first_results_show_the_gain_of_each_side():
     factors = {"domain": "trade(value=70, cost=30)", "roles": {"0": "buyer", "*": "seller"}, "capacity": 1}
     factors |= {"network": ["star(n=2)", "star(n=4)"], "tactic": LINEAR, "rivals": LINEAR}
@@ -245,6 +246,7 @@ def test_a_copy_goes_on_like_the_original():
     assert twins[0].run().deals == twins[1].run().deals == model.run().deals
 
 
+@pytest.mark.slow
 def test_a_sweep_has_the_parameters_and_the_property(tmp_path):
     factors = PIE | {
         "network": "star(n=3)",

@@ -18,6 +18,7 @@ SHOP: dict[str, Any] = {"domain": TRADE, "network": "star(n=4)", "roles": "{0: s
 NAMES = ["price", "buyer_gain", "seller_gain"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("given", "hint"),
     [
@@ -103,6 +104,7 @@ def test_the_gain_of_a_side_is_that_of_its_traitor(tmp_path: Any) -> None:
         assert frame.loc[side, "traitor_gain"] == frame.loc[side, f"{side}_gain"]
 
 
+@pytest.mark.slow
 def test_only_trades_have_the_further_names() -> None:
     result = sweep("negotiation", domain=[TRADE, "pie"])
     frame = result.to_pandas()

@@ -32,6 +32,7 @@ def test_a_bluff_lowers_the_price_in_rubinsteins_game():
     assert lying.gains().tolist() == [80 - 48, 48 - 30]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("tactic", "discounting"),
     [(name, "all") for name in BUILT_IN] + [(name, "deals") for name in BUILT_IN if name != "equilibrium"],
@@ -66,6 +67,7 @@ def test_other_bluffs_raise_the_reservation_utility(discount, conduct):
     assert (table.profiles[0].reservation, table.profiles[0].best) == (16, 80)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("conduct", ["ring", "bluff(share=0.1) + ring", "misreport + ring"])
 @pytest.mark.parametrize(
     ("single", "limit", "side", "members", "gain"),
@@ -81,6 +83,7 @@ def test_a_ring_sends_its_best_member_in_any_order(conduct, single, limit, side,
         assert model.run().gains().sum() == pytest.approx(gain)
 
 
+@pytest.mark.slow
 def test_a_party_that_leaves_because_of_its_claim_is_not_caught_like_a_silent_one():
     settings = {"network": "ring(n=6)", "capacity": 1, "traitors": 2, "deadline": 20}
     rings = [Negotiation(**settings, conduct="ring", rng=seed).run() for seed in range(6)]

@@ -89,6 +89,7 @@ def test_one_unlucky_run_causes_no_caution(deadlocks: int, cautions: int) -> Non
     assert len(Negotiation.list_outcome_cautions(pd.DataFrame(failed + agreed))) == cautions
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("factors", "first"),
     [
@@ -107,6 +108,7 @@ SEALED = {"domain": "trade(value=80, cost=30)", "procedure": "sealed-offers"}
 BIDDERS = {"tactic": "chatterjee-samuelson", "rivals": "chatterjee-samuelson"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "factors",
     [

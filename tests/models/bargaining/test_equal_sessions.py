@@ -9,6 +9,7 @@ from accord.models.catalogue import negotiation
 pytestmark = pytest.mark.quick
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "settings",
     [

@@ -59,6 +59,7 @@ def test_a_western_file_may_claim_to_be_utf8(tmp_path: Path) -> None:
     assert parsed(file).attributes == {"b": "Zoë"}
 
 
+@pytest.mark.slow
 def test_nesting_is_harmless(tmp_path: Path) -> None:
     file = tmp_path / "deep.xml"
     file.write_text("<a>" * 50_000 + "</a>" * 50_000)

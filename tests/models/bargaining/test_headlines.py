@@ -25,6 +25,7 @@ def test_a_fixed_outside_option_keeps_the_usual_results():
     assert find_headlines(result).names[0] == "realised_efficiency"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("discounts", "is_said"), [([1.0, (0.5, 0.9)], True), ([0.9], True), ([1.0], False)])
 def test_a_summary_says_that_the_default_tactic_ignores_discounting(discounts, is_said):
     result = sweep("negotiation", {"domain.discount": discounts}, seed=1)

@@ -9,6 +9,7 @@ pytestmark = pytest.mark.quick
 RATIONAL = {"tactic": "equilibrium", "rivals": "equilibrium", "information": "complete"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("first", "second"), [(0.3, 0.6), (0.9, 0.9), (0.99, 0.99), (0.99, 0.9), (0.8, 1)])
 @pytest.mark.parametrize(("domain", "gain"), [("pie(size=24)", 24), ("trade(value=80, cost=30)", 50)])
 def test_split_is_rubinsteins(domain, gain, first, second):
@@ -55,6 +56,7 @@ def test_deadline_is_late_if_a_deal_may_be_impossible(settings):
     assert Negotiation.Scenario(**settings, **RATIONAL, deadline=None).deadline is None
 
 
+@pytest.mark.slow
 def test_runs_without_a_possible_deal_are_not_cut():
     result = accord.sweep("negotiation", domain="trade(discount=0.8)", **RATIONAL, replicates=8, seed=1)
     assert set(result.runs["ended"]) == {"agreed", "deadline"}

@@ -119,6 +119,7 @@ class Reporting(Negotiator):
         return "accept" if turn.offer else {"price": 44}
 
 
+@pytest.mark.slow
 def test_a_reporter_keeps_the_name_of_an_issue():
     result = sweep(
         "negotiation", {"domain": "trade(value=80, cost=30)", "tactic": Reporting, "rivals": Reporting}

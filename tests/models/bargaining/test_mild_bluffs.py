@@ -22,11 +22,13 @@ def test_a_bluff_that_changes_no_gain_gets_a_caution_for_its_settings():
     assert not list_mild_cautions(result.select(procedure="alternating-offers"))
 
 
+@pytest.mark.slow
 def test_the_advised_bluff_changes_the_gains():
     runs = sweep("negotiation", MEDIATION, conduct="bluff(share=0.8)", replicates=10).runs
     assert runs["traitor_change"].min() < 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "replicates"),
     [

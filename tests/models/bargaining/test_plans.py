@@ -60,6 +60,7 @@ def asked(monkeypatch):
     return sessions
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("break_off", [0, 0.07])
 @pytest.mark.parametrize(
     "settings",

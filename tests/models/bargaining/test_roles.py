@@ -169,6 +169,7 @@ def test_invalid_roles_are_refused_before_a_run(settings: dict[str, Any], messag
         Negotiation.Scenario(**{"domain": "trade", **settings})
 
 
+@pytest.mark.slow
 def test_sweeps_and_replays_keep_roles_and_limits(tmp_path: Path) -> None:
     PEOPLE.to_csv(tmp_path / "people.csv", index=False)
     roles = ["attribute(name=role)", {"bob": "buyer", "*": "seller"}]

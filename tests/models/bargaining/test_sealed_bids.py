@@ -39,6 +39,7 @@ def test_the_weight_is_that_of_the_buyer_if_the_seller_comes_first() -> None:
     assert offers(domain=bargain, procedure="sealed-offers(k=0.75)", tactic=PLAY, rivals=PLAY) == [44, 63]
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*does not play the equilibrium")
 @pytest.mark.parametrize(("text", "bid"), [(PLAY, 39), (f"{PLAY}(k=0.5)", 55)])
 def test_the_tactic_of_a_scenario_is_the_given_one(text: str, bid: int) -> None:

@@ -35,6 +35,7 @@ def totals(deals: dict, gains: list) -> np.ndarray:
     return total
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("has_ties", [False, True])
 def test_the_result_is_stable_and_without_ties_the_best_one_for_the_proposers(has_ties: bool) -> None:
     rng = np.random.default_rng(1)
@@ -108,6 +109,7 @@ def test_random_marriages_equal_those_of_the_textbook_algorithm() -> None:
         assert {pair[::-1] for pair in second} == gale_shapley(likes[1].T, likes[0].T)
 
 
+@pytest.mark.slow
 def test_proposing_buyers_get_their_best_point_of_the_core() -> None:
     """The error is at most one step of the prices for each party of the smaller side."""
     rng, prices = np.random.default_rng(1), np.arange(101.0)

@@ -123,6 +123,7 @@ def test_w_msr_stays_put_on_opposite_faces_of_the_cube() -> None:
     assert model.verdict["validity"].vacuous
 
 
+@pytest.mark.slow
 def test_linear_averaging_follows_the_same_traitor_anywhere() -> None:
     model = Averaging(
         network="complete(n=5)", traitors=1, conduct="drift(rate=1, swing=100)", max_steps=300, rng=1

@@ -221,6 +221,7 @@ def test_parties_frame() -> None:
     assert frame["messages"].tolist()[3] == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("settings", "distinct"),
     [

@@ -52,6 +52,7 @@ def test_a_breached_deal_is_no_trade() -> None:
 # Properties -------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=20)
 @given(st.integers(0, 1000), st.sampled_from([None, "ring(n=12)", "star(n=12)"]))
 def test_gains_and_dues_are_those_of_the_seats(seed: int, network: str | None) -> None:

@@ -36,6 +36,7 @@ def run(**given: Any) -> Negotiation:
 # Known answers -------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("one", "other"), [(0.9, 0.8), (0.8, 0.9), (0.9, 0.9), (0.5, 0.5)])
 def test_equilibrium_play_gives_rubinsteins_share(one: float, other: float) -> None:
     # each rounding to the grid of 1e-5 moves the fixed point by less than 1 / (1 - d1 d2) steps
@@ -48,6 +49,7 @@ def test_equilibrium_play_gives_rubinsteins_share(one: float, other: float) -> N
     assert (outcome["round"], outcome["ended"]) == (0, "agreed")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("deadline", [1, 2, 3, 4, 10])
 def test_a_deadline_gives_stahls_share(deadline: int) -> None:
     model = run(
@@ -242,6 +244,7 @@ def test_nobody_gets_less_than_its_reservation_value(seed: int, tactic: str) -> 
     assert outcome["rival_utility"] >= 0.3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tactic", ["micro", "tit-for-tat", "random", LINEAR, "stubborn"])
 def test_no_deal_is_better_than_a_late_deal_for_nobody(tactic: str) -> None:
     domain = "random(levels=4, reservation=0.3, discount=0.9)"

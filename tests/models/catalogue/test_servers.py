@@ -497,6 +497,7 @@ def restarted(protocol: str, kind: type[Planted] = Planted, n: int = 4) -> Serve
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "n"), [("raft", 3), ("hotstuff", 4)])
 def test_state_that_is_lost_in_a_restart_splits_the_ledger(protocol: str, n: int) -> None:
     assert restarted(protocol, n=n).verdict.violated == ()

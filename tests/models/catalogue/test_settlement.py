@@ -29,6 +29,7 @@ def run(**parameters: Any) -> Settlement:
 # Without traitors -------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "valuation", ["smith", "gode-sunder(market=5)", "cliff(kind=flat-supply)", "uniform"]
 )

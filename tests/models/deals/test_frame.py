@@ -39,6 +39,7 @@ def test_a_deal_has_the_step_in_which_it_appears(name: str) -> None:
     assert frame["order"].tolist() == [*range(len(steps))]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", DEALING)
 def test_a_sweep_has_the_deals_of_single_runs(name: str) -> None:
     deals = sweep(name, {"max_steps": 120}, replicates=2, seed=3, record=["deals"]).deals

@@ -63,11 +63,13 @@ def test_a_silent_buyer_helps_the_other_buyer_and_harms_the_sellers():
     )
 
 
+@pytest.mark.slow
 def test_worst_chooses_the_agent_whose_lie_does_harm_and_not_the_best_earner():
     runs = sweep(Town, TOWN, placement="worst(draws=40)", traitors=[0, 1], seed=1, workers=1).runs
     assert runs.loc[1, ["traitor_nodes", "honest_change", "traitor_change"]].tolist() == ["3", -5, 0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "settings"),
     [

@@ -30,11 +30,13 @@ def test_default_traitors_bluff(model_class):
     assert default != model_class(rng=1).run().gains().tolist()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["market", "negotiation"])
 def test_default_traitors_get_no_caution(model):
     assert not accord.sweep(model, traitors=[0, 1, 2], replicates=3, seed=1).cautions
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model_class", "settings", "roles"),
     [
@@ -61,6 +63,7 @@ def test_either_of_two_parties_can_be_the_traitor():
     assert collect_traitor_roles(Negotiation, **pair) == {"buyer", "seller"}
 
 
+@pytest.mark.slow
 def test_all_conducts_have_the_same_traitors():
     conducts = ["honest", "bluff", "ring", "shill", "breach"]
     runs = accord.sweep("market", AUCTION, conduct=conducts, traitors=2, replicates=10, seed=1).runs

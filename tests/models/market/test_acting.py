@@ -274,6 +274,7 @@ def test_copies_workers_and_replays_give_equal_deals():
     assert set(result.parties["mood"].dropna()) == {"calm"}
 
 
+@pytest.mark.slow
 def test_the_mean_of_a_reporter_among_honest_traders_is_a_result():
     runs = accord.sweep("market", {"trader": Shader, "traitors": [0, 4]}, replicates=2, progress=False).runs
     assert runs["total"].tolist() == pytest.approx(runs["honest_gain"].tolist())

@@ -31,6 +31,7 @@ class ListeningMind:
         self.speakers[-1].add(shout.party)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("conduct", ["breach", "breach(rename=9)"])
 @pytest.mark.parametrize("institution", ["continuous-double-auction", "posted-prices"])
 def test_nobody_hears_a_trader_after_its_ban(conduct, institution):

@@ -39,6 +39,7 @@ def thefts(model):
     return deals["period"][deals["broken_by"] != ""].tolist()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("institution", INSTITUTIONS)
 @pytest.mark.parametrize(("rule", "cheated", "banned"), [("none", 40, 0), ("own", 5, 0), ("accusers", 3, 1)])
 def test_a_thief_steals_until_the_rule_stops_it(institution, rule, cheated, banned):
@@ -326,6 +327,7 @@ def test_a_refusal_after_a_deal_with_a_blameless_partner_is_no_ban():
     assert market(reputation=Once(), periods=6).run().outcome()["banned_honest"] == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("conduct", ["slander + breach(p=0.3)", "breach(rename=0)"])
 @pytest.mark.parametrize(
     "rule", [Own(), Accusers(q=2), Accusers(q=2, record=False), Accusers(q=1, forget=2)], ids=str

@@ -66,6 +66,7 @@ def test_settings_with_an_effect_are_not_named(settings: dict[str, Any]) -> None
     assert Market.Scenario(**settings).idle_settings() == []
 
 
+@pytest.mark.slow
 def test_a_sweep_accepts_a_fixed_setting_that_some_point_uses() -> None:
     both = {"institution": ["call-auction", "continuous-double-auction"], "periods": 1}
     accord.sweep("market", {**both, "shouts": 20})

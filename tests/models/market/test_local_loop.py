@@ -64,6 +64,7 @@ def assert_loop_equals_steps(monkeypatch, **settings):
     assert fast.recorded() == plain.recorded()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("clear", [True, False])
 @pytest.mark.parametrize(
     ("trader", "sellers"),
@@ -76,6 +77,7 @@ def test_traders_on_a_network(monkeypatch, trader, sellers, clear):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("network", [None, NETWORK])
 @pytest.mark.parametrize(
     "conduct",
@@ -86,6 +88,7 @@ def test_zip_traders_with_liars(monkeypatch, conduct, network):
     assert_loop_equals_steps(monkeypatch, trader="zip", traitors=3, conduct=conduct, network=network)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "settings",
     [

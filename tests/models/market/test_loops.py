@@ -34,6 +34,7 @@ def played(monkeypatch: pytest.MonkeyPatch, *, fast: bool, **parameters: Any) ->
     return Market(**(settings | parameters), rng=1, record=["steps", "parties"]).run()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("clear", [True, False])
 @pytest.mark.parametrize(
     ("trader", "sellers"),
@@ -94,6 +95,7 @@ def test_long_blocks_give_the_turns_of_a_finished_trader_to_others(monkeypatch: 
     assert plain.session.shouted == fast.session.shouted
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("trader", ["zero-intelligence", "zip"])
 @pytest.mark.parametrize("escrow", [True, False])
 @pytest.mark.parametrize("conduct", ["breach(p=0.7)", "bluff(share=0.2) + breach(p=0.7)"])
@@ -134,6 +136,7 @@ class Generous(Truthful):
         return np.where(asked.buys, asked.high, asked.low)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "parameters",
     [

@@ -52,6 +52,7 @@ def sorted_anew(shouts: list[tuple[int, float]], *, clear: bool) -> list[tuple[i
     return meetings
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=200)
 @given(orders, st.booleans())
 def test_price_time_priority(shouts: list[tuple[int, float]], clear: bool) -> None:

@@ -138,6 +138,7 @@ class Counting(Truthful):
             TOLD.append(sum(type(each) is Deal for each in gc.get_objects()))
 
 
+@pytest.mark.slow
 def test_a_sweep_keeps_only_the_latest_stretch(monkeypatch: pytest.MonkeyPatch) -> None:
     stretches_of(10, monkeypatch)
     gc.collect()

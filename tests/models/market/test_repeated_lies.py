@@ -29,6 +29,7 @@ def count_composed_lies(conduct):
     return falsify.call_count
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "conduct", [*QUOTING, "crash(at=2) + colluding", "equivocating + crash(at=2)", "bluff + stubborn"]
 )

@@ -53,6 +53,7 @@ def test_accidents_have_their_probability_and_change_no_quote():
     assert clumsy.outcome()["mishaps"] == pytest.approx(0.1 * chances, abs=4 * np.sqrt(0.09 * chances))
 
 
+@pytest.mark.slow
 def test_sweeps_do_not_lose_accidents_in_a_batch():
     runs = accord.sweep("market", {"accidents": 0.2}, replicates=40, record=[], progress=False).runs
     assert (runs["mishaps"] > 0).all()

@@ -46,6 +46,7 @@ def people(number=2, kind=Person):
     return [kind(model) for _ in range(number)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tactic", ["time-dependent", "time-dependent(beta=3)", "tit-for-tat", "micro"])
 @pytest.mark.parametrize("conduct", [None, "bluff", "misreport", "stubborn", "breach"])
 @pytest.mark.parametrize("liar", [0, 1])

@@ -57,6 +57,7 @@ def clear(town):
     return [sale.price for sale in accord.clear({town.at[0]: 10}, {town.at[1]: 4})]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("says", [None, Says(news=(0, 10))])
 @pytest.mark.parametrize(
     ("conduct", "said", "cleared", "trades_like"),

@@ -45,6 +45,7 @@ def test_one_more_traitor_of_a_class_moves_no_other(placement):
         assert set() < one < two < three == {7, 8, 9}
 
 
+@pytest.mark.slow
 def test_a_sweep_and_its_replay_have_the_same_random_traitors():
     factors = {"traitors": [0, 2], "placement": "among(Clerk)", "conduct": "honest"}
     result = accord.sweep(Firm, factors, max_steps=1, replicates=12, seed=1, workers=1)
@@ -110,6 +111,7 @@ def test_the_constructor_can_define_the_class():
     assert result.runs["traitor_nodes"].tolist() == ["3"]
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*did not act")
 def test_a_control_and_the_table_of_nodes_have_the_same_traitors():
     factors = {"traitors": 1, "placement": "among(Clerk)", "conduct": "silent", "max_steps": 1}

@@ -25,6 +25,7 @@ def place(placement, graph, traitors, seed=0):
     ].tolist()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("directed", [False, True])
 @pytest.mark.parametrize("seed", range(12))
 def test_cuts_between_any_two_nodes_are_smallest(seed, directed):

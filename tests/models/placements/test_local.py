@@ -78,6 +78,7 @@ def measure_false_share(conduct, traitors, most, seed):
     return model.run().outcome()["false_share"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("conduct", ["forging", "equivocating", "colluding", "random"])
 def test_a_quorum_of_two_records_no_false_price_if_nobody_hears_two_traitors(conduct):
     """Pelc and Peleg (2005)."""

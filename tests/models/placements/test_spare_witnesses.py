@@ -54,6 +54,7 @@ def test_the_next_node_replaces_the_sender(model):
     assert model(traitors=1, placement="spare-witnesses(of=first)", rng=1).traitors.tolist() == [1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "placement",
     ["spare-witnesses", "spare-witnesses(of=worst(draws=2))", "worst(draws=2, of=spare-witnesses)"],

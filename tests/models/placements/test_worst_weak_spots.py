@@ -33,6 +33,7 @@ def tried(monkeypatch):
     return nodes_by_trial
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "settings"),
     [
@@ -53,6 +54,7 @@ def test_averaging_has_the_bridge_and_the_hub_among_its_candidates():
     assert {7, 10} < {setting.traitors.item() for setting in draw_initial_settings(scenario, Seed(1))}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mechanism", ["quorum", "signed-quorum", "merkle"])
 @pytest.mark.parametrize("form", ["{}", "spare-witnesses(of={})"])
 @pytest.mark.parametrize("seed", range(3))

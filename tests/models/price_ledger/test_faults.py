@@ -24,6 +24,7 @@ def run(rng=1, **settings):
     return PriceLedger(**settings, rng=rng).run()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mechanism", mechanisms)
 @pytest.mark.parametrize(
     ("one", "other"),
@@ -77,6 +78,7 @@ def test_a_run_waits_for_the_messages_under_way(faults, last_round):
     assert (outcome["true_share"], outcome["rounds"]) == (1, last_round)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "faults",
     [

@@ -97,6 +97,7 @@ def test_trimmed_opinions_can_miss_the_true_price_without_traitors():
     assert model.ledger(1) == tuple(model.guesses[1])
 
 
+@pytest.mark.slow
 @adversaries
 def test_a_quorum_records_no_false_price_with_fewer_traitors_than_its_size(seed, conduct):
     size = 2 + seed % 2

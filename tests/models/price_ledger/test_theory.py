@@ -73,6 +73,7 @@ def percolation(graph, active, size, learners):
     return active & learners
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [1, 2, 3])
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_quorum_spreads_by_bootstrap_percolation(seed, size):
@@ -82,6 +83,7 @@ def test_a_quorum_spreads_by_bootstrap_percolation(seed, size):
     assert_ledgers(model, {node: 1.0 if node in reached else None for node in learners})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("head_start", [True, False])
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_true_and_the_false_price_percolate_in_competition(seed, head_start):

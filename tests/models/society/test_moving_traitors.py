@@ -65,6 +65,7 @@ def list_deeds(town):
     return [hear(town), spread(town), bargain(town), clear(town)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "conduct",
     [

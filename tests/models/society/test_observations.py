@@ -92,6 +92,7 @@ def test_the_hub_records_a_trimmed_mean(both_paths, lie, trim, entry):
     assert list_entries(society, f"signed-median(trim={trim})", PANEL, [6, 7])[0] == entry
 
 
+@pytest.mark.slow
 def test_four_liars_move_the_median_to_the_seventh_of_nine_observations(both_paths):
     """This order statistic is 45 + 10 Beta(7, 3). Correct code fails for fewer than one seed in 1,000."""
     liars = range(10, 14)
@@ -132,6 +133,7 @@ def test_a_late_lie_revises_a_full_ledger():
     assert list_entries(society, "signed-median", PANEL, [6, 7], lies_use_channel=True)[0] == 59
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "mechanism", ["averaging", "quorum(size=1)", "signed-quorum", "signed-median", Follower]
 )

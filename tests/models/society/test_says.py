@@ -144,6 +144,7 @@ def test_only_a_range_in_use_causes_a_warning():
         leave_range("extreme")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("conduct", "idle"),
     [(Rogue, {"calls_step": False}), ("random", {"asked": 9}), ("random", {"topic": "label"})],
@@ -223,6 +224,7 @@ def test_a_society_without_source_code_keeps_its_own_names(start):
     assert (society.channel, society.spread, society.lost) == ("radio", 3, 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("duplicate", [copy.deepcopy, lambda model: pickle.loads(pickle.dumps(model))])
 @pytest.mark.parametrize("from_agent", [False, True])
 def test_a_large_society_can_be_copied(duplicate, from_agent):

@@ -115,6 +115,7 @@ def test_incentives_and_liars_are_those_of_a_negotiation() -> None:
     assert not {"caught", "honest_due", "traitor_due", "surplus"} & {*own.runs, *measures["liars"].of(own)}
 
 
+@pytest.mark.slow
 def test_lies_are_those_of_averaging() -> None:
     lies = ["stubborn", "extreme", "drift", "equivocating", "colluding", "plausible", "silent", "honest"]
     shared = {"network": "barabasi-albert(n=12, m=2)", "traitors": 2, "conduct": lies, "max_steps": 5}
@@ -158,6 +159,7 @@ def test_the_largest_group_of_holme_and_newman(phi: float, largest: float, error
     assert np.mean(sizes) == pytest.approx(largest, abs=error)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rule", "shares"),
     [
@@ -331,6 +333,7 @@ def test_agents_know_their_node_in_their_constructor() -> None:
     society.at[0].clerk.remove()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("source", ["parties", "network"])
 def test_conducts_by_role(source: str, caplog: pytest.LogCaptureFixture) -> None:
     roles = {"ann": "supplier", "bob": "shop", "cy": None, "dee": "supplier", "eve": "supplier"}
@@ -400,6 +403,7 @@ def test_a_reporter_named_gain_counts_only_if_it_reports_the_gain(factor: int, g
     assert parties.get("gain_reported", parties["gain"]).tolist() == [factor, 2 * factor]
 
 
+@pytest.mark.slow
 def test_a_file_with_names_and_weights(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     (file := tmp_path / "links.csv").write_text("source,target,weight\nann,bob,2\nbob,eve,5\n")
     result = sweep(Bazaar, {"network": str(file), "conduct": {"eve": "bluff(share=0.6)"}})
@@ -454,6 +458,7 @@ def test_refusals_come_before_the_first_run(model: Any, factors: dict[str, Any],
         accord.sweep(model, factors, progress=False)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("model", "fault"), [(Dropping, "drops"), (Changing, "changes")])
 def test_a_society_that_alters_a_setting_fails_in_its_first_run(model: Any, fault: str) -> None:
     run = accord.sweep(model, {"traitors": 3}, progress=False).runs.iloc[0]
@@ -484,12 +489,14 @@ def test_settings_without_effect_cause_a_warning(factors: dict[str, Any], messag
         sweep(Means, {"traitors": 1, **factors})
 
 
+@pytest.mark.slow
 def test_the_headlines_are_the_gains_or_else_the_reporters() -> None:
     bluffs = sweep(Bazaar, {"traitors": 1, "conduct": "bluff"})
     assert find_headlines(bluffs).names[:3] == ("honest_gain", "traitor_gain", "contracts")
     assert find_headlines(sweep(Means, {"traitors": 1, "conduct": "stubborn"})).names == ("mean",)
 
 
+@pytest.mark.slow
 def test_a_class_without_source_code_keeps_its_defaults() -> None:
     names: dict[str, Any] = {"Naming": Naming}
     exec("class Own(Naming):\n def __init__(self, **settings): super().__init__(**settings)", names)

@@ -85,6 +85,7 @@ def both_paths(request, monkeypatch):
         monkeypatch.setattr(playing, "can_use_array_rounds", lambda _: False)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("mechanism", "conduct", "cap", "blank", "worth", "welfare", "sellers"),
     [

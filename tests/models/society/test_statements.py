@@ -229,6 +229,7 @@ def test_code_of_the_user_runs_once(mechanism, channel):
     assert not CALLS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mechanism", list(mechanisms))
 @pytest.mark.parametrize("channel", [None, "loss(p=0.3) + uniform(low=1, high=3) + duplication(p=0.2)"])
 def test_later_question_gives_the_statements_of_that_call(monkeypatch, mechanism, channel):

@@ -37,6 +37,7 @@ def play(
     ).run()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("discounts", PAIRS)
 @pytest.mark.parametrize("deadline", [None, 1, 2, 3, 4, 10, 100, 100_000])
 def test_immediate_agreement_on_what_theory_says(
@@ -89,6 +90,7 @@ def test_no_deal_counts_with_the_risk() -> None:
     assert deal.outcome / 1000 == pytest.approx(1 - (0.5 * 0.4 + 0.5 * 0.5 * 1), abs=0.002)
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=40)
 @given(
     st.integers(1, 300),
@@ -131,6 +133,7 @@ def test_outside_options_bind_only_where_they_are_better_than_waiting() -> None:
     assert play((0.9, 0.9), None, (0, 0.6)).deals[0].outcome / STEPS == pytest.approx(0.4, abs=1 / STEPS)
 
 
+@pytest.mark.slow
 def test_where_nothing_suits_both_there_is_no_deal() -> None:
     for deadline in (1, 2, 7):
         hasty, patient = (play(discounts, deadline, (0.6, 0.6)) for discounts in ((0.9, 0.9), (1, 1)))

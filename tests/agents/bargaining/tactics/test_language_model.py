@@ -56,6 +56,7 @@ def test_an_invalid_answer_goes_back_with_its_reason() -> None:
     assert model.outcome()["ended"] == "left"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("party", ["tactic", "rivals"])
 @pytest.mark.parametrize("procedure", ["alternating-offers", "monotonic-concession", "sealed-offers"])
 def test_after_all_tries_the_session_is_invalid(procedure: str, party: str) -> None:
@@ -76,6 +77,7 @@ def test_a_model_can_accept_a_bad_deal() -> None:
     assert (model.outcome()["deal"], model.verdict.violated) == ("share=10.0", ("validity",))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("procedure", ["monotonic-concession", "sealed-offers"])
 @pytest.mark.parametrize("first", [offer(9, "Secret."), LEAVE, "?"])
 def test_simultaneous_moves_are_hidden(procedure: str, first: str) -> None:

@@ -100,6 +100,7 @@ def test_against_itself_it_halves_a_pie_and_against_a_hardliner_it_waits() -> No
     assert set(model.tables[0].mine[0]) == {10, 9}  # for the one offer that it heard
 
 
+@pytest.mark.slow
 def test_against_itself_it_ends_on_the_frontier_or_next_to_it() -> None:
     for seed in range(20):
         model = Negotiation(tactic="micro", rivals="micro", deadline=None, max_steps=3000, rng=seed).run()

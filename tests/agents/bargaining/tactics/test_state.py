@@ -63,6 +63,7 @@ def test_parties_and_runs_share_a_tactic_but_no_state(procedure: str, discountin
     assert Counting(accept="constant(level=1)") == SHARED
 
 
+@pytest.mark.slow
 def test_runs_of_a_sweep_are_equal_to_single_runs_and_replays() -> None:
     factors = {**PIE, "procedure": ["single-text", "alternating-offers"], "tactic": SHARED, "rivals": SHARED}
     result = accord.sweep("negotiation", factors, replicates=2, seed=1)

@@ -119,6 +119,7 @@ def test_with_a_trade_off_it_offers_what_the_rival_has_asked_for(see: Callable[.
     assert tactic.bid(see([3], round=0)) == 10
 
 
+@pytest.mark.slow
 def test_trading_off_finds_better_deals_for_both() -> None:
     # 20 paired draws, every table with a deal; sign test: 15 or more of 20 by chance has p = 0.02
     def welfare(trade_off: float) -> list[float]:

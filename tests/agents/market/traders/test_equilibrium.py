@@ -57,6 +57,7 @@ def test_a_cost_between_two_ticks_is_a_reserve_price_that_bidders_meet() -> None
         )
 
 
+@pytest.mark.slow
 def test_naive_winners_are_cursed() -> None:
     # Kagel and Levin 1986
     models = auctions(100, valuation="common-values", institution="first-price", trader="truthful")

@@ -33,6 +33,7 @@ def truth(request: dict[str, Any]) -> str:
     return f'{{"prices": [{limits}]}}'
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("network", [None, "complete(n=4)"])
 def test_true_prices_give_the_deals_of_truthful_traders(network: str | None) -> None:
     market = {

@@ -67,6 +67,7 @@ def test_a_single_learner_finds_the_best_price_as_in_a_bandit() -> None:
     assert last_prices("posted-prices", (13,), 0, trader="truthful", sellers=QUICK) == {13}
 
 
+@pytest.mark.slow
 def test_the_highest_bid_is_dominant_in_a_second_price_auction() -> None:
     schedules = Schedules(values=((20,), (20,)), costs=((0,),), low=0, high=20)
     market = Market(

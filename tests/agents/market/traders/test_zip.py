@@ -131,6 +131,7 @@ def test_only_parties_that_hear_a_quote_learn() -> None:
     assert (named(learner) != before).tolist() == [True, True, False, False]
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=50)
 @given(
     st.lists(st.tuples(st.integers(0, 3), st.integers(0, 200), st.booleans()), max_size=30),
@@ -157,6 +158,7 @@ def learned(hear, memory, luck, party, bid, prices, taken, hearers, limits):  # 
     return hear(memory, luck, party, bid, prices, taken, hearers, limits)
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not is_fast(), reason="numba is not installed")
 @settings(deadline=None, max_examples=30)  # the first example waits for the compiler
 @given(st.integers(0, 2**32))

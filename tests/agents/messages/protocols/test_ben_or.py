@@ -148,6 +148,7 @@ def test_it_survives_any_value(value: Any) -> None:
 # Known answers
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("n", "f"), [(2, 0), (3, 1), (4, 1), (5, 2), (11, 5), (21, 10)])
 @pytest.mark.parametrize("value", [0, 1])
 @pytest.mark.parametrize("channel", ["constant", "uniform(high=9)"])

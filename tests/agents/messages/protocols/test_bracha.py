@@ -110,6 +110,7 @@ def test_it_survives_anything_and_repeats_no_nonsense(said: list[tuple[int, Any]
 # Known answers: n(2n + 1) messages with those to oneself, (n - 1)(2n + 1) without (recomputed)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("n", "total"), [(4, 36), (16, 528), (31, 1953), (64, 8256)])
 @pytest.mark.parametrize("channel", ["constant", "uniform(high=5)"])
 def test_messages(n: int, total: int, channel: str) -> None:
@@ -122,6 +123,7 @@ def test_three_message_delays() -> None:
     assert Generals(network="complete(n=4)", f=1, rng=1).run().outcome()["last_decision"] == 3.0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(40))
 def test_an_equivocating_sender_never_splits_four(seed: int) -> None:
     model = Generals(

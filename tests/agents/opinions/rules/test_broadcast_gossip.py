@@ -17,6 +17,7 @@ def test_all_listeners_move_and_the_speaker_does_not() -> None:
     assert model.opinions.tolist() in ([1, 0.25, 0.25, 0.25, 0.25], [0.75, 0, 0, 0, 0])
 
 
+@pytest.mark.slow
 def test_the_common_opinion_is_random_with_the_right_mean() -> None:
     scenario = Averaging.Scenario(network="star(n=5)", rule="broadcast-gossip", initial=[1, 0, 0, 0, 0])
     runs = Averaging.run_many(scenario, [Seed(1, k) for k in range(1000)], [])

@@ -37,6 +37,7 @@ def test_a_divided_pair_convinces_in_the_paper_of_2000() -> None:
     assert Sznajd()(pairs["own"], pairs["heard"], [1 / 3, 1 / 3]).tolist() == pairs["own"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("conduct", "expected"),
     [
@@ -51,6 +52,7 @@ def test_two_linked_traitors_convince_only_with_equal_lies(conduct: dict[str, st
     assert model.opinions[2:].tolist() == [expected, expected]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("network", ["ring(n=9)", "random-regular(n=10, d=3)"])
 def test_pairs_of_traitors_lie_alike_in_a_batch(network: str) -> None:
     scenario = Averaging.Scenario(

@@ -143,6 +143,7 @@ def test_a_table_with_high_limits_trades_in_the_given_range() -> None:
     assert model.deal_text(model.deals[0]).startswith("a, b: price=555.0")
 
 
+@pytest.mark.slow
 def test_the_fix_of_a_warning_works() -> None:
     for low in (0, 2000):
         factors = {"domain": "trade(value=8000)", "domain.low": low, "domain.high": 16000, "deadline": 2}

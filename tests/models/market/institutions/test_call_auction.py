@@ -25,6 +25,7 @@ def call(schedules: Schedules, k: float = 0.5, rule: str = "competitive", **but:
     ).run()
 
 
+@pytest.mark.slow
 @settings(deadline=None, max_examples=50)
 @given(sides, sides, st.sampled_from([0.0, 0.5, 1.0]))
 def test_true_orders_make_the_competitive_equilibrium(
@@ -51,6 +52,7 @@ def test_no_gain_from_trade_is_a_result() -> None:
     assert model.verdict.agreement == "inconclusive"
 
 
+@pytest.mark.slow
 def test_of_equal_orders_any_comes_first() -> None:
     schedules = Schedules(((9.0,), (9.0,)), ((1.0,),), 0.0, 10.0)
     winners = Counter(call(schedules, rng=seed).deals[0].parties[0] for seed in range(200))

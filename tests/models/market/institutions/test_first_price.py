@@ -25,6 +25,7 @@ def test_the_winner_pays_its_bid() -> None:
     assert auction(schedules, trader="shaded(share=0.8)", sellers="truthful").deals == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("n", [2, 5])
 def test_revenue_of_uniform_values_in_equilibrium(n: int) -> None:
     # Vickrey 1961: shading by 1/n brings (n - 1) / (n + 1); within the bounds but for once in a thousand

@@ -34,6 +34,7 @@ def test_prices(costs: tuple[tuple[float, ...], ...], expected: list[tuple[tuple
     assert [deal[:2] for deal in model.deals] == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("n", [2, 5])
 def test_revenue_of_uniform_values(n: int) -> None:
     # Vickrey 1961: (n - 1) / (n + 1); within the bounds but for once in a thousand

@@ -63,6 +63,7 @@ def test_each_period_has_its_own_equilibrium():
     assert model.dues().sum() == pytest.approx(sum(found))
 
 
+@pytest.mark.slow
 def test_repeated_auctions_bring_the_revenue_of_theory():
     settings = {"institution": "first-price", "trader": "equilibrium", "periods": 600, "rng": 1}
     model = Market(valuation="private-values(buyers=3, redraw=true)", **settings).run()

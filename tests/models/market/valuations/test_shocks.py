@@ -123,6 +123,7 @@ def test_a_shift_moves_the_latest_draw_of_its_own_valuation() -> None:
     assert after[5].costs not in [each.costs for each in before]
 
 
+@pytest.mark.slow
 def test_more_demand_never_lowers_the_price() -> None:
     valuation = "shocks([uniform, shift(uniform, demand=10)], starts=[1, 2])"
     for seed in range(30):
