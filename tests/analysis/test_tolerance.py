@@ -370,7 +370,6 @@ def test_levels_are_printed_without_rounding_errors():
     assert list(map(_format_level, [None, 0.1 + 0.2, "ring"])) == ["none", "0.3", "ring"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("replicates", [1, 9, 10])
 def test_advice_on_replicates(replicates):
     result = accord.sweep(

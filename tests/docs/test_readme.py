@@ -18,7 +18,6 @@ HUBS = "barabasi-albert(n=36, m=2)"
 TOLERATED = [int(digit) for digit in re.findall(r"\d", re.search('alt="Tolerated traitors.*', README)[0])]
 
 
-@pytest.mark.slow
 def test_the_readme_shows_the_outputs_of_its_examples(check_outputs, tmp_path, caplog, recwarn):
     with patch("accord.core.side_effects._install_hooks") as install_hooks:
         names = check_outputs("README.md").names

@@ -4,6 +4,7 @@ import pytest
 from accord.core.former_defaults import REVISION
 from accord.models.catalogue import models
 
+from ..tiers import QUICK_MODELS
 from . import storage
 from .cases import compute_outcome
 from .storage import REWRITE, StoredRun, compare_runs, read_runs, rewrite_runs, write_runs
@@ -12,6 +13,10 @@ pytestmark = pytest.mark.quick
 
 STORED_REVISION, RUNS = read_runs()
 MODELS = [*models, "society"]
+CASES = [
+    name if name in (*QUICK_MODELS, "society") else pytest.param(name, marks=pytest.mark.slow)
+    for name in MODELS
+]
 
 
 def test_the_runs_were_stored_for_this_revision_and_all_models():
@@ -19,7 +24,7 @@ def test_the_runs_were_stored_for_this_revision_and_all_models():
     assert {run.model for run in RUNS} == set(MODELS), f"run {REWRITE}"
 
 
-@pytest.mark.parametrize("model", MODELS)
+@pytest.mark.parametrize("model", CASES)
 def test_the_runs_of_a_model_are_unchanged(model):
     changed, gone = compare_runs([run for run in RUNS if run.model == model])
     assert not changed, f"if you meant this, raise REVISION in core/former_defaults.py, and run {REWRITE}"

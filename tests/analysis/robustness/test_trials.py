@@ -356,7 +356,6 @@ def test_the_users_conduct_leaves_the_control_honest():
     assert checks.after[0] == pytest.approx(expected)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "count"), [({"replicates": 3}, 20), ({"replicates": 21}, 21), ({"seed": [4, 5, 7, 8]}, 4)]
 )

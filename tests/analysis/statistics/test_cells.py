@@ -9,6 +9,7 @@ from accord.analysis.statistics.cells import (
     find_symbols,
     format_cells,
     format_plain_table,
+    round_to_margin,
 )
 
 pytestmark = pytest.mark.quick
@@ -118,3 +119,17 @@ def test_an_empty_column_stays_only_if_it_has_a_reason() -> None:
     assert set(table) - set(drop_empty_columns(table)) == {"x"}
     assert format_cells(table) == {"y": ["(2 untested)"], "z": ["(1 inconclusive)"]}
     assert format_cells(table.head(0)) == {"x": [], "y": [], "z": []}
+
+
+@pytest.mark.parametrize(
+    ("value", "margin", "rounded"),
+    [
+        (0.23456, 0.031, 0.235),
+        (127.46, 4.2, 127.5),
+        (0.23456, 0, 0.23456),
+        (0.23456, inf, 0.23456),
+        (inf, 0.3, inf),
+    ],
+)
+def test_a_value_gets_the_decimals_of_two_digits_of_its_margin(value, margin, rounded):
+    assert round_to_margin(value, margin) == rounded

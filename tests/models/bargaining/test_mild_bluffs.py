@@ -28,7 +28,6 @@ def test_the_advised_bluff_changes_the_gains():
     assert runs["traitor_change"].min() < 0
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "replicates"),
     [

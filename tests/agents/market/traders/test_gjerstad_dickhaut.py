@@ -67,7 +67,6 @@ def mirror(quotes):
     return [(party, not bid, -price, taken) for party, bid, price, taken in quotes]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("memory", "deals", "high"), [(1, 0.3, 21), (3, 0.3, 21), (3, 0.3, 811), (2, 0.05, 811)]
 )
