@@ -1,7 +1,7 @@
 # make run    install accord in .venv, and run the study mechanisms into results/mechanisms
 # make run STUDY=bluffs  run a whole study into results/bluffs; OUT=FOLDER alone runs the study traitors
 # make watch  install the packages for the browser, and open the page with all models
-# make test   run the quick tier of the tests (about two minutes); SEED=7 tries another order and other examples
+# make test   run the quick tier of the tests (up to three minutes); SEED=7 tries another order and other examples
 # make test-all  run all tests, including the heavy ones that CI leaves out
 # make test-wheel  install the wheel as a user does, and try it without extras and in the browser
 # make lint   check style and types
