@@ -11,7 +11,7 @@ from .parameters import Parameters, list_class_addresses
 
 __all__ = ["FORMER_DEFAULTS", "REVISION", "FormerDefault", "find_former_settings", "list_former_defaults"]
 
-REVISION = 6
+REVISION = 7
 """Rises when a release changes any run. Data without a revision, which versions up to 0.14.0 wrote, have revision 0."""
 
 

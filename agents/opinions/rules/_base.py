@@ -13,6 +13,7 @@ from pydantic import Field
 
 from ....core.array_types import Flags, Values
 from ....core.parameters import Parameters
+from ....core.promises import makes_promise
 from ....core.signatures import read_signature
 
 __all__ = ["Contact", "Coordinates", "Rule", "meetings_per_step", "speaking_traitors", "within"]
@@ -88,6 +89,9 @@ class Rule(Parameters, ABC):
         but they can determine how often it hears each neighbour.
     ranks_opinions
         Whether `for_one_party` needs the neighbours' opinions in ascending order.
+    settles
+        True if opinions that are at rest stay at rest, so that the first quiet step ends a run. Otherwise, the run of
+        your own rule waits for `patience` quiet steps. A subclass with its own `__call__` must repeat it.
     """
 
     is_linear: ClassVar[bool] = False
@@ -98,6 +102,7 @@ class Rule(Parameters, ABC):
     coordinates: ClassVar[Coordinates] = Coordinates.SEPARATELY
     uses_weights: ClassVar[bool] = True
     ranks_opinions: ClassVar[bool] = False
+    settles: ClassVar[bool | None] = None
 
     @abstractmethod
     def __call__(self, own: Values, heard: Values, weights: Values, /, *args: Any, **more: Any) -> Values:
@@ -139,10 +144,7 @@ class Rule(Parameters, ABC):
     @classmethod
     def promises_to_handle_isolation(cls) -> bool:
         """Return whether `handles_isolation` is set, and no subclass has replaced `__call__` since."""
-        latest = next(
-            vars(base) for base in cls.__mro__ if {"__call__", "handles_isolation"} & vars(base).keys()
-        )
-        return bool(latest.get("handles_isolation"))
+        return makes_promise(cls, "handles_isolation", "__call__")
 
     @property
     def trimmed_per_side(self) -> int:
