@@ -426,6 +426,6 @@ def _render_chart(model: AgreementModel, out: Path | None, window: tuple[float, 
 
 def _format_outcome(model: AgreementModel) -> str:
     """Return the last values of a model that has no properties."""
-    values = {"steps": model.clock, **model.outcome()}
+    values = {"steps": model.counted_steps, **model.outcome()}
     width = max(map(len, values))
     return "\n".join(f"{name:<{width}}  {value}" for name, value in values.items())

@@ -458,7 +458,7 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
                 labels,
                 self.uncovered,
                 self.count_deals(),
-                self.clock,
+                self.counted_steps,
                 self.party_nouns,
             )
             if self.running:
@@ -479,7 +479,9 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
         step_columns = self.step_columns() if Detail.STEPS in self.record else {}
         party_columns = self.party_columns() if self.record & {Detail.PARTIES, Detail.TRAJECTORIES} else {}
         labels = self.verdict.labels if self.has_names else None
-        record = self.compose_record(verdict, self.clock, outcome, step_columns, party_columns, labels)
+        record = self.compose_record(
+            verdict, self.counted_steps, outcome, step_columns, party_columns, labels
+        )
 
         if self._usage is not None:
             record = replace(record, run={**record.run, **self._usage.counts})

@@ -5,15 +5,12 @@ shows true opinions.
 """
 
 from collections.abc import Callable, Sequence
-from contextlib import suppress
 from copy import deepcopy
 from functools import lru_cache
-from math import nan
-from numbers import Number, Real
+from numbers import Number
 from typing import Any, Final, NoReturn, cast
 
 import mesa
-import numpy as np
 
 from ...core.cautions import Caution
 from ...core.copies import own_copies
@@ -28,6 +25,7 @@ from .dealing import HOOKS
 from .lies import NO_LIE, Lies
 from .model_types import ConductScenario, NetworkModel, ProtocolModel, StageModel
 from .parts import Agents
+from .reports import Reports
 from .reserved_names import ReservedNames
 
 __all__ = ["Stage", "find_parts_with_agents"]
@@ -249,38 +247,38 @@ class Stage[Model: StageModel = StageModel]:
                 f"read self.{'heard' if self.effects is None else 'inbox'}",
             )
 
-    def read_reporters(self) -> dict[str, list[Any]]:
-        """Return a copy of the value of each reporter for all parties; None for parties whose class lacks it."""
-        values = {name: self._values(name) for name in self._reporters}
-        return deepcopy(values, self.shared) if values else {}
+    def freeze_reporters(self) -> Reports:
+        """Return the present values of the reporters as copies, for results that may later refer to this step."""
+        return self._collect_reports(copies=True)
 
-    @property
-    def _reporters(self) -> list[str]:
-        return [*dict.fromkeys(name for kind in self.classes for name in kind.reporters)]
+    def read_reporters(self, frozen: Reports | None = None) -> dict[str, list[Any]]:
+        """Return a copy of the value of each reporter for all parties, by default at present."""
+        return (frozen or self.freeze_reporters()).require_values()
 
-    def _values(self, reporter: str) -> list[Any]:
-        return [_value(self.agent(node), reporter) for node in range(self.size)]
-
-    def average_reporters(self) -> dict[str, float]:
-        """Return the mean of each reporter with numbers. Traitors count only if no honest party has the reporter.
+    def average_reporters(self, frozen: Reports | None = None) -> dict[str, float]:
+        """Return the mean of each reporter with numbers, by default at present.
 
         A reporter that cannot be read causes a warning and has no mean, because the other results of the run are valid.
         """
-        means = {}
-        for name in self._reporters:
+        reports = frozen or self._collect_reports(copies=False)
+        for caution in reports.describe_errors():
+            self.names.tell(caution)
+        return reports.compute_means(self.model.traitors)
+
+    def _collect_reports(self, *, copies: bool) -> Reports:
+        names = dict.fromkeys(name for kind in self.classes for name in kind.reporters)
+        memo = self.shared if copies and names else {}
+        values: dict[str, list[Any]] = {}
+        errors: dict[str, Exception] = {}
+        for name in names:
             try:
                 with interrupt_on_quit():
-                    values = self._values(name)
+                    present = [_value(self.agent(node), name) for node in range(self.size)]
+                values[name] = deepcopy(present, memo) if copies else present
             except Exception as error:  # a property of the user can raise anything
-                self.names.tell(_describe_failed_reporter(name, error))
-                values = [None] * self.size
-            if all(isinstance(value, Real | np.bool_ | None) for value in values):
-                with suppress(OverflowError), np.errstate(all="ignore"):  # a long key is no quantity
-                    numbers = np.array(values, dtype=float)  # None becomes NaN
-                    honest = np.delete(numbers, self.model.traitors)
-                    counted = numbers if np.isnan(honest).all() else honest
-                    means[name] = nan if np.isnan(counted).all() else float(np.nanmean(counted))
-        return means
+                values[name] = [None] * self.size
+                errors[name] = error
+        return Reports(values, errors)
 
 
 @lru_cache(maxsize=64)
@@ -301,15 +299,4 @@ def _value(agent: Party | None, reporter: str) -> Any:
 def _refuse_step() -> NoReturn:
     raise InputError(
         "the model calls the step of all agents itself, so that they act at once", "call model.step()"
-    )
-
-
-def _describe_failed_reporter(name: str, error: Exception) -> Caution:
-    plain = "a quantity that the agents report could not be read, so its mean is missing"
-    if isinstance(error, InputError):  # its message has a fix of its own
-        return Caution(str(error), plain=plain)
-    return Caution(
-        f"the reporter {name} has no mean in runs where it raises {type(error).__name__}",
-        fix="let it return None if it has no value",
-        plain=plain,
     )

@@ -22,7 +22,7 @@ class RecordedData(mesa.DataCollector):
         # batch_run expects that the first entry is the state after the first step, not the initial state
         self._steps = {name: list(values[1:]) for name, values in columns.items()}
         del self.model_vars  # see the property
-        self._collection_steps = list(range(1, model.clock + 1))
+        self._collection_steps = list(range(1, model.counted_steps + 1))
         self._model = model
 
     @cached_property
@@ -35,7 +35,9 @@ class RecordedData(mesa.DataCollector):
             run = model.recorded().run
             vars(model)["_batch_row"] = model.clock, run
         names = choose_unused_column_names(run, {*self._steps, *model.scenario.model_fields_set}, "_of_run")
-        return self._steps | {names[name]: [value] * max(model.clock, 1) for name, value in run.items()}
+        return self._steps | {
+            names[name]: [value] * max(model.counted_steps, 1) for name, value in run.items()
+        }
 
     def get_model_vars_dataframe(self) -> DataFrame:
         """Return the frame `steps`. Pages call this method after each step, so it does not judge the run."""
