@@ -4,7 +4,8 @@ Some parties can be traitors, which quote false opinions or stay silent. With th
 opinions x to W x, where W is the matrix of weights. This is distributed averaging. Other rules give resilient consensus
 and models of opinion dynamics. With some rules, such as `voter`, parties meet random neighbours one after another. A
 step then has as many meetings as there are parties. A run ends when the honest opinions have settled or diverged, or at
-the step limit. It does not wait for a late crash. The column `agreement_step` is missing unless agreement held. It has
+the step limit. It does not wait for a late crash, but it waits `patience` quiet steps for your own code. This final wait
+counts in no result. The column `agreement_step` is missing unless agreement held. It has
 the step at which the opinions came to rest, which can be later than their first agreement; `range` in the frame `steps`
 shows that.
 
@@ -107,7 +108,7 @@ class Averaging(AgreementModel[AveragingScenario]):
         """Build the network, place the traitors and draw the initial opinions."""
         scenario = self.scenario
         has_acting_agents = bool(find_parts_with_agents(scenario, scenario.rule))
-        setting = self._choose_setting(has_acting_agents=has_acting_agents)
+        setting = self._choose_setting()
         self.network: Network = setting.network
         self.traitors = np.sort(setting.traitors)
 
@@ -122,13 +123,13 @@ class Averaging(AgreementModel[AveragingScenario]):
         [nodes] = draw_candidates(self, self.network, placement, self.scenario.traitors)
         return tuple(nodes.tolist())  # the traitors draw their random numbers in this order
 
-    def _choose_setting(self, *, has_acting_agents: bool) -> Setting:
+    def _choose_setting(self) -> Setting:
         """Return the initial state of the run, with the most harmful candidate placement of the traitors."""
         candidates = draw_initial_settings(self.scenario, self.seed)
         if len(candidates) == 1:
             return candidates[0]
 
-        if has_acting_agents:  # agents cannot share a batch
+        if not _can_share_batch(self.scenario):
             places = [candidate.traitors for candidate in candidates]
             worst = find_worst_placement(
                 self,
@@ -166,6 +167,11 @@ class Averaging(AgreementModel[AveragingScenario]):
                 self._end_run_at_step(self._simulation.steps(0))
                 self.running = self._simulation.running
         return super().run()
+
+    @property
+    def counted_steps(self) -> int:
+        """The steps so far, without the final wait."""
+        return self.clock if self.running else self._batch.steps(0)
 
     def refresh_network_and_matrix(self) -> None:
         """Let `network` and `matrix` show the present links of the simulation."""
@@ -245,7 +251,7 @@ class Averaging(AgreementModel[AveragingScenario]):
             for step in range(batch.steps(0) - before):
                 states.append(batch.opinions.get_opinions_after(step, 0).copy())
                 states[-1][self.traitors] = quotes
-        return np.stack(states)
+        return np.stack(states[: batch.steps(0) + 1])
 
     def leaping_copy(self) -> Batch | None:
         """Return the simulation of a copy of the run at its start; None unless it can make many steps at once."""
@@ -296,9 +302,10 @@ class Averaging(AgreementModel[AveragingScenario]):
         return [Caution(finding, CautionKind.CUT_RUNS, fix=SETTLES_ADVICE, plain=plain)]
 
     def outcome(self) -> dict[str, Any]:
-        return self.add_reporter_means(
-            self._batch.outcome(0), self.stage.average_reporters() if self.stage else {}
-        )
+        run = self._batch
+        if not (self.stage and isinstance(run, SteppedRun)):
+            return run.outcome(0)
+        return self.add_reporter_means(run.outcome(0), self.stage.average_reporters(run.counted_reports))
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement, range, mean and standard deviation of the honest opinions."""
@@ -315,7 +322,7 @@ class Averaging(AgreementModel[AveragingScenario]):
     ) -> list[Record]:
         """Run all seeds as batches on arrays. The records are equal to those of single runs, to the last bit."""
         # a subclass may define steps or outcomes differently
-        if cls is not Averaging or find_parts_with_agents(scenario, scenario.rule):
+        if cls is not Averaging or not _can_share_batch(scenario):
             return super().run_many(scenario, seeds, record)
 
         return cls._run_in_batches(scenario, seeds, frozenset(map(Detail, record)))
@@ -368,6 +375,11 @@ class Averaging(AgreementModel[AveragingScenario]):
         return records
 
 
+def _can_share_batch(scenario: AveragingScenario) -> bool:
+    """Return whether runs may be simulated together, which calls their parts in another order, and more often."""
+    return not find_parts_with_agents(scenario, scenario.rule)
+
+
 def _build_batch(
     scenario: AveragingScenario,
     settings: Sequence[Setting],
@@ -392,6 +404,7 @@ def _build_batch(
         conserves=conserves,
         record=record,
         may_be_disturbed=may_be_disturbed,
+        patience=scenario.patience if scenario.waits_at_rest else 1,
     )
 
 

@@ -204,6 +204,7 @@ class Vectors(AgreementModel[VectorsScenario]):
             record=self.record,
             joined=True,
             may_be_disturbed=has_own_steps(type(self)),
+            patience=scenario.patience if scenario.waits_at_rest else 1,
         )
 
     def _locate_traitors(self, placement: Placement) -> Hashable:
@@ -253,6 +254,11 @@ class Vectors(AgreementModel[VectorsScenario]):
             engine = self._batch.opinions
             self.network = engine.present.network  # with the links of the current step
         self.running = bool(self._batch.running)
+
+    @property
+    def counted_steps(self) -> int:
+        """The steps so far, without the final wait."""
+        return self.clock if self.running else self._batch.steps(0)
 
     @property
     def opinions(self) -> NDArray[np.float64]:

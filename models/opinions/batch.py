@@ -5,7 +5,7 @@ keeps what the judge and the frames need. A single run is a batch of one.
 
 **One step.** `advance` lets the engine make one or more steps, and describes them as a `Stretch`. `Endings` finds the
 runs that settled or diverged in it, and the `Monitor` notes violations. The batch counts messages and lies, records
-the steps, and retires the runs that are over.
+the steps, and retires the runs that are over. With code of the user, a run that settles first makes its `FinalWait`.
 
 **Invariants.** All unfinished runs have made `clock` steps. The engine can carry a run beyond its end, but those steps
 never count. Results therefore depend neither on the length of the stretches nor on the other runs.
@@ -18,8 +18,9 @@ A new condition for the end of a run belongs in `Endings`, and a new property in
 
 from collections.abc import Collection, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from math import inf
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -28,10 +29,12 @@ from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Contact, Rule
 from ...core.array_types import Flags, Indices, Values
 from ...core.errors import InputError
+from ..final_wait import FinalWait
 from ..networks.convergence import spectral_rate, steps_to
+from ..patience import may_act_later
 from ..records import Detail
 from .columns import HIGH, LOW, outcome, party_columns, sd, step_columns
-from .endings import Endings, Thresholds
+from .endings import Ending, Endings, Thresholds
 from .engine import Lies, Opinions
 from .equal_weights import EqualWeights
 from .judge import Account
@@ -58,6 +61,13 @@ _HUGE_OPINION = 1e100  # a rule that received only smaller opinions must return 
 _LONG_RUN_STEPS = 500  # number of steps after which finished runs are removed at once
 
 
+class _Rest(NamedTuple):
+    """The results of a run at the step in which it came to rest."""
+
+    account: Account
+    outcome: dict[str, Any]
+
+
 class Batch:
     """Runs of one scenario that are simulated together. Each run ends independently.
 
@@ -78,10 +88,13 @@ class Batch:
         The engine for these settings, if it is not the usual one.
     may_be_disturbed
         Whether other code may change the opinions between steps, so that the promises of the rule prove nothing.
+    patience
+        Number of quiet steps that end a run.
     """
 
     earliest = 0
     """The first step at which a run can settle."""
+    _waits: Sequence[FinalWait[_Rest]] = ()  # by run; empty if the first quiet step ends a run
 
     def __init__(
         self,
@@ -96,6 +109,7 @@ class Batch:
         joined: bool = False,
         engine: Opinions | None = None,
         may_be_disturbed: bool = False,
+        patience: int = 1,
     ) -> None:
         self._settings = list(settings)
         self._rule = rule
@@ -106,7 +120,10 @@ class Batch:
         self._joined = joined
 
         self.clock = 0
-        self.opinions = engine or Opinions(settings, rule, conduct, joined=joined)
+        if patience > 1:
+            self._waits = [FinalWait(patience) for _ in settings]
+        can_try_rule = not (self._waits and may_act_later(rule, "__call__"))
+        self.opinions = engine or Opinions(settings, rule, conduct, joined=joined, can_try_rule=can_try_rule)
         self._endings = Endings(
             self.opinions, rule, conduct, self._tolerance, may_be_disturbed=may_be_disturbed
         )
@@ -158,7 +175,7 @@ class Batch:
         limit_by_age += min(self.opinions.count_cheap_steps(), _CHEAP_STEPS_PER_PAST_STEP * self.clock)
         limit_by_size = _MAX_OPINIONS_PER_LEAP // self.opinions.step_size
         most = int(min(limit_by_age, limit_by_size, most))
-        if most < 2 or not self.opinions.can_leap:
+        if most < 2 or self._waits or not self.opinions.can_leap:
             return 1
         return max(min(most, self.limit - self.clock), 1)
 
@@ -189,9 +206,12 @@ class Batch:
         self.clock += steps
         self._require_finite_opinions(stretch)
 
+        endings = self._endings.find_in_stretch(stretch, self.earliest)
+        resting = self._remove_rests(endings, steps) if self._waits else []
+
         reasons = {}  # why a run is over, by place
         last_steps = np.full(len(stretch.runs), steps - 1)  # index of the last step that counts, by place
-        for place, ending in self._endings.find_in_stretch(stretch, self.earliest).items():
+        for place, ending in endings.items():
             reasons[place] = ending.reason
             last_steps[place] = ending.step
         is_counted = np.arange(steps)[:, None] <= last_steps  # (steps, places)
@@ -201,7 +221,12 @@ class Batch:
         self._update_totals(stretch, lies, last_steps, is_counted)
         self._record_details(stretch, last_steps)
 
-        for place in self._find_places_at_limit(steps - 1):
+        places_at_limit = self._find_places_at_limit(steps - 1)
+        if self._waits:
+            self._interrupt_waits(stretch)
+            self._begin_waits(stretch, resting)
+            reasons |= dict.fromkeys(self._end_waits(stretch, places_at_limit), "settled")
+        for place in places_at_limit:
             reasons.setdefault(place, "limit")
         if reasons and self._joined:
             reasons = self._end_coordinates_together(reasons)
@@ -266,6 +291,75 @@ class Batch:
                 trajectory = self._trajectories[run]
                 for step in range(last_step + 1):
                     trajectory.append(self.opinions.get_opinions_after(step, column).copy())
+
+    # The final wait -------------------------------------------------------------------------------
+
+    def _remove_rests(self, endings: dict[int, Ending], steps: int) -> list[int]:
+        """Remove the endings of runs that have settled, and return the places that are at rest in the last step."""
+        rests = {place: ending for place, ending in endings.items() if ending.reason == "settled"}
+        for place in rests:
+            del endings[place]
+        return [place for place, ending in rests.items() if ending.step == steps - 1]
+
+    def _list_waiting_places(self) -> list[int]:
+        return [place for place, run in enumerate(self._unfinished.tolist()) if self._waits[run].start]
+
+    def _interrupt_waits(self, stretch: Stretch) -> None:
+        """Interrupt the waits of the runs in which opinions have moved, or in which the first lie was told."""
+        waiting = self._list_waiting_places()
+        if not waiting:
+            return
+
+        is_quiet = self._endings.mark_quiet_places(stretch)
+        loud = []
+        for place in waiting:
+            run = stretch.runs[place]
+            rest = self._waits[run].state
+            assert rest is not None
+            if not is_quiet[place] or rest.account.lied != self._lied[run]:
+                loud.append(place)
+        for place in waiting if loud and self._joined else loud:
+            self._waits[stretch.runs[place]].interrupt()
+
+    def _begin_waits(self, stretch: Stretch, resting: list[int]) -> None:
+        """Let the runs at these places wait, unless they already do. Vectors rest only in all their coordinates."""
+        places = [place for place in resting if not self._waits[stretch.runs[place]].start]
+        if self._joined and len(places) < len(stretch.runs):
+            return
+
+        is_unlimited = [self._endings.must_wait_until_limit(stretch, place) for place in places]
+        if self._joined:
+            is_unlimited = [any(is_unlimited)] * len(places)
+        for place, lasts_until_limit in zip(places, is_unlimited, strict=True):
+            self._begin_wait(int(stretch.runs[place]), lasts_until_limit=lasts_until_limit)
+
+    def _begin_wait(self, run: int, *, lasts_until_limit: bool) -> None:
+        """Keep the present results of a run, which count if nothing moves any more."""
+        account = replace(self.build_account_for_judge(run), end="settled", opinions=self.now(run).copy())
+        rest = _Rest(account, self.outcome(run))
+        self._waits[run].begin(self.clock, rest, lasts_until_limit=lasts_until_limit)
+
+    def _end_waits(self, stretch: Stretch, places_at_limit: Collection[int]) -> list[int]:
+        """Return the places of the runs that have waited long enough."""
+        waiting = np.array(self._list_waiting_places(), dtype=np.intp)
+        if not len(waiting):
+            return []
+
+        is_held = self._endings.mark_places_awaiting_drift(stretch, waiting)
+        if self._joined and is_held.any():
+            return []
+        is_vector_at_limit = self._joined and len(places_at_limit) > 0
+        return [
+            place
+            for place in waiting[~is_held].tolist()
+            if self._waits[stretch.runs[place]].try_to_end(
+                self.clock, is_at_limit=is_vector_at_limit or place in places_at_limit
+            )
+        ]
+
+    def _get_counted_rest(self, run: int) -> _Rest | None:
+        """Return the results at the start of the wait that has ended a run; None if no wait has ended it."""
+        return self._waits[run].counted if self._waits else None
 
     # The end of runs ------------------------------------------------------------------------------
 
@@ -372,6 +466,8 @@ class Batch:
 
     def build_account_for_judge(self, run: int) -> Account:
         """Return the data of a run that the judge needs."""
+        if rest := self._get_counted_rest(run):
+            return rest.account
         return Account(
             steps=self.steps(run),
             end=self._reasons[run],
@@ -405,17 +501,23 @@ class Batch:
         return isinstance(matrix, EqualWeights) or bool(abs(matrix.sum(axis=0) - 1).max() <= CONSERVED)
 
     def steps(self, run: int) -> int:
-        """Return the number of steps of a run."""
-        return int(self._steps[run])
+        """Return the number of steps of a run, without its final wait."""
+        rest = self._get_counted_rest(run)
+        return rest.account.steps if rest else int(self._steps[run])
 
     def measure_honest_opinion_range(self, run: int) -> float:
-        """Return the current range of the honest opinions."""
+        """Return the range of the honest opinions after the steps that count."""
+        if rest := self._get_counted_rest(run):
+            return rest.account.last_range
         return float(self._latest[HIGH, run] - self._latest[LOW, run])
 
     # Records --------------------------------------------------------------------------------------
 
     def outcome(self, run: int) -> dict[str, Any]:
         """Return the values of `columns.OUTCOMES`."""
+        if rest := self._get_counted_rest(run):
+            return dict(rest.outcome)
+
         setting = self._settings[run]
         if self._rule.contact is Contact.ALL and not self.opinions.is_changing:
             messages = int(self._steps[run]) * setting.links_of_honest - int(self._silences[run])
@@ -435,7 +537,7 @@ class Batch:
     def step_columns(self, run: int) -> dict[str, NDArray[Any]]:
         """Return the step numbers from 0, and the values of `columns.STEP_OUTCOMES`."""
         history = np.concatenate([rows[:, :, run] for rows in self._history], axis=1)
-        columns = step_columns(history[:, : self._steps[run] + 1])
+        columns = step_columns(history[:, : self.steps(run) + 1])
 
         setting = self._settings[run]
         honest_parties = setting.network.n - len(setting.traitors)
@@ -444,8 +546,11 @@ class Batch:
     def party_columns(self, run: int) -> dict[str, NDArray[Any]]:
         """Return the values of `columns.PARTY_OUTCOMES`, for the first and the last step or for all steps."""
         setting = self._settings[run]
+        steps = self.steps(run)
         if Detail.TRAJECTORIES in self._record:
-            return party_columns(setting, np.arange(self._steps[run] + 1), np.stack(self._trajectories[run]))
-        return party_columns(
-            setting, np.array([0, self._steps[run]]), np.stack([setting.opinions, self.now(run)])
-        )
+            trajectory = self._trajectories[run][: steps + 1]
+            return party_columns(setting, np.arange(steps + 1), np.stack(trajectory))
+
+        rest = self._get_counted_rest(run)
+        last_opinions = rest.account.opinions if rest else self.now(run)
+        return party_columns(setting, np.array([0, steps]), np.stack([setting.opinions, last_opinions]))

@@ -4,6 +4,8 @@ A run settles when its honest opinions are at rest, whether they agree or not. O
 show this, because a new lie, a new link, another random contact or a delayed opinion can move the parties again.
 So can the latest move of a traitor whose fault has not begun.
 If links change, a run with traitors or without agreement settles only if `Finality` shows that its result is certain.
+
+With code of the user, a run that settles begins its `FinalWait`. The tests for this wait are here, too.
 """
 
 from typing import NamedTuple
@@ -14,9 +16,11 @@ from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Rule
 from ...agents.opinions.rules.broadcast_gossip import BroadcastGossip
 from ...agents.opinions.rules.deffuant import Deffuant
+from ...agents.party.parts import Agents
 from ...core.array_types import Flags, Indices
-from .changing_lies import ChangingLies, find_changing_lies
-from .columns import HIGH, LOW
+from ..final_wait import LEEWAY
+from .changing_lies import ChangingLies, find_changing_lies, has_recurring_lies
+from .columns import HIGH, LOW, MEAN
 from .engine import Opinions
 from .finality import Finality
 from .stretch import Stretch
@@ -64,6 +68,7 @@ class Endings:
     ) -> None:
         self._engine = engine
         self._rule = rule
+        self._conduct = conduct
         self._tolerance = tolerance
         self._has_traitors: Flags = np.count_nonzero(~engine.honest, axis=0) > 0
         self._initial_scales = np.maximum(engine.high - engine.low, tolerance)
@@ -117,7 +122,7 @@ class Endings:
         if len(places):
             is_at_rest = self._test_rest(stretch, steps, places, has_agreed[steps, places])
             lies = self._changing_lies
-            untried_lies = None if lies is None or lies.can_try_rule else lies
+            untried_lies = lies if lies is not None and isinstance(self._rule, Agents) else None
             # such a wait is only a precaution, so it does not count in the time to consensus
             if earliest or untried_lies:
                 step_numbers = stretch.first_step + steps
@@ -155,10 +160,11 @@ class Endings:
 
         if engine.is_changing:  # the next links can bring new opinions
             is_at_rest &= has_agreed & ~has_traitors
+        elif self._rule.is_random() and not engine.can_try_rule:  # only the final wait can show more
+            is_at_rest = (is_at_rest & ~has_new_quotes) | (has_agreed & ~has_traitors)
         elif self._rule.is_random():  # parties that did not move may meet others in the next step
             is_at_rest = has_agreed & ~has_traitors
-            # parties that influence each other, directly or through others, then differ by at most the tolerance
-            limit = self._tolerance / (2 * len(engine.honest))
+            limit = self._absorbed_move
             # under delays, rest must last for several steps, so a test that has passed is repeated at once
             is_due = self._is_time_to_test_contacts(stretch.first_step) | (self._steps_at_rest[runs] > 0)
             unsure = np.flatnonzero((moves <= limit) & ~has_new_quotes & ~is_at_rest & is_due)
@@ -182,6 +188,11 @@ class Endings:
             for index in np.flatnonzero(is_at_rest & has_agreed & ~has_traitors):
                 is_at_rest[index] = not self._has_jumped_in_unison(columns[index])
         return is_at_rest | is_final
+
+    @property
+    def _absorbed_move(self) -> float:
+        """If no contact moves a party further, parties that influence each other differ by at most the tolerance."""
+        return self._tolerance / (2 * len(self._engine.honest))
 
     def _mark_runs_with_news_from_traitors(self) -> Flags:
         """Mark the runs that go on because a truthful traitor has just moved, as they would if it were honest, (R,)."""
@@ -249,6 +260,50 @@ class Endings:
             if not self._first_resting_step or step != self._last_resting_step + 1:
                 self._first_resting_step = step
             self._last_resting_step = step
+
+    # The final wait -------------------------------------------------------------------------------
+
+    def mark_quiet_places(self, stretch: Stretch) -> Flags:
+        """Return for each place whether a run that was at rest has stayed so in all steps of the stretch."""
+        engine = self._engine
+        has_agreed = stretch.after[HIGH] - stretch.after[LOW] <= self._tolerance  # (steps, places)
+        had_agreed = stretch.before[HIGH] - stretch.before[LOW] <= self._tolerance
+
+        share_with_agreement = np.where(self._has_traitors[stretch.runs], _ARRIVED, 1.0)
+        resting_moves = np.where(has_agreed, share_with_agreement, _AT_REST) * self._tolerance
+        if self._rule.is_random() and engine.can_try_rule:
+            resting_moves = np.maximum(resting_moves, self._absorbed_move)
+
+        steps, places = np.indices(has_agreed.shape).reshape(2, -1)
+        moves = engine.measure_moves(steps, stretch.columns[places]).reshape(has_agreed.shape)
+        # the statistics also show a change that the user has made between two steps
+        shifts = np.abs(stretch.after - stretch.before)[[LOW, HIGH, MEAN]].max(axis=0)
+        is_still = np.maximum(moves, shifts) <= np.minimum(LEEWAY * resting_moves, self._tolerance)
+
+        has_news = ~has_agreed & engine.restless[:, stretch.columns]
+        is_quiet: Flags = (is_still & (has_agreed == had_agreed) & ~has_news).all(axis=0)
+        return is_quiet
+
+    def must_wait_until_limit(self, stretch: Stretch, place: int) -> bool:
+        """Return whether a rare lie or a rare meeting may end this rest, and the rule cannot be tried on them."""
+        engine = self._engine
+        if engine.can_try_rule or engine.is_changing:
+            return False
+        if self._has_traitors[stretch.runs[place]] and has_recurring_lies(self._conduct):
+            return True
+        if not self._rule.is_random():
+            return False
+
+        quotes = engine.quotes[engine.runs == stretch.columns[place]]
+        heard = np.concatenate([stretch.after[[LOW, HIGH], -1, place], quotes[~np.isnan(quotes)]])
+        return bool(np.ptp(heard) > self._tolerance)
+
+    def mark_places_awaiting_drift(self, stretch: Stretch, places: Indices) -> Flags:
+        """Return for each of these places whether a drifting lie has yet to reach a rule that cannot be tried."""
+        if self._changing_lies is None or self._engine.can_try_rule:
+            return np.zeros(len(places), dtype=np.bool_)
+        last_steps = np.full_like(places, stretch.after.shape[1] - 1)
+        return self._changing_lies.mark_threatened_runs(stretch, last_steps, places)
 
 
 def _find_share_of_move(rule: Rule) -> float:

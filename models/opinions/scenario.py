@@ -30,6 +30,7 @@ from ..networks.wrappers import list_delay_wrappers, remove_wrappers
 from ..openings import Opening, openings
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
+from ..patience import declare_patience_field, list_idle_patience, may_act_later, may_lie_later
 from ..placements import Placement, placements
 from .setup import build_fixed_network_and_weights
 from .sizes import estimate_run_sizes
@@ -77,6 +78,7 @@ class AveragingScenario(PartyScenario):
         title="Tolerance for agreement",
         description="largest range of honest opinions that counts as agreement, in units of opinion",
     )
+    patience: int = declare_patience_field()
     max_steps: int | None = Field(  # type: ignore[assignment]  # all other models have a number
         None,
         ge=1,
@@ -91,6 +93,7 @@ class AveragingScenario(PartyScenario):
     """The kinds of rules that work for the opinions of this model."""
 
     acting: ClassVar[tuple[str, ...]] = ("rule", "conduct")
+    sometimes_idle: ClassVar[tuple[str, ...]] = ("patience",)
     standard_attacks: ClassVar[tuple[str, ...]] = ("silent", "extreme", "equivocating", "colluding", "drift")
     tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion(
         success="tolerated", safety=("validity",)
@@ -120,6 +123,11 @@ class AveragingScenario(PartyScenario):
         if parameter == "conduct" and conducts[entry].needs_briefing:
             return cls.briefs_traitors
         return parameter != "conduct" or conducts[entry].works_on("opinions")
+
+    @property
+    def waits_at_rest(self) -> bool:
+        """Whether code of the user may act after a quiet step, so that a run needs `patience` such steps."""
+        return may_act_later(self.rule, "__call__") or (self.traitors > 0 and may_lie_later(self.conduct))
 
     def limited_sizes(self) -> Sizes:
         return estimate_run_sizes(self.network, self.rule, self.traitors, self._placements)
@@ -290,8 +298,8 @@ class AveragingScenario(PartyScenario):
         return sentences
 
     def idle_settings(self) -> list[str]:
-        """Return a sentence for each property of the links that the run ignores."""
-        sentences = super().idle_settings()
+        """Return a sentence for each property of the links that the run ignores, and for needless patience."""
+        sentences = super().idle_settings() + list_idle_patience(self, waits=self.waits_at_rest)
         if self.rule.has_groups:
             sentences += self._describe_links_that_groups_ignore()
         if any(inner.high for inner in list_delay_wrappers(self.network)[1:]):

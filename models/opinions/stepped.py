@@ -3,8 +3,8 @@
 The agents are one more way to compute the next opinions. Lies, links, statistics and the verdict stay as they are.
 
 numpy needs much longer for the statistics of a step than a few dozen agents need for the step itself. The agents
-therefore go ahead, and the batch judges many of their steps at once. It catches up at each step that could end the run,
-and before anybody reads its state, so the results are those of single steps.
+therefore go ahead, and the batch judges many of their steps at once. It catches up at each step that could end the run
+or its final wait, and before anybody reads its state, so the results are those of single steps.
 """
 
 from collections.abc import Iterable, Sequence
@@ -18,9 +18,11 @@ from scipy.sparse import csr_array
 from ...agents.conducts import Conduct, View
 from ...agents.opinions.rules import Rule
 from ...agents.party.parts import Agents
+from ...agents.party.reports import Reports
 from ...agents.party.stage import Stage
 from ...core.array_types import Flags, Indices, Values
 from ...core.errors import InputError
+from ..patience import may_act_later
 from ..records import Detail
 from .batch import Batch
 from .changing_lies import has_recurring_lies
@@ -66,6 +68,8 @@ class _Engine(Opinions):
         settings: Sequence[Setting],
         rule: Rule,
         conduct: Conduct,
+        *,
+        can_try_rule: bool,
     ) -> None:
         self._stage = stage
         self.ahead: list[list[float]] = []  # the states after the last one that has statistics
@@ -73,7 +77,7 @@ class _Engine(Opinions):
         # an agent with memory can move again after any time at rest
         self.settles = all(kind.settles for kind in stage.classes) or stage.has_fixed_steps
         self.has_new_quotes = False
-        super().__init__(settings, rule, conduct)
+        super().__init__(settings, rule, conduct, can_try_rule=can_try_rule)
 
         # a traitor with a step of its own can lie by choosing its opinion
         honest_classes: Iterable[Any] = rule.classes if isinstance(rule, Agents) else ()
@@ -213,6 +217,7 @@ class SteppedRun(Batch):
     was_cut_at_rest = False
     """Whether the run reached its limit although opinions, lies and links no longer changed."""
     _watches_lies = False  # for pickles that lack the attribute
+    _reports_at_rest: Reports | None = None  # those of the step at which the latest wait began
 
     def __init__(
         self,
@@ -220,10 +225,14 @@ class SteppedRun(Batch):
         settings: Sequence[Setting],
         rule: Rule,
         conduct: Conduct,
+        *,
+        patience: int,
         **options: Any,
     ) -> None:
-        engine = _Engine(stage, settings, rule, conduct)
-        super().__init__(settings, rule, conduct, engine=engine, **options)
+        # agents have their own tests for rest, which never apply the rule
+        is_untried = patience > 1 and not isinstance(rule, Agents) and may_act_later(rule, "__call__")
+        engine = _Engine(stage, settings, rule, conduct, can_try_rule=not is_untried)
+        super().__init__(settings, rule, conduct, engine=engine, patience=patience, **options)
         self._stage = stage
 
         # a traitor with a clock, memory or chance can wait for its moment, so the run waits for its first lie
@@ -241,24 +250,46 @@ class SteppedRun(Batch):
         self._reports = [stage.read_reporters()]
 
     def advance(self, steps: int = 1) -> None:
-        engine = self.opinions
         if self.clock == 0 or not self._goes_ahead:
             super().advance()
             if self._lied[0] and not (self._watches_lies or self._stage.has_fixed_steps):
                 self.earliest = 0
         else:
-            before = engine.ahead[-1] if engine.ahead else engine.now[:, 0].tolist()
-            after = engine.step_followers(before)
-            engine.ahead.append(after)
-            waiting = len(engine.ahead)
-            is_full = waiting * len(after) > _MAX_OPINIONS_AHEAD or self.clock + waiting >= self.limit
-            if is_full or self._may_end(self._select_honest(before), self._select_honest(after)):
-                self.update_step_statistics()
+            self._go_ahead()
 
         if self._is_reported:
             self._reports.append(self._stage.read_reporters())
         if not self.running:
             self._check_agents_after_run()
+
+    def _go_ahead(self) -> None:
+        """Let the agents make a step, and catch up with them if it can begin, interrupt or end a wait or the run."""
+        engine = self.opinions
+        before = engine.ahead[-1] if engine.ahead else engine.now[:, 0].tolist()
+        after = engine.step_followers(before)
+        step = self.clock + len(engine.ahead) + 1
+        honest = self._select_honest(before), self._select_honest(after)
+
+        if not (self._waits and self._waits[0].start):
+            must_judge = self._may_end(*honest)
+        elif self._is_surely_quiet(*honest):
+            must_judge = self._waits[0].is_long_enough(step)
+        else:
+            self.update_step_statistics()  # a stretch has either only quiet steps, or only this one
+            must_judge = True
+
+        engine.ahead.append(after)
+        if must_judge or step >= self.limit or len(engine.ahead) * len(after) > _MAX_OPINIONS_AHEAD:
+            self.update_step_statistics()
+
+    def _begin_wait(self, run: int, *, lasts_until_limit: bool) -> None:
+        super()._begin_wait(run, lasts_until_limit=lasts_until_limit)
+        self._reports_at_rest = self._stage.freeze_reporters()
+
+    @property
+    def counted_reports(self) -> Reports | None:
+        """The reporters at the start of the wait that has ended the run; None if no wait has ended it."""
+        return self._reports_at_rest if self._get_counted_rest(0) else None
 
     @property
     def _can_extend_runs(self) -> bool:
@@ -294,9 +325,21 @@ class SteppedRun(Batch):
         move: float = max(map(abs, map(sub, after, before, strict=True)))
         return move <= (arrived if width <= self._tolerance else at_rest)
 
+    def _is_surely_quiet(self, before: Sequence[float], after: Sequence[float]) -> bool:
+        """Return True only if a step that changed the honest opinions in this way does not interrupt a wait."""
+        has_agreed = max(after) - min(after) <= self._tolerance
+        if has_agreed != (max(before) - min(before) <= self._tolerance):
+            return False
+        arrived, at_rest, _ = self._thresholds
+        greatest_move = arrived if has_agreed else at_rest
+        return all(map(greatest_move.__ge__, map(abs, map(sub, after, before, strict=True))))
+
     def party_columns(self, run: int) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `parties`, with the reporters of the agents."""
-        reports = self._reports if self._is_reported else [self._reports[0], self._stage.read_reporters()]
+        if self._is_reported:
+            reports = self._reports[: self.steps(run) + 1]
+        else:
+            reports = [self._reports[0], self._stage.read_reporters(self.counted_reports)]
         return add_reporter_columns(super().party_columns(run), reports)
 
     def update_step_statistics(self) -> None:

@@ -1,0 +1,70 @@
+"""The final wait: a run at rest goes on for `patience` quiet steps, because the user's code may still act.
+
+The step in which the run comes to rest is the first of these steps. If the run ends with the wait, its results describe
+this step. If something moves, the wait was an ordinary part of the run.
+
+The step limit can cut a wait short. The run then counts as at rest, unless it has moved again after an earlier rest.
+"""
+
+__all__ = ["LEEWAY", "FinalWait"]
+
+LEEWAY = 10
+"""A step is quiet up to this multiple of the move that counts as rest, because moves do not shrink evenly."""
+
+
+class FinalWait[State]:
+    """The wait of one run. `State` is what the results need of the step at which the wait began.
+
+    Attributes
+    ----------
+    start : int
+        The step at which the present wait began; 0 if the run is not waiting.
+    state : State or None
+        The state after that step.
+    counted : State or None
+        The same state once the wait has ended the run, and None before.
+
+    Examples
+    --------
+    >>> wait = FinalWait(patience=3)
+    >>> wait.begin(7, "the opinions of step 7")
+    >>> [wait.try_to_end(step, is_at_limit=False) for step in (7, 8, 9)], wait.counted
+    ([False, False, True], 'the opinions of step 7')
+    """
+
+    def __init__(self, patience: int) -> None:
+        self._patience = patience
+        self._was_interrupted = False
+        self._lasts_until_limit = False
+        self.start = 0
+        self.state: State | None = None
+        self.counted: State | None = None
+
+    def begin(self, step: int, state: State, *, lasts_until_limit: bool = False) -> None:
+        """Begin to wait. With `lasts_until_limit`, only the step limit ends the wait, which must not be short."""
+        self.start = step
+        self.state = state
+        self._lasts_until_limit = lasts_until_limit
+
+    def interrupt(self) -> None:
+        """Stop waiting, because something has moved."""
+        self.start = 0
+        self.state = None
+        self._was_interrupted = True
+
+    def is_long_enough(self, step: int) -> bool:
+        """Return whether the run has been quiet for `patience` steps, including this one."""
+        return self.start > 0 and step - self.start + 1 >= self._patience
+
+    def try_to_end(self, step: int, *, is_at_limit: bool) -> bool:
+        """Return whether the wait ends the run with this step."""
+        if not self.start:
+            return False
+
+        if self._lasts_until_limit:
+            is_over = is_at_limit and self.is_long_enough(step)
+        else:
+            is_over = self.is_long_enough(step) or (is_at_limit and not self._was_interrupted)
+        if is_over:
+            self.counted = self.state
+        return is_over
