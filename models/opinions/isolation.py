@@ -26,7 +26,7 @@ _ROUNDING = 1e-12  # relative difference up to which two results count as the sa
 def mark_isolated_parties(rule: Rule, network: Network) -> Flags:
     """Mark the parties that hear nobody on the present links, but still apply their rule, (n,)."""
     is_isolated: Flags = network.in_degrees == 0
-    if rule.promises_to_handle_isolation():
+    if rule.handles_isolation:
         return is_isolated
 
     # a party that began without neighbours, such as a leader, stays fixed
@@ -36,7 +36,7 @@ def mark_isolated_parties(rule: Rule, network: Network) -> Flags:
 
 def update_isolated_parties(rule: Rule, update: Update, own: Values) -> Values:
     """Return the next opinions of isolated parties, (k, columns). `update(own, heard, weights)` applies the rule."""
-    if rule.promises_to_handle_isolation():
+    if rule.handles_isolation:
         return update_without_neighbours(rule, update, own)
 
     try:

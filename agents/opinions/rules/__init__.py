@@ -1,11 +1,12 @@
 """Opinion rules: how an honest party computes its next opinion from its own opinion and those of its neighbours.
 
-Each file has one rule. A rule is a pure function of arrays. It does not know which parties are traitors. Some rules
-have a parameter for the number of traitors, which `Rule.facing` can set.
+Each file has one rule. A rule does not know which parties are traitors. Some rules have a parameter for the number of
+traitors, which `Rule.facing` can set. A user's rule is called for one party at a time. The built-in rules set
+`takes_arrays`, and are pure functions of arrays.
 
 By default, all parties update at the same time, and each hears all its neighbours. With the attribute `contact`, a
-party hears random neighbours instead, or random pairs meet one after another. A rule never draws random numbers itself.
-If it needs them, or other data of the parties, it names them as further arguments:
+party hears random neighbours instead, or random pairs meet one after another. A built-in rule never draws random numbers
+itself. If a rule needs them, or other data of the parties, it can name them as further arguments:
 
 ============  ============================================================================================
 `first`       The parties' initial opinions
@@ -19,9 +20,18 @@ Opinions are numbers. Categories are numbers that the rule only copies or compar
 """
 
 from ....core.catalogue import Catalogue
-from ._base import Contact, Coordinates, Rule, meetings_per_step, speaking_traitors, within
+from ._base import Contact, Coordinates, Rule, keeps_call_of, meetings_per_step, speaking_traitors, within
 
-__all__ = ["Contact", "Coordinates", "Rule", "meetings_per_step", "rules", "speaking_traitors", "within"]
+__all__ = [
+    "Contact",
+    "Coordinates",
+    "Rule",
+    "keeps_call_of",
+    "meetings_per_step",
+    "rules",
+    "speaking_traitors",
+    "within",
+]
 
 
 rules: Catalogue[type[Rule]] = Catalogue(__name__, "rule")

@@ -12,11 +12,22 @@ from numpy.typing import ArrayLike, NDArray
 from pydantic import Field
 
 from ....core.array_types import Flags, Values
-from ....core.parameters import Parameters
+from ....core.parameters import Parameters, is_of_accord
 from ....core.promises import makes_promise
 from ....core.signatures import read_signature
 
-__all__ = ["Contact", "Coordinates", "Rule", "meetings_per_step", "speaking_traitors", "within"]
+__all__ = [
+    "Contact",
+    "Coordinates",
+    "Rule",
+    "keeps_call_of",
+    "meetings_per_step",
+    "speaking_traitors",
+    "within",
+]
+
+# These describe one `__call__`, so a class that replaces it gets the defaults of `Rule` again.
+_SHORTCUTS = ("takes_arrays", "is_linear", "conserves_average", "handles_isolation", "on_complete_network")
 
 
 class Contact(StrEnum):
@@ -36,7 +47,8 @@ class Contact(StrEnum):
     """Random parties speak one after another. All parties that hear the speaker update."""
     PUSH = "push"
     """All parties speak at the same time, each to itself and to one random party that hears it. A party moves to the
-    weighted mean of what it hears. The weight of an opinion is half of the speaker's mass."""
+    weighted mean of what it hears. The weight of an opinion is half of the speaker's mass, as a share of the listener's
+    new mass. Delayed opinions that arrive together are heard as one, their weighted mean."""
 
 
 class Coordinates(StrEnum):
@@ -63,8 +75,15 @@ def meetings_per_step() -> Any:
 class Rule(Parameters, ABC):
     """A rule that computes a party's next opinion from its own opinion and the opinions that it receives.
 
+    A class that replaces `__call__` inherits no shortcut: it must repeat `takes_arrays`, `is_linear`,
+    `conserves_average`, `handles_isolation`, `on_complete_network` and `for_one_party` if they still apply.
+
     Attributes
     ----------
+    takes_arrays
+        By default, accord calls the rule exactly once for each update of a party. True asks for arrays over parties and
+        runs instead, which is much faster. The rule must then depend only on its arguments, because accord may repeat a
+        party, try out opinions, and compute steps beyond the end of a run.
     is_linear
         True if the update is ``own + sum(weights * (heard - own))``. The engine then multiplies all opinions by one
         sparse matrix, which is faster than collecting the opinions of each party's neighbours.
@@ -78,10 +97,9 @@ class Rule(Parameters, ABC):
         negative. `trimmed_per_side` and `heeds_distance` can narrow this range. With this promise, a run on changing
         links can end as soon as its result is certain. A subclass must repeat it.
     handles_isolation
-        True if `__call__` is also right for a party without neighbours. `heard` is then empty, or has one NaN with the
-        weight 0 if the rule gives no finite result otherwise. Without this promise, a party that has lost all its links
-        makes only a move that it would also make beside a neighbour of its own opinion. This concerns only the contact
-        "all". A subclass with its own `__call__` must repeat it.
+        True if `__call__` is also right for a party without neighbours, whose `heard` is empty. Without this promise,
+        such a party keeps its opinion if the rule fails or returns no finite number. In `Averaging` and `Vectors`, a
+        party that has never had a neighbour, such as a leader, then does not update at all.
     coordinates : Coordinates
         How the rule treats opinions that are vectors.
     uses_weights
@@ -94,6 +112,7 @@ class Rule(Parameters, ABC):
         your own rule waits for `patience` quiet steps. A subclass with its own `__call__` must repeat it.
     """
 
+    takes_arrays: ClassVar[bool] = False
     is_linear: ClassVar[bool] = False
     contact: ClassVar[Contact] = Contact.ALL
     conserves_average: ClassVar[bool | None] = False
@@ -104,29 +123,40 @@ class Rule(Parameters, ABC):
     ranks_opinions: ClassVar[bool] = False
     settles: ClassVar[bool | None] = None
 
+    def __init_subclass__(cls, **keywords: Any) -> None:
+        super().__init_subclass__(**keywords)
+        owner = _find_owner_of_call(cls)
+        recent_classes = cls.__mro__[: cls.__mro__.index(owner) + 1]
+        for name in _SHORTCUTS:
+            is_repeated = any(name in vars(base) for base in recent_classes)
+            if not is_repeated and getattr(cls, name) is not getattr(Rule, name):
+                setattr(cls, name, getattr(Rule, name))
+
     @abstractmethod
-    def __call__(self, own: Values, heard: Values, weights: Values, /, *args: Any, **more: Any) -> Values:
-        """Return the next opinions.
+    def __call__(self, own: Any, heard: Values, weights: Values, /, *args: Any, **more: Any) -> Any:
+        """Return the next opinion of one party.
 
         Parameters
         ----------
-        own : (...)
-            The parties' own opinions. The array can have any shape, such as one axis for parties and one for runs.
-        heard : (d, ...)
-            The opinions that the parties received. **The first axis has one entry for each neighbour.** NaN means that
-            the neighbour sent nothing. Only built-in rules get further entries of NaN, so that parties with different
-            numbers of neighbours can share an array.
-        weights : (d, ...)
-            The weight of each neighbour, in a shape that numpy can broadcast to that of `heard`; 0 for entries without
-            a neighbour. A party's own weight is one minus the sum of its neighbours' weights. If a party hears random
+        own
+            The party's own opinion, as a number of numpy.
+        heard : (d,)
+            The opinion of each neighbour. NaN means that the neighbour sent nothing.
+        weights : (d,)
+            The weight of each neighbour. The party's own weight is one minus their sum. If a party hears random
             neighbours, all of them have the same weight as the party itself.
-        first, previous, luck, node : (...)
+        first, previous, luck, node
             Only for rules that name these arguments; see the docstring of the package.
 
-        Returns
-        -------
-        (...)
-            The next opinions.
+        Notes
+        -----
+        With `Coordinates.TOGETHER`, `own`, `first`, `previous` and the result are vectors. `heard` then has the shape
+        (d, dimensions), and `weights` has the shape (d, 1).
+
+        With `takes_arrays`, `own`, the further arguments and the result have any shape, such as one axis for parties
+        and one for runs. `heard` has **a first axis for the neighbours** before this shape, and numpy can broadcast
+        `weights` to it. Only built-in rules get further entries of NaN with the weight 0, so that parties with
+        different numbers of neighbours can share an array.
         """
 
     def facing(self, traitors: int) -> Self:
@@ -141,11 +171,6 @@ class Rule(Parameters, ABC):
         """Return whether this very class sets `is_convex`. A subclass may add noise, for example."""
         return cls.is_convex and "is_convex" in vars(cls)
 
-    @classmethod
-    def promises_to_handle_isolation(cls) -> bool:
-        """Return whether `handles_isolation` is set, and no subclass has replaced `__call__` since."""
-        return makes_promise(cls, "handles_isolation", "__call__")
-
     @property
     def trimmed_per_side(self) -> int:
         """Number of outliers on each side that cannot draw a party out of the range of the remaining opinions."""
@@ -157,6 +182,22 @@ class Rule(Parameters, ABC):
         A party that ignores two distances must also ignore all distances between them.
         """
         return np.ones(distances.shape, dtype=np.bool_)
+
+    @property
+    def surely_trimmed(self) -> int:
+        """`trimmed_per_side`, or 0 if the user has replaced `__call__` since it was defined."""
+        return self.trimmed_per_side if self._describes_call("trimmed_per_side") else 0
+
+    def may_heed_distance(self, distances: Values, nodes: ArrayLike) -> Flags:
+        """Return `heeds_distance`, or True for all if the user has replaced `__call__` since it was defined."""
+        if self._describes_call("heeds_distance"):
+            return self.heeds_distance(distances, nodes)
+        return Rule.heeds_distance(self, distances, nodes)
+
+    @classmethod
+    def _describes_call(cls, name: str) -> bool:
+        """Return whether a member describes `__call__`. It stays in a subclass, because ``super()`` may need it."""
+        return is_of_accord(_find_owner_of_call(cls)) or makes_promise(cls, name, "__call__")
 
     def on_complete_network(self, opinions: Values) -> Values | None:
         """Return the next opinions of honest parties that all hear each other, (n,); None by default.
@@ -196,8 +237,7 @@ class Rule(Parameters, ABC):
 
         If a derived class changes `__call__` but not `for_one_party`, the two differ, so it has no such form.
         """
-        own = next(vars(base) for base in cls.__mro__ if "__call__" in vars(base))
-        return cls.for_one_party if "for_one_party" in own else None
+        return cls.for_one_party if "for_one_party" in vars(_find_owner_of_call(cls)) else None
 
     @property
     def partners(self) -> int:
@@ -243,6 +283,15 @@ class Rule(Parameters, ABC):
     def is_random(cls) -> bool:
         """Return whether the next opinions depend on random numbers."""
         return cls.contact is not Contact.ALL or "luck" in cls.needs()
+
+
+def _find_owner_of_call(kind: type) -> type:
+    return next(base for base in kind.__mro__ if "__call__" in vars(base))
+
+
+def keeps_call_of(rule: object, kind: type[Rule]) -> bool:
+    """Return whether a rule is of this class, or of a subclass that has not replaced `__call__`."""
+    return isinstance(rule, kind) and _find_owner_of_call(type(rule)) is kind
 
 
 def within(epsilon: float) -> float:

@@ -33,6 +33,7 @@ __all__ = ["BroadcastGossip"]
 class BroadcastGossip(Rule):
     """Neighbours of a speaker move towards its opinion."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.BROADCAST
     uses_weights: ClassVar[bool] = False

@@ -35,6 +35,7 @@ __all__ = ["Deffuant"]
 class Deffuant(BoundedConfidence):
     """Pairs compromise if their opinions are close."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.PAIR
     conserves_average: ClassVar[bool | None] = True
@@ -81,6 +82,7 @@ class Deffuant(BoundedConfidence):
 class _OwnBounds(Deffuant):
     """The rule for parties with their own bounds. One party of a pair can move while the other one stays."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     conserves_average: ClassVar[bool | None] = False
 

@@ -43,6 +43,7 @@ __all__ = ["FriedkinJohnsen"]
 class FriedkinJohnsen(Rule):
     """Average, but stay attached to the first opinion."""
 
+    takes_arrays: ClassVar[bool] = True
     handles_isolation: ClassVar[bool] = True
 
     susceptibility: Proportion | tuple[Proportion, ...] | None = Field(

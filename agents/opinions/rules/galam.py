@@ -44,6 +44,7 @@ __all__ = ["Galam"]
 class Galam(Rule):
     """Adopt the opinion of the majority in a random group."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.SAMPLE
     coordinates: ClassVar[Coordinates] = Coordinates.NEVER

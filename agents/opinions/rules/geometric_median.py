@@ -52,6 +52,7 @@ _NOTICEABLE = 1e-6
 class GeometricMedian(Rule):
     """Move to the geometric median of vectors."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     coordinates: ClassVar[Coordinates] = Coordinates.TOGETHER
     uses_weights: ClassVar[bool] = False

@@ -32,7 +32,7 @@ from numpy.typing import ArrayLike, NDArray
 from ....core.compiled import compiled, is_worthwhile
 from ....core.loop_cache import Loops
 from ..confidence import BoundedConfidence
-from . import Rule, within
+from . import within
 
 __all__ = ["HegselmannKrause"]
 
@@ -40,6 +40,7 @@ __all__ = ["HegselmannKrause"]
 class HegselmannKrause(BoundedConfidence):
     """Move to the mean of all close opinions."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     uses_weights: ClassVar[bool] = False
 
@@ -99,9 +100,8 @@ class HegselmannKrause(BoundedConfidence):
 class _OwnBounds(HegselmannKrause):
     """The rule for parties with their own bounds."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
-    # the fast form needs a common bound
-    on_complete_network: ClassVar[Any] = Rule.on_complete_network
 
     def __call__(
         self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike, *, node: ArrayLike = 0

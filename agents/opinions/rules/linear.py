@@ -34,6 +34,7 @@ __all__ = ["Linear"]
 class Linear(Rule):
     """Move to a weighted mean of opinions."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     is_linear: ClassVar[bool] = True
 

@@ -34,6 +34,7 @@ __all__ = ["Majority"]
 class Majority(Rule):
     """Adopt the most frequent opinion in the neighbourhood."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     coordinates: ClassVar[Coordinates] = Coordinates.NEVER
     uses_weights: ClassVar[bool] = False

@@ -30,6 +30,7 @@ __all__ = ["Max"]
 class Max(Rule):
     """Adopt the greatest opinion in the neighbourhood."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     uses_weights: ClassVar[bool] = False
 

@@ -34,6 +34,7 @@ __all__ = ["Median"]
 class Median(Rule):
     """Move to the median of the party's own opinion and its neighbours' opinions."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     ranks_opinions: ClassVar[bool] = True
     uses_weights: ClassVar[bool] = False

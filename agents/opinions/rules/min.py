@@ -30,6 +30,7 @@ __all__ = ["Min"]
 class Min(Rule):
     """Adopt the smallest opinion in the neighbourhood."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     uses_weights: ClassVar[bool] = False
 

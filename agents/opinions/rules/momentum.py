@@ -37,6 +37,7 @@ __all__ = ["Momentum"]
 class Momentum(Rule):
     """Average, and continue in the direction of the last change."""
 
+    takes_arrays: ClassVar[bool] = True
     conserves_average: ClassVar[bool | None] = None
     handles_isolation: ClassVar[bool] = True
 

@@ -31,6 +31,7 @@ __all__ = ["PairwiseGossip"]
 class PairwiseGossip(Rule):
     """Pairs adopt the mean of their opinions."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.PAIR
     conserves_average: ClassVar[bool | None] = True

@@ -40,6 +40,7 @@ __all__ = ["PushSum"]
 class PushSum(Rule):
     """Send half of the mass to a random party."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.PUSH
     uses_weights: ClassVar[bool] = False

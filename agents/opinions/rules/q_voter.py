@@ -36,6 +36,7 @@ __all__ = ["QVoter"]
 class QVoter(Rule):
     """Adopt the opinion of q neighbours if they are unanimous."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.ONE
     coordinates: ClassVar[Coordinates] = Coordinates.NEVER

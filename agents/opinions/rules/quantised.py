@@ -38,6 +38,7 @@ _ROUNDING = 1e-6
 class Quantised(Rule):
     """Pairs balance opinions that are multiples of a quantum."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.PAIR
     conserves_average: ClassVar[bool | None] = True

@@ -39,6 +39,7 @@ __all__ = ["Sznajd"]
 class Sznajd(Rule):
     """Adopt the opinion of two linked parties that agree."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.CHAIN
     coordinates: ClassVar[Coordinates] = Coordinates.NEVER

@@ -36,6 +36,7 @@ __all__ = ["TrimmedMean"]
 class TrimmedMean(ResilientRule):
     """Move to the mean of the opinions that remain after f are dropped at each end."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     uses_weights: ClassVar[bool] = False
 

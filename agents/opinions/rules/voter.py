@@ -35,6 +35,7 @@ __all__ = ["Voter"]
 class Voter(Rule):
     """Adopt the opinion of a random neighbour."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
     contact: ClassVar[Contact] = Contact.ONE
 

@@ -44,6 +44,7 @@ __all__ = ["WMSR"]
 class WMSR(ResilientRule):
     """Ignore the f most extreme neighbours on each side, then average."""
 
+    takes_arrays: ClassVar[bool] = True
     is_convex: ClassVar[bool] = True
 
     f: int | None = Field(
