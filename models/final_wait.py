@@ -34,14 +34,15 @@ class FinalWait[State]:
 
     def __init__(self, patience: int) -> None:
         self._patience = patience
-        self._was_interrupted = False
+        self._could_have_ended = False  # whether the run has been at rest with nothing known to be under way
+        self._has_moved_again = False  # whether it has moved after such a rest
         self._lasts_until_limit = False
         self.start = 0
         self.state: State | None = None
         self.counted: State | None = None
 
     def begin(self, step: int, state: State, *, lasts_until_limit: bool = False) -> None:
-        """Begin to wait. With `lasts_until_limit`, only the step limit ends the wait, which must not be short."""
+        """Begin to wait. With `lasts_until_limit`, only the step limit ends the wait."""
         self.start = step
         self.state = state
         self._lasts_until_limit = lasts_until_limit
@@ -50,21 +51,26 @@ class FinalWait[State]:
         """Stop waiting, because something has moved."""
         self.start = 0
         self.state = None
-        self._was_interrupted = True
+        self._has_moved_again = self._could_have_ended
+
+    def count_steps(self, step: int) -> int:
+        """Return the number of quiet steps of the present wait, including this one."""
+        return step - self.start + 1
 
     def is_long_enough(self, step: int) -> bool:
-        """Return whether the run has been quiet for `patience` steps, including this one."""
-        return self.start > 0 and step - self.start + 1 >= self._patience
+        """Return whether the present wait has `patience` steps, including this one."""
+        return self.count_steps(step) >= self._patience
 
     def try_to_end(self, step: int, *, is_at_limit: bool) -> bool:
-        """Return whether the wait ends the run with this step."""
+        """Return whether the wait ends the run with this step. Do not ask while something is known to be under way."""
         if not self.start:
             return False
 
-        if self._lasts_until_limit:
-            is_over = is_at_limit and self.is_long_enough(step)
+        self._could_have_ended = True
+        if is_at_limit:
+            is_over = self.is_long_enough(step) or not self._has_moved_again
         else:
-            is_over = self.is_long_enough(step) or (is_at_limit and not self._was_interrupted)
+            is_over = self.is_long_enough(step) and not self._lasts_until_limit
         if is_over:
             self.counted = self.state
         return is_over

@@ -4,10 +4,9 @@ Some parties can be traitors, which quote false opinions or stay silent. With th
 opinions x to W x, where W is the matrix of weights. This is distributed averaging. Other rules give resilient consensus
 and models of opinion dynamics. With some rules, such as `voter`, parties meet random neighbours one after another. A
 step then has as many meetings as there are parties. A run ends when the honest opinions have settled or diverged, or at
-the step limit. It does not wait for a late crash, but it waits `patience` quiet steps for your own code. This final wait
-counts in no result. The column `agreement_step` is missing unless agreement held. It has
-the step at which the opinions came to rest, which can be later than their first agreement; `range` in the frame `steps`
-shows that.
+the step limit. It does not wait for a late crash, but it waits `patience` quiet steps for your own code. This final
+wait counts in no result. The column `agreement_step` is missing unless agreement held. It has the step at which the
+opinions came to rest, which can be later than their first agreement; `range` in the frame `steps` shows that.
 
 **Emergence.** The rule, the network and the traitors determine together whether parties agree, and on which value.
 **Objectives.** Parties pursue no goal. They apply their rule in every step, and do not learn.
@@ -377,7 +376,9 @@ class Averaging(AgreementModel[AveragingScenario]):
 
 def _can_share_batch(scenario: AveragingScenario) -> bool:
     """Return whether runs may be simulated together, which calls their parts in another order, and more often."""
-    return not find_parts_with_agents(scenario, scenario.rule)
+    if find_parts_with_agents(scenario, scenario.rule):
+        return False
+    return scenario.rule.facing(scenario.traitors).takes_arrays
 
 
 def _build_batch(

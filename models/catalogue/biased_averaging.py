@@ -12,6 +12,7 @@ the bias.
 """
 
 from collections.abc import Collection
+from functools import cached_property
 from typing import Annotated, Any, ClassVar, Literal
 
 import numpy as np
@@ -26,6 +27,7 @@ from ...core.errors import InputError
 from ...core.fields import Number
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, Theory
+from ..final_wait import LEEWAY, FinalWait
 from ..limits import PLACED, Sizes
 from ..networks.built import build_undirected_network
 from ..networks.laplacian import laplacian
@@ -38,6 +40,7 @@ from ..opinions.reductions import disagreement
 from ..opinions.rounding import advise_on_rounding
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
+from ..patience import declare_patience_field, list_idle_patience, may_act_later
 from ..placements import Placement, placements
 from ..placements._search import choose_traitor_nodes
 from ..records import PARTY_POSITION, rows_to_step_columns
@@ -82,11 +85,22 @@ class BiasedAveragingScenario(PartyScenario):
     tolerance: PositiveFloat = Field(
         1e-6, description="largest range of opinions that counts as agreement, in units of opinion"
     )
+    patience: int = declare_patience_field()
     max_steps: int = Field(5000, ge=1, le=10_000_000, description="maximal number of steps in a run")
     parties: Parties = declare_parties_field()
 
     keeps_directions: ClassVar[bool] = False
     per_party: ClassVar[tuple[str, ...]] = ()
+    sometimes_idle: ClassVar[tuple[str, ...]] = ("patience",)
+
+    @property
+    def waits_at_rest(self) -> bool:
+        """Whether code of the user may act after a quiet step, so that a run needs `patience` such steps."""
+        return may_act_later(self.controller, "advance")
+
+    def idle_settings(self) -> list[str]:
+        """Also return a sentence for needless patience."""
+        return super().idle_settings() + list_idle_patience(self, waits=self.waits_at_rest)
 
     def limited_sizes(self) -> Sizes:
         return {PLACED: self.placement.tried * self.biased}
@@ -258,7 +272,7 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
 
     def _measure_harm(self) -> tuple[int, float]:
         """Return the number of violated properties and the final range."""
-        return len(self.verdict.violated), float(np.ptp(self.opinions))
+        return len(self.verdict.violated), float(np.ptp(self._counted_opinions))
 
     def advance(self) -> None:
         """Let the controller change the opinions, and add the bias."""
@@ -270,17 +284,44 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
             opinions = opinions + self.bias * (self.clock if scenario.kind == "growing" else 1)
         self._state = opinions, *memory
         self._steps.append(self._measured())
-        rests = np.abs(self._deviations() - before).max() <= _REST * scenario.tolerance
-        self._still = self._still + 1 if rests else 0
+        move = float(np.abs(self._deviations() - before).max())
+        self._still = self._still + 1 if move <= _REST * scenario.tolerance else 0
+
+        wait = self._wait
+        if wait.start and not self._is_quiet(move):
+            wait.interrupt()
         # Deviations can pause while an integrator still changes. They follow a linear recurrence, with one order for
         # each part of the state and one for the bias, so after as many steps without a change they rest.
-        if self._still > len(self._state) and self._is_validity_decided():
+        if not wait.start and self._still > len(self._state) and self._is_validity_decided():
+            wait.begin(self.clock, self.opinions)
+
+        if wait.try_to_end(self.clock, is_at_limit=self.clock >= scenario.max_steps):
             self._end = "settled"
         elif self._steps[-1][0] > _DIVERGED * max(self._steps[0][0], scenario.tolerance, abs(scenario.bias)):
             self._end = "diverged"
         elif self.clock >= scenario.max_steps:
             self._end = "limit"
         self.running = self._end == "running"
+
+    def _is_quiet(self, move: float) -> bool:
+        """Return whether the deviations still rest, and the mean has neither left nor entered its tolerance."""
+        tolerance, first_mean = self.scenario.tolerance, self._steps[0][1]
+        was_valid, is_valid = (abs(mean - first_mean) <= tolerance for _, mean in self._steps[-2:])
+        return move <= LEEWAY * _REST * tolerance and was_valid == is_valid
+
+    @cached_property
+    def _wait(self) -> FinalWait[Values]:
+        return FinalWait(self.scenario.patience if self.scenario.waits_at_rest else 1)
+
+    @property
+    def counted_steps(self) -> int:
+        """The steps so far, without the final wait."""
+        return self.clock if self._wait.counted is None else self._wait.start
+
+    @property
+    def _counted_opinions(self) -> Values:
+        """The opinions after the steps that count, (n,)."""
+        return self.opinions if self._wait.counted is None else self._wait.counted
 
     def _is_validity_decided(self) -> bool:
         """Return whether the mean opinion is at rest, or has left its tolerance and will move on for ever."""
@@ -309,15 +350,15 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
         return disagreement(self._state[0]), float(self._state[0].mean())
 
     def judge(self) -> list[Judgement]:
-        opinions = self._state[0]
-        spread, shift = float(np.ptp(opinions)), self._steps[-1][1] - float(self._initial.mean())
+        opinions, steps = self._counted_opinions, self.counted_steps
+        spread, shift = float(np.ptp(opinions)), self._steps[steps][1] - float(self._initial.mean())
         vacuous = not self.bias.any()
         extremes = int(np.argmin(opinions)), int(np.argmax(opinions))
         agreed = self._judged(spread, f"the opinions differ by {spread:.3g}", extremes, vacuous=vacuous)
         valid = self._judged(abs(shift), f"the mean moved by {shift:.3g}", (), vacuous=vacuous)
         ended = Judgement(Status.INCONCLUSIVE, reason=f"not finished after {self.clock} steps")
         if self._end == "settled":
-            ended = Judgement(Status.HELD, self.clock, vacuous=bool((opinions == self._initial).all()))
+            ended = Judgement(Status.HELD, steps, vacuous=bool((opinions == self._initial).all()))
         elif self._end == "diverged":
             ended = Judgement(Status.VIOLATED, self.clock, reason="the opinions diverged")
         return [agreed, valid, ended]
@@ -325,32 +366,34 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
     def _judged(
         self, difference: float, reason: str, witnesses: tuple[int, ...], *, vacuous: bool
     ) -> Judgement:
+        steps = self.counted_steps
         if difference <= self.scenario.tolerance:
-            return Judgement(Status.HELD, self.clock, vacuous=vacuous)
+            return Judgement(Status.HELD, steps, vacuous=vacuous)
 
-        size = float(np.abs([self._initial, self._state[0]]).max())
-        advice = advise_on_rounding(difference, size=size, steps=self.clock)
+        size = float(np.abs([self._initial, self._counted_opinions]).max())
+        advice = advise_on_rounding(difference, size=size, steps=steps)
         reason += advice
         if advice and self._end == "settled":
             return Judgement(Status.INCONCLUSIVE, reason=reason)
         if self._end in ("running", "limit"):
             return Judgement(Status.INCONCLUSIVE, reason=f"not finished after {self.clock} steps; {reason}")
-        return Judgement(Status.VIOLATED, self.clock, witnesses, reason)
+        return Judgement(Status.VIOLATED, steps, witnesses, reason)
 
     # Columns ------------------------------------------------------------------------------------
 
     def outcome(self) -> dict[str, Any]:
-        means = [mean for _, mean in self._steps]
+        steps = self._steps[: self.counted_steps + 1]
+        means = [mean for _, mean in steps]
         return {
             "nodes": self.network.n,
             "largest_eigenvalue": spectrum(self.network).lambda_n,
             "proportional_gain": self.controller.proportional,
             "integral_gain": getattr(self.controller, "integral", np.nan),
             "initial_disagreement": self._steps[0][0],
-            "final_disagreement": self._steps[-1][0],
+            "final_disagreement": steps[-1][0],
             "initial_sd": sd(self._steps[0][0], self.network.n),
-            "final_sd": sd(self._steps[-1][0], self.network.n),
-            "range": float(np.ptp(self._state[0])),
+            "final_sd": sd(steps[-1][0], self.network.n),
+            "range": float(np.ptp(self._counted_opinions)),
             "mean_error": means[-1] - float(self._initial.mean()),
             "drift": means[-1] - means[-2] if self.clock else 0.0,
             "biased_nodes": self.format_party_names(self._nodes),
@@ -358,9 +401,12 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement, mean and standard deviation."""
-        rows = [(norm, mean, sd(norm, self.network.n)) for norm, mean in self._steps]
+        rows = [
+            (norm, mean, sd(norm, self.network.n)) for norm, mean in self._steps[: self.counted_steps + 1]
+        ]
         return rows_to_step_columns(rows, BiasedAveraging.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
-        """Return the opinion and the bias of each party, at the current step."""
-        return {**self.build_identity_columns(self.network.n), "opinion": self.opinions, "bias": self.bias}
+        """Return the opinion and the bias of each party, at the last step that counts."""
+        identities = self.build_identity_columns(self.network.n)
+        return {**identities, "opinion": self._counted_opinions, "bias": self.bias}

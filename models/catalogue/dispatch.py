@@ -17,9 +17,10 @@ situation.
 """
 
 from collections.abc import Collection, Mapping
+from functools import cached_property
 from itertools import groupby
 from math import ceil, inf
-from typing import Any, ClassVar
+from typing import Any, ClassVar, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -44,6 +45,7 @@ from ..dispatch.judge import PROPERTIES, Account, judge
 from ..dispatch.scenario import DispatchScenario
 from ..dispatch.supply import Supply
 from ..dispatch.units import Units
+from ..final_wait import LEEWAY, FinalWait
 from ..networks.built import build, build_undirected_network
 from ..networks.network import Network
 from ..opinions.neighbour_table import NeighbourTable
@@ -81,6 +83,13 @@ class _DispatchRules(ResultRules):
     def list_misleading_results(self, outcomes: Mapping[str, Any]) -> list[str]:
         """Leave out the excess cost if too little power would look like a saving."""
         return ["excess_cost"] if outcomes["mismatch"] < -_MAX_SHORTAGE else []
+
+
+class _Suspects(NamedTuple):
+    """The traitors that have contradicted themselves, and those that have always been silent."""
+
+    exposed: set[int]
+    silent: set[int]
 
 
 class Dispatch(DealingModel[DispatchScenario]):
@@ -316,10 +325,31 @@ class Dispatch(DealingModel[DispatchScenario]):
                 target += demand_change / self.units.n
             self._quote_and_schedule(averaged + self._feedback * missing, target)
 
-        if self._have_prices_settled(prices):
+        wait = self._wait
+        if wait.start and not self._is_quiet(prices):
+            wait.interrupt()
+        if not wait.start and self._have_prices_settled(prices, self.scenario.rest):
+            wait.begin(self.clock, self._find_suspects())
+
+        is_at_limit = self.clock >= self._step_limit
+        if wait.start and wait.try_to_end(self.clock, is_at_limit=is_at_limit):
             self._at_rest = True
-        if self._at_rest or self.clock >= self._step_limit:
+        if self._at_rest or is_at_limit:
             self._sign_schedule()
+
+    @cached_property
+    def _wait(self) -> FinalWait[_Suspects]:
+        return FinalWait(self.scenario.patience if self.scenario.waits_at_rest else 1)
+
+    @property
+    def counted_steps(self) -> int:
+        """The steps so far, without the final wait."""
+        return self.clock if self._wait.counted is None else self._wait.start
+
+    def _is_quiet(self, before: Values) -> bool:
+        """Return whether the prices still rest, and no further traitor has shown itself."""
+        is_still = self._have_prices_settled(before, LEEWAY * self.scenario.rest)
+        return is_still and self._find_suspects() == self._wait.state
 
     def _build_shortcut(self) -> FewUnits | None:
         """Return a faster form of the remaining rounds; None if there is none."""
@@ -336,10 +366,9 @@ class Dispatch(DealingModel[DispatchScenario]):
             step=self.clock + 1,
         )
 
-    def _have_prices_settled(self, before: Values) -> bool:
+    def _have_prices_settled(self, before: Values, threshold: float) -> bool:
         """Return whether the prices have come to rest in this round."""
         now = self.prices[-1]
-        threshold = self.scenario.rest
         # In most rounds, the first unit alone shows that prices still move, which saves time.
         if abs(now.item(0) - before.item(0)) >= threshold:
             return False
@@ -364,17 +393,16 @@ class Dispatch(DealingModel[DispatchScenario]):
 
     def _sign_schedule(self) -> None:
         """Sign the schedule, and catch the traitors that do not deliver, contradict themselves or stay silent."""
-        schedule = self.powers[-1]
+        schedule = self.powers[self.counted_steps]
         honours_deal = honoured_by(self.conduct, self.liars, self._delivery_draws)
         owes_power = schedule[self.liars] != 0  # a failed or idle unit has nothing to withhold
         defaulters = self.liars[owes_power & ~honours_deal]
         self._delivers[defaulters] = False
         ending = Ending.BREACHED if len(defaulters) else Ending.AGREED
-        self.deals.append(Deal(tuple(range(self.units.n)), tuple(schedule.tolist()), self.clock, ending))
+        parties = tuple(range(self.units.n))
+        self.deals.append(Deal(parties, tuple(schedule.tolist()), self.counted_steps, ending))
 
-        lies = self._quotes.lies
-        exposed = self._exposed_earlier | lies.exposed
-        always_silent = set(lies.silent) - self._spoke_earlier
+        exposed, always_silent = self._find_suspects()
         for node in defaulters.tolist():
             self.catch(node, Catch.SETTLEMENT)
         for node in sorted(exposed):
@@ -382,6 +410,10 @@ class Dispatch(DealingModel[DispatchScenario]):
         for node in sorted(always_silent):
             self.catch(node, Catch.SILENCE)
         self.running = False
+
+    def _find_suspects(self) -> _Suspects:
+        lies = self._quotes.lies
+        return _Suspects(self._exposed_earlier | lies.exposed, set(lies.silent) - self._spoke_earlier)
 
     def _collect_cost_claims(self, units: Units) -> dict[int, list[float]]:
         """Return the marginal costs that each liar claims at its two power limits."""
@@ -413,16 +445,17 @@ class Dispatch(DealingModel[DispatchScenario]):
 
     def _account(self) -> Account:
         """Return the facts of the run that the judge needs."""
+        rounds = slice(self.counted_steps + 1)
         return Account(
             units=self.units,
             best=self.best,
-            prices=self.prices,
-            powers=self.powers,
+            prices=self.prices[rounds],
+            powers=self.powers[rounds],
             kept=self._delivers,
             honest=self.honest,
             tolerance=self.scenario.tolerance,
             at_rest=self._at_rest,
-            earlier=self._units_by_round,
+            earlier=self._units_by_round[rounds],
         )
 
     @property
@@ -438,7 +471,7 @@ class Dispatch(DealingModel[DispatchScenario]):
     @property
     def price(self) -> float:
         """The uniform price: the median, which a minority of liars cannot move outside the range of honest prices."""
-        return float(np.median(self.prices[-1]))
+        return float(np.median(self.prices[self.counted_steps]))
 
     def quotes(self, node: int) -> dict[int, float]:
         """Return the prices that a unit quotes to its neighbours in the next round, by neighbour; NaN means silence."""
@@ -451,7 +484,7 @@ class Dispatch(DealingModel[DispatchScenario]):
         needs_more_rounds = not self._at_rest and not len(self.liars)  # the step limit has its own caution
         if self.scenario.payment != "vcg" or needs_more_rounds:
             return cautions
-        mismatch = abs(self.powers[-1].sum() - self.units.demand)
+        mismatch = abs(self.powers[self.counted_steps].sum() - self.units.demand)
         return (*cautions, _UNBALANCED_VCG) if mismatch > self._account().allowed_mismatch else cautions
 
     def gains(self) -> Values:
@@ -465,7 +498,7 @@ class Dispatch(DealingModel[DispatchScenario]):
         return paid - self.units.running_costs(powers)
 
     def _compute_payments(self) -> Values:
-        paid = payments(self.claimed, self.powers[-1], self.price, self.scenario.payment)
+        paid = payments(self.claimed, self.powers[self.counted_steps], self.price, self.scenario.payment)
         return np.where(self._delivers, paid, 0.0)
 
     def judge(self) -> list[Judgement]:
@@ -486,7 +519,7 @@ class Dispatch(DealingModel[DispatchScenario]):
             **self.shared(),
             "price": self.price,
             "optimal_price": self.best.price,
-            "price_range": float(np.ptp(self.prices[-1])),
+            "price_range": float(np.ptp(self.prices[self.counted_steps])),
             "demand": self.units.demand,
             "mismatch": self.mismatch,
             "cost": cost,
@@ -498,26 +531,27 @@ class Dispatch(DealingModel[DispatchScenario]):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return the prices, the power and the cost in each round, and the optimum of that round."""
-        prices, powers = np.array(self.prices), np.array(self.powers)
-        demand = np.array([units.demand for units in self._units_by_round])
+        counted = slice(self.counted_steps + 1)
+        prices, powers = np.array(self.prices[counted]), np.array(self.powers[counted])
+        demand = np.array([units.demand for units in self._units_by_round[counted]])
 
         # The costs are computed at once for all consecutive rounds with the same units. `c` has the fixed costs.
         costs = []
         start = 0
-        for units, rounds in groupby(self._units_by_round):
+        for units, rounds in groupby(self._units_by_round[counted]):
             stop = start + len([*rounds])
             costs.append((units.running_costs(powers[start:stop]) + units.c).sum(axis=1))
             start = stop
 
         return {
-            "step": np.arange(self.clock + 1),
+            "step": np.arange(self.counted_steps + 1),
             "disagreement": np.ptp(prices[:, self.compared], axis=1),
             "price": np.median(prices, axis=1),
             "mismatch": powers.sum(axis=1) - demand,
             "cost": np.concatenate(costs),
             "demand": demand,
-            "optimal_price": np.array([best.price for best in self.optima]),
-            "optimal_cost": np.array([best.cost for best in self.optima]),
+            "optimal_price": np.array([best.price for best in self.optima[counted]]),
+            "optimal_cost": np.array([best.cost for best in self.optima[counted]]),
         }
 
     def frame_columns(self, frame: str) -> dict[str, NDArray[Any]]:
@@ -529,7 +563,7 @@ class Dispatch(DealingModel[DispatchScenario]):
         """Return the shared columns, and each unit's price, power and optimal power at the end."""
         return {
             **self.build_shared_party_columns(),
-            "price": self.prices[-1],
-            "power": self.powers[-1],
+            "price": self.prices[self.counted_steps],
+            "power": self.powers[self.counted_steps],
             "optimal_power": self.best.powers,
         }

@@ -12,7 +12,8 @@ neighbours are traitors.
 """
 
 from collections.abc import Collection, Hashable
-from typing import Annotated, Any, ClassVar
+from functools import cached_property
+from typing import Annotated, Any, ClassVar, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -29,12 +30,14 @@ from ...core.columns import Column
 from ...core.errors import InputError
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, ResultRules, Theory
+from ..final_wait import LEEWAY, FinalWait
 from ..limits import HEARD, PRODUCTS, Sizes
 from ..networks.built import build_undirected_network, check_enough_honest_parties, count_nodes_and_edges
 from ..networks.network import Network
 from ..networks.schemes import Scheme, schemes
 from ..networks.topologies import Topology, topologies
 from ..openings import Opening, openings
+from ..opinions.changing_lies import has_recurring_lies
 from ..opinions.reductions import disagreement
 from ..optimisation.data_sets import DataSet, data_sets
 from ..optimisation.exchange import Exchange
@@ -42,6 +45,7 @@ from ..optimisation.judge import PROPERTIES, Account, judge
 from ..optimisation.private_losses import Optimum, PrivateLosses
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
+from ..patience import declare_patience_field, list_idle_patience, may_act_later, may_lie_later
 from ..placements import Placement, placements
 from ..placements._search import choose_traitor_nodes, draw_candidates
 from ..records import PARTY_POSITION, TRAITOR_NODES, rows_to_step_columns
@@ -104,11 +108,24 @@ class OptimisationScenario(PartyScenario):
         description="the run ends when every honest estimate changes by at most this number in a step, in units of "
         "opinion",
     )
+    patience: int = declare_patience_field()
     max_steps: int = Field(10_000, ge=1, le=10_000_000, description="maximal number of steps in a run")
     parties: Parties = declare_parties_field()
 
     keeps_directions: ClassVar[bool] = False
     conduct_hooks: ClassVar[tuple[str, ...]] = ("check", "quote")
+    sometimes_idle: ClassVar[tuple[str, ...]] = ("patience",)
+
+    @property
+    def waits_at_rest(self) -> bool:
+        """Whether code of the user may act after a quiet step, so that a run needs `patience` such steps."""
+        if may_act_later(self.algorithm, "advance"):
+            return True
+        return may_act_later(self.rule, "__call__") or (self.traitors > 0 and may_lie_later(self.conduct))
+
+    def idle_settings(self) -> list[str]:
+        """Also return a sentence for needless patience."""
+        return super().idle_settings() + list_idle_patience(self, waits=self.waits_at_rest)
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
@@ -209,6 +226,14 @@ def smallest_eigenvalue(matrix: csr_array) -> float:
 
 
 _DENSE = 1000  # largest number of nodes for which a dense matrix is faster
+
+
+class _Progress(NamedTuple):
+    """What the results need of a step."""
+
+    estimates: Values
+    messages: int
+    lied: bool
 
 
 class Optimisation(AgreementModel[OptimisationScenario]):
@@ -338,7 +363,7 @@ class Optimisation(AgreementModel[OptimisationScenario]):
 
     def _measure_harm(self) -> tuple[float]:
         """Return the final distance from the optimum, which is infinite after an overflow."""
-        distance = self._steps[-1][1]
+        distance = self._steps[self.counted_steps][1]
         return (np.inf if np.isnan(distance) else distance,)
 
     def advance(self) -> None:
@@ -351,16 +376,50 @@ class Optimisation(AgreementModel[OptimisationScenario]):
             changes = np.abs(self.estimates - before)[self._is_honest]
             self._steps.append(self._distances())
         error, first = self._steps[-1][1], self._steps[0][1]
-        self._still = self._still + 1 if changes.max() <= self.scenario.rest else 0
-        # estimates can pause while other parts of the state still change, but not for more steps than there are parts
-        is_at_rest = self._still >= len(self._state)
-        if is_at_rest and not self._exchange.can_later_lies_move_parties(self.scenario.rest):
+        if self._ends_at_rest(float(changes.max())):
             self._end = "settled"
         elif not error <= _DIVERGED * max(first, 1.0):
             self._end = "diverged"
         elif self.clock >= self.scenario.max_steps:
             self._end = "limit"
         self.running = self._end == "running"
+
+    def _ends_at_rest(self, move: float) -> bool:
+        """Note the greatest move of an honest estimate in this step, and return whether the run ends at rest."""
+        scenario, exchange, wait = self.scenario, self._exchange, self._wait
+        self._still = self._still + 1 if move <= scenario.rest else 0
+        if wait.state and not (move <= LEEWAY * scenario.rest and wait.state.lied == exchange.lied):
+            wait.interrupt()
+        # estimates can pause while other parts of the state still change, but not for more steps than there are parts
+        if not wait.start and self._still < len(self._state):
+            return False
+
+        # Only the run itself can show what a rule that cannot be tried does with later lies.
+        is_tried = scenario.rule.takes_arrays
+        watches_lies = not is_tried and scenario.traitors > 0 and has_recurring_lies(scenario.conduct)
+        if not wait.start:
+            if is_tried and exchange.can_later_lies_move_parties(scenario.rest):
+                return False
+            progress = _Progress(self.estimates.copy(), exchange.messages, exchange.lied)
+            wait.begin(self.clock, progress, lasts_until_limit=watches_lies)
+
+        if not (is_tried or watches_lies) and exchange.can_later_lies_move_parties(scenario.rest):
+            return False
+        return wait.try_to_end(self.clock, is_at_limit=self.clock >= scenario.max_steps)
+
+    @cached_property
+    def _wait(self) -> FinalWait[_Progress]:
+        return FinalWait(self.scenario.patience if self.scenario.waits_at_rest else 1)
+
+    @property
+    def counted_steps(self) -> int:
+        """The steps so far, without the final wait."""
+        return self.clock if self._wait.counted is None else self._wait.start
+
+    @property
+    def _counted(self) -> _Progress:
+        """The progress after the steps that count."""
+        return self._wait.counted or _Progress(self.estimates, self._exchange.messages, self._exchange.lied)
 
     def _distances(self) -> tuple[float, float]:
         """Return the disagreement of the honest estimates, and their largest distance from the optimum."""
@@ -384,10 +443,10 @@ class Optimisation(AgreementModel[OptimisationScenario]):
         return self._exchange.stated(self.opinions)
 
     def judge(self) -> list[Judgement]:
-        last = self.estimates[self._is_honest]
+        last = self._counted.estimates[self._is_honest]
         gradients, curvature = self._honest_losses.scale_gradients(last.mean(axis=0))
         account = Account(
-            steps=self.clock,
+            steps=self.counted_steps,
             end=self._end,
             tolerance=self.scenario.tolerance,
             first=self._first[self._is_honest],
@@ -396,7 +455,7 @@ class Optimisation(AgreementModel[OptimisationScenario]):
             optimum=self.best.coefficients,
             gradients=gradients,
             curvature=curvature,
-            lied=self._exchange.lied,
+            lied=self._counted.lied,
             awaits_lie=self._end in ("limit", "running") and self._still >= len(self._state),
         )
         return judge(account)
@@ -404,13 +463,13 @@ class Optimisation(AgreementModel[OptimisationScenario]):
     # Columns ------------------------------------------------------------------------------------
 
     def outcome(self) -> dict[str, Any]:
-        honest = self.estimates[self._is_honest]
-        distances = np.array([distance for _, distance in self._steps])
+        honest = self._counted.estimates[self._is_honest]
+        distances = np.array([distance for _, distance in self._steps[: self.counted_steps + 1]])
         outside = np.flatnonzero(~(distances <= self.scenario.tolerance))
         since = int(outside[-1]) + 1 if len(outside) else 0
         return {
             "nodes": self.network.n,
-            "messages": self._exchange.messages,
+            "messages": self._counted.messages,
             "step_size": self.step_size,
             "distance": float(distances[-1]),
             "range": float(np.ptp(honest, axis=0).max()),
@@ -421,13 +480,14 @@ class Optimisation(AgreementModel[OptimisationScenario]):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement and distance."""
-        return rows_to_step_columns(self._steps, Optimisation.step_outcomes)
+        return rows_to_step_columns(self._steps[: self.counted_steps + 1], Optimisation.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
-        """Return each party's estimate, its distance from the optimum, and its loss, at the current step."""
+        """Return each party's estimate, its distance from the optimum, and its loss, at the last step that counts."""
+        estimates = self._counted.estimates
         return {
             **self.build_identity_columns(self.network.n, self.traitors),
-            "estimate": self.opinions,
-            "distance": np.abs(self.estimates - self.best.coefficients).max(axis=1),
-            "loss": self.losses.values(self.estimates),
+            "estimate": estimates[:, 0].copy(),
+            "distance": np.abs(estimates - self.best.coefficients).max(axis=1),
+            "loss": self.losses.values(estimates),
         }

@@ -13,7 +13,8 @@ are traitors.
 """
 
 from collections.abc import Collection
-from typing import Annotated, Any, ClassVar
+from functools import cached_property
+from typing import Annotated, Any, ClassVar, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -27,10 +28,12 @@ from ...core.columns import Column
 from ...core.errors import InputError
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, ResultRules, Theory
+from ..final_wait import LEEWAY, FinalWait
 from ..limits import PARTIES, SEEN, Sizes
 from ..networks.built import check_enough_honest_parties
 from ..opinions.reductions import disagreement
 from ..parties.hooks import conduct_calls, ignored_hooks
+from ..patience import declare_patience_field, list_idle_patience, may_act_later, may_lie_later
 from ..records import list_entry_names, rows_to_step_columns
 from ..scenario import Scenario
 from ..seeds import Purpose
@@ -72,11 +75,22 @@ class SwarmScenario(Scenario):
     tolerance: PositiveFloat = Field(
         1e-3, description="largest difference between robots that counts as agreement on their goal"
     )
+    patience: int = declare_patience_field()
     max_steps: int = Field(500, ge=1, le=10_000_000, description="maximal number of steps in a run")
 
+    sometimes_idle: ClassVar[tuple[str, ...]] = ("patience",)
+
+    @property
+    def waits_at_rest(self) -> bool:
+        """Whether code of the user may act after a quiet step, so that a run needs `patience` such steps."""
+        return may_act_later(self.behaviour, "velocities") or (
+            self.traitors > 0 and may_lie_later(self.conduct)
+        )
+
     def idle_settings(self) -> list[str]:
-        """Return a sentence if the user's conduct has hooks that robots never call."""
-        return [*ignored_hooks(conduct_calls(self.conduct, "check", "quote"))] if self.traitors else []
+        """Return a sentence if the user's conduct has hooks that robots never call, and for needless patience."""
+        calls = conduct_calls(self.conduct, "check", "quote") if self.traitors else []
+        return [*ignored_hooks(calls), *list_idle_patience(self, waits=self.waits_at_rest)]
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
@@ -122,6 +136,16 @@ class _SwarmRules(ResultRules):
         return "behaviour" not in runs or runs["behaviour"].astype(str).str.match(
             "vicsek|cucker-smale", na=False
         )
+
+
+class _Progress(NamedTuple):
+    """What the results need of a step."""
+
+    scene: Scene
+    positions: Values
+    velocities: Values
+    nearest: tuple[float, int, tuple[int, ...]]
+    last_step_apart: int
 
 
 class Swarm(AgreementModel[SwarmScenario]):
@@ -216,7 +240,7 @@ class Swarm(AgreementModel[SwarmScenario]):
         self._nearest: tuple[float, int, tuple[int, ...]] = (np.inf, 0, ())
         self._at_rest = False
         self._update_scene()
-        self._initial_goal_vectors = self._compute_goal_vectors()
+        self._initial_goal_vectors = self._compute_goal_vectors(self.scene)
         self._last_step_apart = -1  # the latest step at which the robots were not at their goal
         self._steps = [self._measure_step()]  # for each step: the disagreement and the order
 
@@ -243,8 +267,34 @@ class Swarm(AgreementModel[SwarmScenario]):
 
         self._update_scene()
         self._steps.append(self._measure_step())
-        self._at_rest = float(np.abs(moves).max()) <= _REST_SHARE * scenario.tolerance
+        self._at_rest = self._ends_at_rest(float(np.abs(moves).max()))
         self.running = not self._at_rest
+
+    def _ends_at_rest(self, move: float) -> bool:
+        """Note the greatest move of a robot in this step, and return whether the run ends at rest."""
+        wait = self._wait
+        resting_move = _REST_SHARE * self.scenario.tolerance
+        if wait.start and not move <= LEEWAY * resting_move:
+            wait.interrupt()
+        if not wait.start and move <= resting_move:
+            wait.begin(self.clock, self._counted)
+        return wait.try_to_end(self.clock, is_at_limit=self.clock >= self.scenario.max_steps)
+
+    @cached_property
+    def _wait(self) -> FinalWait[_Progress]:
+        return FinalWait(self.scenario.patience if self.scenario.waits_at_rest else 1)
+
+    @property
+    def counted_steps(self) -> int:
+        """The steps so far, without the final wait."""
+        return self.clock if self._wait.counted is None else self._wait.start
+
+    @property
+    def _counted(self) -> _Progress:
+        """The progress after the steps that count."""
+        return self._wait.counted or _Progress(
+            self.scene, self.positions, self.velocities, self._nearest, self._last_step_apart
+        )
 
     def _update_scene(self) -> None:
         """Find all pairs of robots that see each other, and note if two honest ones are nearer than any before."""
@@ -302,12 +352,12 @@ class Swarm(AgreementModel[SwarmScenario]):
         velocities: Values = np.nan_to_num(quotes, nan=0.0).reshape(-1, 2)  # NaN is silence
         return velocities
 
-    def _compute_goal_vectors(self) -> Values:
+    def _compute_goal_vectors(self, scene: Scene) -> Values:
         """Return a vector for each of the h honest robots, (h, 2). They have reached their goal if all are equal.
 
         The behaviour chooses the vector: for example, the position for a rendezvous, and the velocity for a flock.
         """
-        common: Values = self.scenario.behaviour.common(self.scene)
+        common: Values = self.scenario.behaviour.common(scene)
         return common[self._honest]
 
     def _measure_step(self) -> tuple[float, float]:
@@ -322,7 +372,7 @@ class Swarm(AgreementModel[SwarmScenario]):
             directions /= np.compress(moving, lengths)[:, None]
             order = float(np.hypot(*directions.mean(axis=0)))
 
-        goal_vectors = self._compute_goal_vectors()
+        goal_vectors = self._compute_goal_vectors(self.scene)
         is_at_goal = np.ptp(goal_vectors, axis=0).max() <= self.scenario.tolerance
         if not is_at_goal:
             self._last_step_apart = self.clock
@@ -352,18 +402,20 @@ class Swarm(AgreementModel[SwarmScenario]):
     def _find_honest_groups(self) -> NDArray[np.int32]:
         """Return the group of each honest robot, (h,). Robots of different groups do not see each other."""
         # Number the honest robots from 0. The traitors then have negative numbers.
-        pairs = self.scene.pairs - len(self.traitors)
+        counted = self._counted
+        pairs = counted.scene.pairs - len(self.traitors)
         honest_pairs = pairs[(pairs >= 0).all(axis=1)]
-        return self.plane.groups(self.positions[self._honest], honest_pairs)
+        return self.plane.groups(counted.positions[self._honest], honest_pairs)
 
     def judge(self) -> list[Judgement]:
-        nearest, step, pair = self._nearest
+        counted = self._counted
+        nearest, step, pair = counted.nearest
         account = Account(
-            steps=self.clock,
+            steps=self.counted_steps,
             running=self.running,
             tolerance=self.scenario.tolerance,
             first=self._initial_goal_vectors,
-            last=self._compute_goal_vectors(),
+            last=self._compute_goal_vectors(counted.scene),
             nodes=np.arange(len(self.traitors), len(self.positions)),
             at_rest=self._at_rest,
             groups=int(self._find_honest_groups().max()) + 1,
@@ -371,7 +423,7 @@ class Swarm(AgreementModel[SwarmScenario]):
             nearest=nearest,
             nearest_step=step,
             nearest_pair=pair,
-            together_since=min(self._last_step_apart + 1, self.clock),
+            together_since=min(counted.last_step_apart + 1, self.counted_steps),
         )
         return judge(account)
 
@@ -386,12 +438,12 @@ class Swarm(AgreementModel[SwarmScenario]):
 
     def outcome(self) -> dict[str, Any]:
         group_sizes = np.bincount(self._find_honest_groups())
-        half_length = self.clock // 2 + 1  # `_steps` has clock + 1 entries, and a middle one is included
-        second_half = self._steps[-half_length:]
+        steps = self._steps[: self.counted_steps + 1]
+        second_half = steps[len(steps) // 2 :]  # a middle entry is included
         orders = np.array([order for _, order in second_half])
         orders = orders[~np.isnan(orders)]
-        final_disagreement, _ = self._steps[-1]
-        nearest, _, nearest_pair = self._nearest
+        final_disagreement, _ = steps[-1]
+        nearest, _, nearest_pair = self._counted.nearest
         return {
             "order": float(orders.mean()) if len(orders) else np.nan,
             "final_disagreement": final_disagreement,
@@ -402,16 +454,17 @@ class Swarm(AgreementModel[SwarmScenario]):
 
     def step_columns(self) -> dict[str, NDArray[Any]]:
         """Return step, disagreement and order."""
-        return rows_to_step_columns(self._steps, Swarm.step_outcomes)
+        return rows_to_step_columns(self._steps[: self.counted_steps + 1], Swarm.step_outcomes)
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
-        """Return the position and the velocity of each robot, at the current step."""
+        """Return the position and the velocity of each robot, at the last step that counts."""
+        counted = self._counted
         return {
             **self.build_identity_columns(len(self.positions), self.traitors),
-            "x": self.positions[:, 0],
-            "y": self.positions[:, 1],
-            "velocity_x": self.velocities[:, 0],
-            "velocity_y": self.velocities[:, 1],
+            "x": counted.positions[:, 0],
+            "y": counted.positions[:, 1],
+            "velocity_x": counted.velocities[:, 0],
+            "velocity_y": counted.velocities[:, 1],
         }
 
 

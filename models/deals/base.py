@@ -438,7 +438,7 @@ class DealingModel[ScenarioT: DealingScenario = DealingScenario](AgreementModel[
         """Return the current values of the columns in `shared_party_outcomes`, and the step."""
         return tabulate_gains(
             self.network,
-            step=self.clock,
+            step=self.counted_steps,
             gains=self.gains(),
             dues=self.dues(),
             traitors=self.traitors,

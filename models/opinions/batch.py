@@ -5,7 +5,7 @@ keeps what the judge and the frames need. A single run is a batch of one.
 
 **One step.** `advance` lets the engine make one or more steps, and describes them as a `Stretch`. `Endings` finds the
 runs that settled or diverged in it, and the `Monitor` notes violations. The batch counts messages and lies, records
-the steps, and retires the runs that are over. With code of the user, a run that settles first makes its `FinalWait`.
+the steps, and retires the runs that are over. With code of the user, `Waits` keeps a run going after its rest.
 
 **Invariants.** All unfinished runs have made `clock` steps. The engine can carry a run beyond its end, but those steps
 never count. Results therefore depend neither on the length of the stretches nor on the other runs.
@@ -20,7 +20,7 @@ from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from math import inf
-from typing import Any, NamedTuple
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -29,12 +29,10 @@ from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Contact, Rule
 from ...core.array_types import Flags, Indices, Values
 from ...core.errors import InputError
-from ..final_wait import FinalWait
 from ..networks.convergence import spectral_rate, steps_to
-from ..patience import may_act_later
 from ..records import Detail
 from .columns import HIGH, LOW, outcome, party_columns, sd, step_columns
-from .endings import Ending, Endings, Thresholds
+from .endings import Ending, Endings, Thresholds, is_untried
 from .engine import Lies, Opinions
 from .equal_weights import EqualWeights
 from .judge import Account
@@ -42,6 +40,7 @@ from .monitor import CONSERVED, Monitor
 from .setup import Setting
 from .step_limits import USUAL_LIMIT, should_extend_run_with_traitors, should_extend_run_without_traitors
 from .stretch import Stretch
+from .waits import Rest, Waits
 
 __all__ = ["Batch"]
 
@@ -59,13 +58,6 @@ _CHEAP_STEPS_PER_PAST_STEP = 3  # further steps, if they cost less than another 
 _MAX_OPINIONS_PER_LEAP = 500_000
 _HUGE_OPINION = 1e100  # a rule that received only smaller opinions must return finite ones
 _LONG_RUN_STEPS = 500  # number of steps after which finished runs are removed at once
-
-
-class _Rest(NamedTuple):
-    """The results of a run at the step in which it came to rest."""
-
-    account: Account
-    outcome: dict[str, Any]
 
 
 class Batch:
@@ -94,7 +86,7 @@ class Batch:
 
     earliest = 0
     """The first step at which a run can settle."""
-    _waits: Sequence[FinalWait[_Rest]] = ()  # by run; empty if the first quiet step ends a run
+    _waits: Waits | None = None  # None if the first quiet step ends a run
 
     def __init__(
         self,
@@ -120,13 +112,12 @@ class Batch:
         self._joined = joined
 
         self.clock = 0
-        if patience > 1:
-            self._waits = [FinalWait(patience) for _ in settings]
-        can_try_rule = not (self._waits and may_act_later(rule, "__call__"))
-        self.opinions = engine or Opinions(settings, rule, conduct, joined=joined, can_try_rule=can_try_rule)
+        self.opinions = engine or Opinions(settings, rule, conduct, joined=joined)
         self._endings = Endings(
             self.opinions, rule, conduct, self._tolerance, may_be_disturbed=may_be_disturbed
         )
+        if patience > 1 or is_untried(rule):
+            self._waits = Waits(self._endings, len(settings), patience, joined=joined)
         self._monitor = Monitor(self.opinions)
         self._rates: dict[int, float] = {}  # spectral rates, by the identity of the weight matrix
 
@@ -223,9 +214,9 @@ class Batch:
 
         places_at_limit = self._find_places_at_limit(steps - 1)
         if self._waits:
-            self._interrupt_waits(stretch)
-            self._begin_waits(stretch, resting)
-            reasons |= dict.fromkeys(self._end_waits(stretch, places_at_limit), "settled")
+            self._waits.interrupt_waits(stretch, self._lied)
+            self._waits.begin_waits(stretch, self.clock, resting, self._read_rest)
+            reasons |= dict.fromkeys(self._waits.end_waits(stretch, self.clock, places_at_limit), "settled")
         for place in places_at_limit:
             reasons.setdefault(place, "limit")
         if reasons and self._joined:
@@ -301,65 +292,14 @@ class Batch:
             del endings[place]
         return [place for place, ending in rests.items() if ending.step == steps - 1]
 
-    def _list_waiting_places(self) -> list[int]:
-        return [place for place, run in enumerate(self._unfinished.tolist()) if self._waits[run].start]
-
-    def _interrupt_waits(self, stretch: Stretch) -> None:
-        """Interrupt the waits of the runs in which opinions have moved, or in which the first lie was told."""
-        waiting = self._list_waiting_places()
-        if not waiting:
-            return
-
-        is_quiet = self._endings.mark_quiet_places(stretch)
-        loud = []
-        for place in waiting:
-            run = stretch.runs[place]
-            rest = self._waits[run].state
-            assert rest is not None
-            if not is_quiet[place] or rest.account.lied != self._lied[run]:
-                loud.append(place)
-        for place in waiting if loud and self._joined else loud:
-            self._waits[stretch.runs[place]].interrupt()
-
-    def _begin_waits(self, stretch: Stretch, resting: list[int]) -> None:
-        """Let the runs at these places wait, unless they already do. Vectors rest only in all their coordinates."""
-        places = [place for place in resting if not self._waits[stretch.runs[place]].start]
-        if self._joined and len(places) < len(stretch.runs):
-            return
-
-        is_unlimited = [self._endings.must_wait_until_limit(stretch, place) for place in places]
-        if self._joined:
-            is_unlimited = [any(is_unlimited)] * len(places)
-        for place, lasts_until_limit in zip(places, is_unlimited, strict=True):
-            self._begin_wait(int(stretch.runs[place]), lasts_until_limit=lasts_until_limit)
-
-    def _begin_wait(self, run: int, *, lasts_until_limit: bool) -> None:
-        """Keep the present results of a run, which count if nothing moves any more."""
+    def _read_rest(self, run: int) -> Rest:
+        """Return the present results of a run, as if it had ended at rest."""
         account = replace(self.build_account_for_judge(run), end="settled", opinions=self.now(run).copy())
-        rest = _Rest(account, self.outcome(run))
-        self._waits[run].begin(self.clock, rest, lasts_until_limit=lasts_until_limit)
+        return Rest(account, self.outcome(run))
 
-    def _end_waits(self, stretch: Stretch, places_at_limit: Collection[int]) -> list[int]:
-        """Return the places of the runs that have waited long enough."""
-        waiting = np.array(self._list_waiting_places(), dtype=np.intp)
-        if not len(waiting):
-            return []
-
-        is_held = self._endings.mark_places_awaiting_drift(stretch, waiting)
-        if self._joined and is_held.any():
-            return []
-        is_vector_at_limit = self._joined and len(places_at_limit) > 0
-        return [
-            place
-            for place in waiting[~is_held].tolist()
-            if self._waits[stretch.runs[place]].try_to_end(
-                self.clock, is_at_limit=is_vector_at_limit or place in places_at_limit
-            )
-        ]
-
-    def _get_counted_rest(self, run: int) -> _Rest | None:
+    def _get_counted_rest(self, run: int) -> Rest | None:
         """Return the results at the start of the wait that has ended a run; None if no wait has ended it."""
-        return self._waits[run].counted if self._waits else None
+        return self._waits.by_run[run].counted if self._waits else None
 
     # The end of runs ------------------------------------------------------------------------------
 

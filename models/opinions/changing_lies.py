@@ -3,7 +3,7 @@
 A rule may ignore a lie below the common opinion, and yet heed it above, where it joins another lie. The run must
 therefore wait while a lie can still cross the common opinion, or enter a bound of confidence. It need not wait if the
 rule ignores all traitors together, which a trial with a small lie shows. Agents cannot take back a step, so they are
-never tried, and neither is a user's rule that may act later. Their run waits until each drifting lie has crossed, and
+never tried, and neither is a rule without `takes_arrays`. Their run waits until each drifting lie has crossed, and
 until the step limit if lies keep coming back.
 """
 
@@ -16,7 +16,6 @@ from ...agents.conducts.drift import Drift
 from ...agents.conducts.random import Random
 from ...agents.opinions.confidence import BoundedConfidence
 from ...agents.opinions.rules import Rule
-from ...agents.party.parts import Agents
 from ...core.array_types import Flags, Indices, Values
 from ...core.parameters import has_own_code
 from .columns import HIGH, LOW
@@ -46,7 +45,7 @@ class ChangingLies:
         self._reach = _find_reach(rule, len(engine.honest))
         self._conducts = conducts
         self._is_rule_built_in = not has_own_code(rule)
-        self.can_try_rule = _can_try_rule(engine, rule)
+        self.can_try_rule = rule.takes_arrays
         self._openings = np.where(engine.honest, np.nan, engine.now)  # of the traitors, (n, runs)
         self._initial_low = engine.low.copy()
         self._initial_high = engine.high.copy()
@@ -105,10 +104,6 @@ def bound_later_quotes(
     return centres - below, centres + above
 
 
-def _can_try_rule(engine: Opinions, rule: Rule) -> bool:
-    return engine.can_try_rule and not isinstance(rule, Agents)
-
-
 def _find_reach(rule: Rule, nodes: int) -> float:
     """Return the distance from which a lie that approaches the common opinion can begin to count."""
     if not isinstance(rule, BoundedConfidence):
@@ -130,6 +125,6 @@ def has_recurring_lies(conduct: Conduct) -> bool:
 def find_changing_lies(engine: Opinions, rule: Rule, conduct: Conduct) -> ChangingLies | None:
     """Return the changing lies for which runs wait; None if there are none."""
     conducts = list_changing_conducts(conduct)
-    if not _can_try_rule(engine, rule):  # without a trial, the wait for any other lie would never end
+    if not rule.takes_arrays:  # without a trial, the wait for any other lie would never end
         conducts = [single for single in conducts if isinstance(single, Drift) and single.rate]
     return ChangingLies(engine, rule, conducts) if conducts else None

@@ -5,7 +5,7 @@ show this, because a new lie, a new link, another random contact or a delayed op
 So can the latest move of a traitor whose fault has not begun.
 If links change, a run with traitors or without agreement settles only if `Finality` shows that its result is certain.
 
-With code of the user, a run that settles begins its `FinalWait`. The tests for this wait are here, too.
+With code of the user, a run that settles only begins to wait. The tests that `Waits` needs are here, too.
 """
 
 from typing import NamedTuple
@@ -25,7 +25,7 @@ from .engine import Opinions
 from .finality import Finality
 from .stretch import Stretch
 
-__all__ = ["Ending", "Endings", "Thresholds"]
+__all__ = ["Ending", "Endings", "Thresholds", "is_untried"]
 
 
 # Rounding changes even an opinion at rest. A change below this share of the tolerance counts as rest.
@@ -160,8 +160,8 @@ class Endings:
 
         if engine.is_changing:  # the next links can bring new opinions
             is_at_rest &= has_agreed & ~has_traitors
-        elif self._rule.is_random() and not engine.can_try_rule:  # only the final wait can show more
-            is_at_rest = (is_at_rest & ~has_new_quotes) | (has_agreed & ~has_traitors)
+        elif self._rule.is_random() and is_untried(self._rule):  # only the final wait can show more
+            is_at_rest = ((moves <= self._absorbed_move) & ~has_new_quotes) | (has_agreed & ~has_traitors)
         elif self._rule.is_random():  # parties that did not move may meet others in the next step
             is_at_rest = has_agreed & ~has_traitors
             limit = self._absorbed_move
@@ -270,40 +270,56 @@ class Endings:
         had_agreed = stretch.before[HIGH] - stretch.before[LOW] <= self._tolerance
 
         share_with_agreement = np.where(self._has_traitors[stretch.runs], _ARRIVED, 1.0)
-        resting_moves = np.where(has_agreed, share_with_agreement, _AT_REST) * self._tolerance
-        if self._rule.is_random() and engine.can_try_rule:
-            resting_moves = np.maximum(resting_moves, self._absorbed_move)
+        quiet_moves = np.where(has_agreed, share_with_agreement, _AT_REST) * LEEWAY * self._tolerance
+        if self._rule.is_random():
+            # without a trial, a move below this limit may be chance, and gets no leeway
+            leeway = 1 if is_untried(self._rule) else LEEWAY
+            quiet_moves = np.maximum(quiet_moves, leeway * self._absorbed_move)
 
         steps, places = np.indices(has_agreed.shape).reshape(2, -1)
         moves = engine.measure_moves(steps, stretch.columns[places]).reshape(has_agreed.shape)
         # the statistics also show a change that the user has made between two steps
         shifts = np.abs(stretch.after - stretch.before)[[LOW, HIGH, MEAN]].max(axis=0)
-        is_still = np.maximum(moves, shifts) <= np.minimum(LEEWAY * resting_moves, self._tolerance)
+        is_still = np.maximum(moves, shifts) <= np.minimum(quiet_moves, self._tolerance)
 
         has_news = ~has_agreed & engine.restless[:, stretch.columns]
         is_quiet: Flags = (is_still & (has_agreed == had_agreed) & ~has_news).all(axis=0)
         return is_quiet
 
-    def must_wait_until_limit(self, stretch: Stretch, place: int) -> bool:
-        """Return whether a rare lie or a rare meeting may end this rest, and the rule cannot be tried on them."""
-        engine = self._engine
-        if engine.can_try_rule or engine.is_changing:
-            return False
-        if self._has_traitors[stretch.runs[place]] and has_recurring_lies(self._conduct):
-            return True
-        if not self._rule.is_random():
-            return False
-
-        quotes = engine.quotes[engine.runs == stretch.columns[place]]
-        heard = np.concatenate([stretch.after[[LOW, HIGH], -1, place], quotes[~np.isnan(quotes)]])
-        return bool(np.ptp(heard) > self._tolerance)
+    def must_watch_lies(self, run: int) -> bool:
+        """Return whether lies keep coming back to a rule that cannot be tried on them."""
+        has_lies = bool(self._has_traitors[run]) and has_recurring_lies(self._conduct)
+        return has_lies and is_untried(self._rule) and not self._engine.is_changing
 
     def mark_places_awaiting_drift(self, stretch: Stretch, places: Indices) -> Flags:
         """Return for each of these places whether a drifting lie has yet to reach a rule that cannot be tried."""
-        if self._changing_lies is None or self._engine.can_try_rule:
+        if self._changing_lies is None or not is_untried(self._rule) or self._engine.is_changing:
             return np.zeros(len(places), dtype=np.bool_)
         last_steps = np.full_like(places, stretch.after.shape[1] - 1)
         return self._changing_lies.mark_threatened_runs(stretch, last_steps, places)
+
+    def is_awaiting_meetings(self, stretch: Stretch, place: int) -> bool:
+        """Return whether a random rule that cannot be tried has yet to show that no contact moves a party."""
+        engine, limit = self._engine, self._absorbed_move
+        if not (self._rule.is_random() and is_untried(self._rule)) or engine.is_changing:
+            return False
+
+        column = stretch.columns[place]
+        low, high = stretch.after[[LOW, HIGH], -1, place]
+        has_agreed = high - low <= self._tolerance
+        if has_agreed and not self._has_traitors[stretch.runs[place]]:
+            return False
+        quotes = engine.quotes[engine.runs == column]
+        if np.ptp([low, high, *quotes[~np.isnan(quotes)]]) <= limit:  # all contacts are alike
+            return False
+        if not engine.are_absorbed(np.array([column]), limit)[0]:
+            return True
+        return not has_agreed and self._is_converging_slowly(column, limit)
+
+
+def is_untried(rule: Rule) -> bool:
+    """Return whether this is a user's `Rule` that may be called only for the updates of a run."""
+    return not rule.takes_arrays and not isinstance(rule, Agents)
 
 
 def _find_share_of_move(rule: Rule) -> float:

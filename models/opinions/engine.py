@@ -66,8 +66,6 @@ _LINKS_PER_ASKING = 5_000
 class Opinions:
     """Opinions of R runs on networks of n nodes each. If the runs are `joined`, they are the coordinates of vectors.
 
-    Unless the engine `can_try_rule`, nobody may apply the rule outside a step to foresee what it will do.
-
     Attributes
     ----------
     now : (n, R)
@@ -92,7 +90,6 @@ class Opinions:
     """
 
     measures: Values
-    can_try_rule = True  # for pickles that lack the attribute
     last_steps_with_new_lie: Indices | None = None
     _initial_replaced: Replacements | None = None  # on the initial links, if these change
 
@@ -103,9 +100,7 @@ class Opinions:
         conduct: Conduct,
         *,
         joined: bool = False,
-        can_try_rule: bool = True,
     ) -> None:
-        self.can_try_rule = can_try_rule
         self._settings = list(settings)
         self._rule = rule
         self._conduct = conduct.under(str(rule)) if conduct.needs_briefing else conduct
@@ -518,8 +513,8 @@ class Opinions:
         return self._layout.by_run(self._state - self._before)
 
     def predict_changes(self) -> Values | None:
-        """Return the changes in the next step if no lie changes, (n, R); None if the rule cannot tell."""
-        if self._rule.is_random() or not self.can_try_rule:
+        """Return the changes in the next step if no lie changes, (n, R); None if the rule cannot be tried."""
+        if self._rule.is_random() or not self._rule.takes_arrays:
             return None
         said = self._list_said_opinions().copy()
         (true,) = np.nonzero(self.faults.mark_true_quotes(self._replaced))

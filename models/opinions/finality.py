@@ -41,7 +41,7 @@ _SAME_CLUSTER = 1e-3  # opinions that differ by at most this share of the tolera
 def _can_become_final(rule: Rule, traitors: int) -> bool:
     """Return whether one of the three arguments can apply to a rule with this number of traitors."""
     if rule.promises_convexity():
-        return traitors <= rule.trimmed_per_side
+        return traitors <= rule.surely_trimmed
     return not traitors and _is_known_to_repeat(rule)
 
 
@@ -182,7 +182,7 @@ class Finality:
             listeners = np.tile(np.arange(len(of_node)), len(candidates))
             return self._count_outsiders(clusters, listeners, np.concatenate(candidates).clip(0, last)) == 0
         outsiders = self._count_outsiders(clusters, links.rows, of_node[links.indices])
-        return outsiders <= self._rule.trimmed_per_side
+        return outsiders <= self._rule.surely_trimmed
 
     def _count_outsiders(self, clusters: _Clusters, listeners: NDArray[np.integer], heard: Indices) -> int:
         """Return the greatest number of opinions that a party may heed on one side of its cluster.
@@ -194,7 +194,7 @@ class Finality:
         upper = np.maximum(own, heard)
         shortest = clusters.low[upper] - clusters.high[lower]
         longest = clusters.high[upper] - clusters.low[lower]
-        heeds_distance = self._rule.heeds_distance
+        heeds_distance = self._rule.may_heed_distance
         is_heeded = heeds_distance(shortest, listeners) | heeds_distance(longest, listeners)
 
         below = np.bincount(listeners[is_heeded & (heard < own)], minlength=1)

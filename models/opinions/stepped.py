@@ -22,12 +22,12 @@ from ...agents.party.reports import Reports
 from ...agents.party.stage import Stage
 from ...core.array_types import Flags, Indices, Values
 from ...core.errors import InputError
-from ..patience import may_act_later
 from ..records import Detail
 from .batch import Batch
 from .changing_lies import has_recurring_lies
 from .engine import Opinions
 from .setup import Setting
+from .waits import Rest
 lazy from ..catalogue.averaging import Averaging
 lazy from ..mesa_model.values import add_reporter_columns
 
@@ -68,8 +68,6 @@ class _Engine(Opinions):
         settings: Sequence[Setting],
         rule: Rule,
         conduct: Conduct,
-        *,
-        can_try_rule: bool,
     ) -> None:
         self._stage = stage
         self.ahead: list[list[float]] = []  # the states after the last one that has statistics
@@ -77,7 +75,7 @@ class _Engine(Opinions):
         # an agent with memory can move again after any time at rest
         self.settles = all(kind.settles for kind in stage.classes) or stage.has_fixed_steps
         self.has_new_quotes = False
-        super().__init__(settings, rule, conduct, can_try_rule=can_try_rule)
+        super().__init__(settings, rule, conduct)
 
         # a traitor with a step of its own can lie by choosing its opinion
         honest_classes: Iterable[Any] = rule.classes if isinstance(rule, Agents) else ()
@@ -93,6 +91,8 @@ class _Engine(Opinions):
         weights = matrix[network.rows, network.indices].tolist() if len(network.indices) else []
         heard, ends = network.indices.tolist(), network.indptr.tolist()
 
+        if self._neighbours is not None:
+            self._neighbours.skipped_nodes = frozenset(self._stage.followers)
         self.check_weights()
         self._turns = []
         for node, agent in self._stage.followers.items():
@@ -225,14 +225,10 @@ class SteppedRun(Batch):
         settings: Sequence[Setting],
         rule: Rule,
         conduct: Conduct,
-        *,
-        patience: int,
         **options: Any,
     ) -> None:
-        # agents have their own tests for rest, which never apply the rule
-        is_untried = patience > 1 and not isinstance(rule, Agents) and may_act_later(rule, "__call__")
-        engine = _Engine(stage, settings, rule, conduct, can_try_rule=not is_untried)
-        super().__init__(settings, rule, conduct, engine=engine, patience=patience, **options)
+        engine = _Engine(stage, settings, rule, conduct)
+        super().__init__(settings, rule, conduct, engine=engine, **options)
         self._stage = stage
 
         # a traitor with a clock, memory or chance can wait for its moment, so the run waits for its first lie
@@ -270,10 +266,11 @@ class SteppedRun(Batch):
         step = self.clock + len(engine.ahead) + 1
         honest = self._select_honest(before), self._select_honest(after)
 
-        if not (self._waits and self._waits[0].start):
+        wait = self._waits.by_run[0] if self._waits else None
+        if wait is None or not wait.start:
             must_judge = self._may_end(*honest)
         elif self._is_surely_quiet(*honest):
-            must_judge = self._waits[0].is_long_enough(step)
+            must_judge = wait.is_long_enough(step)
         else:
             self.update_step_statistics()  # a stretch has either only quiet steps, or only this one
             must_judge = True
@@ -282,9 +279,9 @@ class SteppedRun(Batch):
         if must_judge or step >= self.limit or len(engine.ahead) * len(after) > _MAX_OPINIONS_AHEAD:
             self.update_step_statistics()
 
-    def _begin_wait(self, run: int, *, lasts_until_limit: bool) -> None:
-        super()._begin_wait(run, lasts_until_limit=lasts_until_limit)
+    def _read_rest(self, run: int) -> Rest:
         self._reports_at_rest = self._stage.freeze_reporters()
+        return super()._read_rest(run)
 
     @property
     def counted_reports(self) -> Reports | None:

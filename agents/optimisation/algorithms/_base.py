@@ -48,9 +48,13 @@ class Algorithm(Parameters, ABC):
     ----------
     vectors : int
         Number of vectors that a party sends to each neighbour in a step.
+    settles
+        True if parties that are at rest stay at rest. Otherwise, a run with your own class waits for `patience` quiet
+        steps. A subclass with its own `advance` must repeat it.
     """
 
     vectors: ClassVar[int] = 1
+    settles: ClassVar[bool | None] = None
 
     step: float | None = Field(
         None, gt=0, description="step size; by default, half of the largest stable step size"

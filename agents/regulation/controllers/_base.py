@@ -2,7 +2,7 @@
 
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
-from typing import Any, Self
+from typing import Any, ClassVar, Self
 
 import numpy as np
 from numpy.typing import NDArray
@@ -22,7 +22,16 @@ _ROUNDING = 1e-12
 
 
 class Controller(Parameters, ABC):
-    """A linear rule for the opinions of parties on a network with the Laplacian matrix L."""
+    """A linear rule for the opinions of parties on a network with the Laplacian matrix L.
+
+    Attributes
+    ----------
+    settles
+        True if parties that are at rest stay at rest. Otherwise, a run with your own class waits for `patience` quiet
+        steps. A subclass with its own `advance` must repeat it.
+    """
+
+    settles: ClassVar[bool | None] = None
 
     proportional: float | None = Field(
         None,

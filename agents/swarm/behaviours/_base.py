@@ -112,11 +112,15 @@ class Behaviour(Parameters, ABC):
         True if a robot that leaves the square enters it again on the opposite side.
     quantity : str
         What `common` returns, as a plural noun.
+    settles
+        True if parties that are at rest stay at rest. Otherwise, a run with your own class waits for `patience` quiet
+        steps. A subclass with its own `velocities` must repeat it.
     """
 
     is_flock: ClassVar[bool] = False
     wraps: ClassVar[bool] = False
     quantity: ClassVar[str] = "positions"
+    settles: ClassVar[bool | None] = None
 
     @abstractmethod
     def velocities(self, scene: Scene) -> Values:

@@ -295,7 +295,7 @@ def _format_recorded_columns(model: AgreementModel, party_count: int) -> dict[st
     columns = dict(model.party_columns())  # they have the rows of all steps so far
     if not columns:
         return {}
-    is_now = columns.pop("step") == model.clock
+    is_now = columns.pop("step") == model.counted_steps
     nodes = columns.pop("party")[is_now].tolist()
     columns.pop("label", None)
     if "role" in columns:  # the data call an honest party a negotiator, whatever it does
