@@ -74,8 +74,7 @@ class Mechanism(Parameters, ABC):
         True if servers revise their prices in every round. The run then ends when the prices have come to rest.
     settles
         True if servers act only on new messages, and never after a wait or by chance. The first round in which nothing
-        happens then ends the run. Otherwise, the model waits for `patience` such rounds if entries are missing. With
-        False, it also waits for revisions of full ledgers.
+        happens then ends the run. Otherwise, the model waits for `patience` such rounds.
 
     Examples
     --------

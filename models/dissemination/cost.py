@@ -57,3 +57,12 @@ class Meter:
         history.waits_since = None
         if self._readings and not are_votes_under_way:
             history.waits_since, history.messages, _ = self._readings[max(self._readings)]
+
+    def keep_ledgers_of_calm(self) -> None:
+        """Let the history keep the ledgers of each round that may turn out to be the last before the final wait."""
+        history = self._history
+        starts = {reading.clock for reading in self._readings.values()}
+        kept = {start: ledgers for start, ledgers in history.calm_ledgers.items() if start in starts}
+        if history.clock in starts:
+            kept[history.clock] = history.ledgers.copy(), history.audit
+        history.calm_ledgers = kept

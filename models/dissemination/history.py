@@ -1,7 +1,7 @@
 """History: the state of the ledgers after each round, from which a run is measured and judged."""
 
-from collections.abc import Callable
-from dataclasses import dataclass, field
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 from math import nan
 
@@ -39,6 +39,9 @@ class History:
     waits_since
         The round after which the run has only waited, as `cost.py` explains. None if it is still at work, and in the
         compiled loops, which never wait.
+    calm_ledgers
+        The ledgers and their audit after each round that may become `waits_since`, by round. Only runs with code of the
+        user have them.
     is_tested
         Whether a learner has recorded a price, or has heard a false one.
     error_of_double
@@ -59,6 +62,7 @@ class History:
     tallies: list[Tally] = field(default_factory=list)
     messages: int = 0
     waits_since: int | None = field(default=None, compare=False)
+    calm_ledgers: Mapping[int, tuple[NDArray[np.float64], Audit]] = field(default=frozendict(), compare=False)
     is_tested: bool = False
     error_of_double: str = ""
     has_late_entries: bool = field(default=False, compare=False)
@@ -75,6 +79,14 @@ class History:
     def last_change(self) -> int:
         """The latest round in which a learner recorded or revised a price before the final wait; 0 if there is none."""
         return self.find_last_round(lambda tally: tally.movement > 0, until=self.waits_since)
+
+    def omit_final_wait(self) -> History:
+        """Return the history that the results describe. It lacks the rounds in which the user's code was awaited in vain."""
+        start = self.waits_since
+        if self.ending is not Ending.OUT_OF_PATIENCE or start is None or start not in self.calm_ledgers:
+            return self
+        ledgers, audit = self.calm_ledgers[start]
+        return replace(self, ledgers=ledgers, audit=audit, tallies=self.tallies[:start])
 
     def add_round(self, task: Task, ledgers: NDArray[np.float64], tally: Tally | None = None) -> None:
         """Store and audit the ledgers at the end of a round, whose tally may already be known."""

@@ -1,7 +1,7 @@
 """Rest: the rule that ends a dissemination.
 
 accord's own mechanisms only react to messages, so a silent round proves that their run is over. Code of the user may be
-waiting for a later round. Unless it declares that it `settles`, its run goes on until all entries are final, or until
+waiting for a later round. Unless it declares that it `settles`, its run goes on until all servers have decided, or until
 nothing has happened for `patience` rounds. The second kind of end proves nothing about the entries that are missing.
 
 A run waits for all honest messages that are under way, unless they only repeat earlier ones, or are the opinions of
@@ -13,7 +13,8 @@ entry false.
 Lies that only quote honest opinions need no such wait. They change in their last digits long after the opinions have
 converged, so the run ends with the opinions.
 
-A wait in which nothing happens is no cost of the mechanism, and `cost.py` deducts it.
+A wait in which nothing happens is no cost of the mechanism, and `cost.py` deducts it. If it was a wait for the user's
+code, `History.omit_final_wait` removes it from all other results, too.
 """
 
 from collections.abc import Collection, Iterable
@@ -80,9 +81,7 @@ class Rest:
         # unlike a decision, a median or an entry of the user's `Mechanism` can change, for example after a late lie
         is_own_mechanism = has_own_code(task.mechanism) and not isinstance(task.mechanism, Agents)
         can_revise = is_own_mechanism or isinstance(task.mechanism, SignedMedian)
-        can_conducts_surprise = not all(map(has_no_plan_for_later_rounds, singles))
-        has_late_events = task.mechanism.settles is False or can_conducts_surprise
-        self._may_revise_later = can_revise and has_late_events
+        self._may_revise_later = can_revise and not self._is_predictable
         self._records_once = not (can_revise or task.mechanism.converges)
 
         # the latest noticeable change of the ledgers, and the round by which the messages up to then have arrived
@@ -108,16 +107,6 @@ class Rest:
     def _dispatcher(self) -> Dispatcher | None:
         """The dispatcher of a user's mechanism; None for a built-in one."""
         return self._post.dispatcher if isinstance(self._post, Post) else None
-
-    def can_silence_leave_entries_missing(self) -> bool:
-        """Return whether entries are missing, and a silence in the coming round could end the run without a wait."""
-        if not self._is_predictable or self._post.clock <= self._task.first_honest_round:
-            return False
-        return self.can_round_be_last() and bool(self._history.audit.is_missing.any())
-
-    def can_round_be_last(self) -> bool:
-        """Return False if a new message already rules out that the present round ends the run with missing entries."""
-        return self._converges or self._post.news_until <= self._post.clock
 
     def note_round_and_find_ending(self) -> Ending | None:
         """Take note of the latest round, and return why the run ends with it; None if it goes on.
@@ -195,6 +184,8 @@ class Rest:
             if stage is not None:
                 self._meter.note_calm(stage)
         self._meter.deduct_wait(are_votes_under_way=self._votes_until > clock)
+        if self._has_own_code:
+            self._meter.keep_ledgers_of_calm()
 
     def _find_calm_of_records(self) -> Calm | None:
         clock, post = self._history.clock, self._post

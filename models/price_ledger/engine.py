@@ -176,6 +176,8 @@ class LedgerEngine(LedgerModel):
             rounds.play_round()
         else:
             rounds.end_round()
+        if self.stage is not None:
+            self._keep_reporters_of_calm(self.stage)
 
     def _stop_if_at_rest(self) -> None:
         """Stop the run if the ledgers no longer change. After the last round, issue the cautions."""

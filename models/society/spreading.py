@@ -134,7 +134,7 @@ def spread_price[MemberT: Member](
             ),
         )
 
-    entries = history.ledgers[:, 0].tolist()
+    entries = history.omit_final_wait().ledgers[:, 0].tolist()
     for node in task.liars:
         entries[node] = price
     limit = None if differing else _TOLERANCE * (high - low)

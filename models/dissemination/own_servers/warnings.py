@@ -26,12 +26,6 @@ class ServerWarnings:
         if agent.node in self._honest and not does_ledger_hold_opinion(agent):
             self._names.tell(_describe_several_decisions(type(agent).__name__))
 
-    def warn_of_early_end(self) -> None:
-        """Warn that `settles` has stopped active servers. Servers that never decide get a more precise warning."""
-        if not self._list_servers_with_only_opinions():
-            classes = sorted({type(agent).__name__ for agent in self._honest.values()})
-            self._names.tell(_describe_early_end(" and ".join(classes)))
-
     def warn_of_unrecorded_prices(self, tolerance: float) -> None:
         """Warn of witnesses with a false price, and of opinions that never became decisions."""
         describe_witness = (
@@ -91,13 +85,4 @@ def _describe_abandoned_observation(class_name: str) -> Caution:
         "observation as its entry",
         fix=_KEEP_PRICE,
         plain="an honest witness changed its price, but its first observation counts as its entry",
-    )
-
-
-def _describe_early_end(class_names: str) -> Caution:
-    return Caution(
-        f"settles = True in {class_names} ended the rounds with missing entries, although a server was still drawing "
-        "random numbers or changing a numeric attribute",
-        fix="remove settles, so that the servers have time to act",
-        plain="the rounds ended with missing entries, although a server was still active",
     )

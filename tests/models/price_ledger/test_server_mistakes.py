@@ -57,30 +57,12 @@ def spread(town, mechanism, witnesses=1):
 
 
 @pytest.mark.parametrize("activity", ACTIVITIES)
-def test_settles_warns_once_if_it_stops_an_active_server(activity, monkeypatch):
+def test_a_server_that_settles_is_believed_whatever_it_counts_or_draws(activity, monkeypatch):
     monkeypatch.setattr(Busy, "activity", activity)
-    with pytest.warns(SettingWarning, match="settles = True in Busy") as caught:
-        PriceLedger(mechanism=Busy, rng=1, **PATH).run()
-    assert len(caught) == 1
-
-    town = build_town()
-    with pytest.warns(SettingWarning, match="settles = True in Busy") as caught:
-        assert spread(town, Busy) == spread(town, Busy)
-    assert len(caught) == 1
-
-
-def test_an_active_server_may_settle_with_complete_ledgers():
-    model = PriceLedger(mechanism={"*": Busy, "quorum": 1}, rng=1, **PATH).run()
-    assert model.outcome()["true_share"] == 1
-
-
-def test_chance_in_the_constructor_is_no_activity():
-    class Varied(QuickSceptic):
-        def __init__(self, model):
-            super().__init__(model, quorum=self.random.randint(2, 3))
-            self.unknown = float("nan")
-
-    assert PriceLedger(mechanism=Varied, rng=1, **PATH).run().outcome()["missing_share"] == 1
+    busy, idle = (PriceLedger(mechanism=kind, rng=1, **PATH).run() for kind in (Busy, QuickSceptic))
+    assert busy.recorded().run == idle.recorded().run
+    assert not busy.recorded().cautions
+    assert spread(build_town(), Busy) == spread(build_town(), QuickSceptic)
 
 
 def test_settles_is_advised_only_if_waiting_is_slow():
