@@ -8,11 +8,12 @@ from collections.abc import Mapping
 
 from .party.acting import Shown
 from .party.base import Host, Party
+from .party.traitor_type import TraitorType
 
 __all__ = ["Traitor"]
 
 
-class Traitor(Host):
+class Traitor(Host, metaclass=TraitorType):
     """An agent that lies, fails or breaks its deals, to test whether the honest agents can withstand it.
 
     Write a subclass with some of these methods. Give the class to a model as `conduct`, and the number of such agents
@@ -26,7 +27,11 @@ class Traitor(Host):
       ``deal.loot`` if it alone breaks it.
     - ``name_price(turn)`` and ``answer_offer(turn)`` replace the methods of a `Buyer`, `Seller` or `Negotiator`.
 
-    In a `Society`, one class can have both `quote` and the methods for deals.
+    In a `Society`, one class can have both `quote` and the methods for deals. The agent keeps every method and
+    attribute of its honest class that your class does not define.
+
+    ``agents.select(agent_type=Traitor)`` and ``isinstance(agent, Traitor)`` find all traitors of a model, also those
+    that have a built-in conduct and therefore an honest class.
 
     To give the class parameters that a sweep can vary, add keywords to ``__init__(self, model)``, and call
     ``super().__init__(model)`` first.

@@ -206,7 +206,7 @@ class Stage[Model: StageModel = StageModel]:
         for name in names.read:
             if name in own:
                 names.check(agent, **{name: getattr(type(agent), name, None)})
-        if isinstance(agent, Traitor):
+        if issubclass(type(agent), Traitor):
             names.check(agent, quote=None)
 
     def explain(self, error: Exception) -> None:
@@ -240,7 +240,7 @@ class Stage[Model: StageModel = StageModel]:
 
     def refuse_honest_read_of_true_state(self) -> None:
         """Raise InputError if an honest agent asks for the true state of the run."""
-        if self.turn is not None and not isinstance(self.turn, Traitor):
+        if self.turn is not None and not issubclass(type(self.turn), Traitor):
             raise InputError(
                 f"{type(self.turn).__name__} cannot read the true opinions of others, because this would bypass the "
                 f"lies",

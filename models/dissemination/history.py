@@ -81,7 +81,7 @@ class History:
         return self.find_last_round(lambda tally: tally.movement > 0, until=self.waits_since)
 
     def omit_final_wait(self) -> History:
-        """Return the history that the results describe. It lacks the rounds in which the user's code was awaited in vain."""
+        """Return the history that the results describe. It lacks a final wait for the user's code."""
         start = self.waits_since
         if self.ending is not Ending.OUT_OF_PATIENCE or start is None or start not in self.calm_ledgers:
             return self

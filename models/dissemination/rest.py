@@ -1,8 +1,8 @@
 """Rest: the rule that ends a dissemination.
 
 accord's own mechanisms only react to messages, so a silent round proves that their run is over. Code of the user may be
-waiting for a later round. Unless it declares that it `settles`, its run goes on until all servers have decided, or until
-nothing has happened for `patience` rounds. The second kind of end proves nothing about the entries that are missing.
+waiting for a later round. Unless it declares that it `settles`, its run goes on until all servers have decided, or
+until nothing has happened for `patience` rounds. The second kind of end proves nothing about missing entries.
 
 A run waits for all honest messages that are under way, unless they only repeat earlier ones, or are the opinions of
 servers that have converged. It also waits for delayed lies that can change an entry, and up to `patience` rounds for

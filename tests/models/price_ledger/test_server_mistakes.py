@@ -5,7 +5,7 @@ import random
 import accord
 import numpy as np
 import pytest
-from accord.core.errors import InputError, SettingWarning
+from accord.core.errors import InputError
 from accord.models import Generals, PriceLedger
 
 from .test_own_agents import PATH, Averager, Checker, QuickSceptic, Sceptic
