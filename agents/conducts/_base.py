@@ -1,7 +1,7 @@
 """The base class of conducts, and the definitions that they share."""
 
 from abc import ABC
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from copy import copy
 from dataclasses import dataclass, replace
 from enum import IntEnum
@@ -12,13 +12,17 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from ...core.errors import InputError
-from ...core.parameters import Parameters, get_public_name, is_of_accord
+from ...core.parameters import Parameters, get_public_name
+from ...core.party_calls import takes_arrays
+from ...core.party_state import copy_for_party
+from ...core.promises import makes_promise
 from ..language.briefing import Briefing
 from ..messages.base import Faults
 from ..messages.faulty_machine import Puppet, Role
 from ..messages.machine import Effect
 from ..reputation.outlook import Outlook, Plan
 lazy from . import conducts
+lazy from ._each_traitor import claim_for_traitors, honour_for_traitors, quote_for_traitors
 
 __all__ = ["SCHEMING", "Claims", "Conduct", "Joined", "QuotePattern", "View"]
 
@@ -51,10 +55,10 @@ class QuotePattern(IntEnum):
 class View:
     """The information that traitors have when they quote, which includes the current opinions of honest parties.
 
-    Each array has one entry for each pair of a traitor and a neighbour that hears its quote. The pairs may belong to
-    several runs. All arrays have the same shape, so a conduct computes all quotes at once, without loops. If parties
-    make deals, the opinions are the numbers that they quote, such as prices. In a market, however, `listener` and the
-    honest opinions are limit prices: the value or cost of each trader's next unit.
+    A view belongs to one traitor. Each array has one entry for each neighbour that hears its quote. If the conduct sets
+    `takes_arrays`, the entries can belong to many traitors and runs. If parties make deals, the opinions are the
+    numbers that they quote, such as prices. In a market, however, `listener` and the honest opinions are limit prices:
+    the value or cost of each trader's next unit.
 
     Parameters
     ----------
@@ -75,8 +79,8 @@ class View:
     turn
         Position of the neighbour in the list of the traitor's listeners, from 0 (first) to 1 (last) in equal steps.
     luck
-        Uniform random numbers in [0, 1), drawn again in every step. They can be zeros unless the conduct sets
-        `needs_luck`.
+        Uniform random numbers in [0, 1), drawn again in every step. They can be zeros if the conduct's `needs_luck` is
+        false.
     """
 
     step: int
@@ -100,11 +104,11 @@ class View:
 
 @dataclass(frozen=True)
 class Claims:
-    """The true values and costs of a run's traitors, from which a conduct computes what they claim in deals.
+    """The true values and costs of a traitor, from which a conduct computes what it claims in deals.
 
-    Each array has one entry for each value or cost of each traitor. The meaning of an entry depends on the model. For
-    example, it is the value of a unit that the traitor wants to buy, a reservation value, or a marginal cost. The
-    arrays contain all traitors of the run, because traitors may collude.
+    Each array has one entry for each value or cost of the traitor. The meaning of an entry depends on the model. For
+    example, it is the value of a unit that the traitor wants to buy, a reservation value, or a marginal cost. If the
+    conduct sets `takes_arrays`, the arrays contain all its traitors in the run, so that they can collude.
 
     Parameters
     ----------
@@ -139,10 +143,18 @@ class Conduct(Parameters, ABC):
     A conduct overrides at least one of the methods `quote`, `puppet`, `claim` and `honours`, or one of those for
     markets: `plan`, `keeps` and `accuses`.
 
+    `quote` and `claim` are called for one traitor, and `honours` for one deal. They can return one value for all
+    entries. Attributes with a leading underscore are state, of which these methods have one copy for each traitor. But
+    all traitors share the state of a conduct with methods for markets, whose `outlook` names the traitor.
+
     Attributes
     ----------
+    takes_arrays
+        True if `quote`, `claim` and `honours` take the entries of many traitors and runs at once, which is faster. A
+        subclass that overrides one of them does not inherit this for that method.
     needs_luck
-        True if `quote` reads `View.luck`.
+        True if `quote` may read `View.luck`. This is the default unless the conduct sets `takes_arrays`, `is_constant`
+        or `settles`.
     is_constant
         True if `quote` returns the same opinions in every step. Long runs are then much faster.
     quote_pattern : QuotePattern
@@ -161,7 +173,8 @@ class Conduct(Parameters, ABC):
         True if there are no traitors at the start. `tempted` then chooses the parties to corrupt during the run.
     """
 
-    needs_luck: ClassVar[bool] = False
+    takes_arrays: ClassVar[bool] = False
+    needs_luck: ClassVar[bool] = property(lambda conduct: conduct._may_quote_by_chance())  # type: ignore[assignment]
     is_constant: ClassVar[bool] = False
     quote_pattern: ClassVar[QuotePattern] = QuotePattern.UNKNOWN
     settles: ClassVar[bool | None] = None
@@ -208,14 +221,26 @@ class Conduct(Parameters, ABC):
 
     def quote_by(self, speakers: NDArray[np.intp], view: View) -> Values:
         """Return the quotes of the traitors at the nodes `speakers`, one for each entry of the view."""
-        return self.quote(view)
+        return quote_for_traitors(self, speakers, view)
 
     def _has_constant_quotes(self) -> bool:
-        """Return `is_constant`, unless this class has inherited it from a built-in conduct with other quotes."""
-        if not self.is_constant:
+        """Return `is_constant`, unless this class has inherited it from a conduct with other quotes."""
+        return self.is_constant and makes_promise(type(self), "is_constant", "quote")
+
+    def _is_called_for_each_traitor(self, method: str) -> bool:
+        """Return whether the class overrides a method, such as "claim", and does not ask for arrays."""
+        return not takes_arrays(self, method) and getattr(type(self), method) is not getattr(Conduct, method)
+
+    def _may_quote_by_chance(self) -> bool:
+        """Return whether `quote` is called for each traitor, and the class does not promise that it has no chance."""
+        # A conduct with `stands_for` is a user's class of agents, which have their own random numbers.
+        if not self._is_called_for_each_traitor("quote") or hasattr(type(self), "stands_for"):
             return False
-        promiser: Any = next(base for base in type(self).__mro__ if "is_constant" in vars(base))
-        return type(self).quote is promiser.quote or not is_of_accord(promiser)
+        return not (self._has_constant_quotes() or makes_promise(type(self), "settles", "quote"))
+
+    def _of_traitor(self, node: int) -> Conduct:
+        """Return the object that has the state of one traitor."""
+        return copy_for_party(self, node) if self.__pydantic_private__ and not self.schemes else self
 
     def _find_quote_pattern(self) -> QuotePattern:
         """Return what the conduct promises. A subclass may quote differently, so it inherits no `quote_pattern`."""
@@ -245,7 +270,7 @@ class Conduct(Parameters, ABC):
 
     def keeps(self, outlook: Outlook, partner: int, price: float, luck: float) -> bool:
         """Return whether a traitor honours a deal of a market. By default, `honours` decides."""
-        return bool(self.honours(np.array([luck]))[0])
+        return bool(honour_for_traitors(self, outlook.node, np.array([luck]))[0])
 
     def accuses(self, outlook: Outlook, true: Sequence[int], listener: int | None) -> Sequence[int]:
         """Return the nodes that a traitor accuses after a period of a market.
@@ -265,11 +290,11 @@ class Conduct(Parameters, ABC):
 
     def claim_by(self, owners: NDArray[np.intp], claims: Claims, briefing: Briefing) -> Values:
         """Return the claims of the traitors at the nodes `owners`, one for each entry of `claims`."""
-        return self.claim(claims)
+        return claim_for_traitors(self, owners, claims)
 
     def honours_by(self, traitor: int, deal: str, briefing: Briefing) -> bool:
         """Return whether a traitor honours the deal that the text describes."""
-        return bool(self.honours(np.array([briefing.luck()]))[0])
+        return bool(honour_for_traitors(self, traitor, np.array([briefing.luck()]))[0])
 
     def tempted(self, node: int, n: int, effects: Sequence[Effect], corrupted: tuple[int, ...]) -> bool:
         """Return whether to corrupt an honest party that is about to produce these effects, such as messages."""
@@ -339,6 +364,8 @@ class Conduct(Parameters, ABC):
 class Joined(Conduct):
     """Several joined conducts. Each one changes the results of the previous one."""
 
+    takes_arrays: ClassVar[bool] = True
+
     parts: tuple[Conduct, ...] = Field(description="joined conducts, in the order in which they are applied")
 
     @property
@@ -387,10 +414,14 @@ class Joined(Conduct):
 
         Each conduct treats the quotes of the previous conduct as honest opinions, but cannot break its silence.
         """
+        return self._chain_quotes(view, lambda part, seen: part.quote(seen))
+
+    def _chain_quotes(self, view: View, ask: Callable[[Conduct, View], Values]) -> Values:
+        """Return the result of `quote`, given a function that asks one of the joined conducts."""
         is_silent = np.zeros((), dtype=np.bool_)
         for part in self.parts:
             if part.quotes:
-                quotes = part.quote(view)
+                quotes = ask(part, view)
                 if is_silent.any():
                     quotes = np.where(is_silent, np.nan, quotes)
                 if quotes is not view.own:

@@ -12,6 +12,7 @@ from ...core.errors import InputError
 from ..messages.base import Faults
 from . import Claims, Conduct, QuotePattern, View, conducts
 from ._base import Values
+from ._each_traitor import claim_for_traitors, honour_for_traitors, quote_for_traitors
 
 __all__ = ["Several", "claims_of", "honoured_by", "map_nodes_to_conducts", "quoters", "quotes_of"]
 
@@ -108,7 +109,8 @@ class Several(PerParty, Conduct):
         for conduct, mask in self.parts_for(speakers, quotes.shape):
             # A conduct with `stands_for` is a user's class of agents. The model itself asks these agents for quotes.
             if not hasattr(conduct, "stands_for"):
-                quotes[mask] = conduct.quote(View(**_entries(view, mask), step=view.step))
+                view_of_part = View(**_entries(view, mask), step=view.step)
+                quotes[mask] = quote_for_traitors(conduct, _select(speakers, mask), view_of_part)
         return quotes
 
     def check(self, *, opinions: bool, n: int | None = None) -> None:
@@ -151,7 +153,13 @@ def _group_conducts(by_node: Sequence[Conduct | None]) -> tuple[list[Conduct], l
 def _entries(arrays: View | Claims, mask: NDArray[np.bool_]) -> dict[str, Any]:
     """Return the entries that the mask selects from each array, by the name of its field. `step` is no array."""
     names = (field.name for field in fields(arrays) if field.name != "step")
-    return {name: np.broadcast_to(getattr(arrays, name), mask.shape)[mask] for name in names}
+    return {name: _select(getattr(arrays, name), mask) for name in names}
+
+
+def _select(array: ArrayLike, mask: NDArray[np.bool_]) -> NDArray[Any]:
+    """Return the entries that a mask selects from an array that broadcasts to its shape."""
+    selected: NDArray[Any] = np.broadcast_to(array, mask.shape)[mask]
+    return selected
 
 
 def map_nodes_to_conducts(conduct: Conduct, traitors: NDArray[np.intp]) -> dict[int, Conduct]:
@@ -169,24 +177,31 @@ def quoters(conduct: Conduct, traitors: NDArray[np.intp]) -> NDArray[np.intp]:
 
 def quotes_of(conduct: Conduct, speakers: NDArray[np.intp], view: View) -> Values:
     """Return the quotes of traitors in deals. `speakers` has the node of each entry."""
-    return conduct.quote_by(speakers, view) if isinstance(conduct, Several) else conduct.quote(view)
+    if isinstance(conduct, Several):
+        return conduct.quote_by(speakers, view)
+    return quote_for_traitors(conduct, speakers, view)
 
 
 def claims_of(conduct: Conduct, owners: ArrayLike, claims: Claims) -> Values:
     """Return the values and costs that traitors claim. `owners` has the node of each entry."""
     if not isinstance(conduct, Several):
-        return conduct.claim(claims)
+        return claim_for_traitors(conduct, owners, claims)
     claimed = claims.truth.astype(np.float64)
     for group_conduct, mask in conduct.parts_for(owners, claimed.shape):
-        claimed[mask] = group_conduct.claim(Claims(**_entries(claims, mask)))
+        group_claims = Claims(**_entries(claims, mask))
+        claimed[mask] = claim_for_traitors(group_conduct, _select(owners, mask), group_claims)
     return claimed
 
 
-def honoured_by(conduct: Conduct, nodes: ArrayLike, luck: Values) -> NDArray[np.bool_]:
-    """Return whether these nodes would honour their deals. The entries of honest nodes have no meaning."""
+def honoured_by(
+    conduct: Conduct, nodes: ArrayLike, luck: Values, is_due: ArrayLike = True
+) -> NDArray[np.bool_]:
+    """Return whether these nodes would honour their deals. Only the entries in which a traitor `is_due` count."""
     if not isinstance(conduct, Several):
-        return conduct.honours(luck)
+        return honour_for_traitors(conduct, nodes, luck, is_due)
     honoured = np.ones(luck.shape, dtype=np.bool_)
     for group_conduct, mask in conduct.parts_for(nodes, luck.shape):
-        honoured[mask] = group_conduct.honours(luck[mask])
+        honoured[mask] = honour_for_traitors(
+            group_conduct, _select(nodes, mask), luck[mask], _select(is_due, mask)
+        )
     return honoured

@@ -16,6 +16,8 @@ References
        835-851, doi:10.1287/opre.31.5.835.
 """
 
+from typing import ClassVar
+
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
@@ -28,6 +30,8 @@ __all__ = ["Bluff"]
 
 class Bluff(Conduct):
     """Claim a more favourable reservation value."""
+
+    takes_arrays: ClassVar[bool] = True
 
     share: Proportion = Field(
         0.2,

@@ -38,6 +38,8 @@ __all__ = ["Breach"]
 class Breach(Conduct):
     """Break signed deals."""
 
+    takes_arrays: ClassVar[bool] = True
+
     p: Proportion = Field(
         1.0, title="Probability of breaking a deal", description="probability that a signed deal is broken"
     )

@@ -39,6 +39,7 @@ __all__ = ["Colluding"]
 class Colluding(Conduct):
     """Quote the largest honest opinion to the upper camp, and the smallest to the lower camp."""
 
+    takes_arrays: ClassVar[bool] = True
     quote_pattern: ClassVar[QuotePattern] = QuotePattern.MEMORYLESS
 
     def quote(self, view: View) -> NDArray[np.float64]:

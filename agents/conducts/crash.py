@@ -51,6 +51,7 @@ _DIGITS = 9  # times are rounded to this number of decimals, so that 0.1 + 0.2 e
 class Crash(Outage, Conduct):
     """Crash at a given time."""
 
+    takes_arrays: ClassVar[bool] = True
     quote_pattern: ClassVar[QuotePattern] = QuotePattern.MEMORYLESS
 
     at: NonNegativeFloat = Field(

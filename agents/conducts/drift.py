@@ -30,6 +30,7 @@ __all__ = ["Drift"]
 class Drift(Conduct):
     """Quote a value that changes slowly."""
 
+    takes_arrays: ClassVar[bool] = True
     quote_pattern: ClassVar[QuotePattern] = QuotePattern.MEMORYLESS
 
     rate: float = Field(

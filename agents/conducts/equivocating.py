@@ -49,6 +49,7 @@ __all__ = ["Equivocating"]
 class Equivocating(Conduct):
     """Tell each neighbour something different."""
 
+    takes_arrays: ClassVar[bool] = True
     quote_pattern: ClassVar[QuotePattern] = QuotePattern.FIXED
 
     reach: NonNegativeFloat = Field(

@@ -31,6 +31,7 @@ __all__ = ["Extreme"]
 class Extreme(Conduct):
     """Quote an outlier."""
 
+    takes_arrays: ClassVar[bool] = True
     is_constant: ClassVar[bool] = True
 
     reach: NonNegativeFloat = Field(

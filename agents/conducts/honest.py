@@ -8,6 +8,8 @@ Defaults such as `f` still follow the number of traitors, and the scheduler `rus
 **Names.** Placebo, control condition.
 """
 
+from typing import ClassVar
+
 import numpy as np
 from numpy.typing import NDArray
 
@@ -20,6 +22,8 @@ __all__ = ["Honest"]
 
 class Honest(Conduct):
     """Tell the truth and follow the rules."""
+
+    takes_arrays: ClassVar[bool] = True
 
     @property
     def lies(self) -> bool:

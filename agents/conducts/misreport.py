@@ -23,6 +23,8 @@ References
        Organization, North-Holland 1972, 297-336.
 """
 
+from typing import ClassVar
+
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
@@ -34,6 +36,8 @@ __all__ = ["Misreport"]
 
 class Misreport(Conduct):
     """Claim a multiple of the true cost, or a fraction of the true value."""
+
+    takes_arrays: ClassVar[bool] = True
 
     factor: float = Field(
         1.1,

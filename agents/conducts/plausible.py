@@ -31,6 +31,7 @@ __all__ = ["Plausible"]
 class Plausible(Conduct):
     """Quote the end of the range of honest opinions."""
 
+    takes_arrays: ClassVar[bool] = True
     quote_pattern: ClassVar[QuotePattern] = QuotePattern.MEMORYLESS
 
     side: Literal["high", "low"] = Field(

@@ -40,6 +40,7 @@ _MAX_MESSAGES_IN_LONG_ANSWERS = 700  # for each traitor
 class Random(Conduct):
     """Quote uniform random values."""
 
+    takes_arrays: ClassVar[bool] = True
     needs_luck: ClassVar[bool] = True
     quote_pattern: ClassVar[QuotePattern] = QuotePattern.MEMORYLESS
 

@@ -24,10 +24,13 @@ References
        Journal of Political Economy 95 (1987) 1217-1239, doi:10.1086/261512.
 """
 
+from typing import ClassVar
+
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
+from ...core.errors import InputError
 from . import Claims, Conduct
 
 __all__ = ["Ring"]
@@ -35,6 +38,8 @@ __all__ = ["Ring"]
 
 class Ring(Conduct):
     """Claim only the best values of a ring truthfully."""
+
+    takes_arrays: ClassVar[bool] = True
 
     active: int = Field(
         1,
@@ -45,6 +50,12 @@ class Ring(Conduct):
 
     def claim(self, claims: Claims) -> NDArray[np.float64]:
         """Return the best values and costs unchanged, and replace the others by extreme claims."""
+        if self._is_called_for_each_traitor("claim"):
+            raise InputError(
+                f"{type(self).__name__}.claim gets one traitor at a time, but a ring must see all its members",
+                "set takes_arrays = True in the class",
+            )
+
         claimed = np.where(claims.buys, claims.low, claims.high).astype(np.float64)
         for side, best_first in ((claims.buys, -claims.truth), (~claims.buys, claims.truth)):
             members = np.flatnonzero(side)

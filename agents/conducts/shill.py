@@ -15,6 +15,8 @@ References
        Letters 32 (1990) 13-17, doi:10.1016/0165-1765(90)90043-Z.
 """
 
+from typing import ClassVar
+
 import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
@@ -27,6 +29,8 @@ __all__ = ["Shill"]
 
 class Shill(Conduct):
     """Offer more than the true value, and do not pay."""
+
+    takes_arrays: ClassVar[bool] = True
 
     level: Proportion = Field(
         0.5,

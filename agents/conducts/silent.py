@@ -30,6 +30,7 @@ __all__ = ["Silent"]
 class Silent(Conduct):
     """Quote and send nothing."""
 
+    takes_arrays: ClassVar[bool] = True
     is_constant: ClassVar[bool] = True
 
     @property

@@ -39,6 +39,7 @@ __all__ = ["Stubborn"]
 class Stubborn(Conduct):
     """Quote a constant value."""
 
+    takes_arrays: ClassVar[bool] = True
     is_constant: ClassVar[bool] = True
 
     value: float | str | None = Field(

@@ -6,7 +6,8 @@ message contains the number of its round. A party stores messages of the next ro
 messages of all other rounds, because all clocks agree and no honest party is further ahead.
 
 A protocol computes with arrays. The first axis of the values that a party hears stands for their senders, as in an
-opinion rule. Write the code for one party in one run. Numpy applies the same code to all copies and runs of a `Batch`.
+opinion rule. Write the code for one party in one run. Only accord's own protocols also get the arrays of all copies and
+runs of a `Batch`.
 
 References
 ----------
@@ -61,7 +62,7 @@ class Lockstep(Machine):
     seat: Seat
     rounds: int
 
-    # Methods for a protocol to implement. Write them for one party; a batch passes whole arrays ----
+    # Methods for a protocol to implement. Write them for one party -----------------------------------
 
     @abstractmethod
     def opening(self, value: Values) -> Memory:

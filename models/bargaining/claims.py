@@ -14,6 +14,7 @@ from numpy.typing import NDArray
 
 from ...agents.bargaining.profile import Profile
 from ...agents.conducts import Claims, Conduct
+from ...agents.conducts._each_traitor import claim_for_traitors
 from ...agents.conducts.bluff import Bluff
 from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.ring import Ring
@@ -25,20 +26,20 @@ __all__ = ["claim_profiles"]
 
 
 def claim_profiles(
-    conduct: Conduct, true: list[Profile], domain: Domain | None, *, bluffs_as_prices: bool
+    conduct: Conduct, owners: list[int], true: list[Profile], domain: Domain | None, *, bluffs_as_prices: bool
 ) -> list[Profile]:
-    """Return the profiles that traitors claim. Each part of a conduct changes the claims of the part before it."""
+    """Return the profiles that their `owners` claim. Each part of a conduct changes the claims of the part before it."""
     has_unequal_limits = isinstance(domain, Trade) and domain.varies_by_session
     claimed = true
     for single in conduct.singles:
         # A user's subclass of `Bluff` or `Shill` was written for reservation values.
         claims_price = isinstance(single, Misreport) or (bluffs_as_prices and type(single) in (Bluff, Shill))
         if isinstance(domain, Trade) and claims_price:
-            claimed = _claim_limits(single, domain, claimed)
+            claimed = _claim_limits(single, owners, domain, claimed)
         elif isinstance(single, Ring) and type(single).claim is Ring.claim and has_unequal_limits:
             claimed = _withdraw_weak_members(single, claimed)
         elif single.defines("claim"):
-            claimed = _claim_reservations(single, true, claimed)
+            claimed = _claim_reservations(single, owners, true, claimed)
     return claimed
 
 
@@ -52,7 +53,9 @@ def _withdraw_weak_members(ring: Ring, profiles: list[Profile]) -> list[Profile]
     ]
 
 
-def _claim_reservations(conduct: Conduct, true: list[Profile], profiles: list[Profile]) -> list[Profile]:
+def _claim_reservations(
+    conduct: Conduct, owners: list[int], true: list[Profile], profiles: list[Profile]
+) -> list[Profile]:
     """Return the profiles with the reservation values that a conduct claims. `true` has the profiles without lies."""
     reservations = [profile.reservation for profile in true]
     least_utilities = [profile.utilities.min() for profile in profiles]
@@ -63,14 +66,16 @@ def _claim_reservations(conduct: Conduct, true: list[Profile], profiles: list[Pr
         low=np.minimum(least_utilities, reservations),
         high=np.maximum(greatest_utilities, reservations),
     )
-    return _apply_claims(_replace_reservation, profiles, conduct.claim(claims))
+    return _apply_claims(_replace_reservation, profiles, claim_for_traitors(conduct, owners, claims))
 
 
 def _replace_reservation(profile: Profile, reservation: float) -> Profile:
     return replace(profile, reservation=reservation)
 
 
-def _claim_limits(conduct: Conduct, trade: Trade, profiles: list[Profile]) -> list[Profile]:
+def _claim_limits(
+    conduct: Conduct, owners: list[int], trade: Trade, profiles: list[Profile]
+) -> list[Profile]:
     """Return the profiles of buyers and sellers with the values and costs that a conduct claims."""
     limits = np.array([trade.limit(profile) for profile in profiles])
     claims = Claims(
@@ -79,7 +84,7 @@ def _claim_limits(conduct: Conduct, trade: Trade, profiles: list[Profile]) -> li
         low=np.minimum(limits, trade.ends[0]),
         high=np.maximum(limits, trade.ends[1]),
     )
-    return _apply_claims(trade.with_limit, profiles, conduct.claim(claims))
+    return _apply_claims(trade.with_limit, profiles, claim_for_traitors(conduct, owners, claims))
 
 
 def _apply_claims(

@@ -7,6 +7,7 @@ from ...agents.bargaining.view import View
 from ...agents.conducts import Conduct
 from ...agents.conducts import View as Quoting
 from ...agents.conducts._crashes import changes_quotes, crashes_after
+from ...agents.conducts._each_traitor import quote_for_traitors
 from ...agents.conducts._repeated_quotes import has_fixed_quotes
 from ...agents.conducts.crash import Crash
 
@@ -22,6 +23,8 @@ class Demands:
         The conduct that changes the bids.
     turn
         Position of this session among the traitor's sessions, from 0 (first) to 1 (last).
+    node
+        The traitor's node.
 
     Attributes
     ----------
@@ -29,9 +32,12 @@ class Demands:
         Whether the demand stays the same as long as the traitor's profile does.
     """
 
-    def __init__(self, conduct: Conduct, turn: float) -> None:
+    _node = 0  # for pickles that lack the attribute
+
+    def __init__(self, conduct: Conduct, turn: float, node: int) -> None:
         self._conduct = conduct
         self._turn = turn
+        self._node = node
         self._can_crash = any(isinstance(single, Crash) for single in conduct.singles)
         self._lies_from_start = changes_quotes(conduct, 1)
         self.is_fixed = has_fixed_quotes(conduct)
@@ -77,4 +83,4 @@ class Demands:
             turn=np.array([self._turn]),
             luck=np.array([view.luck]),
         )
-        return float(self._conduct.quote(quoting)[0])
+        return float(quote_for_traitors(self._conduct, self._node, quoting)[0])

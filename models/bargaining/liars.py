@@ -58,7 +58,8 @@ def apply_lies(
     # A false price would change the questions to a speaker, and so make its recorded answers useless.
     has_speakers = any(tactic.speaks for tactic in chain(*tactics))
     true = [profiles[session][seat] for session, seat in places]
-    lies = claim_profiles(conduct, true, domain, bluffs_as_prices=is_discounted and not has_speakers)
+    owners = [seats[session][seat] for session, seat in places]
+    lies = claim_profiles(conduct, owners, true, domain, bluffs_as_prices=is_discounted and not has_speakers)
 
     claimed = [list(session) for session in profiles]
     for (session, seat), profile in zip(places, lies, strict=True):
@@ -73,13 +74,15 @@ def apply_lies(
         places_by_node[seats[session][seat]].append((session, seat))
 
     overrules_offers = changes_quotes(conduct, 1)  # a later crash overrules none
-    for own_places in places_by_node.values():
+    for node, own_places in places_by_node.items():
         for position, (session, seat) in enumerate(own_places):
             honest = tactics[session][seat]
             turn = position / max(len(own_places) - 1, 1)  # lets a conduct treat its partners differently
             if overrules_offers:
                 honest = honest.overruled()
-            played[session][seat] = Lying(honest=honest, accept=honest.accept, conduct=conduct, turn=turn)
+            played[session][seat] = Lying(
+                honest=honest, accept=honest.accept, conduct=conduct, turn=turn, node=node
+            )
     return played, claimed
 
 
@@ -98,6 +101,7 @@ class Lying(Tactic):
     turn: Proportion = Field(
         0.0, description="position of this session among the party's sessions, from 0 (first) to 1 (last)"
     )
+    node: int = Field(0, description="node of the traitor")
 
     @cached_property
     def _accepted(self) -> list[int]:
@@ -106,7 +110,7 @@ class Lying(Tactic):
 
     @cached_property
     def _demands(self) -> Demands:
-        return Demands(self.conduct, self.turn)
+        return Demands(self.conduct, self.turn, self.node)
 
     @property
     def speaks(self) -> bool:
@@ -192,7 +196,9 @@ class Lying(Tactic):
         """
         profile = view.profile
         is_indifferent = profile.best == profile.ranked[-1]  # the demand then overrules no answer
-        demands = Demands(self.conduct, self.turn)  # the session would copy `_demands` with its profile
+        demands = Demands(
+            self.conduct, self.turn, self.node
+        )  # the session would copy `_demands` with its profile
         if is_indifferent or not (demands.is_fixed and self.honest.keeps_to_plan):
             return None
 

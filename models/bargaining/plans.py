@@ -59,7 +59,7 @@ def _read_tactic(table: Table, seat: int) -> _Script | None:
     """Return the script of a party's tactic; None if the tactic does not keep to a plan."""
     tactic = table.tactics[seat]
     has_plan = type(tactic).plan is not Tactic.plan and tactic.keeps_to_plan
-    return _Script(tactic.plan, tactic.accept) if has_plan else None
+    return _Script(tactic.plan, tactic.accept) if has_plan and tactic.accept.judges_in_advance else None
 
 
 def _read_party(table: Table, seat: int) -> _Script | None:

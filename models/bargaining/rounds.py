@@ -31,6 +31,7 @@ from typing import Any, cast
 import numpy as np
 
 from ...agents.conducts._crashes import can_be_silent, is_always_silent
+from ...agents.conducts._each_traitor import honour_for_traitors
 from ...agents.party.dealing import KnownDeal, call
 from ...core.errors import InputError
 from ..deals.deal import UNANSWERED, Catch, Deal, Ending
@@ -288,7 +289,7 @@ class Rounds:
         agent_honours = agent is None or call(
             agent, "honours", _build_known_deal(table, node), otherwise=True
         )
-        conduct_honours = self._model.conducts[node].honours(rng.random(1))[0]
+        conduct_honours = honour_for_traitors(self._model.conducts[node], node, rng.random(1))[0]
         return bool(conduct_honours and agent_honours)
 
     def _catch_silent_traitors(self, table: Table, traitors: Sequence[int]) -> None:

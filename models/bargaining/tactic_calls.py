@@ -40,7 +40,8 @@ def list_tactic_calls(scenario: NegotiationScenario) -> Calls:
 
 def _has_plan(tactic: Tactic) -> bool:
     """Return whether a tactic fixes all its bids before a session."""
-    return tactic.keeps_to_plan and not tactic.follows_session and type(tactic).plan is not Tactic.plan
+    has_plan = tactic.keeps_to_plan and type(tactic).plan is not Tactic.plan
+    return has_plan and tactic.accept.judges_in_advance and not tactic.follows_session
 
 
 def _list_seated_tactics(scenario: NegotiationScenario) -> list[tuple[Tactic, bool]]:

@@ -22,6 +22,7 @@ from numpy.typing import NDArray
 
 from ...agents.exchange.edgeworth import walras_price
 from ...agents.exchange.exchanges._base import Values
+from ...agents.exchange.exchanges._each_pair import apply_rule, measure_wealth
 from ...agents.negotiator import Holder
 from ...core.columns import Column
 from ..deals.assumptions import DealingAssumptions, declare_wider_rings
@@ -200,7 +201,7 @@ class Exchange(DealingModel[ExchangeScenario]):
     @property
     def wealth(self) -> Values:
         """The wealth of each party, (n,): its money, or the utility of its holdings."""
-        return self.rule.wealth(self.holdings, self.exponents)
+        return measure_wealth(self.rule, self.holdings, self.exponents)
 
     @property
     def opinions(self) -> Values:
@@ -218,11 +219,11 @@ class Exchange(DealingModel[ExchangeScenario]):
         if self.scenario.conduct.quotes:  # whether the traitors name false prices
             return self._latest_quotes.copy()
         # `odds` describes the preferences that the parties claim
-        return self.rule.rates(self.units, self.terms.odds)
+        return apply_rule(self.rule, "rates", self.units, self.terms.odds)
 
     def gains(self) -> Values:
         """Return the change of each party's wealth since the start, (n,)."""
-        return self.wealth - self.rule.wealth(self._first_holdings, self.exponents)
+        return self.wealth - measure_wealth(self.rule, self._first_holdings, self.exponents)
 
     def dues(self) -> Values:
         """Return each party's gain at the competitive equilibrium price, (n,).
@@ -240,7 +241,7 @@ class Exchange(DealingModel[ExchangeScenario]):
         for component in range(components.max() + 1):
             members = components == component
             due_wealth[members] = self.rule.due(initial[members], self.exponents[members])
-        return due_wealth - self.rule.wealth(initial, self.exponents)
+        return due_wealth - measure_wealth(self.rule, initial, self.exponents)
 
     def parties(self) -> None:
         """Create a `Holder` for each node."""

@@ -327,7 +327,7 @@ class Matching(DealingModel[MatchingScenario]):
 
         is_liar = np.isin(ends, self.liars)
         if is_liar.any():
-            would_honour = honoured_by(self.conduct, ends, self._luck.random(ends.shape))
+            would_honour = honoured_by(self.conduct, ends, self._luck.random(ends.shape), is_liar)
             breaks = is_liar & ~would_honour
             is_honoured[breaks.any(axis=1)] = False
             has_honest_partner = ~is_liar[:, ::-1]  # this swaps the two parties of each deal

@@ -402,7 +402,10 @@ class Settlement(DealingModel[SettlementScenario]):
 
         # For the buyer and the seller of each deal, `honours` says whether it would honour the deal if it is a liar.
         deal_parties = np.array([(deal.buyer, deal.seller) for deal in agreed], dtype=np.intp).reshape(-1, 2)
-        honours = honoured_by(self.conduct, deal_parties, self._luck.random(deal_parties.shape)).tolist()
+        is_liar = (deal_parties[..., None] == self.liars).any(axis=-1)
+        honours = honoured_by(
+            self.conduct, deal_parties, self._luck.random(deal_parties.shape), is_liar
+        ).tolist()
         unbroken: dict[int, Agreed] = {}  # the deals that nobody breaks, by their index in `self.deals`
         broken: list[Broken] = []  # the other deals, each with the parties that break it
         liars = set(self.liars.tolist())

@@ -21,6 +21,7 @@ from ...agents.conducts._several import claims_of, honoured_by, quoters, quotes_
 from ...agents.exchange.edgeworth import walras_price
 from ...agents.exchange.exchanges import ExchangeRule, TradingPairs
 from ...agents.exchange.exchanges._base import Held, Units, Values
+from ...agents.exchange.exchanges._each_pair import apply_rule, compute_transfers
 from .pairs import Nodes, Pairs
 
 __all__ = ["Encounters", "Outcome", "Terms"]
@@ -191,7 +192,7 @@ class Terms:
 
     def rates(self, units: Units) -> Values:
         """Return the true marginal rate of substitution of each party, (n,); 1 if the holdings are money."""
-        return self.rule.rates(units, self._true_odds)
+        return apply_rule(self.rule, "rates", units, self._true_odds)
 
     def honest_rates(self, units: Units) -> tuple[float, float, float]:
         """Return the lowest, the highest and the mean marginal rate of substitution of the honest parties."""
@@ -212,25 +213,25 @@ class Terms:
         if not self.rule.whole:  # the rule computes with floats, and not with whole units
             amounts = held[0].astype(np.float64), held[1].astype(np.float64)
 
-        price = self.rule.price(*amounts, *odds)
+        price = apply_rule(self.rule, "price", *amounts, *odds)
         luck = step.luck[wave]
         if self._has_false_quotes:
             price = self._impose_quotes(step, wave, clock, amounts, odds, price)
             has_price = price > 0
             # Encounters without a price are computed with the price 1, and their transfers are then set to 0.
             pairs = TradingPairs(*amounts, *odds, np.where(has_price, price, 1.0), luck)
-            moved = self.rule.transfer(pairs) * has_price
+            moved = compute_transfers(self.rule, pairs) * has_price
         else:
-            moved = self.rule.transfer(TradingPairs(*amounts, *odds, price, luck))
+            moved = compute_transfers(self.rule, TradingPairs(*amounts, *odds, price, luck))
 
         breaks = np.zeros((2, len(ends[0])), dtype=bool)
         if self.any_lie:
             self._cancel_deals_that_traitors_refuse(ends, held, moved)
             for side, handed_over in enumerate((moved, -moved)):
-                is_traitor = self.lies[ends[side]]
                 must_deliver = (handed_over > 0).any(axis=0)
-                honours_deal = honoured_by(self.conduct, ends[side], step.draws[side][wave])
-                breaks[side] = is_traitor & must_deliver & ~honours_deal
+                can_break = self.lies[ends[side]] & must_deliver
+                honours_deal = honoured_by(self.conduct, ends[side], step.draws[side][wave], can_break)
+                breaks[side] = can_break & ~honours_deal
         return Outcome(ends, held, price, moved, breaks)
 
     def _cancel_deals_that_traitors_refuse(
@@ -239,8 +240,12 @@ class Terms:
         """Set the amounts in `moved` to 0 for each deal that does not increase the true utility of a traitor in it."""
         for nodes, holdings, handed_over in zip(ends, held, (moved, -moved), strict=True):
             with_traitor = np.flatnonzero(self.lies[nodes])
-            is_better_off = self.rule.better(
-                holdings[:, with_traitor], self._true_odds[nodes[with_traitor]], handed_over[:, with_traitor]
+            is_better_off = apply_rule(
+                self.rule,
+                "better",
+                holdings[:, with_traitor],
+                self._true_odds[nodes[with_traitor]],
+                handed_over[:, with_traitor],
             )
             moved[:, with_traitor[~is_better_off]] = 0
 
@@ -263,7 +268,7 @@ class Terms:
             if not len(with_quoter):
                 continue
             speaker, listener = ends[side][with_quoter], ends[other_side][with_quoter]
-            listener_rates = self.rule.rates(held[other_side], odds[other_side])
+            listener_rates = apply_rule(self.rule, "rates", held[other_side], odds[other_side])
             low, high = (np.full(len(with_quoter), rate) for rate in self._initial_rate_range)
             honest_low, honest_high, honest_mean = (
                 np.full(len(with_quoter), value) for value in step.honest_rates
@@ -294,14 +299,22 @@ class Terms:
         one_sided_price = np.where(is_first_quoter, asked[0], asked[1])
         return np.where(is_first_quoter & is_second_quoter, geometric_mean, one_sided_price)
 
+    def _can_try_breaches(self) -> bool:
+        """Return whether the traitors' `honours` may be called for deals that nobody has signed."""
+        singles = self.conduct.singles if self.any_lie else ()
+        return not any(single._is_called_for_each_traitor("honours") for single in singles)
+
     def nothing_left(self, units: Units, tolerance: float, clock: int) -> bool:
         """Return True if no two neighbours would make another exchange, given these holdings.
 
         The search ignores pairs whose marginal rates agree within the tolerance, and deals that are certain to be
-        breached. The result is False if the network has too many links to check, or if quotes are random.
+        breached. The result is False if the network has too many links to check, if quotes are random, or if the
+        user's code has not declared that such a trial shows what it will do.
         """
         network = self.pairs.network
         if network.m > _MOST_LINKS or (self._has_false_quotes and self.conduct.needs_luck):
+            return False
+        if not (self.rule.meets_many_pairs and self._can_try_breaches()):
             return False
 
         first, second, _ = network.edge_list
@@ -310,7 +323,7 @@ class Terms:
         step.draws = np.full((4, len(step.first)), np.nextafter(1, 0))
         outcome = self.meet(units, step, slice(None), clock)
         first_rates, second_rates = (
-            self.rule.rates(held, self.odds[end])
+            apply_rule(self.rule, "rates", held, self.odds[end])
             for end, held in zip(outcome.ends, outcome.held, strict=True)
         )
         rates_differ = abs(np.log(first_rates / second_rates)) > tolerance

@@ -222,6 +222,7 @@ class _Prices(Sequence[float]):
 class _AgentsMind:
     """The strategy and the mind of all traders whose agents have the method ``name_price``."""
 
+    takes_arrays = True
     learns = True  # so that the agents are asked for one shout at a time
     needs_briefing = False
     hear = Unlearning.hear

@@ -9,6 +9,7 @@ from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct, View
 from ...agents.conducts._crashes import changes_quotes
+from ...agents.conducts._each_traitor import quote_for_traitors
 from ...agents.conducts._repeated_quotes import has_fixed_quotes, ignores_own_quote
 from ...agents.conducts._several import map_nodes_to_conducts
 from ...core.lazy_attribute import LazyAttribute
@@ -316,7 +317,7 @@ class Floor:
         )
 
         # Even a lie must be a permitted price.
-        quoted = np.round(np.clip(conduct.quote(view), low, high) / self.tick)
+        quoted = np.round(np.clip(quote_for_traitors(conduct, node, view), low, high) / self.tick)
         quoted = np.clip(quoted, self.low if self.buys[node] else self.reserve, self.high)
         if np.isnan(quoted).all():
             self._catch(node, Catch.SILENCE)

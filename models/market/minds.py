@@ -1,7 +1,7 @@
 """The population of a market: it passes requests for prices, quotes and reports to the traders' strategies.
 
 A `Trader` has only the parameters of a strategy. Its `Mind` has the state in one run, such as the profit margins of
-ZIP traders. All traders with equal strategies share one mind, so that it can compute their prices on arrays.
+ZIP traders. All traders with equal strategies share one mind. It gets one request at a time, unless it takes arrays.
 """
 
 from collections.abc import Sequence
@@ -17,6 +17,7 @@ from ...agents.market.traders.truthful import Truthful
 from ...core.lazy_attribute import LazyAttribute
 from ...core.loop_cache import Loops
 from ...core.parameters import is_of_accord
+from ...core.party_calls import call_for_each_party, takes_arrays
 
 __all__ = ["TraderPopulation", "follows_periods", "list_local_loops", "list_needed_loops"]
 
@@ -61,6 +62,22 @@ def _compile_pair(one: Any, other: Any) -> tuple[Form, Form] | None:
     return None if first is None or second is None else (first, second)
 
 
+def _takes_many_requests(mind: Mind) -> bool:
+    return takes_arrays(mind, "prices", "quote")
+
+
+def _answer_singly(mind: Mind, asked: Asked) -> Values:
+    """Return the prices of a mind that gets one request at a time."""
+
+    def answer(at: NDArray[np.intp]) -> Values:
+        request = Asked(
+            asked.parties[at], asked.buys[at], asked.limits[at], asked.low, asked.high, asked.luck[at]
+        )
+        return mind.prices(request)
+
+    return call_for_each_party(mind.prices, np.arange(len(asked.parties)), answer, float)
+
+
 class TraderPopulation:
     """The minds of all traders. Traders with equal strategies share a mind.
 
@@ -84,7 +101,11 @@ class TraderPopulation:
         See `list_needed_loops`.
     take_reports : bool
         Whether some mind has the method `period_ends`.
+    takes_arrays : bool
+        Whether all minds take many requests at once, and may be asked in advance.
     """
+
+    takes_arrays = True  # for pickles that lack the attribute
 
     def __init__(
         self, strategies: Sequence[Trader], types: NDArray[np.intp], seats: Seats, rng: np.random.Generator
@@ -106,9 +127,11 @@ class TraderPopulation:
         ]
         self.listen = self.learns and bool(self._listening)
 
-        # A user's mind that is not told of periods may count its requests instead, so it also gets the empty ones.
+        taking_many = list(filter(_takes_many_requests, self.all))
+        self.takes_arrays = len(taking_many) == len(self.all)
+        # If such a mind of the user is not told of periods, it may count its calls instead, so it gets empty ones, too.
         self._always_asked = [
-            mind for mind in self.all if not (is_of_accord(type(mind)) or follows_periods(mind))
+            mind for mind in taking_many if not (is_of_accord(type(mind)) or follows_periods(mind))
         ]
         self._empty_request = Asked(
             self._mind_index[:0], seats.buys[:0], np.empty(0), seats.low, seats.high, np.empty(0)
@@ -158,23 +181,30 @@ class TraderPopulation:
         """Return the prices that m traders name, in ticks, (m,). `Asked` describes the parameters."""
         low, high = self._seats.low, self._seats.high
         if len(self.all) == 1:
-            return self.all[0].prices(Asked(parties, self._seats.buys[parties], limits, low, high, luck))
+            return self._ask(self.all[0], Asked(parties, self._seats.buys[parties], limits, low, high, luck))
 
         # Splits are stored, so each mind gets a copy of `buys` that it may change.
         shares = self._split_request(parties)
         if len(shares) == 1 and not self._always_asked:
             mind, _, buys = shares[0]
-            return np.asarray(mind.prices(Asked(parties, buys.copy(), limits, low, high, luck)), float)
+            return np.asarray(self._ask(mind, Asked(parties, buys.copy(), limits, low, high, luck)), float)
 
         prices = np.empty(len(parties))
         for mind, own, buys in shares:
             if len(buys) == len(parties):
-                prices[:] = mind.prices(Asked(parties, buys.copy(), limits, low, high, luck))
+                prices[:] = self._ask(mind, Asked(parties, buys.copy(), limits, low, high, luck))
             elif len(buys):
-                prices[own] = mind.prices(Asked(parties[own], buys.copy(), limits[own], low, high, luck[own]))
+                prices[own] = self._ask(
+                    mind, Asked(parties[own], buys.copy(), limits[own], low, high, luck[own])
+                )
             else:
                 mind.prices(self._empty_request)
         return prices
+
+    def _ask(self, mind: Mind, asked: Asked) -> Values:
+        if self.takes_arrays or _takes_many_requests(mind):
+            return mind.prices(asked)
+        return _answer_singly(mind, asked)
 
     def _split_request(self, parties: NDArray[np.intp]) -> list[Share]:
         """Divide requests among the minds. Auctions repeat the same few requests, so short ones are stored."""

@@ -7,6 +7,7 @@ are. Quotes are lies in `hear` and `spread`. They also become offers, unless the
 from functools import reduce
 from numbers import Real
 from operator import add
+from typing import ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -71,6 +72,8 @@ def is_misreport(single: Conduct) -> bool:
 
 class Overstating(Conduct):
     """`misreport` in talk. As in `spread`, it multiplies a positive number, and divides a negative one."""
+
+    takes_arrays: ClassVar[bool] = True
 
     misreport: Conduct
 

@@ -135,7 +135,27 @@ def count_nodes_and_edges(topology: Any) -> tuple[float, float]:
 
 @lru_cache(maxsize=32)
 def _build_fixed_part(fixed: Same) -> Any:
-    return _build_uncached_part(fixed.part, np.random.default_rng(0))
+    """Build a part that is the same in all runs.
+
+    Raises
+    ------
+    InputError
+        If a part of the user depends on random numbers, because all runs would share one draw.
+    """
+    rng = np.random.default_rng(0)
+    if not has_own_code(fixed.part):
+        return fixed.part.build(rng)
+
+    first_state = rng.bit_generator.state
+    with seed_global_numbers(fixed.part, first_state) as numbers:
+        built = fixed.part.build(rng)
+        has_drawn = numbers.used
+    if has_drawn or rng.bit_generator.state != first_state:
+        raise InputError(
+            f"{fixed.part}: build draws random numbers, but is_random is false, so all runs would share one draw",
+            "add is_random: ClassVar[bool] = True to the class, or draw from a generator with a seed of its own",
+        )
+    return built
 
 
 def _build_uncached_part(part: Any, rng: np.random.Generator) -> Any:

@@ -7,6 +7,7 @@ from functools import lru_cache
 import numpy as np
 
 from ...core.array_types import Indices, Values
+from ...core.parameters import has_own_code
 from ..networks.built import Same, build, check_enough_honest_parties
 from ..networks.network import Network
 from ..networks.routes import is_complete
@@ -113,8 +114,8 @@ def draw_initial_settings(
 
 
 def draw_network_and_weights(scenario: AveragingScenario, seed: Seed) -> tuple[Network, Weights]:
-    """Return the network of a run, and its weight matrix."""
-    if not scenario.network.is_random:
+    """Return the network of a run, and its weight matrix. A user's scheme is called in each run."""
+    if not (scenario.network.is_random or has_own_code(scenario.weights)):
         return build_fixed_network_and_weights(scenario.topology, scenario.weights)
     network = build(scenario.topology, seed.stream(Purpose.NETWORK), changing=True)
     network = scenario.weights.suited(network)

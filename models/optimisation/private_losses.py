@@ -4,6 +4,7 @@ The loss of a party is the sum of the losses of its samples, divided by the mean
 penalty for large coefficients. The mean of all parties' losses is therefore the usual loss of a fit to all samples.
 """
 
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import cached_property
 
@@ -12,8 +13,9 @@ from scipy.optimize import minimize, root
 from scipy.sparse import csr_array
 
 from ...agents.optimisation.losses import Loss
-from ...core.array_types import Flags, Values
+from ...core.array_types import Flags, Indices, Values
 from ...core.errors import InputError
+from ...core.party_calls import call_for_each_party, takes_arrays
 from .data_sets import Samples
 
 __all__ = ["Optimum", "PrivateLosses"]
@@ -74,11 +76,23 @@ class PrivateLosses:
         steepest = float(np.linalg.eigvalsh(self._squares)[:, -1].max())
         return self.loss.greatest_curvature * steepest + self.ridge
 
+    def _apply_loss(self, name: str, predicted: Values) -> Values:
+        """Return the result of a method of the loss, such as "slope", for each sample."""
+        _, targets, owners = self.samples
+        method: Callable[[Values, Values], Values] = getattr(self.loss, name)
+        if takes_arrays(self.loss, name):
+            return method(predicted, targets)
+
+        def apply(samples: Indices) -> Values:
+            return method(predicted[samples], targets[samples])
+
+        return call_for_each_party(method, owners, apply, float)
+
     def gradient(self, points: Values) -> Values:
         """Return the gradient of each party's loss at its own point, (n, coefficients)."""
-        features, targets, owners = self.samples
+        features, _, owners = self.samples
         predicted = np.einsum("ij,ij->i", features, points[owners])
-        slopes = self.loss.slope(predicted, targets)[:, None] * features
+        slopes = self._apply_loss("slope", predicted)[:, None] * features
         gradients: Values = np.asarray(self._sums @ slopes) + self.ridge * points
         return gradients
 
@@ -96,8 +110,8 @@ class PrivateLosses:
 
     def values(self, points: Values) -> Values:
         """Return the loss of each party at its own point, (n,)."""
-        features, targets, owners = self.samples
-        losses = self.loss.value(np.einsum("ij,ij->i", features, points[owners]), targets)
+        features, _, owners = self.samples
+        losses = self._apply_loss("value", np.einsum("ij,ij->i", features, points[owners]))
         penalties: Values = self.ridge / 2 * np.einsum("ij,ij->i", points, points)
         totals: Values = np.asarray(self._sums @ losses)
         return totals + penalties
@@ -166,12 +180,12 @@ class PrivateLosses:
             )
 
         def slope(point: Values) -> Values:
-            slopes = weights * self.loss.slope(features @ point, targets)
+            slopes = weights * self._apply_loss("slope", features @ point)
             gradient: Values = slopes @ features + self.ridge * point
             return gradient
 
         def curvature(point: Values) -> Values:
-            curvatures = weights * self.loss.curvature(features @ point, targets)
+            curvatures = weights * self._apply_loss("curvature", features @ point)
             hessian: Values = (curvatures[:, None] * features).T @ features + self.ridge * np.eye(width)
             return hessian
 

@@ -1,12 +1,13 @@
 """The base class of acceptance conditions."""
 
 from abc import ABC, abstractmethod
-from typing import Any
+from typing import Any, ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
 
 from ....core.parameters import Parameters
+from ....core.party_calls import takes_arrays
 from ..profile import Profile
 
 __all__ = ["Acceptance"]
@@ -16,11 +17,25 @@ Values = NDArray[np.float64] | float
 
 
 class Acceptance(Parameters, ABC):
-    """A condition for accepting an offer."""
+    """A condition for accepting an offer.
+
+    Attributes
+    ----------
+    takes_arrays
+        True if `suffices` also takes the offers of all rounds at once. Sessions between tactics with plans can then
+        skip their rounds. A subclass that overrides the method does not inherit this.
+    """
+
+    takes_arrays: ClassVar[bool] = False
+
+    @property
+    def judges_in_advance(self) -> bool:
+        """Whether the condition may get the offers of all rounds at once."""
+        return takes_arrays(self, "suffices", "takes")
 
     @abstractmethod
     def suffices(self, profile: Profile, time: Values, offered: Values, planned: Values) -> Any:
-        """Return whether an offer, or each of several offers, meets the condition.
+        """Return whether an offer meets the condition. With `takes_arrays`, the numbers can be arrays.
 
         Parameters
         ----------

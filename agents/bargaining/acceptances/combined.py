@@ -13,7 +13,7 @@ References
        Negotiations, Studies in Computational Intelligence 435, Springer 2013, 95-111, doi:10.1007/978-3-642-30737-9_6.
 """
 
-from typing import Any
+from typing import Any, ClassVar
 
 import numpy as np
 from pydantic import Field
@@ -28,6 +28,8 @@ __all__ = ["Combined"]
 
 class Combined(Acceptance):
     """Accept an offer that is at least as good as your own next offer, or good enough near the deadline."""
+
+    takes_arrays: ClassVar[bool] = True
 
     after: Proportion = Field(
         0.99,

@@ -11,7 +11,7 @@ References
        Negotiations, Studies in Computational Intelligence 435, Springer 2013, 95-111, doi:10.1007/978-3-642-30737-9_6.
 """
 
-from typing import Any
+from typing import Any, ClassVar
 
 from pydantic import Field
 
@@ -25,6 +25,8 @@ __all__ = ["Constant"]
 
 class Constant(Acceptance):
     """Accept every offer that is worth at least a fixed level."""
+
+    takes_arrays: ClassVar[bool] = True
 
     level: Proportion = Field(
         0.8,

@@ -12,7 +12,7 @@ References
        Negotiations, Studies in Computational Intelligence 435, Springer 2013, 95-111, doi:10.1007/978-3-642-30737-9_6.
 """
 
-from typing import Any
+from typing import Any, ClassVar
 
 from pydantic import Field, PositiveFloat
 
@@ -25,6 +25,8 @@ __all__ = ["Next"]
 
 class Next(Acceptance):
     """Accept an offer that is worth at least as much as your own next offer."""
+
+    takes_arrays: ClassVar[bool] = True
 
     scale: PositiveFloat = Field(
         1.0, title="Utility factor α", description="factor by which the offer's utility is multiplied (alpha)"

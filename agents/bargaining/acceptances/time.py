@@ -12,7 +12,7 @@ References
        Negotiations, Studies in Computational Intelligence 435, Springer 2013, 95-111, doi:10.1007/978-3-642-30737-9_6.
 """
 
-from typing import Any
+from typing import Any, ClassVar
 
 import numpy as np
 from pydantic import Field
@@ -27,6 +27,8 @@ __all__ = ["Time"]
 
 class Time(Acceptance):
     """Accept any offer near the deadline."""
+
+    takes_arrays: ClassVar[bool] = True
 
     after: Proportion = Field(
         0.99,

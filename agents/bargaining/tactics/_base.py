@@ -52,6 +52,7 @@ class Tactic(Parameters, ABC):
     needs_utilities: ClassVar[bool] = False
     needs_price: ClassVar[bool] = False
     needs_discounting: ClassVar[bool] = False
+    _bidding_methods: ClassVar[tuple[str, ...]] = ("bid", "aspiration")  # a plan stands for them
 
     accept: Annotated[Acceptance, *acceptances.choice] = acceptances.option(
         "next", "condition for accepting an offer", title="Acceptance condition"
@@ -152,7 +153,7 @@ class Tactic(Parameters, ABC):
         kind = type(self)
         bases = kind.__mro__
         planning = next(place for place, base in enumerate(bases) if "plan" in vars(base))
-        changes_bids = any(name in vars(base) for base in bases[:planning] for name in ("bid", "aspiration"))
+        changes_bids = any(name in vars(base) for base in bases[:planning] for name in self._bidding_methods)
 
         answers = ("respond", "answer", "least")
         return not changes_bids and all(getattr(kind, name) is getattr(Tactic, name) for name in answers)

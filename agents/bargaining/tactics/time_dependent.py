@@ -24,7 +24,7 @@ References
        Autonomous Systems 24 (1998) 159-182, doi:10.1016/S0921-8890(98)00029-3.
 """
 
-from typing import Any, Literal
+from typing import Any, ClassVar, Literal
 
 import numpy as np
 from numpy.typing import NDArray
@@ -41,6 +41,8 @@ __all__ = ["TimeDependent"]
 
 class TimeDependent(Aspiring):
     """Concede as time passes, whatever the rivals do."""
+
+    _bidding_methods: ClassVar[tuple[str, ...]] = ("bid", "aspiration", "conceded", "lowest")
 
     beta: float = Field(
         0.2,

@@ -8,6 +8,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ....core.parameters import Parameters
+from ....core.party_calls import takes_arrays
 
 __all__ = ["ExchangeRule", "TradingPairs"]
 
@@ -19,7 +20,7 @@ Held = NDArray[Any]
 
 @dataclass(frozen=True)
 class TradingPairs:
-    """The pairs that meet at the same time.
+    """A pair that meets, so k is 1. If the rule sets `takes_arrays`, these are all k pairs that meet at the same time.
 
     Parameters
     ----------
@@ -31,7 +32,7 @@ class TradingPairs:
     price : (k,)
         The price of the first good, in units of the second. It is positive.
     luck : (k,)
-        Uniform random numbers in [0, 1); zeros unless the rule sets `needs_luck`.
+        Uniform random numbers in [0, 1); zeros if the rule's `needs_luck` is false.
     """
 
     first: Held
@@ -45,6 +46,9 @@ class TradingPairs:
 class ExchangeRule(Parameters, ABC):
     """A rule by which the two parties of a pair exchange goods.
 
+    `transfer` and `price` are called for one pair, and `better`, `rates` and `wealth` for one party. They can return one
+    number. `exponents` and `due` describe all parties of a run.
+
     Attributes
     ----------
     goods : int
@@ -54,13 +58,22 @@ class ExchangeRule(Parameters, ABC):
     priced : bool
         True if the parties agree on a price.
     needs_luck : bool
-        True if `transfer` reads `TradingPairs.luck`.
+        True if `transfer` may read `TradingPairs.luck`. This is the default unless the rule sets `takes_arrays`.
+    takes_arrays : bool
+        True if these methods take many pairs, parties and runs at once, which is faster. A subclass that overrides one
+        of them does not inherit this.
     """
 
     goods: ClassVar[int] = 1
     whole: ClassVar[bool] = True
     priced: ClassVar[bool] = False
-    needs_luck: ClassVar[bool] = False
+    needs_luck: ClassVar[bool] = property(lambda rule: not rule.meets_many_pairs)  # type: ignore[assignment]
+    takes_arrays: ClassVar[bool] = False
+
+    @property
+    def meets_many_pairs(self) -> bool:
+        """Whether the methods for encounters, which can call each other, take arrays."""
+        return takes_arrays(self, "transfer", "price", "better", "rates")
 
     @abstractmethod
     def transfer(self, pairs: TradingPairs) -> Units:

@@ -47,6 +47,7 @@ __all__ = ["Barter"]
 class Barter(ExchangeRule):
     """Exchange two goods at a price between the parties' marginal rates of substitution."""
 
+    takes_arrays: ClassVar[bool] = True
     goods: ClassVar[int] = 2
     whole: ClassVar[bool] = False
     priced: ClassVar[bool] = True

@@ -21,6 +21,8 @@ Examples
 [[1, 0]]
 """
 
+from typing import ClassVar
+
 import numpy as np
 
 from . import ExchangeRule, TradingPairs
@@ -31,6 +33,8 @@ __all__ = ["Coin"]
 
 class Coin(ExchangeRule):
     """One party gives a coin to the other."""
+
+    takes_arrays: ClassVar[bool] = True
 
     def transfer(self, pairs: TradingPairs) -> Units:
         """Return 1 if the first party has a coin, and 0 otherwise."""

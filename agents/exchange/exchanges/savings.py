@@ -39,6 +39,7 @@ _LEAST_SHARE = 2.0**-53
 class Savings(ExchangeRule):
     """Save a share of the money, and split the rest at random."""
 
+    takes_arrays: ClassVar[bool] = True
     whole: ClassVar[bool] = False
     needs_luck: ClassVar[bool] = True
 

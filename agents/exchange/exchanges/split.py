@@ -33,6 +33,7 @@ __all__ = ["Split"]
 class Split(ExchangeRule):
     """Pool the coins of two parties and split them at random."""
 
+    takes_arrays: ClassVar[bool] = True
     needs_luck: ClassVar[bool] = True
 
     def transfer(self, pairs: TradingPairs) -> Units:

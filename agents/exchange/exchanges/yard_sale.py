@@ -37,6 +37,7 @@ __all__ = ["YardSale"]
 class YardSale(ExchangeRule):
     """Bet a share of the poorer party's money on a fair coin."""
 
+    takes_arrays: ClassVar[bool] = True
     whole: ClassVar[bool] = False
     needs_luck: ClassVar[bool] = True
 

@@ -10,6 +10,7 @@ from numpy.typing import NDArray
 
 from ....core.compiled import callable_in_loops, choose, compiled_argument
 from ....core.parameters import Parameters
+from ....core.party_calls import call_for_each_party, takes_arrays
 from ...language.briefing import Briefing
 from ..stream import enable
 
@@ -70,7 +71,10 @@ class Seats:
 
 @dataclass(frozen=True)
 class Asked:
-    """Requests for prices, in the order in which they are answered. A party can occur more than once.
+    """Requests for prices, in the order in which they are answered.
+
+    A mind gets one request in each call, so m is 1. If its class sets `takes_arrays`, it gets the requests of many
+    parties, also in advance, and a party can occur more than once.
 
     Parameters
     ----------
@@ -193,6 +197,8 @@ class Mind(Protocol):
     A mind can also have the methods ``period_begins(period)`` and ``period_ends(report)``. The market calls them before
     and after each period, with its number and with a `Report`, even if `Trader.learns` is False. If a shock widens the
     range of allowed prices, the market calls ``range_widens(low, high)`` before the period, with the new ends in ticks.
+
+    `prices` gets one request at a time, and can return a number. A class with ``takes_arrays = True`` gets many at once.
     """
 
     def prices(self, asked: Asked) -> Values:
@@ -280,9 +286,17 @@ class Trader(Parameters, ABC):
 
 
 class Unlearning(Trader):
-    """A trader that learns nothing. It is its own `Mind`."""
+    """A trader that learns nothing. It is its own `Mind`.
+
+    Attributes
+    ----------
+    takes_arrays
+        True if `prices`, or the `quote` of a `Formula`, takes many requests at once, which is faster. A subclass that
+        overrides the method does not inherit this.
+    """
 
     learns: ClassVar[bool] = False
+    takes_arrays: ClassVar[bool] = False
 
     @abstractmethod
     def prices(self, asked: Asked) -> Values:
@@ -297,15 +311,16 @@ class Unlearning(Trader):
 
 
 class Formula(Unlearning):
-    """A trader that computes its prices with one formula, which compiled loops can use as well."""
+    """A trader that computes its prices with one formula. With `takes_arrays`, compiled loops can use it as well."""
 
     @staticmethod
     @abstractmethod
     def quote(memory: Any, party: Any, buys: Any, limit: Any, low: float, high: float, luck: Any) -> Any:
-        """Return the prices that parties quote. The parameters are arrays, or single numbers in compiled loops.
+        """Return the price that a party quotes.
 
-        Use only arithmetic, functions of numpy such as `numpy.floor`, `choose` and `in_ticks`. `memory` is the matrix
-        ``[numbers]``. The other parameters are the fields of `Asked`.
+        `memory` is the matrix ``[numbers]``. The other parameters are the fields of `Asked`, as single numbers. With
+        `takes_arrays`, they can be arrays, too. Then use only arithmetic, functions of numpy such as `numpy.floor`,
+        `choose` and `in_ticks`.
         """
 
     @property
@@ -314,18 +329,28 @@ class Formula(Unlearning):
         return ()
 
     def prices(self, asked: Asked) -> Values:
-        named: Values = self.quote(
-            self._memory, asked.parties, asked.buys, asked.limits, asked.low, asked.high, asked.luck
-        )
-        return named
+        memory = self._memory
+        if takes_arrays(self, "quote"):
+            named: Values = self.quote(
+                memory, asked.parties, asked.buys, asked.limits, asked.low, asked.high, asked.luck
+            )
+            return named
+
+        def quote(request: NDArray[np.intp]) -> Any:
+            [at] = request
+            party, buys, limit, luck = asked.parties[at], asked.buys[at], asked.limits[at], asked.luck[at]
+            return self.quote(memory, party, buys, limit, asked.low, asked.high, luck)
+
+        return call_for_each_party(self.quote, np.arange(len(asked.parties)), quote, float)
 
     @property
     def _memory(self) -> Values:
         return np.array([[*self.numbers, 0.0]])
 
     def form(self) -> Form | None:
-        """Return the compiled form, or None if a derived class defines `prices` or `hear` in another way."""
-        if type(self).prices is not Formula.prices or type(self).hear is not Unlearning.hear:
+        """Return the compiled form; None without `takes_arrays`, or if a subclass has its own `prices` or `hear`."""
+        has_own_methods = type(self).prices is not Formula.prices or type(self).hear is not Unlearning.hear
+        if has_own_methods or not takes_arrays(self, "quote"):
             return None
         return Form(compiled_quote(type(self).quote), compiled_hear(_learned_nothing), self._memory)
 

@@ -42,6 +42,8 @@ class Choices(ABC):
         For each party that was asked for a price, one number for each choice. The first choice claims most.
     """
 
+    takes_arrays = True
+
     def __init__(self, count: int, initial: float, seats: Seats) -> None:
         self._count = count
         self._initial = initial

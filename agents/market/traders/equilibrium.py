@@ -150,6 +150,8 @@ class _Watcher(_Bidder):
 class _Mind:
     """The bidders of one auction, each with the price of the first exit that it saw."""
 
+    takes_arrays = True
+
     def __init__(self, auction: Format, beliefs: Beliefs, seats: Seats) -> None:
         if isinstance(beliefs, Private):  # the reserve price is rounded up to a tick
             beliefs = replace(beliefs, reserve=np.ceil(beliefs.reserve / seats.tick - ROUNDING) * seats.tick)

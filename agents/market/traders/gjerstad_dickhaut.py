@@ -79,6 +79,8 @@ class GjerstadDickhaut(Trader):
 class _Beliefs:
     """The memory of each party. In a public market all parties share one memory."""
 
+    takes_arrays = True
+
     def __init__(self, trader: GjerstadDickhaut, seats: Seats) -> None:
         def empty() -> _Memory:
             return _Memory(trader.memory, seats.low, seats.high)

@@ -57,6 +57,8 @@ class LanguageModel(Speaker, Trader):
 class _Listener:
     """The quotes that each party has heard."""
 
+    takes_arrays = True
+
     def __init__(self, speaker: Speaker, seats: Seats, briefing: Briefing) -> None:
         self._speaker, self._seats, self._briefing = speaker, seats, briefing
         self._heard: dict[int, deque[str]] = defaultdict(lambda: deque(maxlen=_REMEMBERED))

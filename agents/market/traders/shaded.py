@@ -22,7 +22,7 @@ Examples
 array([60., 85.])
 """
 
-from typing import Any
+from typing import Any, ClassVar
 
 from pydantic import Field
 
@@ -35,6 +35,8 @@ __all__ = ["Shaded"]
 
 class Shaded(Formula):
     """Claim a fixed share of the gain."""
+
+    takes_arrays: ClassVar[bool] = True
 
     share: Proportion = Field(
         0.1,

@@ -20,7 +20,7 @@ Examples
 array([80., 80.])
 """
 
-from typing import Any
+from typing import Any, ClassVar
 
 from . import Formula, in_ticks
 
@@ -29,6 +29,8 @@ __all__ = ["Truthful"]
 
 class Truthful(Formula):
     """Quote the true value or cost."""
+
+    takes_arrays: ClassVar[bool] = True
 
     @staticmethod
     def quote(memory: Any, party: Any, buys: Any, limit: Any, low: float, high: float, luck: Any) -> Any:

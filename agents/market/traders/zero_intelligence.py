@@ -24,7 +24,7 @@ Examples
 (array([40., 90.]), array([50., 50.]))
 """
 
-from typing import Any
+from typing import Any, ClassVar
 
 import numpy as np
 from pydantic import Field
@@ -37,6 +37,8 @@ __all__ = ["ZeroIntelligence"]
 
 class ZeroIntelligence(Formula):
     """Quote random prices."""
+
+    takes_arrays: ClassVar[bool] = True
 
     constrained: bool = Field(
         True,

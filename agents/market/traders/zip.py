@@ -106,6 +106,8 @@ class Zip(Trader):
 class _Margins:
     """Margins of all parties."""
 
+    takes_arrays = True
+
     def __init__(self, trader: Zip, seats: Seats, rng: np.random.Generator) -> None:
         self._rng = rng
         n = seats.n

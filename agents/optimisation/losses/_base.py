@@ -1,6 +1,7 @@
 """The base class of losses."""
 
 from abc import ABC, abstractmethod
+from typing import ClassVar
 
 from ....core.array_types import Values
 from ....core.parameters import Parameters
@@ -11,8 +12,16 @@ __all__ = ["Loss"]
 class Loss(Parameters, ABC):
     """A convex function of the prediction for a sample.
 
-    All methods take and return arrays with one entry for each sample.
+    `value`, `slope` and `curvature` take and return arrays with one entry for each sample of one party.
+
+    Attributes
+    ----------
+    takes_arrays
+        True if these methods take the samples of all parties at once, which is faster. A subclass that overrides one of
+        them does not inherit this for that method.
     """
+
+    takes_arrays: ClassVar[bool] = False
 
     @property
     def greatest_curvature(self) -> float:

@@ -18,6 +18,8 @@ Examples
 array([0.125, 2.5  ])
 """
 
+from typing import ClassVar
+
 import numpy as np
 from pydantic import Field, PositiveFloat
 from scipy.special import huber
@@ -30,6 +32,8 @@ __all__ = ["Huber"]
 
 class Huber(Loss):
     """Squared error up to a distance, and absolute error beyond it."""
+
+    takes_arrays: ClassVar[bool] = True
 
     delta: PositiveFloat = Field(1.0, description="largest difference that counts with its square")
 

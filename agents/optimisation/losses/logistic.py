@@ -21,6 +21,8 @@ The classes 1 and 0 have equal probabilities, so the loss is log 2.
 array([0.6931, 0.6931])
 """
 
+from typing import ClassVar
+
 import numpy as np
 from scipy.optimize import linprog
 from scipy.special import expit
@@ -36,6 +38,8 @@ _ROUNDING = 1e-7
 
 class Logistic(Loss):
     """Negative log-likelihood of one of two classes."""
+
+    takes_arrays: ClassVar[bool] = True
 
     @property
     def greatest_curvature(self) -> float:

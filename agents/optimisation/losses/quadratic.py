@@ -12,6 +12,8 @@ Examples
 array([2.])
 """
 
+from typing import ClassVar
+
 import numpy as np
 
 from ....core.array_types import Values
@@ -22,6 +24,8 @@ __all__ = ["Quadratic"]
 
 class Quadratic(Loss):
     """Half the squared error."""
+
+    takes_arrays: ClassVar[bool] = True
 
     def value(self, predicted: Values, targets: Values) -> Values:
         """Return (p - t)² / 2."""

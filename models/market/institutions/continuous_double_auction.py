@@ -26,7 +26,7 @@ Examples
 <Ending.AGREED: 'agreed'>
 """
 
-from typing import ClassVar
+from typing import Any, ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
@@ -139,6 +139,23 @@ def _process_shouts(session: Session, book: LocalBook | OrderBook) -> None:
         session.shouted += done
 
 
+class _LatePrices:
+    """The prices of a block of shouts. A trader is asked only when its turn has come, and only once for it."""
+
+    def __init__(self, session: Session, order: NDArray[np.intp], luck: NDArray[np.float64]) -> None:
+        self._session = session
+        self._order = order
+        self._luck = luck
+        self._named: list[float] = []
+
+    def __getitem__(self, shouts: int | slice) -> Any:
+        """Return the price of the next shout, or the prices of earlier ones."""
+        if shouts == len(self._named):
+            turn = slice(shouts, len(self._named) + 1)
+            self._named += self._session.prices(self._order[turn], self._luck[turn]).tolist()
+        return self._named[shouts]
+
+
 class _Turns:
     """A block of shouts: the traders in their order, and their prices."""
 
@@ -147,7 +164,10 @@ class _Turns:
         self._order = self._draw_traders(number)
         self._luck = session.luck(number)
         self.parties: list[int] = self._order.tolist()
-        self.prices: list[float] = session.prices(self._order, self._luck).tolist()
+        if session.population.takes_arrays:
+            self.prices: Any = session.prices(self._order, self._luck).tolist()
+        else:
+            self.prices = _LatePrices(session, self._order, self._luck)
 
     def _draw_traders(self, number: int) -> NDArray[np.intp]:
         able = self._session.able
@@ -166,6 +186,10 @@ class _Turns:
 
         if np.isnan(self._session.limits[party]):
             self._order[at] = self._draw_traders(len(at))
+        if not self._session.population.takes_arrays:  # nobody has asked for these prices yet
+            self.parties[:] = self._order.tolist()
+            return
+
         prices = self._session.prices(self._order[at], self._luck[at]).tolist()
         for shout, trader, price in zip(at.tolist(), self._order[at].tolist(), prices, strict=True):
             self.parties[shout], self.prices[shout] = trader, price

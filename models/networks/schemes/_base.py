@@ -2,14 +2,15 @@
 
 from abc import ABC, abstractmethod
 from dataclasses import replace
-from typing import ClassVar
+from typing import Any, ClassVar
 
 import numpy as np
 from numpy.typing import NDArray
 from scipy.sparse import csr_array
 
 from ....core.errors import InputError
-from ....core.parameters import Parameters, get_public_name
+from ....core.parameters import Parameters, get_public_name, is_of_accord
+from ....core.promises import makes_promise
 from ..laplacian import sum_rows, with_diagonal
 from ..network import Network
 
@@ -18,6 +19,9 @@ __all__ = ["Scheme"]
 
 class Scheme(Parameters, ABC):
     """A weight matrix as a function of the network.
+
+    `neighbour_weights` gets the whole network of one run. If a user's class computes the weights, accord does not
+    assume `is_symmetric` or `conserves_average`, unless this class sets them.
 
     Attributes
     ----------
@@ -41,6 +45,17 @@ class Scheme(Parameters, ABC):
     keeps_directions: ClassVar[bool] = False
     reads_link_weights: ClassVar[bool] = True
     is_local: ClassVar[bool] = False
+
+    def __init_subclass__(cls, **keywords: Any) -> None:
+        super().__init_subclass__(**keywords)
+        if is_of_accord(cls):
+            return
+        if not makes_promise(cls, "is_symmetric", "neighbour_weights", "matrix"):
+            cls.is_symmetric = False
+        if "conserves_average" not in vars(cls) and not makes_promise(
+            cls, "conserves_average", "neighbour_weights", "matrix"
+        ):
+            cls.conserves_average = None
 
     @property
     def convex_up_to(self) -> float:

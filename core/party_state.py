@@ -1,0 +1,44 @@
+"""Party state: each party gets its own copy of the state of a user's part, which is in its private attributes."""
+
+from copy import copy
+from random import Random
+
+import numpy as np
+
+from .copies import own_copies
+from .named_objects import named_in
+from .parameters import Parameters
+
+__all__ = ["copy_for_party", "copy_with_own_state"]
+
+_GENERATORS = Random, np.random.Generator, np.random.RandomState
+
+
+def copy_with_own_state[Part: Parameters](part: Part) -> Part:
+    """Return a copy with the same parameters and its own state.
+
+    The copy shares random generators, because all copies would otherwise draw the same numbers.
+    """
+    state = part.__pydantic_private__ or {}
+    generators = {id(value): value for value in state.values() if isinstance(value, _GENERATORS)}
+    copies, _ = own_copies(state, named=named_in(state.values(), type(part)) | generators)
+    own = copy(part)
+    object.__setattr__(own, "__pydantic_private__", copies)
+    return own
+
+
+def copy_for_party[Part: Parameters](part: Part, party: int) -> Part:
+    """Return the copy of a part that has one party's state. The part keeps it for later calls.
+
+    >>> class Counting(Parameters):
+    ...     _calls: int = 0
+    >>> part = Counting()
+    >>> copy_for_party(part, 3)._calls += 1
+    >>> copy_for_party(part, 3)._calls, copy_for_party(part, 5)._calls
+    (1, 0)
+    """
+    copies: dict[int, Part] = vars(part).setdefault("_copies_by_party", {})
+    if party not in copies:
+        copies[party] = copy_with_own_state(part)
+        del vars(copies[party])["_copies_by_party"]
+    return copies[party]
