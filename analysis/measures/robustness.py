@@ -5,6 +5,7 @@ from collections.abc import Sequence
 import numpy as np
 from pandas import DataFrame, Series
 
+from ...agents.opinions.rules import keeps_call_of
 from ...agents.opinions.rules.w_msr import WMSR
 from ...core.errors import InputError
 from ...models.networks.network import Network
@@ -60,7 +61,7 @@ def robustness(runs: DataFrame) -> DataFrame:
     short, the values are missing, or `guaranteed` is only a lower bound.
     """
     runs = described(runs)
-    known = [rule.f if isinstance(rule, WMSR) else _OTHER for rule in read_field_values(runs, "rule")]
+    known = [rule.f if keeps_call_of(rule, WMSR) else _OTHER for rule in read_field_values(runs, "rule")]
     runs = runs.assign(expected=Series(known, index=runs.index, dtype=object))
     runs = runs[(runs["expected"] != _OTHER) & (runs["traitors"] > 0)]
     if runs.empty:

@@ -20,6 +20,7 @@ from pandas import DataFrame, Series
 from scipy.sparse import csr_array
 
 from ...agents.messages.base import Timing
+from ...agents.opinions.rules import keeps_call_of
 from ...agents.opinions.rules.w_msr import WMSR
 from ...core.errors import InputError
 from ...core.frame_types import AnySeries, IntSeries
@@ -92,7 +93,7 @@ def _list_covered_properties(runs: DataFrame, model_class: type[AgreementModel])
 @prediction(Theory.ROBUSTNESS, otherwise=())
 def _resilient(network: Any, rule: Any, weights: Any, traitors: int) -> tuple[str, ...]:
     """Return the guarantees of W-MSR. The traitors may send different opinions to different neighbours."""
-    if not isinstance(rule, WMSR) or network.is_random:
+    if not keeps_call_of(rule, WMSR) or network.is_random:
         return ()
 
     built_network, matrix = build_fixed_network_and_weights(network, weights)

@@ -6,6 +6,7 @@ from scipy.sparse import csr_array
 from ...agents.conducts.drift import Drift
 from ...agents.conducts.extreme import Extreme
 from ...agents.conducts.stubborn import Stubborn
+from ...agents.opinions.rules import keeps_call_of
 from ...agents.opinions.rules.w_msr import WMSR
 from ...models.networks.network import Network
 from ..theory.matrix_cache import cached_by_matrix
@@ -52,7 +53,11 @@ def provably_tolerated(model: AgreementModel) -> float:
     >>> provably_tolerated(Averaging(network="complete(n=7)", rule="w-msr", traitors=0, conduct="stubborn"))
     3.0
     """
-    if not has_robustness_theory(model) or not isinstance(model.scenario.rule, WMSR) or not is_covered(model):
+    if (
+        not has_robustness_theory(model)
+        or not keeps_call_of(model.scenario.rule, WMSR)
+        or not is_covered(model)
+    ):
         return np.nan
     equivocating = not isinstance(model.scenario.conduct, SAME_TO_ALL)
     return float(tolerated_with(model.scenario.rule.f, _most(model.network.adjacency, equivocating)))

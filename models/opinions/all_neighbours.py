@@ -13,6 +13,7 @@ from .isolation import mark_isolated_parties, update_isolated_parties
 from .layout import Layout
 from .neighbourhoods import Crowd, LinksByDegree, Neighbourhoods
 from .replacements import Replacements
+from .single_calls import SingleCalls
 lazy from .loops import form, updates
 
 __all__ = ["AllNeighbours"]
@@ -31,6 +32,9 @@ class AllNeighbours:
     In the runs `complete`, all parties are honest and hear each other. The rule has a fast form for them. `Averages`
     and `Opinions` describe the other parameters.
     """
+
+    skipped_nodes: frozenset[int] = frozenset()
+    """The parties of a single run that do not follow the rule. Set it before the first step."""
 
     def __init__(
         self,
@@ -86,6 +90,8 @@ class AllNeighbours:
             states[0] = before
             self.bind_loop()(np.atleast_2d(said), states)
             after: Values = states[1]
+        elif not self._rule.takes_arrays:
+            after = self._call_rule_for_each_party(before, said, extras)
         else:
             after = self._apply_rule_to_listeners(before, said, extras)
             if len(self._isolated):
@@ -127,6 +133,45 @@ class AllNeighbours:
         links = self._neighbourhoods
         assert isinstance(links, Neighbourhoods)
         return partial(updates, *form(self._rule), self._layout.n, *links.short, links.weights, links.said_at)
+
+    def _call_rule_for_each_party(self, before: Values, said: Values, extras: Mapping[str, Values]) -> Values:
+        """Return the next state under a rule without `takes_arrays`."""
+        links = self._neighbourhoods
+        if links is None:
+            return before.copy()
+        if isinstance(links, Crowd):
+            return self._call_rule_in_crowd(links, before, said, extras)
+
+        heard = before.take(links.indices, axis=0)  # (links, columns)
+        heard[links.link, links.column] = said
+        return self._calls.apply_rule(before, heard, links.weights, extras)
+
+    @cached_property
+    def _calls(self) -> SingleCalls:
+        links = self._neighbourhoods
+        assert isinstance(links, Neighbourhoods)
+        is_updated = np.diff(links.indptr) > 0
+        is_updated[self._isolated] = True
+        is_updated[list(self.skipped_nodes)] = False
+        return SingleCalls(self._rule, links.indptr, np.flatnonzero(is_updated), links.columns)
+
+    def _call_rule_in_crowd(
+        self, crowd: Crowd, before: Values, said: Values, extras: Mapping[str, Values]
+    ) -> Values:
+        after = before.copy()
+        for bucket in crowd.buckets:
+            nodes = bucket.nodes
+            slots, listeners, columns = bucket.places
+            heard = before[bucket.neighbours.T]  # (listeners, neighbours, columns)
+            heard[listeners, slots, columns] = said[bucket.lies]
+
+            indptr = np.arange(len(nodes) + 1) * (crowd.n - 1)
+            updated = np.flatnonzero(~np.isin(nodes, list(self.skipped_nodes)))
+            calls = SingleCalls(self._rule, indptr, updated, crowd.columns)
+            more = {name: values[nodes] for name, values in extras.items()}
+            heard_by_link = heard.reshape(-1, crowd.columns)
+            after[nodes] = calls.apply_rule(before[nodes], heard_by_link, bucket.weights.ravel(), more)
+        return after
 
     def _apply_rule_to_listeners(self, before: Values, said: Values, extras: Mapping[str, Values]) -> Values:
         """Return the state in which all parties with neighbours have applied the rule."""
@@ -170,5 +215,6 @@ class AllNeighbours:
 
     def _apply_rule(self, own: Values, heard: Values, weights: Values, **more: Values) -> Values:
         if self._adds_axis:
-            return self._rule(own[..., None], heard[..., None], weights[..., None])[..., 0]
+            more = {name: values[..., None] for name, values in more.items()}
+            return self._rule(own[..., None], heard[..., None], weights[..., None], **more)[..., 0]
         return self._rule(own, heard, weights, **more)

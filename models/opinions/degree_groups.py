@@ -1,10 +1,11 @@
-"""Degree groups: apply a rule to all parties so that each hears exactly one entry for each of its neighbours."""
+"""Degree groups: apply a user's rule with `takes_arrays`, so that each party hears one entry for each neighbour."""
 
 from collections.abc import Callable, Mapping
 
 import numpy as np
 
 from ...core.array_types import Indices, Values
+from .single_calls import explain_failure
 
 __all__ = ["DegreeGroups"]
 
@@ -81,10 +82,8 @@ class DegreeGroups:
             more = {name: values[self._hearers[of_hearers]] for name, values in extras.items()}
             try:
                 opinions = update(own[of_hearers], heard_here, weights_here, **more)
-            except (IndexError, ValueError) as error:  # the usual errors if an array is shorter than expected
-                error.args = (
-                    f"{error}; the rule failed with len(heard)={degree}, and must work with any number of neighbours",
-                )
+            except (IndexError, ValueError) as error:
+                explain_failure(error, degree)
                 raise
             # the slice fails for a single number, which a rule returns if it forgets `axis=0`
             moved[of_hearers] = opinions[:size]

@@ -1,13 +1,11 @@
 """Isolation: how a party that hears nobody in a step still follows its memory, a trend or chance.
 
-A rule need not have been written for an empty neighbourhood. It may fail there, or take the mean of no opinions to be
-zero. Unless it sets `handles_isolation`, a party therefore makes only a move that it would also make beside a neighbour
-of its own opinion, because such a move cannot be an artefact of the missing neighbours.
+A user's rule need not have been written for an empty neighbourhood. Unless it sets `handles_isolation`, such a party
+keeps its opinion if the rule fails or returns no finite number.
 """
 
 import warnings
 from collections.abc import Callable
-from contextlib import suppress
 
 import numpy as np
 
@@ -16,11 +14,9 @@ from ...core.array_types import Flags, Values
 from ...core.parameters import has_own_code
 from ..networks.network import Network
 
-__all__ = ["mark_isolated_parties", "update_isolated_parties", "update_without_neighbours"]
+__all__ = ["mark_isolated_parties", "update_isolated_parties"]
 
 Update = Callable[[Values, Values, Values], Values]
-
-_ROUNDING = 1e-12  # relative difference up to which two results count as the same
 
 
 def mark_isolated_parties(rule: Rule, network: Network) -> Flags:
@@ -35,28 +31,16 @@ def mark_isolated_parties(rule: Rule, network: Network) -> Flags:
 
 
 def update_isolated_parties(rule: Rule, update: Update, own: Values) -> Values:
-    """Return the next opinions of isolated parties, (k, columns). `update(own, heard, weights)` applies the rule."""
-    if rule.handles_isolation:
-        return update_without_neighbours(rule, update, own)
+    """Return the next opinions of isolated parties, (k, columns). `update` applies a rule with `takes_arrays`."""
+    if not has_own_code(rule):  # one entry of NaN stands in for the neighbours
+        return update(own.copy(), np.full((1, *own.shape), np.nan), np.zeros((1, len(own), 1)))
 
+    arguments = own.copy(), np.zeros((0, *own.shape)), np.zeros((0, len(own), 1))
+    if rule.handles_isolation:
+        return update(*arguments)
     try:
         with warnings.catch_warnings(action="ignore"):
-            alone = update_without_neighbours(rule, update, own)
-            in_company = update(own.copy(), own[None].copy(), np.full((1, len(own), 1), 0.5))
-            is_same = np.abs(alone - in_company) <= _ROUNDING * (np.abs(own) + np.abs(alone))
+            alone = update(*arguments)
     except Exception:  # the user's code can reject an empty neighbourhood in any way
         return own
-    return np.where(is_same & np.isfinite(alone), alone, own)
-
-
-def update_without_neighbours(rule: Rule, update: Update, own: Values) -> Values:
-    """Apply a rule to parties that hear nobody. One entry of NaN stands in for the neighbours if the rule needs it."""
-    unpadded = np.full_like(own, np.nan)
-    if has_own_code(rule):  # it might count that entry
-        with suppress(Exception), warnings.catch_warnings(action="ignore"):
-            unpadded[:] = update(own.copy(), np.zeros((0, *own.shape)), np.zeros((0, len(own), 1)))
-        if np.isfinite(unpadded).all():
-            return unpadded
-
-    padded = update(own.copy(), np.full((1, *own.shape), np.nan), np.zeros((1, len(own), 1)))
-    return np.where(np.isfinite(unpadded), unpadded, padded)
+    return np.where(np.isfinite(alone), alone, own)

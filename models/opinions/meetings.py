@@ -84,7 +84,7 @@ class Meetings:
         party = layout.party(row, run)
 
         if contact is Contact.BROADCAST:
-            return cls._form_broadcasts(layout, row, run, party, luck)
+            return cls._form_broadcasts(layout, row, run, party, chances if rule_draws else ())
         if contact is Contact.PUSH:
             target, is_alone = _pick_neighbours(layout.hearers, row, partner_draws[0], also_itself=True)
             listeners = np.where(is_alone, party, layout.party(target, run))[:, None]
@@ -130,14 +130,21 @@ class Meetings:
 
     @classmethod
     def _form_broadcasts(
-        cls, layout: Layout, row: Indices, run: Indices, party: Indices, luck: Values
+        cls,
+        layout: Layout,
+        row: Indices,
+        run: Indices,
+        party: Indices,
+        chances: Sequence[np.random.Generator],
     ) -> Meetings:
-        """Return one meeting for each party that hears one of the given speakers."""
+        """Return one meeting for each party that hears one of the given speakers. Each gets luck from `chances`."""
         broadcast, hearers = layout.list_hearers(row)
         listeners = layout.party(hearers, run[broadcast])[:, None]
-        return cls(
-            listeners, party[broadcast][:, None, None], listeners[:, :, None], luck.take(broadcast, axis=0)
-        )
+        luck = np.zeros(listeners.shape)
+        for number, generator in enumerate(chances):
+            is_in_run = run[broadcast] == number
+            luck[is_in_run, 0] = generator.random(np.count_nonzero(is_in_run))
+        return cls(listeners, party[broadcast][:, None, None], listeners[:, :, None], luck)
 
     def _select_meetings(self, places: Indices) -> Meetings:
         """Return some of the meetings."""

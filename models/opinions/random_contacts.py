@@ -2,15 +2,19 @@
 
 from collections.abc import Mapping, Sequence
 from functools import cached_property
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
-from ...agents.opinions.rules import Contact, Rule
+from ...agents.opinions.rules import Contact, Coordinates, Rule, keeps_call_of
+from ...agents.opinions.rules.push_sum import PushSum
 from ...core.array_types import Flags, Indices, Values
 from .layout import Layout
 from .meetings import Meetings, group_independent_meetings
 from .odds import Odds
+from .seen_contacts import SeenContacts
+from .single_calls import SingleCalls, hold_meetings
 from .transit import Transit
 lazy from .loops import form, meetings
 
@@ -35,12 +39,16 @@ class RandomContacts:
         The probabilities of the neighbours; None if all neighbours are equally likely.
     transit, delays
         The mass on its way, for the contact "push" with delays, and the delay of each link in `said_by`.
+    joined
+        Whether the runs are the coordinates of vectors.
 
     Attributes
     ----------
     sent : (R,)
         Number of opinions that honest parties sent or received in the last step of each run.
     """
+
+    _is_joined = False  # for pickles that lack the attribute
 
     def __init__(
         self,
@@ -54,7 +62,9 @@ class RandomContacts:
         *,
         transit: Transit | None = None,
         delays: Indices | None = None,
+        joined: bool = False,
     ) -> None:
+        self._is_joined = joined
         self._transit = transit
         self._delays = np.zeros_like(said_by) if delays is None else delays
         self._odds = odds
@@ -105,7 +115,9 @@ class RandomContacts:
 
         contact = self._rule.contact
         if contact is Contact.PUSH:
-            return self._push_mass(before, meetings, lies, quotes, is_lie)
+            return self._push_mass(before, meetings, lies, quotes, is_lie, extras)
+        if not self._rule.takes_arrays or self._rule.coordinates is Coordinates.TOGETHER:
+            return self._call_rule_for_each_update(before, meetings, lies, quotes, extras)
 
         after = before.copy()
         if contact is Contact.SAMPLE:
@@ -115,6 +127,62 @@ class RandomContacts:
         else:
             self._meet_in_order(after, meetings, lies, quotes, extras)
         return after
+
+    def _call_rule_for_each_update(
+        self,
+        before: Values,
+        meetings: Meetings,
+        lies: Indices | None,
+        quotes: Values,
+        extras: Mapping[str, Values],
+    ) -> Values:
+        """Return the opinions after the meetings, with one call of the rule for each listener."""
+        if not len(meetings.listeners):
+            return before.copy()
+
+        listeners = self._arrange_updates(meetings.listeners, meetings)
+        sources = (
+            meetings.speakers if lies is None else np.where(lies >= 0, len(before) + lies, meetings.speakers)
+        )
+        more = {name: values[listeners] for name, values in extras.items()}
+        if self._needs_luck:
+            more["luck"] = self._arrange_updates(meetings.luck, meetings)
+
+        known = np.concatenate([before, quotes])
+        inputs, results = hold_meetings(
+            self._rule, known, listeners, self._arrange_updates(sources, meetings), more
+        )
+        if not self._rule.takes_arrays:
+            self._seen.note_updates(listeners, inputs, results)
+
+        after = before.copy()
+        after[listeners.ravel()] = results.ravel()  # the last of several assignments to one place counts
+        return after
+
+    def _arrange_updates(self, values: NDArray[Any], meetings: Meetings) -> NDArray[Any]:
+        """Arrange an array with a row for each meeting as `hold_meetings` needs it."""
+        parties = meetings.listeners[:, 0]
+        is_synchronous = self._rule.contact is Contact.SAMPLE
+        if is_synchronous and self._rule.has_groups:
+            order = np.argsort(parties)
+            values, parties = values[order], parties[order]
+
+        if self._rule.coordinates is Coordinates.TOGETHER:
+            # all coordinates of a vector have the same meetings, and a number is a vector with one coordinate
+            runs = self._layout.run_of(parties)
+            axes = range(self._layout.runs)
+            values = (
+                np.stack([values[runs == axis] for axis in axes], axis=-1)
+                if self._is_joined
+                else values[..., None]
+            )
+        return (
+            values.swapaxes(0, 1) if is_synchronous else values
+        )  # parties that update together are one meeting
+
+    @cached_property
+    def _seen(self) -> SeenContacts:
+        return SeenContacts(self._rule)
 
     def _meet_in_order(
         self,
@@ -196,7 +264,13 @@ class RandomContacts:
         return self._rule(mine, others, weights, **more)[:size].reshape(own.shape)
 
     def _push_mass(
-        self, before: Values, meetings: Meetings, lies: Indices | None, quotes: Values, is_lie: Flags
+        self,
+        before: Values,
+        meetings: Meetings,
+        lies: Indices | None,
+        quotes: Values,
+        is_lie: Flags,
+        extras: Mapping[str, Values],
     ) -> Values:
         """Return the opinions after all parties sent half of their mass to themselves and half to another party."""
         mass = np.ones_like(before) if self.mass is None else self.mass
@@ -207,6 +281,7 @@ class RandomContacts:
         difference = np.where(is_silent, 0.0, heard - before[listeners])
 
         layout, transit = self._layout, self._transit
+        is_heard = listeners != speakers
         if transit is not None and lies is not None:
             delays = np.where((lies >= 0) & ~is_lie[lies], self._delays[lies], 0).ravel()
             late = np.flatnonzero(delays)
@@ -214,15 +289,46 @@ class RandomContacts:
             runs = layout.run_of(listeners[late])
             transit.send_mass(delays[late], nodes, runs, sent[late], before[speakers[late]])
             sent[late] = 0
+            is_heard[late] = False
 
         self.mass = mass / 2 + np.bincount(listeners, sent, minlength=before.size)
-        pulls = np.bincount(listeners, sent * difference, minlength=before.size)
-        moved = pulls.astype(np.float64, copy=False)
+        arrived = sums = np.zeros(0)
         if transit is not None:
             arrived, sums = (layout.state(values).ravel() for values in transit.deliver_mass())
             self.mass += arrived
+
+        if not keeps_call_of(self._rule, PushSum):
+            delayed = np.flatnonzero(arrived)
+            hearers = np.concatenate([listeners[is_heard], delayed])
+            opinions = np.concatenate([heard[is_heard], sums[delayed] / arrived[delayed]])
+            masses = np.concatenate([sent[is_heard], arrived[delayed]])
+            shares = np.divide(masses, self.mass[hearers], out=np.zeros_like(masses), where=masses > 0)
+            if self._needs_luck:
+                extras = {**extras, "luck": meetings.luck[np.argsort(speakers), 0]}
+            return self._call_rule_after_push(before, hearers, opinions, shares, extras)
+
+        pulls = np.bincount(listeners, sent * difference, minlength=before.size)
+        moved = pulls.astype(np.float64, copy=False)
+        if transit is not None:
             moved += sums - arrived * before
         return before + np.divide(moved, self.mass, out=np.zeros_like(moved), where=self.mass > 0)
+
+    def _call_rule_after_push(
+        self, before: Values, hearers: Indices, heard: Values, weights: Values, extras: Mapping[str, Values]
+    ) -> Values:
+        """Return the opinions under a user's rule, given the listener, the opinion and the weight of each message."""
+        order = np.argsort(hearers, kind="stable")
+        indptr = np.searchsorted(hearers[order], np.arange(len(before) + 1))
+        calls = SingleCalls(self._rule, indptr, np.arange(len(before)), 1)
+        more = {name: values[:, None] for name, values in extras.items()}
+        after = calls.apply_rule(before[:, None], heard[order, None], weights[order], more).ravel()
+
+        if not self._rule.takes_arrays:
+            is_only_message = np.diff(indptr)[hearers] == 1
+            parties = hearers[is_only_message]
+            inputs = np.column_stack([before[parties], heard[is_only_message]])
+            self._seen.note_updates(parties, inputs, after[parties])
+        return after
 
     # Traitors and messages ------------------------------------------------------------------------
 
@@ -284,9 +390,15 @@ class RandomContacts:
         """Return for each of the given runs whether no contact can change an opinion by more than `limit`.
 
         This is certain if each party keeps its opinion whichever neighbour it hears. The contacts of a single step
-        cannot show it, because they are random.
+        cannot show it, because they are random. A rule without `takes_arrays` is not tried out, so all earlier
+        contacts must show it.
         """
         layout = self._layout
+        if not self._rule.takes_arrays:
+            if self._rule.contact is Contact.ALL:
+                return np.full(len(runs), self._seen.has_rested_long(state, limit))
+            self._seen.summarise_updates(limit)
+
         if layout.is_unlisted and self._odds is None:
             return np.array(
                 [self._is_crowd_absorbed(state, run, limit, quotes, extras) for run in runs], dtype=np.bool_
@@ -356,6 +468,9 @@ class RandomContacts:
         """Return how much each listener can change its opinion if it hears only the given speaker."""
         own, partners = state[listeners], self._rule.partners
         heard = self._hear_speakers(state, speakers, self._find_quotes(speakers, listeners), quotes)
+        if not self._rule.takes_arrays:
+            return self._seen.look_up_moves(listeners, own, heard)
+
         copies = np.repeat(heard[:, None, None], partners, axis=2)
 
         change = np.zeros(len(own))

@@ -110,6 +110,9 @@ class Exchange:
         """
         if not self._changing_conducts:
             return False
+        if not self._rule.takes_arrays:  # such a rule is never tried out, so any other quote may count
+            return any(self._can_quotes_change(place, rest) for place in self._said)
+
         for place, (vectors, quotes) in self._said.items():
             present = self._combine_vectors(vectors, quotes)
             for tried in self._list_later_quotes(place, max(_SMALL_LIE, _MAX_DILUTION * rest)):
@@ -117,6 +120,13 @@ class Exchange:
                 if changes[self._honest].max() > rest:
                     return True
         return False
+
+    def _can_quotes_change(self, place: int, rest: float) -> bool:
+        """Return whether a later quote can lie closer to the honest values than the present one."""
+        _, columns = self._said[place]
+        present = np.column_stack(columns)
+        later_quotes = self._list_later_quotes(place, _SMALL_LIE)
+        return any((np.abs(later - present) > rest).any() for later in later_quotes)
 
     def _list_later_quotes(self, place: int, distance: float) -> Iterator[Values]:
         """Yield the later quotes, (l, coefficients), that come closest to lying just beyond the honest values."""
@@ -163,7 +173,8 @@ class Exchange:
     def _combine_vectors(self, vectors: Values, quotes: Sequence[Values]) -> Values:
         """Return each party's new vector, given the traitors' quotes for each coefficient."""
         columns = zip(vectors.T, quotes, strict=True)
-        if self._rule.coordinates is Coordinates.TOGETHER:
+        is_called_by_party = not (self._rule.takes_arrays or self._rule.is_linear)
+        if is_called_by_party or self._rule.coordinates is Coordinates.TOGETHER:
             heard = np.stack([self._quotes.heard(*column) for column in columns], axis=2)
             return self._table.apply_rule(vectors, heard, self._weights[..., None])
         return np.column_stack([self._combine_values(*column) for column in columns])

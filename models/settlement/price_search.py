@@ -45,7 +45,7 @@ def tolerated(n: int) -> int:
 
 def ignored(rule: Rule) -> int:
     """Return how many prices on each side a rule ignores for certain."""
-    return (rule.f or 0) if isinstance(rule, ResilientRule) else 0
+    return rule.surely_trimmed if isinstance(rule, ResilientRule) else 0
 
 
 class PriceSearch:

@@ -5,8 +5,8 @@ traitors, which `Rule.facing` can set. A user's rule is called for one party at 
 `takes_arrays`, and are pure functions of arrays.
 
 By default, all parties update at the same time, and each hears all its neighbours. With the attribute `contact`, a
-party hears random neighbours instead, or random pairs meet one after another. A built-in rule never draws random numbers
-itself. If a rule needs them, or other data of the parties, it can name them as further arguments:
+party hears random neighbours instead, or random pairs meet one after another. A built-in rule never draws random
+numbers itself. If a rule needs them, or other data of the parties, it can name them as further arguments:
 
 ============  ============================================================================================
 `first`       The parties' initial opinions

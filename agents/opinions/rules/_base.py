@@ -5,13 +5,14 @@ from collections.abc import Callable
 from enum import StrEnum
 from functools import cache
 from inspect import Parameter
-from typing import Any, ClassVar, Self
+from typing import Any, ClassVar, Self, TypeGuard
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 from pydantic import Field
 
 from ....core.array_types import Flags, Values
+from ....core.errors import InputError
 from ....core.parameters import Parameters, is_of_accord
 from ....core.promises import makes_promise
 from ....core.signatures import read_signature
@@ -131,6 +132,12 @@ class Rule(Parameters, ABC):
             is_repeated = any(name in vars(base) for base in recent_classes)
             if not is_repeated and getattr(cls, name) is not getattr(Rule, name):
                 setattr(cls, name, getattr(Rule, name))
+
+        if cls.contact is Contact.PUSH and cls.coordinates is Coordinates.TOGETHER:
+            raise InputError(
+                f"{cls.__name__}: each coordinate has its own mass under Contact.PUSH",
+                "remove coordinates = Coordinates.TOGETHER, or use another contact",
+            )
 
     @abstractmethod
     def __call__(self, own: Any, heard: Values, weights: Values, /, *args: Any, **more: Any) -> Any:
@@ -289,7 +296,7 @@ def _find_owner_of_call(kind: type) -> type:
     return next(base for base in kind.__mro__ if "__call__" in vars(base))
 
 
-def keeps_call_of(rule: object, kind: type[Rule]) -> bool:
+def keeps_call_of[Kind: Rule](rule: object, kind: type[Kind]) -> TypeGuard[Kind]:
     """Return whether a rule is of this class, or of a subclass that has not replaced `__call__`."""
     return isinstance(rule, kind) and _find_owner_of_call(type(rule)) is kind
 
