@@ -57,7 +57,7 @@ class Restless(Rule):
     """Move with chance from both global generators, and then spoil the arguments."""
 
     def __call__(self, own, heard, weights):
-        LOG.append(random.random() - np.random.random())  # noqa: NPY002
+        LOG.append(random.random() - np.random.random())  # noqa: NPY002, S311
         opinion = move(own, heard, weights, LOG[-1])
         heard[:] = weights[:] = 99
         return opinion
@@ -159,7 +159,8 @@ def test_vectors_are_updated_party_by_party(coordinates):
 @pytest.mark.parametrize("contact", MEETING_CONTACTS)
 def test_parties_meet_one_after_another(contact, has_liar, meetings):
     lie = {"conduct": {"4": "stubborn(value=5)"}} if has_liar else {}
-    rule = derive(Restless, contact=contact, partners=2 if contact in ("sample", "chain") else 1)
+    partners = 2 if contact in ("sample", "chain") else 1
+    rule = derive(Restless, contact=contact, partners=property(lambda _: partners))
     model = Averaging(rule=rule, network=NETWORK, initial=START, max_steps=5, rng=3, **lie).run()
 
     chances, opinions = iter(LOG), list(START)
@@ -344,9 +345,8 @@ def test_no_inherited_shortcut_bypasses_a_new_call(name):
     rule = derive(rules[name], __call__=lambda self, own, heard, weights: own + 100)
     assert rules[name].takes_arrays
     assert derive(rules[name]).takes_arrays
-    assert not (
-        rule.takes_arrays or rule.is_linear or rule.handles_isolation or rule.facing(1).surely_trimmed
-    )
+    assert not any([rule.takes_arrays, rule.is_linear, rule.handles_isolation])
+    assert rule.facing(1).surely_trimmed == 0
     assert rule.conserves_average is False
     assert rule.may_heed_distance(np.array([0.001, 99.0]), 0).all()
 
