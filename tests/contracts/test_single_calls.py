@@ -242,7 +242,7 @@ def test_other_models_call_the_rule_for_one_party(model):
         def __call__(self, own, heard, weights):
             assert (type(own), heard.ndim, weights.shape) == (np.float64, 1, heard.shape)
             LOG.append(len(heard))
-            return own
+            return own + 0.1
 
     run = models[model](rule=Counter(), network=NETWORK, rng=1, **OTHER_MODELS[model]).run()
     degrees = [6] * 7 if model == "settlement" else run.network.degrees
