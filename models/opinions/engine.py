@@ -513,8 +513,8 @@ class Opinions:
         return self._layout.by_run(self._state - self._before)
 
     def predict_changes(self) -> Values | None:
-        """Return the changes in the next step if no lie changes, (n, R); None if the rule needs random numbers."""
-        if self._rule.is_random():
+        """Return the changes in the next step if no lie changes, (n, R); None if the rule cannot be tried."""
+        if self._rule.is_random() or not self._rule.takes_arrays:
             return None
         said = self._list_said_opinions().copy()
         (true,) = np.nonzero(self.faults.mark_true_quotes(self._replaced))

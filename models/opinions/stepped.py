@@ -3,8 +3,8 @@
 The agents are one more way to compute the next opinions. Lies, links, statistics and the verdict stay as they are.
 
 numpy needs much longer for the statistics of a step than a few dozen agents need for the step itself. The agents
-therefore go ahead, and the batch judges many of their steps at once. It catches up at each step that could end the run,
-and before anybody reads its state, so the results are those of single steps.
+therefore go ahead, and the batch judges many of their steps at once. It catches up at each step that could end the run
+or its final wait, and before anybody reads its state, so the results are those of single steps.
 """
 
 from collections.abc import Iterable, Sequence
@@ -18,6 +18,7 @@ from scipy.sparse import csr_array
 from ...agents.conducts import Conduct, View
 from ...agents.opinions.rules import Rule
 from ...agents.party.parts import Agents
+from ...agents.party.reports import Reports
 from ...agents.party.stage import Stage
 from ...core.array_types import Flags, Indices, Values
 from ...core.errors import InputError
@@ -26,6 +27,7 @@ from .batch import Batch
 from .changing_lies import has_recurring_lies
 from .engine import Opinions
 from .setup import Setting
+from .waits import Rest
 lazy from ..catalogue.averaging import Averaging
 lazy from ..mesa_model.values import add_reporter_columns
 
@@ -89,6 +91,8 @@ class _Engine(Opinions):
         weights = matrix[network.rows, network.indices].tolist() if len(network.indices) else []
         heard, ends = network.indices.tolist(), network.indptr.tolist()
 
+        if self._neighbours is not None:
+            self._neighbours.skipped_nodes = frozenset(self._stage.followers)
         self.check_weights()
         self._turns = []
         for node, agent in self._stage.followers.items():
@@ -213,6 +217,7 @@ class SteppedRun(Batch):
     was_cut_at_rest = False
     """Whether the run reached its limit although opinions, lies and links no longer changed."""
     _watches_lies = False  # for pickles that lack the attribute
+    _reports_at_rest: Reports | None = None  # those of the step at which the latest wait began
 
     def __init__(
         self,
@@ -241,24 +246,47 @@ class SteppedRun(Batch):
         self._reports = [stage.read_reporters()]
 
     def advance(self, steps: int = 1) -> None:
-        engine = self.opinions
         if self.clock == 0 or not self._goes_ahead:
             super().advance()
             if self._lied[0] and not (self._watches_lies or self._stage.has_fixed_steps):
                 self.earliest = 0
         else:
-            before = engine.ahead[-1] if engine.ahead else engine.now[:, 0].tolist()
-            after = engine.step_followers(before)
-            engine.ahead.append(after)
-            waiting = len(engine.ahead)
-            is_full = waiting * len(after) > _MAX_OPINIONS_AHEAD or self.clock + waiting >= self.limit
-            if is_full or self._may_end(self._select_honest(before), self._select_honest(after)):
-                self.update_step_statistics()
+            self._go_ahead()
 
         if self._is_reported:
             self._reports.append(self._stage.read_reporters())
         if not self.running:
             self._check_agents_after_run()
+
+    def _go_ahead(self) -> None:
+        """Let the agents make a step, and catch up with them if it can begin, interrupt or end a wait or the run."""
+        engine = self.opinions
+        before = engine.ahead[-1] if engine.ahead else engine.now[:, 0].tolist()
+        after = engine.step_followers(before)
+        step = self.clock + len(engine.ahead) + 1
+        honest = self._select_honest(before), self._select_honest(after)
+
+        wait = self._waits.by_run[0] if self._waits else None
+        if wait is None or not wait.start:
+            must_judge = self._may_end(*honest)
+        elif self._is_surely_quiet(*honest):
+            must_judge = wait.is_long_enough(step)
+        else:
+            self.update_step_statistics()  # a stretch has either only quiet steps, or only this one
+            must_judge = True
+
+        engine.ahead.append(after)
+        if must_judge or step >= self.limit or len(engine.ahead) * len(after) > _MAX_OPINIONS_AHEAD:
+            self.update_step_statistics()
+
+    def _read_rest(self, run: int) -> Rest:
+        self._reports_at_rest = self._stage.freeze_reporters()
+        return super()._read_rest(run)
+
+    @property
+    def counted_reports(self) -> Reports | None:
+        """The reporters at the start of the wait that has ended the run; None if no wait has ended it."""
+        return self._reports_at_rest if self._get_counted_rest(0) else None
 
     @property
     def _can_extend_runs(self) -> bool:
@@ -294,9 +322,21 @@ class SteppedRun(Batch):
         move: float = max(map(abs, map(sub, after, before, strict=True)))
         return move <= (arrived if width <= self._tolerance else at_rest)
 
+    def _is_surely_quiet(self, before: Sequence[float], after: Sequence[float]) -> bool:
+        """Return True only if a step that changed the honest opinions in this way does not interrupt a wait."""
+        has_agreed = max(after) - min(after) <= self._tolerance
+        if has_agreed != (max(before) - min(before) <= self._tolerance):
+            return False
+        arrived, at_rest, _ = self._thresholds
+        greatest_move = arrived if has_agreed else at_rest
+        return all(map(greatest_move.__ge__, map(abs, map(sub, after, before, strict=True))))
+
     def party_columns(self, run: int) -> dict[str, NDArray[Any]]:
         """Return the columns of the frame `parties`, with the reporters of the agents."""
-        reports = self._reports if self._is_reported else [self._reports[0], self._stage.read_reporters()]
+        if self._is_reported:
+            reports = self._reports[: self.steps(run) + 1]
+        else:
+            reports = [self._reports[0], self._stage.read_reporters(self.counted_reports)]
         return add_reporter_columns(super().party_columns(run), reports)
 
     def update_step_statistics(self) -> None:
