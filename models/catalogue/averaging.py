@@ -29,6 +29,7 @@ from ...agents.party.reserved_names import ReservedNames
 from ...agents.party.stage import Stage, find_parts_with_agents
 from ...agents.traitor import Traitor
 from ...core.cautions import Caution, CautionKind
+from ...core.parameters import has_own_code
 from ..agreement import AgreementModel
 from ..deals.quotes import average_quotes
 from ..declarations import Feature, Theory
@@ -377,6 +378,9 @@ class Averaging(AgreementModel[AveragingScenario]):
 def _can_share_batch(scenario: AveragingScenario) -> bool:
     """Return whether runs may be simulated together, which calls their parts in another order, and more often."""
     if find_parts_with_agents(scenario, scenario.rule):
+        return False
+    own_conducts = filter(has_own_code, scenario.conduct.singles if scenario.traitors else ())
+    if any(single._is_called_for_each_traitor("quote") for single in own_conducts):
         return False
     return scenario.rule.facing(scenario.traitors).takes_arrays
 

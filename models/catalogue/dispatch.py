@@ -443,19 +443,22 @@ class Dispatch(DealingModel[DispatchScenario]):
         """The price of each unit, (n,)."""
         return self.prices[-1].copy()
 
+    def _select_counted[Entry](self, by_round: list[Entry]) -> list[Entry]:
+        """Return the entries without those of the final wait."""
+        return by_round if self._wait.counted is None else by_round[: self.counted_steps + 1]
+
     def _account(self) -> Account:
         """Return the facts of the run that the judge needs."""
-        rounds = slice(self.counted_steps + 1)
         return Account(
             units=self.units,
             best=self.best,
-            prices=self.prices[rounds],
-            powers=self.powers[rounds],
+            prices=self._select_counted(self.prices),
+            powers=self._select_counted(self.powers),
             kept=self._delivers,
             honest=self.honest,
             tolerance=self.scenario.tolerance,
             at_rest=self._at_rest,
-            earlier=self._units_by_round[rounds],
+            earlier=self._select_counted(self._units_by_round),
         )
 
     @property

@@ -196,6 +196,7 @@ class Opinions:
                 odds,
                 transit=self.transit,
                 delays=replaced.delays,
+                joined=self.is_joined,
             )
 
     @property
