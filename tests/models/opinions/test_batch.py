@@ -352,8 +352,8 @@ def test_a_subclass_of_a_conduct_is_asked_in_each_step_and_never_after_the_end(n
 
     scenario = Averaging.Scenario(network="ring(n=7)", traitors=1, conduct=Watched())
     records = Averaging.run_many(scenario, [Seed(1, 0), Seed(1, 1)], ())
-    last_step = max(record.run["steps"] for record in records)
-    assert asked == list(range(1, last_step + 1))
+    last_steps = [record.run["steps"] + scenario.patience - 1 for record in records]
+    assert asked == [step for last_step in last_steps for step in range(1, last_step + 1)]
 
 
 def test_stated_opinions_show_each_step_of_a_drift() -> None:

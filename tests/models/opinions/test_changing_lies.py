@@ -74,7 +74,7 @@ def test_a_users_rule_waits_like_a_built_in_one(f, validity):
         for kind in (Own, TrimmedMean)
     )
     assert own.verdict.validity == built_in.verdict.validity == validity
-    assert own.clock == built_in.clock
+    assert own.counted_steps == built_in.clock
 
 
 @pytest.mark.parametrize("model", ["averaging", "vectors"])
@@ -114,7 +114,7 @@ def test_agents_wait_for_a_drifting_lie(rule, conduct, traitors, validity):
     settings = OUTNUMBERED | {"rule": rule, "conduct": conduct, "traitors": traitors}
     model = Averaging(**settings, max_steps=250, rng=0).run()
     assert (model.verdict.agreement, model.verdict.validity) == ("held", validity)
-    assert (model.verdict.termination == "held") == (model.clock <= 101) == (validity == "held")
+    assert (model.verdict.termination == "held") == (model.counted_steps <= 101) == (validity == "held")
 
 
 @pytest.mark.parametrize("conduct", ["drift", "random"])

@@ -67,7 +67,7 @@ def test_other_constant_lies_and_true_quotes_rest_too(conduct):
 @pytest.mark.parametrize("conduct", [Steady(), Preacher])
 def test_own_constant_lies_last_as_long_as_the_built_in_one(conduct):
     built_in = Averaging(**SLOW, conduct="stubborn(value=0.9)").run()
-    assert Averaging(**SLOW, conduct=conduct).run().clock == built_in.clock > 1000
+    assert Averaging(**SLOW, conduct=conduct).run().counted_steps == built_in.clock > 1000
 
 
 @pytest.mark.parametrize(

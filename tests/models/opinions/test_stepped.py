@@ -163,14 +163,15 @@ class Shocked(Trimmer):
             self.opinion = 7
 
 
-def test_a_fixed_number_of_steps_lets_a_late_shock_come():
+def test_a_fixed_number_of_steps_lets_a_shock_come_after_the_patience():
     class Fixed(Shocked):
         fixed_steps = True
 
     early, late = (
-        Averaging(rule=each, network="complete(n=4)", max_steps=20).run() for each in (Shocked, Fixed)
+        Averaging(rule=kind, network="complete(n=4)", max_steps=20, patience=8).run()
+        for kind in (Shocked, Fixed)
     )
-    assert (early.clock, late.clock) == (2, 20)
+    assert (early.counted_steps, early.clock, late.counted_steps) == (2, 9, 20)
     assert (early.verdict.validity.value, late.verdict.validity.value) == ("held", "violated")
     assert late.verdict.termination.value == "held"
 
