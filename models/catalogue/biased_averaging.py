@@ -27,7 +27,6 @@ from ...core.errors import InputError
 from ...core.fields import Number
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, Theory
-from ..final_wait import LEEWAY, FinalWait
 from ..limits import PLACED, Sizes
 from ..networks.built import build_undirected_network
 from ..networks.laplacian import laplacian
@@ -36,11 +35,12 @@ from ..networks.spectrum import spectrum
 from ..networks.topologies import Topology, topologies
 from ..openings import Opening, openings
 from ..opinions.columns import sd, sd_column
+from ..opinions.final_wait import LEEWAY, FinalWait
+from ..opinions.patience import declare_patience_field, list_idle_patience, may_act_later
 from ..opinions.reductions import disagreement
 from ..opinions.rounding import advise_on_rounding
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
-from ..patience import declare_patience_field, list_idle_patience, may_act_later
 from ..placements import Placement, placements
 from ..placements._search import choose_traitor_nodes
 from ..records import PARTY_POSITION, rows_to_step_columns

@@ -45,9 +45,9 @@ from ..dispatch.judge import PROPERTIES, Account, judge
 from ..dispatch.scenario import DispatchScenario
 from ..dispatch.supply import Supply
 from ..dispatch.units import Units
-from ..final_wait import LEEWAY, FinalWait
 from ..networks.built import build, build_undirected_network
 from ..networks.network import Network
+from ..opinions.final_wait import LEEWAY, FinalWait
 from ..opinions.neighbour_table import NeighbourTable
 from ..records import has_traitors
 from ..seeds import Purpose

@@ -30,7 +30,6 @@ from ...core.columns import Column
 from ...core.errors import InputError
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, ResultRules, Theory
-from ..final_wait import LEEWAY, FinalWait
 from ..limits import HEARD, PRODUCTS, Sizes
 from ..networks.built import build_undirected_network, check_enough_honest_parties, count_nodes_and_edges
 from ..networks.network import Network
@@ -38,6 +37,8 @@ from ..networks.schemes import Scheme, schemes
 from ..networks.topologies import Topology, topologies
 from ..openings import Opening, openings
 from ..opinions.changing_lies import has_recurring_lies
+from ..opinions.final_wait import LEEWAY, FinalWait
+from ..opinions.patience import declare_patience_field, list_idle_patience, may_act_later, may_lie_later
 from ..opinions.reductions import disagreement
 from ..optimisation.data_sets import DataSet, data_sets
 from ..optimisation.exchange import Exchange
@@ -45,7 +46,6 @@ from ..optimisation.judge import PROPERTIES, Account, judge
 from ..optimisation.private_losses import Optimum, PrivateLosses
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
-from ..patience import declare_patience_field, list_idle_patience, may_act_later, may_lie_later
 from ..placements import Placement, placements
 from ..placements._search import choose_traitor_nodes, draw_candidates
 from ..records import PARTY_POSITION, TRAITOR_NODES, rows_to_step_columns

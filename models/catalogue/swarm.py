@@ -28,12 +28,12 @@ from ...core.columns import Column
 from ...core.errors import InputError
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, ResultRules, Theory
-from ..final_wait import LEEWAY, FinalWait
 from ..limits import PARTIES, SEEN, Sizes
 from ..networks.built import check_enough_honest_parties
+from ..opinions.final_wait import LEEWAY, FinalWait
+from ..opinions.patience import declare_patience_field, list_idle_patience, may_act_later, may_lie_later
 from ..opinions.reductions import disagreement
 from ..parties.hooks import conduct_calls, ignored_hooks
-from ..patience import declare_patience_field, list_idle_patience, may_act_later, may_lie_later
 from ..records import list_entry_names, rows_to_step_columns
 from ..scenario import Scenario
 from ..seeds import Purpose

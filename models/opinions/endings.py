@@ -18,10 +18,10 @@ from ...agents.opinions.rules.broadcast_gossip import BroadcastGossip
 from ...agents.opinions.rules.deffuant import Deffuant
 from ...agents.party.parts import Agents
 from ...core.array_types import Flags, Indices
-from ..final_wait import LEEWAY
 from .changing_lies import ChangingLies, find_changing_lies, has_recurring_lies
 from .columns import HIGH, LOW, MEAN
 from .engine import Opinions
+from .final_wait import LEEWAY
 from .finality import Finality
 from .stretch import Stretch
 

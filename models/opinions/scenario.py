@@ -30,8 +30,8 @@ from ..networks.wrappers import list_delay_wrappers, remove_wrappers
 from ..openings import Opening, openings
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
-from ..patience import declare_patience_field, list_idle_patience, may_act_later, may_lie_later
 from ..placements import Placement, placements
+from .patience import declare_patience_field, list_idle_patience, may_act_later, may_lie_later
 from .setup import build_fixed_network_and_weights
 from .sizes import estimate_run_sizes
 

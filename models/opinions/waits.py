@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from ...core.array_types import Flags
-from ..final_wait import FinalWait
 from .endings import Endings
+from .final_wait import FinalWait
 from .judge import Account
 from .stretch import Stretch
 

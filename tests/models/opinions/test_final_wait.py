@@ -10,7 +10,7 @@ from accord.agents.regulation.controllers.integral import Integral
 from accord.agents.swarm.behaviours.rendezvous import Rendezvous
 from accord.models import BiasedAveraging, Dispatch, Optimisation, Swarm
 
-from .old_pickles.releases import run_in_release
+from ..old_pickles.releases import run_in_release
 
 
 def copy_part(kind, method, *, shocked_call=0, settles=None):

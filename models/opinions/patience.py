@@ -4,11 +4,11 @@ from typing import Any
 
 from pydantic import Field
 
-from ..agents.conducts import Conduct
-from ..agents.party.parts import Agents
-from ..core.cautions import Caution
-from ..core.parameters import Parameters, is_of_accord, is_parameter_changed
-from ..core.promises import makes_promise
+from ...agents.conducts import Conduct
+from ...agents.party.parts import Agents
+from ...core.cautions import Caution
+from ...core.parameters import Parameters, is_of_accord, is_parameter_changed
+from ...core.promises import makes_promise
 
 __all__ = ["declare_patience_field", "list_idle_patience", "may_act_later", "may_lie_later"]
 
