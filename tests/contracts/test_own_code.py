@@ -221,6 +221,8 @@ def test_workers_draw_the_same_numbers_too(case: Any, request: pytest.FixtureReq
 
 def test_code_without_random_numbers_still_runs_together(monkeypatch: pytest.MonkeyPatch) -> None:
     class Midrange(Rule):
+        takes_arrays = True
+
         def __call__(self, own: Any, heard: Any, weights: Any) -> Any:
             known = np.concatenate([own[None], heard])
             return (np.nanmin(known, axis=0) + np.nanmax(known, axis=0)) / 2

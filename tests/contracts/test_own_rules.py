@@ -33,9 +33,15 @@ MODELS = [
 NEEDING_A_COMPLETE_NETWORK = [name for name in rules if rules[name]().has_groups]
 
 
+@pytest.fixture(params=[False, True], ids=["single calls", "arrays"])
+def takes_arrays(request):
+    return request.param
+
+
 class Census(Rule):
     """Adopt the number of entries that the party hears."""
 
+    takes_arrays: ClassVar[bool] = True
     handles_isolation: ClassVar[bool] = True
 
     def __call__(self, own, heard, weights):
@@ -49,7 +55,7 @@ class Third(Rule):
         return own + 0.3 * np.nan_to_num(heard[2] - own)
 
 
-def copy_as_own_rule(name, calls):
+def copy_as_own_rule(name, calls, takes_arrays):
     """Return a user's subclass of a built-in rule. It appends each array `heard` to `calls`."""
     built_in = rules[name]
 
@@ -58,7 +64,7 @@ def copy_as_own_rule(name, calls):
         calls.append(np.array(heard))
         return built_in.__call__(self, own, heard, weights, **more)
 
-    members = {"__call__": call, "__module__": __name__, "is_linear": False}
+    members = {"__call__": call, "__module__": __name__, "takes_arrays": takes_arrays}
     return type(f"Own{built_in.__name__}", (built_in,), members)()
 
 
@@ -80,9 +86,9 @@ def test_the_models_with_rules_are_found():
 
 
 @pytest.mark.parametrize("model", MODELS)
-def test_a_rule_hears_one_number_for_each_neighbour(model):
+def test_a_rule_hears_one_number_for_each_neighbour(model, takes_arrays):
     calls = []
-    run_model(model, rule=copy_as_own_rule("median", calls))
+    run_model(model, rule=copy_as_own_rule("median", calls, takes_arrays))
     assert {len(heard) for heard in calls} == ({6} if model in HEARING_EVERYBODY else {2, 3, 4, 5})
     assert not any(np.isnan(heard).any() for heard in calls)
 
@@ -90,23 +96,26 @@ def test_a_rule_hears_one_number_for_each_neighbour(model):
 @pytest.mark.parametrize("conduct", ["silent", "equivocating"])
 @pytest.mark.parametrize("name", ["linear", "w-msr"])
 @pytest.mark.parametrize("model", MODELS)
-def test_lies_silence_and_weights_reach_the_right_entries(model, name, conduct):
+def test_lies_silence_and_weights_reach_the_right_entries(model, name, conduct, takes_arrays):
     traitors = {"traitors": 1, "placement": "given(nodes=[4])", "conduct": conduct}
-    own = run_model(model, rule=copy_as_own_rule(name, []), **traitors)
+    own = run_model(model, rule=copy_as_own_rule(name, [], takes_arrays), **traitors)
     built_in = run_model(model, rule=name, **traitors)
     assert list_numbers_of_parties(own) == pytest.approx(list_numbers_of_parties(built_in), nan_ok=True)
 
 
 @pytest.mark.parametrize("name", list(rules))
-def test_a_copy_of_a_built_in_rule_hears_no_padding_and_keeps_its_numbers(name):
+def test_a_copy_of_a_built_in_rule_hears_no_padding_and_keeps_its_numbers(name, takes_arrays):
     network = "complete(n=9)" if name in NEEDING_A_COMPLETE_NETWORK else "karate"
     calls = []
-    own = Averaging(network=network, rule=copy_as_own_rule(name, calls), max_steps=2, rng=1).run()
+    own = Averaging(
+        network=network, rule=copy_as_own_rule(name, calls, takes_arrays), max_steps=2, rng=1
+    ).run()
     built_in = Averaging(network=network, rule=name, max_steps=2, rng=1).run()
 
     assert not any(np.isnan(heard).any() for heard in calls)
-    # a built-in linear rule multiplies by a matrix instead, which rounds differently
-    assert own.opinions == pytest.approx(built_in.opinions, rel=0, abs=1e-14 if rules[name].is_linear else 0)
+    # sums round differently in a matrix product, in the transfer of mass, and in an array of one dimension
+    rounds_alike = takes_arrays and name not in ("linear", "push-sum")
+    assert own.opinions == pytest.approx(built_in.opinions, rel=0, abs=0 if rounds_alike else 1e-14)
 
 
 @pytest.mark.parametrize(
@@ -128,9 +137,10 @@ def test_the_number_of_entries_is_the_degree_alone_and_in_a_batch(network):
 
 
 @pytest.mark.parametrize("model", sorted(set(MODELS) - HEARING_EVERYBODY))
-def test_the_error_of_a_rule_names_the_number_of_neighbours(model):
+def test_the_error_of_a_rule_names_the_number_of_neighbours(model, takes_arrays):
+    rule = type("Own", (Third,), {"__module__": __name__, "takes_arrays": takes_arrays})()
     with pytest.raises(IndexError, match=r"index 2 .* len\(heard\)=2, and must work with any number"):
-        run_model(model, rule=Third())
+        run_model(model, rule=rule)
 
 
 def test_a_sweep_loses_only_the_runs_in_which_a_rule_fails():
@@ -143,10 +153,10 @@ def test_a_sweep_loses_only_the_runs_in_which_a_rule_fails():
 
 
 @pytest.mark.filterwarnings("ignore:dispatch cannot converge")
-def test_a_unit_without_neighbours_hears_nothing():
+def test_a_unit_without_neighbours_hears_nothing(takes_arrays):
     calls = []
     settings = SETTINGS["dispatch"] | {"network": "gnm(n=7, m=3, connected=any, seed=1)"}
-    own = models["dispatch"](**settings, rule=copy_as_own_rule("median", calls), rng=1).run()
+    own = models["dispatch"](**settings, rule=copy_as_own_rule("median", calls, takes_arrays), rng=1).run()
     built_in = models["dispatch"](**settings, rule="median", rng=1).run()
 
     assert {len(heard) for heard in calls} == {0, *own.network.degrees.tolist()}

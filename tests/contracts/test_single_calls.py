@@ -8,6 +8,7 @@ import pytest
 from accord import sweep
 from accord.agents import Traitor
 from accord.agents.opinions.rules import Contact, Coordinates, Rule, rules
+from accord.analysis.subjects.robustness import provably_tolerated
 from accord.core.errors import InputError
 from accord.models import Averaging, Vectors, models
 from accord.models.networks.everybody import is_unlisted
@@ -66,7 +67,7 @@ class Restless(Rule):
 class Median(Rule):
     def __call__(self, own, heard, weights):
         LOG.append(own)
-        return np.median([own, *heard])
+        return np.nanmedian([own, *heard])
 
 
 class Follower(Rule):
@@ -385,6 +386,19 @@ def test_a_number_is_no_vector():
 
 @pytest.mark.parametrize("model", OTHER_MODELS)
 def test_other_models_blame_a_rule_that_stumbles_over_silence(model):
+    rule = derive(Rule, __call__=lambda self, own, heard, weights: heard.mean())
     settings = {"traitors": 1, "conduct": "silent", **OTHER_MODELS[model]}
     with pytest.raises(InputError, match=r"the rule returned nan for node \d.*silent neighbour"):
-        models[model](rule=Median(), network=NETWORK, rng=1, **settings).run()
+        models[model](rule=rule, network=NETWORK, rng=1, **settings).run()
+
+
+def test_the_guarantee_of_a_rule_does_not_cover_a_new_call():
+    new_call = derive(rules["w-msr"], __call__=lambda self, own, heard, weights: heard.mean())
+    scenarios = [{"rule": rule, "network": "complete(n=7)"} for rule in (derive(rules["w-msr"]), new_call)]
+    tolerated = [provably_tolerated(Averaging(conduct="stubborn", **settings)) for settings in scenarios]
+    assert tolerated == pytest.approx([3, np.nan], nan_ok=True)
+
+
+def test_whole_vectors_cannot_be_pushed():
+    with pytest.raises(InputError, match="each coordinate has its own mass"):
+        derive(Median, contact=Contact.PUSH, coordinates=Coordinates.TOGETHER)

@@ -36,10 +36,6 @@ class WeightedMeanOrZero(rules["momentum"]):
         return np.nansum(weights * heard, axis=0) / np.maximum(weights.sum(axis=0), 1e-9)
 
 
-class ZeroOnPurpose(WeightedMeanOrZero):
-    handles_isolation = True
-
-
 class Demanding(Rule):
     def __call__(self, own, heard, weights):
         assert weights.any()
@@ -59,8 +55,7 @@ class Anchored(Rule):
         (Fading(), 0.75**2),
         (MeanOfOthers(), 5),
         (GreatestOfOthers(), 5),
-        (WeightedMeanOrZero(), 5),
-        (ZeroOnPurpose(), 0),
+        (WeightedMeanOrZero(), 0),
         (Demanding(), 2),
         (Anchored(), 0.8 * 2.6 + 0.2 * 1),
         ("friedkin-johnsen", 1),
@@ -70,6 +65,23 @@ def test_a_party_without_links_applies_its_rule_if_this_is_defined(rule, expecte
     # party 0 hears party 1 in the first step, and nobody in the second
     model = Averaging(network="switching(of=path(n=3))", rule=rule, initial=[1, 5, 9], max_steps=2, rng=1)
     assert model.run().opinions[0] == pytest.approx(expected)
+
+
+@pytest.mark.parametrize("takes_arrays", [False, True])
+@pytest.mark.parametrize(("kind", "expected"), [(Fading, 0.75**2), (MeanOfOthers, 5), (Demanding, 2)])
+def test_a_rule_that_handles_isolation_is_always_trusted(kind, expected, takes_arrays):
+    members = {"__module__": __name__, "takes_arrays": takes_arrays}
+    settings = {"network": "switching(of=path(n=3))", "initial": [1, 5, 9], "max_steps": 2, "rng": 1}
+    model = Averaging(rule=type("Own", (kind,), members)(), **settings)
+    assert model.run().opinions[0] == pytest.approx(expected)
+
+    promising = type("Own", (kind,), members | {"handles_isolation": True})()
+    model = Averaging(rule=promising, **settings | {"network": LED})
+    if kind is Fading:
+        assert model.run().opinions[0] == 0.75**2
+    else:
+        with pytest.raises((AssertionError, RuntimeWarning)):
+            model.run()
 
 
 @pytest.mark.parametrize("network", [LED, Failing(of=LED, p=0.5)])

@@ -12,6 +12,8 @@ Examples
 0.1
 """
 
+from typing import ClassVar
+
 import numpy as np
 from accord.agents import Rule
 from numpy.typing import ArrayLike, NDArray
@@ -21,6 +23,8 @@ __all__ = ["Imitation"]
 
 class Imitation(Rule):
     """Copy the most trusted neighbour."""
+
+    takes_arrays: ClassVar[bool] = True
 
     def __call__(self, own: ArrayLike, heard: ArrayLike, weights: ArrayLike) -> NDArray[np.float64]:
         """Return the opinion of the most trusted neighbour, or the own opinion if all neighbours are silent."""
