@@ -323,9 +323,11 @@ def test_clusters_are_at_rest_once_they_have_met():
     assert model.clock < 200
 
 
-def test_a_run_waits_for_a_rare_contact():
+@pytest.mark.parametrize("settles", [None, True])
+def test_a_run_waits_for_a_rare_contact(settles):
+    rule = derive(Follower, __call__=Follower.__call__, settles=settles)
     weights = [(0, 1, 100), (1, 2, 1), (2, 3, 100)]
-    model = Averaging(rule=Follower(), network=weights, initial=[0, 0, 0.1, 0.1], tolerance=0.09, rng=1).run()
+    model = Averaging(rule=rule, network=weights, initial=[0, 0, 0.1, 0.1], tolerance=0.09, rng=1).run()
     assert model.verdict.agreement == "held"
 
 
@@ -395,8 +397,10 @@ def test_other_models_blame_a_rule_that_stumbles_over_silence(model):
 def test_the_guarantee_of_a_rule_does_not_cover_a_new_call():
     new_call = derive(rules["w-msr"], __call__=lambda self, own, heard, weights: heard.mean())
     scenarios = [{"rule": rule, "network": "complete(n=7)"} for rule in (derive(rules["w-msr"]), new_call)]
-    tolerated = [provably_tolerated(Averaging(conduct="stubborn", **settings)) for settings in scenarios]
-    assert tolerated == pytest.approx([3, np.nan], nan_ok=True)
+    tolerated = [
+        provably_tolerated(Averaging(conduct="stubborn", traitors=1, **settings)) for settings in scenarios
+    ]
+    assert tolerated == pytest.approx([1, np.nan], nan_ok=True)
 
 
 def test_whole_vectors_cannot_be_pushed():
