@@ -28,7 +28,7 @@ __all__ = ["claim_profiles"]
 def claim_profiles(
     conduct: Conduct, owners: list[int], true: list[Profile], domain: Domain | None, *, bluffs_as_prices: bool
 ) -> list[Profile]:
-    """Return the profiles that their `owners` claim. Each part of a conduct changes the claims of the part before it."""
+    """Return the profiles that their `owners` claim. Each part of a conduct changes the claims of the one before."""
     has_unequal_limits = isinstance(domain, Trade) and domain.varies_by_session
     claimed = true
     for single in conduct.singles:

@@ -150,7 +150,9 @@ def _build_fixed_part(fixed: Same) -> Any:
     with seed_global_numbers(fixed.part, first_state) as numbers:
         built = fixed.part.build(rng)
         has_drawn = numbers.used
-    if has_drawn or rng.bit_generator.state != first_state:
+    parts = [fixed.part, *(inner for _, inner in walk_named_parts(fixed.part))]
+    has_seed = any(vars(part).get("seed") is not None for part in parts)  # the user has asked for one draw
+    if (has_drawn or rng.bit_generator.state != first_state) and not has_seed:
         raise InputError(
             f"{fixed.part}: build draws random numbers, but is_random is false, so all runs would share one draw",
             "add is_random: ClassVar[bool] = True to the class, or draw from a generator with a seed of its own",

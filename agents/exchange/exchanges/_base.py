@@ -46,8 +46,8 @@ class TradingPairs:
 class ExchangeRule(Parameters, ABC):
     """A rule by which the two parties of a pair exchange goods.
 
-    `transfer` and `price` are called for one pair, and `better`, `rates` and `wealth` for one party. They can return one
-    number. `exponents` and `due` describe all parties of a run.
+    `transfer` and `price` are called for one pair, and `better`, `rates` and `wealth` for one party. They can return
+    one number. `exponents` and `due` describe all parties of a run.
 
     Attributes
     ----------

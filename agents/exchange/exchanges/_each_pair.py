@@ -28,7 +28,7 @@ def compute_transfers(rule: ExchangeRule, pairs: TradingPairs) -> Units:
 
 
 def apply_rule(rule: ExchangeRule, name: str, *arguments: NDArray[Any]) -> NDArray[Any]:
-    """Return the result of the method `price`, `rates` or `better`, (k,). The last axis of each argument has k entries."""
+    """Return the result of `price`, `rates` or `better`, (k,). The last axis of each argument has k entries."""
     method = getattr(rule, name)
     if rule.meets_many_pairs or getattr(type(rule), name) is getattr(ExchangeRule, name):
         results: NDArray[Any] = method(*arguments)

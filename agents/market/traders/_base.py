@@ -198,7 +198,7 @@ class Mind(Protocol):
     and after each period, with its number and with a `Report`, even if `Trader.learns` is False. If a shock widens the
     range of allowed prices, the market calls ``range_widens(low, high)`` before the period, with the new ends in ticks.
 
-    `prices` gets one request at a time, and can return a number. A class with ``takes_arrays = True`` gets many at once.
+    `prices` gets one request at a time, and can return a number. With ``takes_arrays = True``, it gets many at once.
     """
 
     def prices(self, asked: Asked) -> Values:
