@@ -12,8 +12,14 @@ __all__ = [
     "crashes_after",
     "has_begun",
     "is_always_silent",
+    "only_falls_silent",
     "resolve_crash",
 ]
+
+
+def only_falls_silent(single: Conduct) -> bool:
+    """Return whether a single conduct is `silent` or `crash`, or a subclass without its own `quote`."""
+    return type(single).quote in (Silent.quote, Crash.quote)
 
 
 def has_begun(conduct: Conduct, step: int) -> bool:
@@ -47,13 +53,13 @@ def can_be_silent(conduct: Conduct, step: int) -> bool:
 
 def is_always_silent(conduct: Conduct) -> bool:
     """Return whether a part of a conduct quotes nothing from the first step on."""
-    return any(isinstance(single, Silent) for single in resolve_crash(conduct, 1).singles)
+    return any(map(only_falls_silent, resolve_crash(conduct, 1).singles))
 
 
 def resolve_crash(conduct: Conduct, step: int) -> Conduct:
     """Return the conduct for one step that has rounds of its own: a crash becomes `silent` or `honest`."""
     if isinstance(conduct, Joined):
         return Joined(parts=tuple(resolve_crash(part, step) for part in conduct.parts))
-    if isinstance(conduct, Crash):
+    if isinstance(conduct, Crash) and only_falls_silent(conduct):
         return Silent() if conduct.is_down(step) else Honest()
     return conduct

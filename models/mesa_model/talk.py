@@ -13,10 +13,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Claims, Conduct, Joined, View
+from ...agents.conducts._crashes import only_falls_silent
 from ...agents.conducts.crash import Crash
 from ...agents.conducts.forging import Forging
 from ...agents.conducts.misreport import Misreport
-from ...agents.conducts.silent import Silent
 from ...agents.party.parts import Agents
 from ...core.errors import InputError, quote_value
 
@@ -47,8 +47,8 @@ def read_lies_in_talk(model: object) -> bool | None:
 
 
 def can_fall_silent(single: Conduct) -> bool:
-    """Return whether a single conduct is `silent` or `crash`."""
-    return isinstance(single, (Silent, Crash))
+    """Return whether a single conduct is `silent` or `crash`. A subclass with its own `quote` is asked instead."""
+    return only_falls_silent(single)
 
 
 def is_silent_in_step(conduct: Conduct, step: int) -> bool:

@@ -12,7 +12,9 @@ from accord.agents import Acceptance, Conduct, ExchangeRule, Formula, Loss, Trad
 from accord.agents.bargaining.tactics.time_dependent import TimeDependent
 from accord.agents.conducts import conducts
 from accord.agents.conducts._several import honoured_by
+from accord.agents.conducts.crash import Crash
 from accord.agents.conducts.ring import Ring
+from accord.agents.conducts.silent import Silent
 from accord.agents.conducts.stubborn import Stubborn
 from accord.agents.exchange.exchanges import exchanges
 from accord.agents.exchange.exchanges.barter import Barter
@@ -166,6 +168,33 @@ def test_honours_is_asked_once_for_each_deal_of_a_traitor():
     nodes = np.array([[3, 0], [3, 5], [0, 5], [3, 0]])
     kept = honoured_by(EverySecond(), nodes, np.zeros(nodes.shape), nodes > 0)
     assert kept.tolist() == [[True, True], [False, True], [True, False], [True, True]]
+
+
+@pytest.mark.parametrize("base", [Silent, Crash])
+def test_society_asks_a_subclass_of_a_silent_conduct(base):
+    heard = []
+
+    class Talking(base):
+        def quote(self, view):
+            return view.own + 2
+
+    class Gossip(accord.Party):
+        def __init__(self, model, node):
+            super().__init__(model, node)
+            self.opinion = float(node)
+
+        def step(self):
+            if self.node == 0:
+                heard.append(self.hear("opinion"))
+
+    class Village(accord.Society):
+        def __init__(self, **settings):
+            super().__init__(Gossip, network="complete(n=3)", **settings)
+
+    village = Village(conduct={2: Talking()}, rng=1)
+    for _ in range(3):
+        village.step()
+    assert [sorted(said.values()) for said in heard] == [[1, 4]] * 3
 
 
 def test_code_for_all_traitors_is_refused_with_the_upgrade_step():
@@ -339,7 +368,7 @@ def test_weights_are_computed_in_each_run():
     factors = {"weights": RandomWeights(), "network": "ring(n=7)", "initial": "ramp"}
     runs = accord.sweep("averaging", factors, replicates=4, seed=1).runs
     assert runs["steps"].nunique() > 1
-    assert not (runs["validity"] == "violated").any()
+    assert not (runs["average"] == "violated").any()
 
 
 def test_own_weights_keep_the_promises_that_they_state():

@@ -54,6 +54,8 @@ def test_runs_together_equal_single_runs(
 class Forger(Coin):
     """Give a coin that does not exist."""
 
+    takes_arrays = True
+
     def transfer(self, meeting: TradingPairs) -> Units:
         return np.ones_like(meeting.first)
 

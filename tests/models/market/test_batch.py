@@ -86,9 +86,9 @@ class Halved(Uniform):
         return Schedules(values, costs, self.low, self.high)
 
 
-@pytest.mark.parametrize(("valuation", "together"), [(Own(), True), (Halved(), False)])
-def test_own_random_valuations(monkeypatch: pytest.MonkeyPatch, valuation: Any, together: bool) -> None:
-    assert are_played_together(monkeypatch, valuation=valuation) == together
+@pytest.mark.parametrize("valuation", [Own(), Halved()])
+def test_own_random_valuations_run_one_after_another(monkeypatch: pytest.MonkeyPatch, valuation: Any) -> None:
+    assert not are_played_together(monkeypatch, valuation=valuation)
 
 
 class Generous(Truthful):

@@ -27,6 +27,8 @@ def test_a_conduct_sees_the_market_in_money_and_quotes_permitted_ticks() -> None
     views: list[View] = []
 
     class Spy(Conduct):
+        needs_luck = False
+
         def quote(self, view: View) -> Any:
             views.append(view)
             return np.array([-5, 4.4, 99])[: len(view.own)]

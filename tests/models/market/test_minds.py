@@ -36,10 +36,12 @@ def test_a_side_with_two_strategies_has_no_compiled_form() -> None:
     assert minds(0, 1, 1, 1).compile_strategies() is None
 
 
-def test_a_mind_without_requests_gets_empty_arrays() -> None:
+def test_a_mind_that_takes_arrays_gets_empty_ones_without_requests() -> None:
     sizes = []
 
     class Counting(Truthful):
+        takes_arrays = True
+
         def prices(self, asked: Asked) -> Any:
             sizes.append({len(asked.parties), len(asked.buys), len(asked.limits), len(asked.luck)})
             return asked.limits + 1

@@ -84,7 +84,7 @@ def test_compiled_loops_and_batches_call_the_hooks(monkeypatch: pytest.MonkeyPat
 @pytest.mark.parametrize("accidents", [0, 1])
 def test_a_mind_without_hooks_gets_every_request_and_hears_of_a_breach(accidents: int) -> None:
     Market(**AUCTION, trader=Hearing(), sellers="truthful", periods=2, accidents=accidents).run()
-    assert [0, (False, False), 2, (True, bool(accidents))] * 2 == TOLD
+    assert [(False, False), 1, 1, (True, bool(accidents))] * 2 == TOLD
 
 
 def stretches_of(periods: int, monkeypatch: pytest.MonkeyPatch) -> None:

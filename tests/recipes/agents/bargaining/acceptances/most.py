@@ -8,7 +8,6 @@ possible gain.
 
 from typing import Any
 
-import numpy as np
 from accord.agents import Acceptance, Profile
 from pydantic import Field
 
@@ -28,4 +27,4 @@ class Most(Acceptance):
 
     def suffices(self, profile: Profile, time: Any, offered: Any, planned: Any) -> Any:
         """Return whether the offer is good enough."""
-        return np.greater_equal(offered, profile.at(self.share))
+        return offered >= profile.at(self.share)
