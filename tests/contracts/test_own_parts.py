@@ -39,6 +39,8 @@ from accord.models.networks.schemes.metropolis import Metropolis
 from accord.models.optimisation.private_losses import PrivateLosses
 from pydantic import PrivateAttr
 
+from ..models.society.test_says import build_society, hear_traitor
+
 pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.SettingWarning")]
 
 OPINIONS = [0.0, 0.9, 0.2, 0.7, 0.35, 1.0, 0.1]
@@ -172,29 +174,11 @@ def test_honours_is_asked_once_for_each_deal_of_a_traitor():
 
 @pytest.mark.parametrize("base", [Silent, Crash])
 def test_society_asks_a_subclass_of_a_silent_conduct(base):
-    heard = []
-
     class Talking(base):
         def quote(self, view):
             return view.own + 2
 
-    class Gossip(accord.Party):
-        def __init__(self, model, node):
-            super().__init__(model, node)
-            self.opinion = float(node)
-
-        def step(self):
-            if self.node == 0:
-                heard.append(self.hear("opinion"))
-
-    class Village(accord.Society):
-        def __init__(self, **settings):
-            super().__init__(Gossip, network="complete(n=3)", **settings)
-
-    village = Village(conduct={2: Talking()}, rng=1)
-    for _ in range(3):
-        village.step()
-    assert [sorted(said.values()) for said in heard] == [[1, 4]] * 3
+    assert hear_traitor(build_society((2, 20), [3, 7, 11], Talking())) == 13
 
 
 def test_code_for_all_traitors_is_refused_with_the_upgrade_step():
