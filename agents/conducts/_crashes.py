@@ -12,6 +12,7 @@ __all__ = [
     "crashes_after",
     "has_begun",
     "is_always_silent",
+    "only_crashes",
     "only_falls_silent",
     "resolve_crash",
 ]
@@ -20,6 +21,11 @@ __all__ = [
 def only_falls_silent(single: Conduct) -> bool:
     """Return whether a single conduct is `silent` or `crash`, or a subclass without its own `quote`."""
     return type(single).quote in (Silent.quote, Crash.quote)
+
+
+def only_crashes(single: Conduct) -> bool:
+    """Return whether a single conduct is `crash`, or a subclass without its own `quote`."""
+    return type(single).quote is Crash.quote
 
 
 def has_begun(conduct: Conduct, step: int) -> bool:
@@ -60,6 +66,6 @@ def resolve_crash(conduct: Conduct, step: int) -> Conduct:
     """Return the conduct for one step that has rounds of its own: a crash becomes `silent` or `honest`."""
     if isinstance(conduct, Joined):
         return Joined(parts=tuple(resolve_crash(part, step) for part in conduct.parts))
-    if isinstance(conduct, Crash) and only_falls_silent(conduct):
+    if isinstance(conduct, Crash) and only_crashes(conduct):
         return Silent() if conduct.is_down(step) else Honest()
     return conduct
