@@ -34,6 +34,7 @@ from ...agents.conducts._crashes import can_be_silent, is_always_silent
 from ...agents.conducts._each_traitor import honour_for_traitors
 from ...agents.party.dealing import KnownDeal, call
 from ...core.errors import InputError
+from ...core.promises import makes_promise
 from ..deals.deal import UNANSWERED, Catch, Deal, Ending
 from ..seeds import GlobalNumbers, Purpose
 from .alternatives import Alternatives
@@ -242,6 +243,10 @@ class Rounds:
         For example, a tactic that speaks would be asked the same question twice if the attempt failed.
         """
         if self._model.stage or self._alternatives is not None:
+            return True
+        if not makes_promise(
+            type(self._procedure), "settle", "rounds", "play"
+        ):  # it was written for other rounds
             return True
         tactics = {id(tactic): tactic for table in self._tables for tactic in table.tactics}
         return any(tactic.speaks or tactic.follows_session for tactic in tactics.values())

@@ -23,6 +23,7 @@ from accord.agents.optimisation.losses import losses
 from accord.core.party_calls import takes_arrays
 from accord.models import (
     Averaging,
+    Ending,
     Exchange,
     Market,
     Negotiation,
@@ -35,6 +36,7 @@ from accord.models import (
     Topology,
     models,
 )
+from accord.models.bargaining.procedures.alternating_offers import AlternatingOffers
 from accord.models.networks.schemes.metropolis import Metropolis
 from accord.models.optimisation.private_losses import PrivateLosses
 from pydantic import PrivateAttr
@@ -284,6 +286,14 @@ def test_tactic_with_its_own_curve_inherits_no_plan():
             return super().bid(view)
 
     assert play_pie(Stepwise()) == play_pie(Plain())
+
+
+def test_procedure_with_its_own_rounds_inherits_no_shortcut():
+    class Brief(AlternatingOffers):
+        def play(self, table):
+            table.closed(Ending.LEFT, 0)
+
+    assert [deal.ending for deal in Negotiation(procedure=Brief(), rng=1).run().deals] == [Ending.LEFT]
 
 
 # Losses, exchanges, weights and networks ------------------------------------------------------------
