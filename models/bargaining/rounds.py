@@ -244,9 +244,8 @@ class Rounds:
         """
         if self._model.stage or self._alternatives is not None:
             return True
-        if not makes_promise(
-            type(self._procedure), "settle", "rounds", "play"
-        ):  # it was written for other rounds
+        # an inherited `settle` was written for other rounds
+        if not makes_promise(type(self._procedure), "settle", "rounds", "play"):
             return True
         tactics = {id(tactic): tactic for table in self._tables for tactic in table.tactics}
         return any(tactic.speaks or tactic.follows_session for tactic in tactics.values())
