@@ -326,7 +326,7 @@ class Dispatch(DealingModel[DispatchScenario]):
             self._quote_and_schedule(averaged + self._feedback * missing, target)
 
         wait = self._wait
-        if wait.start and not self._is_quiet(prices):
+        if wait.start and not self._have_prices_settled(prices, LEEWAY * self.scenario.rest):
             wait.interrupt()
         if not wait.start and self._have_prices_settled(prices, self.scenario.rest):
             wait.begin(self.clock, self._find_suspects())
@@ -345,11 +345,6 @@ class Dispatch(DealingModel[DispatchScenario]):
     def counted_steps(self) -> int:
         """The steps so far, without the final wait."""
         return self.clock if self._wait.counted is None else self._wait.start
-
-    def _is_quiet(self, before: Values) -> bool:
-        """Return whether the prices still rest, and no further traitor has shown itself."""
-        is_still = self._have_prices_settled(before, LEEWAY * self.scenario.rest)
-        return is_still and self._find_suspects() == self._wait.state
 
     def _build_shortcut(self) -> FewUnits | None:
         """Return a faster form of the remaining rounds; None if there is none."""
@@ -402,7 +397,7 @@ class Dispatch(DealingModel[DispatchScenario]):
         parties = tuple(range(self.units.n))
         self.deals.append(Deal(parties, tuple(schedule.tolist()), self.counted_steps, ending))
 
-        exposed, always_silent = self._find_suspects()
+        exposed, always_silent = self._wait.counted or self._find_suspects()
         for node in defaulters.tolist():
             self.catch(node, Catch.SETTLEMENT)
         for node in sorted(exposed):

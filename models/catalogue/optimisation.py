@@ -388,7 +388,7 @@ class Optimisation(AgreementModel[OptimisationScenario]):
         """Note the greatest move of an honest estimate in this step, and return whether the run ends at rest."""
         scenario, exchange, wait = self.scenario, self._exchange, self._wait
         self._still = self._still + 1 if move <= scenario.rest else 0
-        if wait.state and not (move <= LEEWAY * scenario.rest and wait.state.lied == exchange.lied):
+        if wait.start and not move <= LEEWAY * scenario.rest:
             wait.interrupt()
         # estimates can pause while other parts of the state still change, but not for more steps than there are parts
         if not wait.start and self._still < len(self._state):

@@ -19,6 +19,7 @@ A new condition for the end of a run belongs in `Endings`, and a new property in
 from collections.abc import Collection, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from functools import cached_property
 from math import inf
 from typing import Any
 
@@ -86,7 +87,6 @@ class Batch:
 
     earliest = 0
     """The first step at which a run can settle."""
-    _waits: Waits | None = None  # None if the first quiet step ends a run
 
     def __init__(
         self,
@@ -116,7 +116,7 @@ class Batch:
         self._endings = Endings(
             self.opinions, rule, conduct, self._tolerance, may_be_disturbed=may_be_disturbed
         )
-        if patience > 1 or is_untried(rule):
+        if patience > 1:
             self._waits = Waits(self._endings, len(settings), patience, joined=joined)
         self._monitor = Monitor(self.opinions)
         self._rates: dict[int, float] = {}  # spectral rates, by the identity of the weight matrix
@@ -214,7 +214,7 @@ class Batch:
 
         places_at_limit = self._find_places_at_limit(steps - 1)
         if self._waits:
-            self._waits.interrupt_waits(stretch, self._lied)
+            self._waits.interrupt_waits(stretch)
             self._waits.begin_waits(stretch, self.clock, resting, self._read_rest)
             reasons |= dict.fromkeys(self._waits.end_waits(stretch, self.clock, places_at_limit), "settled")
         for place in places_at_limit:
@@ -284,6 +284,13 @@ class Batch:
                     trajectory.append(self.opinions.get_opinions_after(step, column).copy())
 
     # The final wait -------------------------------------------------------------------------------
+
+    @cached_property
+    def _waits(self) -> Waits | None:
+        """None if the first quiet step ends a run. With a greater patience, the constructor sets this attribute."""
+        if not is_untried(self._rule):
+            return None
+        return Waits(self._endings, len(self._settings), patience=1, joined=self._joined)
 
     def _remove_rests(self, endings: dict[int, Ending], steps: int) -> list[int]:
         """Remove the endings of runs that have settled, and return the places that are at rest in the last step."""

@@ -68,7 +68,6 @@ class Endings:
     ) -> None:
         self._engine = engine
         self._rule = rule
-        self._conduct = conduct
         self._tolerance = tolerance
         self._has_traitors: Flags = np.count_nonzero(~engine.honest, axis=0) > 0
         self._initial_scales = np.maximum(engine.high - engine.low, tolerance)
@@ -288,7 +287,7 @@ class Endings:
 
     def must_watch_lies(self, run: int) -> bool:
         """Return whether lies keep coming back to a rule that cannot be tried on them."""
-        has_lies = bool(self._has_traitors[run]) and has_recurring_lies(self._conduct)
+        has_lies = bool(self._has_traitors[run]) and has_recurring_lies(self._engine.conduct)
         return has_lies and is_untried(self._rule) and not self._engine.is_changing
 
     def mark_places_awaiting_drift(self, stretch: Stretch, places: Indices) -> Flags:

@@ -205,6 +205,11 @@ class Opinions:
         return self._layout.by_run(self._state)
 
     @property
+    def conduct(self) -> Conduct:
+        """The conduct of the traitors."""
+        return self._conduct
+
+    @property
     def present(self) -> Setting:
         """The setting of the first run, with the links and the weights of the latest step."""
         return self._settings[0]

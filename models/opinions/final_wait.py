@@ -19,10 +19,8 @@ class FinalWait[State]:
     ----------
     start : int
         The step at which the present wait began; 0 if the run is not waiting.
-    state : State or None
-        The state after that step.
     counted : State or None
-        The same state once the wait has ended the run, and None before.
+        The state after that step once the wait has ended the run, and None before.
 
     Examples
     --------
@@ -38,19 +36,19 @@ class FinalWait[State]:
         self._has_moved_again = False  # whether it has moved after such a rest
         self._lasts_until_limit = False
         self.start = 0
-        self.state: State | None = None
+        self._state: State | None = None
         self.counted: State | None = None
 
     def begin(self, step: int, state: State, *, lasts_until_limit: bool = False) -> None:
         """Begin to wait. With `lasts_until_limit`, only the step limit ends the wait."""
         self.start = step
-        self.state = state
+        self._state = state
         self._lasts_until_limit = lasts_until_limit
 
     def interrupt(self) -> None:
         """Stop waiting, because something has moved."""
         self.start = 0
-        self.state = None
+        self._state = None
         self._has_moved_again = self._could_have_ended
 
     def count_steps(self, step: int) -> int:
@@ -72,5 +70,5 @@ class FinalWait[State]:
         else:
             is_over = self.is_long_enough(step) and not self._lasts_until_limit
         if is_over:
-            self.counted = self.state
+            self.counted = self._state
         return is_over

@@ -10,7 +10,6 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from ...core.array_types import Flags
 from .endings import Endings
 from .final_wait import FinalWait
 from .judge import Account
@@ -44,18 +43,14 @@ class Waits:
         self._joined = joined
         self.by_run = [FinalWait[Rest](patience) for _ in range(runs)]
 
-    def interrupt_waits(self, stretch: Stretch, lied: Flags) -> None:
-        """Interrupt the waits of the runs in which opinions have moved, or in which the first lie was told."""
+    def interrupt_waits(self, stretch: Stretch) -> None:
+        """Interrupt the waits of the runs in which opinions have moved."""
         waiting = self._find_waits(stretch)
         if not waiting:
             return
 
         is_quiet = self._endings.mark_quiet_places(stretch)
-        loud = []
-        for place, wait in waiting.items():
-            assert wait.state is not None
-            if not is_quiet[place] or wait.state.account.lied != lied[stretch.runs[place]]:
-                loud.append(place)
+        loud = [place for place in waiting if not is_quiet[place]]
         for place in waiting if loud and self._joined else loud:
             waiting[place].interrupt()
 

@@ -120,6 +120,11 @@ SPECIAL |= {
 
 UNUSED = {("settlement", "weights")}  # from earlier versions; accord accepts them with a warning
 NEED_FILES = {("dispatch", "node_ids"), ("treaty", "node_ids")}  # `test_ids.py` shows their effects
+# `test_waits.py` and `test_final_wait.py` show these effects
+NEED_OWN_CODE = {
+    (name, "patience")
+    for name in ("averaging", "biased-averaging", "dispatch", "optimisation", "swarm", "vectors")
+}
 
 
 def other_values(field: Any) -> Iterator[Any]:
@@ -174,7 +179,7 @@ def as_text(values: Any) -> Any:
         (name, each)
         for name in models
         for each in models[name].Scenario.model_fields
-        if (name, each) not in UNUSED | NEED_FILES
+        if (name, each) not in UNUSED | NEED_FILES | NEED_OWN_CODE
     ],
 )
 @pytest.mark.filterwarnings(

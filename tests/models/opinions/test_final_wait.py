@@ -71,6 +71,7 @@ def test_a_late_move_counts(name):
     model = run_with(name, copy_part(kind, method, shocked_call=rest + 20))
     assert model.counted_steps >= rest + 20
     assert model.verdict.termination == "held"
+    assert run_with(name, copy_part(kind, method, shocked_call=rest + 20), patience=10).counted_steps == rest
 
 
 @pytest.mark.parametrize("name", PARTS)

@@ -139,10 +139,11 @@ class Late(Conduct):
 
 
 @pytest.mark.parametrize("model", [Averaging, Vectors])
-def test_a_first_lie_counts_although_it_moves_nobody(model):
-    run = model(network="complete(n=5)", rule="median", traitors=1, conduct=Late(), rng=1).run()
-    assert (run.counted_steps, run.clock) == (60, 159)
-    assert not run.verdict["validity"].vacuous
+@pytest.mark.parametrize(("rule", "validity"), [("median", "held"), ("linear", "violated")])
+def test_a_late_lie_counts_if_it_moves_a_party(model, rule, validity):
+    run = model(network="complete(n=5)", rule=rule, traitors=1, conduct=Late(), rng=1).run()
+    assert (run.verdict.validity, run.verdict.termination) == (validity, "held")
+    assert (run.counted_steps > 60) == (validity == "violated")
 
 
 @pytest.mark.parametrize("rule", ["linear", "pairwise-gossip"])
