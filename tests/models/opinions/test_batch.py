@@ -327,6 +327,9 @@ def test_an_interrupted_run_can_be_continued_by_steps(monkeypatch: pytest.Monkey
 class Exploding(Rule):
     """Let an opinion grow slowly up to 500, and then so fast that it overflows in four steps."""
 
+    takes_arrays = True
+    settles = True
+
     def __call__(self, own: Any, heard: Any, weights: Any) -> Any:
         return own * np.where(own < 500, 1.1, 1e99) + (own - own)  # infinity becomes NaN
 

@@ -1,7 +1,6 @@
 """Runs with code of the user wait for `patience` quiet steps, and the final wait counts in no result."""
 
 import pickle
-from random import Random
 
 import accord
 import numpy as np
@@ -195,9 +194,9 @@ class Habit:
     """The state of one party or traitor, which acts by chance and has a timer."""
 
     def __init__(self, seed, node):
-        self.chance = Random(10 * seed + node)
-        self.activity = Random(seed).choice([0.3, 0.6, 1.0])
-        self.alarm = self.chance.randrange(5, 90)
+        self.chance = np.random.default_rng([seed, node])
+        self.activity = (0.3, 0.6, 1.0)[seed % 3]
+        self.alarm = int(self.chance.integers(5, 90))
         self.calls = 0
 
     def update(self, own, heard):
