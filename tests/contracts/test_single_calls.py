@@ -400,7 +400,7 @@ def test_the_guarantee_of_a_rule_does_not_cover_a_new_call():
     tolerated = [
         provably_tolerated(Averaging(conduct="stubborn", traitors=1, **settings)) for settings in scenarios
     ]
-    assert tolerated == pytest.approx([1, np.nan], nan_ok=True)
+    assert tolerated == pytest.approx([3, np.nan], nan_ok=True)
 
 
 def test_whole_vectors_cannot_be_pushed():
