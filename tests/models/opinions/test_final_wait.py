@@ -98,11 +98,10 @@ class Copycat(accord.Negotiator):
 """
 FACTORS = {
     "rule": "copycat.py:Copycat",
-    "network": "wheel(n=6)",
     "traitors": 1,
     "conduct": "stubborn(value=2)",
 }
-COMMON = {"replicates": 6, "seed": 1, "progress": False, "workers": 1}
+COMMON = {"replicates": 16, "seed": 1, "progress": False, "workers": 1}
 PROGRAM = f"""
 import pickle, sys
 accord.sweep("averaging", {FACTORS}, out="old", **{COMMON})
@@ -119,7 +118,7 @@ def test_a_patience_of_one_restores_the_former_runs(tmp_path, monkeypatch):
     result = accord.Result.open("old")
     stored = result.runs["final_mean"].tolist()
 
-    assert accord.sweep("averaging", FACTORS, **COMMON).runs["final_mean"].tolist() == [2] * 6 != stored
+    assert accord.sweep("averaging", FACTORS, **COMMON).runs["final_mean"].tolist() == [2] * 16 != stored
     assert (
         accord.sweep("averaging", FACTORS | {"patience": 1}, **COMMON).runs["final_mean"].tolist() == stored
     )
