@@ -160,7 +160,11 @@ class Endings:
         if engine.is_changing:  # the next links can bring new opinions
             is_at_rest &= has_agreed & ~has_traitors
         elif self._rule.is_random() and is_untried(self._rule):  # only the final wait can show more
-            is_at_rest = ((moves <= self._absorbed_move) & ~has_new_quotes) | (has_agreed & ~has_traitors)
+            is_at_rest = (moves <= self._absorbed_move) & ~has_new_quotes
+            if engine.longest_delay:
+                for index in np.flatnonzero(is_at_rest):
+                    is_at_rest[index] = not self._is_move_under_way(columns[index])
+            is_at_rest |= has_agreed & ~has_traitors
         elif self._rule.is_random():  # parties that did not move may meet others in the next step
             is_at_rest = has_agreed & ~has_traitors
             limit = self._absorbed_move
@@ -234,6 +238,11 @@ class Endings:
         if widest_gap > links_per_gap * limit / share:
             return False
         return not self._engine.are_absorbed(np.array([column]), limit * share / _HALFWAY)[0]
+
+    def _is_move_under_way(self, column: int) -> bool:
+        """Return whether an earlier opinion of an honest party can still arrive, and differs from its present one."""
+        audible = self._engine.list_audible_opinions(column)[:, self._engine.honest[:, column]]
+        return bool(np.ptp(audible, axis=0).max() > self._absorbed_move)
 
     def _has_jumped_in_unison(self, column: int) -> bool:
         """Return whether parties that agree have all left an earlier common opinion, which can still arrive."""

@@ -170,6 +170,22 @@ def test_a_copy_of_a_rule_has_the_results_of_the_original(model, kind, traitors)
     assert own.verdict.agreement == own.verdict.termination == "held"
 
 
+@pytest.mark.parametrize("seed", range(3))
+def test_a_rest_of_random_meetings_begins_only_when_delayed_opinions_have_arrived(seed):
+    class Copy(Voter):
+        def __call__(self, own, heard, weights):
+            return heard[0]
+
+    settings = {
+        "network": "delayed(of=wheel(n=6))",
+        "traitors": 1,
+        "conduct": "stubborn(value=2)",
+        "rng": seed,
+    }
+    own, original = (Averaging(**settings, rule=rule).run() for rule in (Copy(), Voter()))
+    assert own.counted_steps == original.clock
+
+
 def test_a_rare_meeting_outlasts_the_patience():
     class Copy(Voter):
         def __call__(self, own, heard, weights):
