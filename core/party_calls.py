@@ -12,16 +12,25 @@ from numpy.typing import ArrayLike, NDArray
 
 from .array_types import Indices
 from .errors import InputError
+from .parameters import is_of_accord
 from .promises import makes_promise
 
 __all__ = ["call_for_each_party", "takes_arrays"]
 
 _FIX = "if it was written for the arrays of many parties, set takes_arrays = True in its class"
+# Models ask in each step. A user's class is always examined again, because IPython's autoreload can change it.
+_built_in_promises: set[tuple[type, tuple[str, ...]]] = set()
 
 
 def takes_arrays(part: object, *methods: str) -> bool:
     """Return whether these methods of an object may get the entries of many parties and runs in one call."""
-    return makes_promise(type(part), "takes_arrays", *methods)
+    key = type(part), methods
+    if key in _built_in_promises:
+        return True
+    is_promised = makes_promise(type(part), "takes_arrays", *methods)
+    if is_promised and is_of_accord(type(part)):
+        _built_in_promises.add(key)
+    return is_promised
 
 
 def call_for_each_party(
@@ -62,12 +71,12 @@ def call_for_each_party(
             error.add_note(f"accord calls {method.__qualname__} for one party at a time; {_FIX}")
             raise
 
-        shape = (*rows, len(entries))
-        if rows and np.shape(result) == rows:  # one number in each row
-            result = np.reshape(result, (*rows, 1))
-        if np.shape(result) not in (shape, shape[-1:], (*rows, 1), (1,), ()):
+        result, shape = np.asarray(result), (*rows, len(entries))
+        if rows and result.shape == rows:  # one number in each row
+            result = result[..., None]
+        if result.shape not in (shape, shape[-1:], (*rows, 1), (1,), ()):
             raise InputError(
-                f"{method.__qualname__} returned the shape {np.shape(result)} for one party, and not {shape}",
+                f"{method.__qualname__} returned the shape {result.shape} for one party, and not {shape}",
                 _FIX,
             )
         results[..., entries] = result
@@ -76,7 +85,7 @@ def call_for_each_party(
 
 def _group_entries(owners: NDArray[Any]) -> Iterator[Indices]:
     """Yield the indices of each party's entries, in their order."""
-    order = np.argsort(owners, kind="stable")
+    order = owners.argsort(kind="stable")
     ordered = owners[order].tolist()
     start = 0
     for end in range(1, len(ordered) + 1):

@@ -1,7 +1,7 @@
 """Calls of `quote`, `claim` and `honours`: one for each traitor, unless the conduct takes arrays."""
 
 from dataclasses import fields, replace
-from typing import Any
+from typing import Any, TypeIs
 
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
@@ -18,7 +18,7 @@ def quote_for_traitors(conduct: Conduct, speakers: ArrayLike, view: View) -> Val
     if conduct._is_called_for_each_traitor("quote"):
         quotes, is_passed_on = quote_and_mark_truths(conduct, speakers, view)
         return view.own if is_passed_on.all() else quotes
-    if isinstance(conduct, Joined):
+    if _is_joined(conduct):
         return conduct._chain_quotes(view, lambda part, seen: quote_for_traitors(part, speakers, seen))
     return conduct.quote(view)
 
@@ -47,7 +47,7 @@ def quote_and_mark_truths(conduct: Conduct, speakers: ArrayLike, view: View) -> 
 
 def claim_for_traitors(conduct: Conduct, owners: ArrayLike, claims: Claims) -> Values:
     """Return the claims of traitors with one conduct. `owners` has the traitor of each entry."""
-    if isinstance(conduct, Joined):
+    if _is_joined(conduct):
         for part in conduct.parts:
             claims = replace(claims, truth=claim_for_traitors(part, owners, claims))
         return claims.truth
@@ -66,7 +66,7 @@ def claim_for_traitors(conduct: Conduct, owners: ArrayLike, claims: Claims) -> V
 
 def honour_for_traitors(conduct: Conduct, nodes: ArrayLike, luck: Values, is_due: ArrayLike = True) -> Flags:
     """Return whether traitors with one conduct honour their deals. Only the entries that are due have a meaning."""
-    if isinstance(conduct, Joined):
+    if _is_joined(conduct):
         kept: Flags = np.all(
             [honour_for_traitors(part, nodes, luck, is_due) for part in conduct.parts], axis=0
         )
@@ -83,6 +83,10 @@ def honour_for_traitors(conduct: Conduct, nodes: ArrayLike, luck: Values, is_due
     kept = np.ones(luck.shape, dtype=np.bool_)
     kept[due] = call_for_each_party(conduct.honours, np.arange(len(draws)), honour, bool)
     return kept
+
+
+def _is_joined(conduct: Conduct) -> TypeIs[Joined]:
+    return Joined in type(conduct).__mro__  # much faster than `isinstance` for an abstract class
 
 
 def _flatten_arrays(arrays: View | Claims, shape: tuple[int, ...]) -> dict[str, NDArray[Any]]:
