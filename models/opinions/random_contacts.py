@@ -141,17 +141,16 @@ class RandomContacts:
             return before.copy()
 
         listeners = self._arrange_updates(meetings.listeners, meetings)
-        sources = (
-            meetings.speakers if lies is None else np.where(lies >= 0, len(before) + lies, meetings.speakers)
-        )
+        sources = meetings.speakers
+        if lies is not None:
+            sources = np.where(lies >= 0, len(before) + lies, sources)
+        sources = self._arrange_updates(sources, meetings)
         more = {name: values[listeners] for name, values in extras.items()}
         if self._needs_luck:
             more["luck"] = self._arrange_updates(meetings.luck, meetings)
 
         known = np.concatenate([before, quotes])
-        inputs, results = hold_meetings(
-            self._rule, known, listeners, self._arrange_updates(sources, meetings), more
-        )
+        inputs, results = hold_meetings(self._rule, known, listeners, sources, more)
         if not self._rule.takes_arrays:
             self._seen.note_updates(listeners, inputs, results)
 
@@ -167,18 +166,15 @@ class RandomContacts:
             order = np.argsort(parties)
             values, parties = values[order], parties[order]
 
-        if self._rule.coordinates is Coordinates.TOGETHER:
-            # all coordinates of a vector have the same meetings, and a number is a vector with one coordinate
+        has_vectors = self._rule.coordinates is Coordinates.TOGETHER
+        if has_vectors and self._is_joined:  # all coordinates have the same meetings
             runs = self._layout.run_of(parties)
-            axes = range(self._layout.runs)
-            values = (
-                np.stack([values[runs == axis] for axis in axes], axis=-1)
-                if self._is_joined
-                else values[..., None]
-            )
-        return (
-            values.swapaxes(0, 1) if is_synchronous else values
-        )  # parties that update together are one meeting
+            values = np.stack([values[runs == axis] for axis in range(self._layout.runs)], axis=-1)
+        elif has_vectors:  # a number is a vector with one coordinate
+            values = values[..., None]
+
+        # parties that update at the same time form one meeting
+        return values.swapaxes(0, 1) if is_synchronous else values
 
     @cached_property
     def _seen(self) -> SeenContacts:
