@@ -18,10 +18,10 @@ from ...agents.opinions.rules.broadcast_gossip import BroadcastGossip
 from ...agents.opinions.rules.deffuant import Deffuant
 from ...agents.party.parts import Agents
 from ...core.array_types import Flags, Indices
-from ..final_wait import LEEWAY
 from .changing_lies import ChangingLies, find_changing_lies, has_recurring_lies
 from .columns import HIGH, LOW, MEAN
 from .engine import Opinions
+from .final_wait import LEEWAY
 from .finality import Finality
 from .stretch import Stretch
 
@@ -68,7 +68,6 @@ class Endings:
     ) -> None:
         self._engine = engine
         self._rule = rule
-        self._conduct = conduct
         self._tolerance = tolerance
         self._has_traitors: Flags = np.count_nonzero(~engine.honest, axis=0) > 0
         self._initial_scales = np.maximum(engine.high - engine.low, tolerance)
@@ -288,7 +287,7 @@ class Endings:
 
     def must_watch_lies(self, run: int) -> bool:
         """Return whether lies keep coming back to a rule that cannot be tried on them."""
-        has_lies = bool(self._has_traitors[run]) and has_recurring_lies(self._conduct)
+        has_lies = bool(self._has_traitors[run]) and has_recurring_lies(self._engine.conduct)
         return has_lies and is_untried(self._rule) and not self._engine.is_changing
 
     def mark_places_awaiting_drift(self, stretch: Stretch, places: Indices) -> Flags:

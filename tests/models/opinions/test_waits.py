@@ -1,7 +1,6 @@
 """Runs with code of the user wait for `patience` quiet steps, and the final wait counts in no result."""
 
 import pickle
-from random import Random
 
 import accord
 import numpy as np
@@ -139,10 +138,11 @@ class Late(Conduct):
 
 
 @pytest.mark.parametrize("model", [Averaging, Vectors])
-def test_a_first_lie_counts_although_it_moves_nobody(model):
-    run = model(network="complete(n=5)", rule="median", traitors=1, conduct=Late(), rng=1).run()
-    assert (run.counted_steps, run.clock) == (60, 159)
-    assert not run.verdict["validity"].vacuous
+@pytest.mark.parametrize(("rule", "validity"), [("median", "held"), ("linear", "violated")])
+def test_a_late_lie_counts_if_it_moves_a_party(model, rule, validity):
+    run = model(network="complete(n=5)", rule=rule, traitors=1, conduct=Late(), rng=1).run()
+    assert (run.verdict.validity, run.verdict.termination) == (validity, "held")
+    assert (run.counted_steps > 60) == (validity == "violated")
 
 
 @pytest.mark.parametrize("rule", ["linear", "pairwise-gossip"])
@@ -194,9 +194,9 @@ class Habit:
     """The state of one party or traitor, which acts by chance and has a timer."""
 
     def __init__(self, seed, node):
-        self.chance = Random(10 * seed + node)
-        self.activity = Random(seed).choice([0.3, 0.6, 1.0])
-        self.alarm = self.chance.randrange(5, 90)
+        self.chance = np.random.default_rng([seed, node])
+        self.activity = (0.3, 0.6, 1.0)[seed % 3]
+        self.alarm = int(self.chance.integers(5, 90))
         self.calls = 0
 
     def update(self, own, heard):

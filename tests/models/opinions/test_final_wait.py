@@ -10,7 +10,7 @@ from accord.agents.regulation.controllers.integral import Integral
 from accord.agents.swarm.behaviours.rendezvous import Rendezvous
 from accord.models import BiasedAveraging, Dispatch, Optimisation, Swarm
 
-from .old_pickles.releases import run_in_release
+from ..old_pickles.releases import run_in_release
 
 
 def copy_part(kind, method, *, shocked_call=0, settles=None):
@@ -71,6 +71,7 @@ def test_a_late_move_counts(name):
     model = run_with(name, copy_part(kind, method, shocked_call=rest + 20))
     assert model.counted_steps >= rest + 20
     assert model.verdict.termination == "held"
+    assert run_with(name, copy_part(kind, method, shocked_call=rest + 20), patience=10).counted_steps == rest
 
 
 @pytest.mark.parametrize("name", PARTS)
