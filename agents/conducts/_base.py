@@ -22,7 +22,6 @@ from ..messages.faulty_machine import Puppet, Role
 from ..messages.machine import Effect
 from ..reputation.outlook import Outlook, Plan
 lazy from . import conducts
-lazy from ._each_traitor import claim_for_traitors, honour_for_traitors, quote_for_traitors
 
 __all__ = ["SCHEMING", "Claims", "Conduct", "Joined", "QuotePattern", "View"]
 
@@ -221,7 +220,7 @@ class Conduct(Parameters, ABC):
 
     def quote_by(self, speakers: NDArray[np.intp], view: View) -> Values:
         """Return the quotes of the traitors at the nodes `speakers`, one for each entry of the view."""
-        return quote_for_traitors(self, speakers, view)
+        return self.quote(view)
 
     def _has_constant_quotes(self) -> bool:
         """Return `is_constant`, unless this class has inherited it from a conduct with other quotes."""
@@ -241,6 +240,11 @@ class Conduct(Parameters, ABC):
     def _of_traitor(self, node: int) -> Conduct:
         """Return the object that has the state of one traitor."""
         return copy_for_party(self, node) if self.__pydantic_private__ and not self.schemes else self
+
+    def _honours_deal(self, node: int, luck: float) -> bool:
+        """Return the answer of `honours` for one deal of a traitor."""
+        own = self._of_traitor(node) if self._is_called_for_each_traitor("honours") else self
+        return bool(np.all(own.honours(np.array([luck]))))
 
     def _find_quote_pattern(self) -> QuotePattern:
         """Return what the conduct promises. A subclass may quote differently, so it inherits no `quote_pattern`."""
@@ -270,7 +274,7 @@ class Conduct(Parameters, ABC):
 
     def keeps(self, outlook: Outlook, partner: int, price: float, luck: float) -> bool:
         """Return whether a traitor honours a deal of a market. By default, `honours` decides."""
-        return bool(honour_for_traitors(self, outlook.node, np.array([luck]))[0])
+        return self._honours_deal(outlook.node, luck)
 
     def accuses(self, outlook: Outlook, true: Sequence[int], listener: int | None) -> Sequence[int]:
         """Return the nodes that a traitor accuses after a period of a market.
@@ -290,11 +294,11 @@ class Conduct(Parameters, ABC):
 
     def claim_by(self, owners: NDArray[np.intp], claims: Claims, briefing: Briefing) -> Values:
         """Return the claims of the traitors at the nodes `owners`, one for each entry of `claims`."""
-        return claim_for_traitors(self, owners, claims)
+        return self.claim(claims)
 
     def honours_by(self, traitor: int, deal: str, briefing: Briefing) -> bool:
         """Return whether a traitor honours the deal that the text describes."""
-        return bool(honour_for_traitors(self, traitor, np.array([briefing.luck()]))[0])
+        return self._honours_deal(traitor, briefing.luck())
 
     def tempted(self, node: int, n: int, effects: Sequence[Effect], corrupted: tuple[int, ...]) -> bool:
         """Return whether to corrupt an honest party that is about to produce these effects, such as messages."""
@@ -443,6 +447,10 @@ class Joined(Conduct):
         """Return whether each deal is honoured, which requires that all joined conducts honour it."""
         kept: NDArray[np.bool_] = np.all([part.honours(luck) for part in self.parts], axis=0)
         return kept
+
+    def _honours_deal(self, node: int, luck: float) -> bool:
+        answers = [part._honours_deal(node, luck) for part in self.parts]  # each part hears of each deal
+        return all(answers)
 
     def plan(self, outlook: Outlook, plan: Plan) -> Plan:
         """Return the plan of the last conduct. Each conduct changes the plan of the previous one."""

@@ -7,7 +7,6 @@ Without escrow, its partner has already paid or delivered, and the defaulter kee
 from collections.abc import Callable, Iterable, Sequence
 from math import nan
 
-from ...agents.conducts._each_traitor import honour_for_traitors
 from ...agents.market.traders import OwnDeal
 from ...core.named_tuples import new_tuple
 from ..deals.deal import Catch, Deal, Ending
@@ -92,7 +91,7 @@ class BackOffice(Floor, Inventory):
         if self.keeps is not None and not conduct.needs_briefing:
             refuses = not self.keeps(node, partner, self.accounts.amount(price), self._conduct_rng.random())
         elif self._briefing is None:
-            refuses = not honour_for_traitors(conduct, node, self._conduct_rng.random(1))[0]
+            refuses = not conduct._honours_deal(node, self._conduct_rng.random())
         else:
             deal = self._briefing.promise(node, price, self._units_traded[node] if gets_unit else None)
             refuses = not conduct.honours_by(node, deal, self._briefing)

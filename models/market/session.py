@@ -38,7 +38,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Claims, Conduct
-from ...agents.conducts._several import Several, claims_of
+from ...agents.conducts._several import claims_of
 from ...agents.market.stream import read, write
 from ...agents.market.traders import Form, Seats, Shout, Trader
 from ...core.compiled import choose
@@ -263,7 +263,7 @@ class Session(BackOffice):
         low, high = (np.full(len(owners), bound) for bound in self._valuation_range)
         request = Claims(truth, self.buys[owners], low, high)
 
-        if self._briefing is None or isinstance(self._conduct, Several):
+        if self._briefing is None or not self._conduct.defines("claim_by"):
             lies = claims_of(self._conduct, owners, request)
         else:
             lies = self._conduct.claim_by(np.array(owners), request, self._briefing)
