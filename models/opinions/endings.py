@@ -4,6 +4,8 @@ A run settles when its honest opinions are at rest, whether they agree or not. O
 show this, because a new lie, a new link, another random contact or a delayed opinion can move the parties again.
 So can the latest move of a traitor whose fault has not begun.
 If links change, a run with traitors or without agreement settles only if `Finality` shows that its result is certain.
+
+With code of the user, a run that settles only begins to wait. The tests that `Waits` needs are here, too.
 """
 
 from typing import NamedTuple
@@ -14,14 +16,16 @@ from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Rule
 from ...agents.opinions.rules.broadcast_gossip import BroadcastGossip
 from ...agents.opinions.rules.deffuant import Deffuant
+from ...agents.party.parts import Agents
 from ...core.array_types import Flags, Indices
-from .changing_lies import ChangingLies, find_changing_lies
-from .columns import HIGH, LOW
+from .changing_lies import ChangingLies, find_changing_lies, has_recurring_lies
+from .columns import HIGH, LOW, MEAN
 from .engine import Opinions
+from .final_wait import LEEWAY
 from .finality import Finality
 from .stretch import Stretch
 
-__all__ = ["Ending", "Endings", "Thresholds"]
+__all__ = ["Ending", "Endings", "Thresholds", "is_untried"]
 
 
 # Rounding changes even an opinion at rest. A change below this share of the tolerance counts as rest.
@@ -117,7 +121,7 @@ class Endings:
         if len(places):
             is_at_rest = self._test_rest(stretch, steps, places, has_agreed[steps, places])
             lies = self._changing_lies
-            untried_lies = None if lies is None or lies.can_try_rule else lies
+            untried_lies = lies if lies is not None and isinstance(self._rule, Agents) else None
             # such a wait is only a precaution, so it does not count in the time to consensus
             if earliest or untried_lies:
                 step_numbers = stretch.first_step + steps
@@ -155,10 +159,11 @@ class Endings:
 
         if engine.is_changing:  # the next links can bring new opinions
             is_at_rest &= has_agreed & ~has_traitors
+        elif self._rule.is_random() and is_untried(self._rule):  # only the final wait can show more
+            is_at_rest = ((moves <= self._absorbed_move) & ~has_new_quotes) | (has_agreed & ~has_traitors)
         elif self._rule.is_random():  # parties that did not move may meet others in the next step
             is_at_rest = has_agreed & ~has_traitors
-            # parties that influence each other, directly or through others, then differ by at most the tolerance
-            limit = self._tolerance / (2 * len(engine.honest))
+            limit = self._absorbed_move
             # under delays, rest must last for several steps, so a test that has passed is repeated at once
             is_due = self._is_time_to_test_contacts(stretch.first_step) | (self._steps_at_rest[runs] > 0)
             unsure = np.flatnonzero((moves <= limit) & ~has_new_quotes & ~is_at_rest & is_due)
@@ -182,6 +187,11 @@ class Endings:
             for index in np.flatnonzero(is_at_rest & has_agreed & ~has_traitors):
                 is_at_rest[index] = not self._has_jumped_in_unison(columns[index])
         return is_at_rest | is_final
+
+    @property
+    def _absorbed_move(self) -> float:
+        """If no contact moves a party further, parties that influence each other differ by at most the tolerance."""
+        return self._tolerance / (2 * len(self._engine.honest))
 
     def _mark_runs_with_news_from_traitors(self) -> Flags:
         """Mark the runs that go on because a truthful traitor has just moved, as they would if it were honest, (R,)."""
@@ -249,6 +259,66 @@ class Endings:
             if not self._first_resting_step or step != self._last_resting_step + 1:
                 self._first_resting_step = step
             self._last_resting_step = step
+
+    # The final wait -------------------------------------------------------------------------------
+
+    def mark_quiet_places(self, stretch: Stretch) -> Flags:
+        """Return for each place whether a run that was at rest has stayed so in all steps of the stretch."""
+        engine = self._engine
+        has_agreed = stretch.after[HIGH] - stretch.after[LOW] <= self._tolerance  # (steps, places)
+        had_agreed = stretch.before[HIGH] - stretch.before[LOW] <= self._tolerance
+
+        share_with_agreement = np.where(self._has_traitors[stretch.runs], _ARRIVED, 1.0)
+        quiet_moves = np.where(has_agreed, share_with_agreement, _AT_REST) * LEEWAY * self._tolerance
+        if self._rule.is_random():
+            # without a trial, a move below this limit may be chance, and gets no leeway
+            leeway = 1 if is_untried(self._rule) else LEEWAY
+            quiet_moves = np.maximum(quiet_moves, leeway * self._absorbed_move)
+
+        steps, places = np.indices(has_agreed.shape).reshape(2, -1)
+        moves = engine.measure_moves(steps, stretch.columns[places]).reshape(has_agreed.shape)
+        # the statistics also show a change that the user has made between two steps
+        shifts = np.abs(stretch.after - stretch.before)[[LOW, HIGH, MEAN]].max(axis=0)
+        is_still = np.maximum(moves, shifts) <= np.minimum(quiet_moves, self._tolerance)
+
+        has_news = ~has_agreed & engine.restless[:, stretch.columns]
+        is_quiet: Flags = (is_still & (has_agreed == had_agreed) & ~has_news).all(axis=0)
+        return is_quiet
+
+    def must_watch_lies(self, run: int) -> bool:
+        """Return whether lies keep coming back to a rule that cannot be tried on them."""
+        has_lies = bool(self._has_traitors[run]) and has_recurring_lies(self._engine.conduct)
+        return has_lies and is_untried(self._rule) and not self._engine.is_changing
+
+    def mark_places_awaiting_drift(self, stretch: Stretch, places: Indices) -> Flags:
+        """Return for each of these places whether a drifting lie has yet to reach a rule that cannot be tried."""
+        if self._changing_lies is None or not is_untried(self._rule) or self._engine.is_changing:
+            return np.zeros(len(places), dtype=np.bool_)
+        last_steps = np.full_like(places, stretch.after.shape[1] - 1)
+        return self._changing_lies.mark_threatened_runs(stretch, last_steps, places)
+
+    def is_awaiting_meetings(self, stretch: Stretch, place: int) -> bool:
+        """Return whether a random rule that cannot be tried has yet to show that no contact moves a party."""
+        engine, limit = self._engine, self._absorbed_move
+        if not (self._rule.is_random() and is_untried(self._rule)) or engine.is_changing:
+            return False
+
+        column = stretch.columns[place]
+        low, high = stretch.after[[LOW, HIGH], -1, place]
+        has_agreed = high - low <= self._tolerance
+        if has_agreed and not self._has_traitors[stretch.runs[place]]:
+            return False
+        quotes = engine.quotes[engine.runs == column]
+        if np.ptp([low, high, *quotes[~np.isnan(quotes)]]) <= limit:  # all contacts are alike
+            return False
+        if not engine.are_absorbed(np.array([column]), limit)[0]:
+            return True
+        return not has_agreed and self._is_converging_slowly(column, limit)
+
+
+def is_untried(rule: Rule) -> bool:
+    """Return whether this is a user's `Rule` that may be called only for the updates of a run."""
+    return not rule.takes_arrays and not isinstance(rule, Agents)
 
 
 def _find_share_of_move(rule: Rule) -> float:
