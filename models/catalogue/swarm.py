@@ -21,6 +21,7 @@ from numpy.typing import NDArray
 from pydantic import Field, NonNegativeFloat, PositiveFloat, model_validator
 
 from ...agents.conducts import Conduct, View, conducts
+from ...agents.conducts._each_traitor import quote_for_traitors
 from ...agents.negotiator import Negotiator
 from ...agents.swarm.behaviours import Behaviour, Scene, behaviours
 from ...agents.traitor import Traitor
@@ -348,7 +349,7 @@ class Swarm(AgreementModel[SwarmScenario]):
             turn=np.zeros(len(own)),  # the position of this listener among all, so always the first
             luck=luck,
         )
-        quotes = self.scenario.conduct.quote(view)
+        quotes = quote_for_traitors(self.scenario.conduct, self.traitors.repeat(2), view)
         velocities: Values = np.nan_to_num(quotes, nan=0.0).reshape(-1, 2)  # NaN is silence
         return velocities
 

@@ -17,6 +17,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Claims, Conduct, Joined, View
+from ...agents.conducts._crashes import only_crashes
+from ...agents.conducts._each_traitor import claim_for_traitors, quote_for_traitors
 from ...agents.conducts.crash import Crash
 from ...agents.conducts.forging import Forging
 from ...agents.conducts.misreport import Misreport
@@ -75,7 +77,9 @@ def check_lie_parameters(single: Conduct) -> None:
 
 def list_price_changing_conducts(conduct: Conduct) -> list[Conduct]:
     """Return the parts of a conduct that change the price, in the order in which they apply."""
-    distortions = [single for single in conduct.singles if not isinstance(single, (Crash, *EVIDENCE))]
+    distortions = [
+        single for single in conduct.singles if not (only_crashes(single) or isinstance(single, EVIDENCE))
+    ]
     if not distortions and any(isinstance(single, Forging) for single in conduct.singles):
         return [USUAL_LIE]
     return distortions
@@ -164,18 +168,22 @@ def choose_prices_to_tell(
         return told
 
     conduct = evidence.conduct
+    owners = speakers.repeat(len(prices))
     for distortion in list_price_changing_conducts(conduct):
         is_silent = np.isnan(told)
-        if isinstance(distortion, Misreport):  # like a seller that overstates its cost, without limit
+        # like a seller that overstates its cost, without limit
+        if isinstance(distortion, Misreport) and not distortion.quotes:
             own = told.ravel()
-            lie = distortion.claim(
-                Claims(own, own < 0, np.full_like(own, lowest_misreport), np.full_like(own, np.inf))
+            lie = claim_for_traitors(
+                distortion,
+                owners,
+                Claims(own, own < 0, np.full_like(own, lowest_misreport), np.full_like(own, np.inf)),
             )
         elif ask_agent is not None and isinstance(distortion, Agents):
             questions = zip(speakers.tolist(), listeners.tolist(), told.tolist(), strict=True)
             lie = np.array(ask_agent(questions, insight.opinions), dtype=float)
         else:
-            lie = distortion.quote(insight.build_view(speakers, listeners, told))
+            lie = quote_for_traitors(distortion, owners, insight.build_view(speakers, listeners, told))
         told = np.full(told.size, np.asarray(lie, dtype=float)).reshape(told.shape)
         if isinstance(conduct, Joined):
             told[is_silent] = np.nan

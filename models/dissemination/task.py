@@ -10,6 +10,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct
+from ...agents.conducts._crashes import only_crashes
 from ...agents.conducts.crash import Crash
 from ...agents.mechanisms import Entry, Mechanism
 from ...agents.messages.keys import Keys
@@ -208,7 +209,7 @@ class Task:
 
 def tells_lies(conduct: Conduct) -> bool:
     """Return whether a traitor with this conduct speaks for itself, instead of following the mechanism."""
-    return any(single.lies and not isinstance(single, Crash) for single in conduct.singles)
+    return any(single.lies and not only_crashes(single) for single in conduct.singles)
 
 
 def is_perfect(channel: Channel) -> bool:

@@ -427,7 +427,7 @@ class Opinions:
         np.maximum.at(self.last_steps_with_new_lie, runs, clock + steps)
 
     def _ask_for_quotes(self, view: View) -> tuple[Values, Flags]:
-        return ask_for_quotes(self._conduct, self.speakers, view)
+        return ask_for_quotes(self._conduct, self.speakers, view, self.runs)
 
     def _change_links(self) -> None:
         """Let the links of each run change, and compute their weights."""

@@ -118,7 +118,9 @@ def test_each_traitor_draws_its_own_number(source):
     assert model.mean_quotes[1] != model.mean_quotes[4]
 
 
-@pytest.mark.parametrize("model", ["dispatch", "exchange", "matching", "optimisation", "settlement"])
+@pytest.mark.parametrize(
+    "model", ["dispatch", "exchange", "matching", "optimisation", "settlement", "vectors"]
+)
 def test_quotes_of_one_call_belong_to_one_traitor(model):
     spreads = []
 
@@ -159,6 +161,28 @@ def test_each_traitor_claims_for_itself(model, joined):
     single, together = count_entries(Shading()), count_entries(ShadingTogether())
     assert len(single) == 2 * len(together) > 0
     assert sum(single) == sum(together)
+
+
+@pytest.mark.parametrize(
+    ("model", "name"),
+    [
+        ("swarm", "conduct"),
+        ("price-ledger", "conduct"),
+        ("price-ledger", "crash"),
+        ("price-ledger", "misreport"),
+    ],
+)
+def test_each_robot_and_server_is_asked_for_itself(model, name):
+    steps = []
+
+    class Watching(Conduct if name == "conduct" else conducts[name]):
+        def quote(self, view):
+            steps.append(view.step)
+            return 1.1 * view.own
+
+    settings = {"at": 9} if name == "crash" else {}
+    models[model](conduct=Watching(**settings), traitors=3, max_steps=200, rng=1).run()
+    assert steps.count(steps[-1]) == 3
 
 
 def test_honours_is_asked_once_for_each_deal_of_a_traitor():
