@@ -235,7 +235,7 @@ class Conduct(Parameters, ABC):
         # A conduct with `stands_for` is a user's class of agents, which have their own random numbers.
         if not self._is_called_for_each_traitor("quote") or hasattr(type(self), "stands_for"):
             return False
-        return not (self._has_constant_quotes() or makes_promise(type(self), "settles", "quote"))
+        return not (self._has_constant_quotes() or self.settles)
 
     def _of_traitor(self, node: int) -> Conduct:
         """Return the object that has the state of one traitor."""

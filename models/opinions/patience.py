@@ -8,7 +8,6 @@ from ...agents.conducts import Conduct
 from ...agents.party.parts import Agents
 from ...core.cautions import Caution
 from ...core.parameters import Parameters, is_of_accord, is_parameter_changed
-from ...core.promises import makes_promise
 
 __all__ = ["declare_patience_field", "list_idle_patience", "may_act_later", "may_lie_later"]
 
@@ -29,13 +28,12 @@ def declare_patience_field() -> Any:
 def may_act_later(part: Parameters, *methods: str) -> bool:
     """Return whether the user wrote one of the methods by which a part acts, and has not promised that it `settles`."""
     if Agents in type(part).__mro__ and isinstance(part, Agents):  # the first test is quicker
-        return not all(makes_promise(kind, "settles", "step", "quote") for kind in part.classes)
+        return not all(kind.settles for kind in part.classes)
 
-    kind = type(part)
-    if is_of_accord(kind) or makes_promise(kind, "settles", *methods):
-        return False
-    is_built_in = all(is_of_accord(getattr(kind, method)) for method in methods)
-    return not is_built_in or getattr(kind, "settles", None) is False
+    settles: bool | None = getattr(part, "settles", None)
+    if settles is not None:
+        return not settles
+    return not all(is_of_accord(getattr(type(part), method)) for method in methods)
 
 
 def may_lie_later(conduct: Conduct) -> bool:

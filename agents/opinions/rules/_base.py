@@ -110,7 +110,7 @@ class Rule(Parameters, ABC):
         Whether `for_one_party` needs the neighbours' opinions in ascending order.
     settles
         True if opinions that are at rest stay at rest, so that the first quiet step ends a run. Otherwise, the run of
-        your own rule waits for `patience` quiet steps. A subclass with its own `__call__` must repeat it.
+        your own rule waits for `patience` quiet steps.
     """
 
     takes_arrays: ClassVar[bool] = False

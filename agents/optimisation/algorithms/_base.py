@@ -50,7 +50,7 @@ class Algorithm(Parameters, ABC):
         Number of vectors that a party sends to each neighbour in a step.
     settles
         True if parties that are at rest stay at rest. Otherwise, a run with your own class waits for `patience` quiet
-        steps. A subclass with its own `advance` must repeat it.
+        steps.
     """
 
     vectors: ClassVar[int] = 1

@@ -28,7 +28,7 @@ class Controller(Parameters, ABC):
     ----------
     settles
         True if parties that are at rest stay at rest. Otherwise, a run with your own class waits for `patience` quiet
-        steps. A subclass with its own `advance` must repeat it.
+        steps.
     """
 
     settles: ClassVar[bool | None] = None

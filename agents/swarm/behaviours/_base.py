@@ -114,7 +114,7 @@ class Behaviour(Parameters, ABC):
         What `common` returns, as a plural noun.
     settles
         True if parties that are at rest stay at rest. Otherwise, a run with your own class waits for `patience` quiet
-        steps. A subclass with its own `velocities` must repeat it.
+        steps.
     """
 
     is_flock: ClassVar[bool] = False
