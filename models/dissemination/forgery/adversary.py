@@ -6,9 +6,10 @@ from ....agents.party.isolation import undo_side_effects
 from ..lies import Insight, Lies
 from ..post import Post
 from ..task import Task
-from .director import Announcements, Director
-from .discretion import Audition, count_supporters
-from .doubles import Cast, Part
+from .chorus import Experience
+from .director import Director
+from .discretion import Audition, Manner, count_supporters
+from .doubles import Cast
 from .forger import Forger, Messages
 
 __all__ = ["Adversary"]
@@ -30,11 +31,11 @@ class Adversary:
         self._cast = cast
         self._post = post
         self._clock = 0  # of the latest messages
-        self._announcements: Announcements = {}
-        self._discreet_parts: dict[tuple[bool, int], Part | None] = {}  # by what an audition depends on
+        self._experience = Experience(can_name_authors=len({*cast.topics}) > 1)
+        self._manners: dict[tuple[bool, int], Manner] = {}  # by what an audition depends on
         self.forgers: dict[int, Forger] = {}
         for node, quotes in lies.items():
-            director = Director(task, node, quotes.evidence, cast, self._announcements)
+            director = Director(task, node, quotes.evidence, cast, self._experience)
             self.forgers[node] = Forger(director, quotes, cast.overheard)
         self.error = ""
 
@@ -56,19 +57,17 @@ class Adversary:
         if not rehearsing:
             return
 
-        self._announcements.clear()
+        self._experience.announcements.clear()
         fields = [*vars(task.mechanism).values(), task.mechanism.__pydantic_private__]
         with undo_side_effects(self._cast.classes, fields):
             for node, forger in rehearsing.items():
-                forger.discreet_part = self._choose_discreet_part(forger)
                 inboxes = [self._post.get_inbox(node, deal) for deal in range(len(task.prices))]
-                forger.rehearse_round(insight.clock, inboxes)
+                forger.rehearse_round(insight.clock, inboxes, self._choose_manner(forger))
                 self.error = self.error or forger.error
 
-    def _choose_discreet_part(self, forger: Forger) -> Part | None:
-        """Return the part in which a liar should behave like one honest server; None if it can insist."""
+    def _choose_manner(self, forger: Forger) -> Manner:
         director = forger.director
         key = director.node in self._task.witnesses, count_supporters(director)
-        if key not in self._discreet_parts:
-            self._discreet_parts[key] = Audition(director, next(iter(forger.claims))).choose_discreet_part()
-        return self._discreet_parts[key]
+        if key not in self._manners:
+            self._manners[key] = Audition(director, next(iter(forger.claims))).choose_manner()
+        return self._manners[key]

@@ -1,35 +1,24 @@
-"""Authors: how a liar passes off a message of its own as that of another server.
+"""Authors: what a liar lacks when it speaks in the name of another server.
 
-A double's node is an `OwnNode` and its label an `OwnLabel`, so the places where its messages name their author can be
-told from other values. A bare name can be exchanged. A signature in this name becomes an imitation, and a hash that
-covers it no longer fits.
+A double on another node has all the names of that server, but not its keys, so it can only imitate a signature.
 """
 
-from collections.abc import Callable, Collection, Sequence
-from copy import copy
-from dataclasses import dataclass, field, fields, is_dataclass
+import re
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Any
 
-from ....agents.messages.keys import Keys, Signature
+import numpy as np
+
+from ....agents.messages.keys import Joint, Keys, Signature
 from ....agents.messages.mail import Mail
 
-__all__ = ["OwnLabel", "OwnNode", "TraitorKeys", "attribute_message", "has_imitated_signature"]
+__all__ = ["TraitorKeys", "collect_words", "has_imitated_signature"]
 
 _IMITATED_TAG = b"imitated"
-_ATOMS = {type(None), int, float, str, bytes, Signature}
-
-
-class OwnNode(int):
-    """The node of a double."""
-
-    __slots__ = ()
-
-
-class OwnLabel(str):
-    """The label of a double. `labels` has those of all nodes."""
-
-    __slots__ = ("labels",)
-    labels: Sequence[str]
+_ATOMS = (type(None), int, float, str, bytes, Signature, Joint)
+_WORD = re.compile(r"[0-9.]+|[A-Za-z]+")
+_LONG_WORD = re.compile(r"[0-9A-Za-z]{16,}")
 
 
 @dataclass(frozen=True, repr=False)
@@ -39,9 +28,9 @@ class TraitorKeys(Keys):
     Parameters
     ----------
     members
-        The further nodes for which these keys sign, such as the liar's own.
+        The nodes for which these keys sign. They imitate the signatures of all others.
     accepts_imitations
-        Whether they take the imitations of `attribute_message` for genuine signatures.
+        Whether they take imitations for genuine signatures.
     """
 
     members: Collection[int] = field(default=(), compare=False)
@@ -50,52 +39,64 @@ class TraitorKeys(Keys):
     def sign(self, signer: int, content: Any) -> Signature:
         if signer in self.members:
             return Keys((signer,), self.secret).sign(signer, content)
-        return super().sign(signer, content)
+        return Signature(signer, _IMITATED_TAG)
 
     def verify(self, signature: Any, content: Any) -> bool:
         return (self.accepts_imitations and _is_imitation(signature)) or super().verify(signature, content)
 
-
-def attribute_message(mail: Mail, author: int) -> Mail:
-    """Return a double's message as if it came from an author. Only for its own node, the signatures stay valid."""
-
-    def rename_author(item: Any) -> Any:
-        if isinstance(item, Signature) and isinstance(item.signer, OwnNode):
-            return Signature(author, item.tag if item.signer == author else _IMITATED_TAG)
-        if isinstance(item, OwnLabel):
-            return item.labels[author]
-        return author if isinstance(item, OwnNode) else item
-
-    data = None if mail.data is None else _map_items(rename_author, mail.data)
-    return Mail(author, mail.value, mail.topic, data)
+    def join(self, signatures: Sequence[Any], content: Any, least: int, among: int) -> Joint | None:
+        if genuine := Keys((), self.secret).join(signatures, content, least, among):
+            return genuine
+        joint = super().join(signatures, content, least, among)
+        return None if joint is None else replace(joint, tag=_IMITATED_TAG)
 
 
 def has_imitated_signature(data: Any) -> bool:
-    """Return whether the data of a message contain a signature that `attribute_message` has imitated."""
-    items: list[object] = []
-    _map_items(items.append, data)
-    return any(map(_is_imitation, items))
+    """Return whether the data of a message contain a signature that a double has imitated."""
+    return any(map(_is_imitation, _generate_items(data, {})))
+
+
+def collect_words(messages: Sequence[Mail]) -> set[object]:
+    """Return the numbers, bytes and words in some messages, apart from the signatures of `Keys`.
+
+    A text is split wherever a name can meet a price. A long run of letters and digits also counts as a whole.
+
+    >>> sorted(collect_words([Mail(0, 1.5, data=("w3:1.5", b"hash"))]), key=repr)
+    ['1.5', '3', 'w', 1.5, b'hash']
+    """
+    words: set[object] = set()
+    for mail in messages:
+        for item in _generate_items((mail.value, mail.data), {}):
+            if isinstance(item, str):
+                words.update(_WORD.findall(item), _LONG_WORD.findall(item))
+            elif not isinstance(item, Signature | Joint | None):
+                words.add(item)
+    return words
 
 
 def _is_imitation(item: object) -> bool:
-    return isinstance(item, Signature) and item.tag == _IMITATED_TAG
+    return isinstance(item, Signature | Joint) and item.tag == _IMITATED_TAG
 
 
-def _map_items(convert: Callable[[Any], Any], data: Any) -> Any:
-    """Return data in which each item of the plain containers, named tuples and data classes is converted."""
-    kind = type(data)
-    if kind in _ATOMS:
-        return convert(data)
-    if kind is dict:
-        return {convert(key): _map_items(convert, value) for key, value in data.items()}
-    if kind in (tuple, list, set, frozenset):
-        return kind(_map_items(convert, item) for item in data)
-    if isinstance(data, tuple) and hasattr(kind, "_make"):
-        return kind._make(_map_items(convert, item) for item in data)
-    if not is_dataclass(kind):
-        return convert(data)
+def _generate_items(data: Any, visited: dict[int, object]) -> Iterator[object]:
+    """Yield the plain items in containers and objects. An object that hides its state yields its text."""
+    if isinstance(data, _ATOMS):
+        yield data
+    elif id(data) not in visited:
+        visited[id(data)] = data
+        for part in _list_parts(data):
+            yield from _generate_items(part, visited)
 
-    converted = copy(data)
-    for member in fields(data):
-        object.__setattr__(converted, member.name, _map_items(convert, getattr(data, member.name)))
-    return converted
+
+def _list_parts(data: Any) -> Collection[object]:
+    if isinstance(data, tuple | list | set | frozenset):
+        return data
+    if isinstance(data, dict):
+        return [*data, *data.values()]
+    if isinstance(data, np.generic | np.ndarray):
+        return [data.tolist()]
+    if type(data).__repr__ is object.__repr__ and hasattr(data, "__dict__"):  # its text is only an address
+        return [vars(data)]
+    if hasattr(data, "__dataclass_fields__"):
+        return [getattr(data, name, None) for name in data.__dataclass_fields__]
+    return [repr(data)]

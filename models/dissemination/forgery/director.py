@@ -1,18 +1,18 @@
 """The director of a liar's doubles, which gives them their roles and starts their rehearsals."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
 
-from ..evidence import WRONG_SECRET, Evidence
+from ....core.debugging import interrupt_on_quit
+from ..evidence import Evidence
 from ..task import Task
-from .authors import OwnNode, TraitorKeys
+from .authors import TraitorKeys
+from .chorus import Chorus, Experience, Lineup
 from .doubles import Cast, Claim, Double, Part, Role, Sent
 from .rehearsal import Rehearsal
 
-__all__ = ["Announcements", "Director"]
-
-Announcements = dict[Claim, Sequence[Sent]]
-"""What lying witnesses announce in the present round. All liars share it."""
+__all__ = ["Director"]
 
 
 class Director:
@@ -22,42 +22,49 @@ class Director:
     ----------
     task, node, evidence, cast
         The task, the liar's node, the evidence of its coalition, and the source of its doubles.
-    announcements
-        Those of the accomplices that are known already.
+    experience
+        That of the run, which all liars share.
+
+    Attributes
+    ----------
+    members : list of int
+        The nodes of its coalition.
     """
 
-    def __init__(
-        self, task: Task, node: int, evidence: Evidence, cast: Cast, announcements: Announcements
-    ) -> None:
+    def __init__(self, task: Task, node: int, evidence: Evidence, cast: Cast, experience: Experience) -> None:
         self.task = task
         self.node = node
         self.topics = cast.topics
         self.forges = evidence.forges
         self.neighbours: list[int] = task.network.neighbours(node).tolist()
+        self.members = next(nodes for conduct, nodes, _ in task.coalitions if conduct is evidence.conduct)
+        self.experience = experience
         self._cast = cast
-        self._announcements = announcements
-        members = next(nodes for conduct, nodes, _ in task.coalitions if conduct is evidence.conduct)
-        self._keys = TraitorKeys(evidence.keys.owners, evidence.keys.secret, members)
+        self._keys = TraitorKeys(evidence.keys.owners, evidence.keys.secret, self.members)
 
-    def start_rehearsal_among_neighbours(self, claim: Claim) -> Rehearsal:
-        """Return a rehearsal whose doubles hear only the liar's neighbours, and check signatures as usual."""
-        witness, learner = map(self._cast.create_double, self._assign_roles(claim))
-        return Rehearsal(self.node, witness, learner, self.neighbours, is_strict=True)
+    def start_rehearsal_among_neighbours(self, claim: Claim, rounds: int = 0) -> Rehearsal:
+        """Return a rehearsal whose doubles hear only the neighbours, which have their own doubles for some rounds."""
+        return self._start_rehearsal(claim, Lineup(neighbours=self.neighbours, rounds=rounds), is_strict=True)
 
-    def start_discreet_rehearsal(self, claim: Claim, part: Part) -> Rehearsal:
-        """Return a rehearsal for a liar that plays one part. Only a learner needs an echo, to hear the price."""
-        witness, learner = map(self._cast.create_double, self._assign_roles(claim))
-        return Rehearsal(self.node, witness, learner, self._list_speakers() if part is Part.LEARNER else [])
+    def start_discreet_rehearsal(self, claim: Claim, part: Part, neighbours: Sequence[int]) -> Rehearsal:
+        """Return a rehearsal of one part with some neighbours. Only a learner needs to hear them, to learn the price."""
+        if part is Part.WITNESS:
+            return self._start_rehearsal(claim, Lineup(witnesses=neighbours, is_heard=False))
+        witnesses = sorted(self.task.witnesses.difference(neighbours))
+        return self._start_rehearsal(claim, Lineup(neighbours=neighbours, witnesses=witnesses))
 
-    def start_full_rehearsal(self, claim: Claim, clock: int) -> Rehearsal:
-        """Return a rehearsal whose doubles also hear all witnesses, and believe the imitations of their signatures."""
-        signers = [node for node in self._keys.owners if node != self.node]
-        accomplices = {node: self._ask_accomplice(claim._replace(node=node), clock) for node in signers}
-        witness = self._cast.create_double(self._assign_roles(claim)[0])
-        learner = self.create_trusting_learner(claim, self.task.witnesses)
-        return Rehearsal(
-            self.node, witness, learner, self._list_speakers(), is_strict=True, accomplices=accomplices
+    def start_rehearsal_among_accomplices(self, claim: Claim) -> Rehearsal:
+        """Return a rehearsal whose doubles hear only the lying witnesses, so that no imitation displaces their votes."""
+        return self._start_rehearsal(claim, Lineup(witnesses=self._keys.owners), is_strict=True)
+
+    def start_full_rehearsal(self, claim: Claim) -> Rehearsal:
+        """Return a rehearsal whose doubles hear all servers, and believe the imitations of their signatures."""
+        witnesses = self.task.witnesses.difference(self.neighbours)
+        strangers = set(range(self.task.network.n)).difference(self.neighbours, witnesses, [self.node])
+        lineup = Lineup(
+            neighbours=self.neighbours, witnesses=sorted(witnesses), strangers=sorted(strangers), trusts=True
         )
+        return self._start_rehearsal(claim, lineup, is_strict=True)
 
     def start_solitary_rehearsal(self, claim: Claim, *, has_false_root: bool) -> Rehearsal:
         """Return a rehearsal in which the liar is the only witness, and hears only itself.
@@ -65,52 +72,64 @@ class Director:
         The doubles then speak even if they first check a signature, an address or, with a false root, a proof.
         """
         alone = frozenset({self.node})
+        roles = [self._assign_role(claim, self.node, part) for part in Part]
         roles = [
             replace(role, witnesses=alone, is_own_neighbour=True, has_false_root=has_false_root)
-            for role in self._assign_roles(claim)
+            for role in roles
         ]
         witness, learner = map(self._cast.create_double, roles)
-        return Rehearsal(self.node, witness, learner, [self.node])
+        chorus = Chorus(self, claim, Lineup(neighbours=[self.node], rounds=0))
+        return Rehearsal(witness, learner, chorus, self.experience)
 
-    def create_trusting_learner(self, claim: Claim, witnesses: frozenset[int]) -> Double:
-        """Return a learner that believes the imitations of signatures."""
-        _, learner = self._assign_roles(claim)
-        keys = replace(self._keys, accepts_imitations=True)
-        return self._cast.create_double(replace(learner, witnesses=witnesses - {self.node}, keys=keys))
+    def create_double(self, claim: Claim, node: int, part: Part, *, trusts: bool = False) -> Double:
+        """Return a double of the server on a node. A learner that `trusts` believes the imitations of signatures."""
+        return self._cast.create_double(self._assign_role(claim, node, part, trusts=trusts))
+
+    def create_listener(self, claim: Claim, witnesses: frozenset[int]) -> Double:
+        """Return a learner on the liar's node that knows other witnesses, and believes the imitations of signatures."""
+        role = self._assign_role(claim, self.node, Part.LEARNER, trusts=True)
+        return self._cast.create_double(replace(role, witnesses=witnesses - {self.node}))
 
     def find_announcement(self, claim: Claim, clock: int, rounds: int) -> Sequence[Sent]:
         """Return the first messages of a witness that hears nothing for some rounds."""
-        witness, _ = self._assign_roles(claim)
-        return self._wait_for_first_messages(witness, clock, rounds)
+        return self._wait_for_first_messages(self._assign_role(claim, self.node, Part.WITNESS), clock, rounds)
 
     def find_forged_announcement(self, claim: Claim, clock: int, rounds: int) -> Sequence[Sent]:
-        """Return what the conduct `forging` announces with wrong keys for all witnesses, and with a false ledger."""
-        witness, _ = self._assign_roles(claim)
-        keys = replace(self._keys, owners=tuple(self.task.witnesses), secret=WRONG_SECRET)
+        """Return what the conduct `forging` announces with imitations for all witnesses, and with a false ledger."""
+        witness = self._assign_role(claim, self.node, Part.WITNESS)
+        keys = TraitorKeys(tuple(self.task.witnesses), self._keys.secret, accepts_imitations=True)
         return self._wait_for_first_messages(replace(witness, keys=keys, book=claim.book), clock, rounds)
 
-    def _list_speakers(self) -> list[int]:
-        """Return the neighbours, and then the other witnesses."""
-        return [*dict.fromkeys([*self.neighbours, *sorted(self.task.witnesses)])]
+    def ask_stranger(self, claim: Claim, node: int, clock: int, rounds: int) -> Sequence[Sent]:
+        """Return what the server on a node would announce as a witness; nothing if its code fails."""
+        announcements = self.experience.announcements
+        key = self.members[0], claim._replace(node=node), rounds
+        if key not in announcements:
+            announcements[key] = ()
+            with suppress(Exception), interrupt_on_quit():  # only a real witness may be able to announce
+                role = self._assign_role(claim, node, Part.WITNESS)
+                announcements[key] = self._wait_for_first_messages(role, clock, rounds)
+        return announcements[key]
 
-    def _ask_accomplice(self, claim: Claim, clock: int) -> Sequence[Sent]:
-        if claim not in self._announcements:
-            self._announcements[claim] = self.find_announcement(claim, clock, 1)
-        return self._announcements[claim]
+    def _start_rehearsal(self, claim: Claim, lineup: Lineup, *, is_strict: bool = False) -> Rehearsal:
+        witness, learner = (self.create_double(claim, self.node, part, trusts=lineup.trusts) for part in Part)
+        return Rehearsal(witness, learner, Chorus(self, claim, lineup), self.experience, is_strict=is_strict)
 
-    def _assign_roles(self, claim: Claim) -> tuple[Role, Role]:
-        """Return the roles of a witness of the false price, and of a server that is about to hear it."""
-        task = self.task
+    def _assign_role(self, claim: Claim, node: int, part: Part, *, trusts: bool = False) -> Role:
+        """Return the role of a witness of the false price, or of a server that is about to hear it."""
+        task, keys = self.task, self._keys
+        is_witness = part is Part.WITNESS
+        if node not in self.members:
+            keys = replace(keys, owners=(node,))
+        if trusts and not is_witness:
+            keys = replace(keys, accepts_imitations=True)
+
         book = list(task.prices)
         book[claim.deal] = claim.price
-        witness = Role(
-            claim=claim._replace(node=OwnNode(claim.node)),
-            is_witness=True,
-            witnesses=task.witnesses | {claim.node},
-            keys=self._keys,
-            book=tuple(book),
+        witnesses = task.witnesses | {node} if is_witness else task.witnesses - {node}
+        return Role(
+            claim=claim, node=node, is_witness=is_witness, witnesses=witnesses, keys=keys, book=tuple(book)
         )
-        return witness, replace(witness, is_witness=False, witnesses=task.witnesses - {claim.node})
 
     def _wait_for_first_messages(self, role: Role, clock: int, rounds: int) -> Sequence[Sent]:
         double = self._cast.create_double(role)

@@ -1,7 +1,4 @@
-"""Doubles: hidden copies of the user's code, which run on a traitor's node as if its false price were true.
-
-No double ever runs on an honest node, so it cannot sign for one, even if the user's code has its own signatures.
-"""
+"""Doubles: hidden copies of the user's code, which run as if a liar's false price were true."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -13,7 +10,18 @@ from ....agents.messages.keys import Keys
 from ....agents.messages.mail import Mail
 from ..task import Task
 
-__all__ = ["Cast", "Claim", "Double", "MechanismCast", "Part", "Role", "Sent"]
+__all__ = [
+    "Cast",
+    "Claim",
+    "Double",
+    "MechanismCast",
+    "Part",
+    "Role",
+    "Sent",
+    "Speech",
+    "select_first_of_each_topic",
+    "select_messages",
+]
 
 Sent = tuple[Sequence[int], Mail]
 """A message after its recipients."""
@@ -24,6 +32,26 @@ class Part(Enum):
 
     WITNESS = "a witness of the false price"
     LEARNER = "a server that has just heard it"
+
+
+Speech = dict[Part, Sequence[Sent]]
+"""Some messages of each part."""
+
+
+def select_messages(sent: Sequence[Sent], node: int) -> list[Mail]:
+    """Return the messages for a node. If there are none, return those for some other node."""
+    if messages := [mail for nodes, mail in sent if node in nodes]:
+        return messages
+    other = next((nodes[0] for nodes, _ in sent if nodes), None)
+    return [mail for nodes, mail in sent if other in nodes]
+
+
+def select_first_of_each_topic(messages: Sequence[Mail]) -> list[Mail]:
+    """Return the first message under each topic."""
+    first: dict[str, Mail] = {}
+    for mail in messages:
+        first.setdefault(mail.topic, mail)
+    return [*first.values()]
 
 
 class Claim(NamedTuple):
@@ -46,6 +74,8 @@ class Role:
     Attributes
     ----------
     claim : Claim
+    node : int
+        The server that it plays, which need not be the liar.
     is_witness : bool
         Whether it has observed the false price. Otherwise, it is about to hear it.
     witnesses : frozenset of int
@@ -59,6 +89,7 @@ class Role:
     """
 
     claim: Claim
+    node: int
     is_witness: bool
     witnesses: frozenset[int]
     keys: Keys
@@ -110,7 +141,7 @@ class MechanismCast:
 
     def create_double(self, role: Role) -> Double:
         """Return an entry on which the mechanism has not run yet."""
-        return _EntryDouble(self._task, role, self._listeners[role.claim.node])
+        return _EntryDouble(self._task, role, self._listeners[role.node])
 
 
 class _EntryDouble:
@@ -125,7 +156,7 @@ class _EntryDouble:
         book = role.book if role.is_witness else ()
         commitment = task.mechanism.commit(role.book) if role.has_false_root else task.commitment
         self._entry = replace(
-            task.create_entry(claim.node, claim.deal),
+            task.create_entry(role.node, claim.deal),
             price=price,
             guess=claim.price,
             witnesses=role.witnesses,

@@ -1,7 +1,7 @@
 """The one rule for lies: a liar sends what the user's code would send from its node if the false price were true.
 
-Hidden doubles run this code, as a witness of the false price and as a server that has just heard it. They work in two
-ways:
+Hidden doubles run this code, as a witness of the false price and as a server that has just heard it from the doubles
+of the other servers (`chorus.py`). They work in two ways:
 
 - For each price, they run ahead and write a script, which the liar repeats in every round. It therefore keeps its head
   start, even under a topic that honest servers reach much later.
@@ -21,6 +21,7 @@ from ....agents.messages.machine import is_value
 from ....agents.messages.mail import Mail
 from ..lies import Insight, Lies
 from .director import Director
+from .discretion import Manner
 from .doubles import Claim, Part
 from .rehearsal import Rehearsal
 from .script import Script
@@ -43,8 +44,6 @@ class Forger:
         They create its doubles, and write its scripts.
     claims : dict
         The listeners of each claim of the present round.
-    discreet_part : Part or None
-        The part in which it behaves like one honest server; None if it insists. The adversary sets this.
     messages
         Those of the present round.
     error : str
@@ -58,12 +57,12 @@ class Forger:
         self._overheard = overheard
         self.director = director
         self.writer = ScriptWriter(director)
-        self.discreet_part: Part | None = None
+        self._discreet_part: Part | None = None  # None if it insists
 
         self.claims: dict[Claim, list[int]] = {}
         self._scripts: dict[Claim, Script] = {}
         self._plain_script: Script | None = None  # it serves for all prices
-        self._has_written_script = False
+        self._first_clock: int | None = None  # of its first script
         self._rehearsals: dict[tuple[int, int], Rehearsal] = {}  # by deal and first listener
         self._has_claims = False
         self.messages: Messages = []
@@ -85,9 +84,12 @@ class Forger:
         if not self.needs_doubles:
             self.messages = self._compose_plain_messages()
 
-    def rehearse_round(self, clock: int, inboxes: Sequence[Sequence[Mail]]) -> None:
+    def rehearse_round(self, clock: int, inboxes: Sequence[Sequence[Mail]], manner: Manner) -> None:
         """Let the doubles compose the messages of this round. `inboxes` has the liar's real messages, by deal."""
-        if self.discreet_part is None and not self._has_written_script:
+        self.writer.lead = manner.part
+        self._discreet_part = manner.part if manner.is_discreet else None
+        if self._discreet_part is None and self._first_clock is None:
+            self._first_clock = clock
             self._plain_script = self.writer.write_plain_script(next(iter(self.claims)), clock)
         if self._plain_script is not None:
             self.messages = self._compose_plain_messages()
@@ -126,8 +128,10 @@ class Forger:
         self, claim: Claim, listeners: Sequence[int], clock: int, inbox: Sequence[Mail]
     ) -> Messages:
         """Return the messages that claim one price."""
+        if clock == self._first_clock:
+            self._scripts[claim] = self.writer.write_script(claim, clock)
         current = self._keep_pace(claim, listeners[0], clock, inbox)
-        if self.discreet_part is not None:
+        if self._discreet_part is not None:
             self._lies.have_changed |= (
                 clock <= self._task.first_honest_round + 1
             )  # a learner has yet to speak
@@ -161,25 +165,25 @@ class Forger:
         return current
 
     def _start_rehearsal(self, claim: Claim) -> Rehearsal:
-        if self.discreet_part is None:
-            return self.director.start_rehearsal_among_neighbours(claim)
-        return self.director.start_discreet_rehearsal(claim, self.discreet_part)
+        if self._discreet_part is None:
+            return self.director.start_rehearsal_among_neighbours(claim, self.writer.rounds_of_chorus)
+        neighbours = self.director.neighbours if self._discreet_part is Part.LEARNER else []
+        return self.director.start_discreet_rehearsal(claim, self._discreet_part, neighbours)
 
     def _may_send(self, part: Part, mail: Mail, claim: Claim) -> bool:
         """Return whether a message belongs to the lie. A double may also forward the truth, or an earlier price."""
-        if self.discreet_part is None:
+        if self._discreet_part is None:
             return _states_price(mail, claim.price)
-        if part is not self.discreet_part:
+        if part is not self._discreet_part:
             return False
         return _states_price(mail, claim.price) or not _states_price(mail, self._task.prices[claim.deal])
 
     def _find_or_write_script(self, claim: Claim, clock: int, current: Script) -> Script:
         """Return the script of a claim. Doubles that follow a changing price by themselves need none."""
         if claim not in self._scripts:
-            if self._has_written_script and current.topics.issuperset(self.director.topics):
+            if current.topics.issuperset(self.director.topics):
                 return current
             self._scripts[claim] = self.writer.write_script(claim, clock)
-            self._has_written_script = True
         return self._scripts[claim]
 
     def _guess_messages_of_unused_topics(self, script: Script, price: float) -> list[Mail]:

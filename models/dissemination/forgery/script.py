@@ -1,22 +1,25 @@
 """A script: the messages with which a liar claims one price."""
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Self
 
 from ....agents.messages.mail import Mail
-from .authors import attribute_message, has_imitated_signature
-from .doubles import Part, Sent
-from .rehearsal import Speech
+from .authors import has_imitated_signature
+from .doubles import Part, Sent, Speech, select_first_of_each_topic
 
-__all__ = ["Script"]
+__all__ = ["Script", "arrange_messages"]
 
-# a server that keeps the latest message of a neighbour gets the stronger claim
-_ORDER = Part.LEARNER, Part.WITNESS
+
+def arrange_messages(messages: Mapping[Part, Sequence[Mail]], lead: Part) -> list[Mail]:
+    """Return the messages of both parts. The `lead` opens and closes, because a server may read only one of them."""
+    leading = messages.get(lead, ())
+    others = messages.get(Part.LEARNER if lead is Part.WITNESS else Part.WITNESS, ())
+    return [*leading, *others, *select_first_of_each_topic(leading)] if others else [*leading]
 
 
 class Script:
-    """The messages of the liar on a node. It sends imitated signatures only if it `forges`.
+    """The messages of the liar on a node. It sends imitated signatures only if it `forges`. `lead` is its stronger part.
 
     Attributes
     ----------
@@ -28,8 +31,9 @@ class Script:
         Whether a message has data.
     """
 
-    def __init__(self, node: int, *, forges: bool) -> None:
+    def __init__(self, node: int, *, lead: Part, forges: bool) -> None:
         self._node = node
+        self._lead = lead
         self._forges = forges
         self._messages: dict[tuple[Part, int], list[Mail]] = {}  # by part and listener
         self._listeners: defaultdict[str, set[int]] = defaultdict(set)  # by the text of a message
@@ -39,19 +43,23 @@ class Script:
 
     def list_messages(self, listener: int) -> list[Mail]:
         """Return the messages for a listener."""
-        return [mail for part in _ORDER for mail in self._messages.get((part, listener), ())]
+        return arrange_messages({part: self._messages.get((part, listener), ()) for part in Part}, self._lead)
 
     def list_renewed_messages(self, listener: int, current: Script) -> list[Mail]:
         """Return the messages for a listener. New ones of `current` replace those of their part and topic."""
-        messages = []
-        for part in _ORDER:
+        messages = {}
+        for part in Part:
             latest = current._messages.get((part, listener), ())
             renewed = {mail.topic for mail in latest if listener not in self._listeners.get(repr(mail), ())}
-            messages += [
-                mail for mail in self._messages.get((part, listener), ()) if mail.topic not in renewed
-            ]
-            messages += [mail for mail in latest if mail.topic in renewed]
-        return messages
+            kept = [mail for mail in self._messages.get((part, listener), ()) if mail.topic not in renewed]
+            messages[part] = [*kept, *(mail for mail in latest if mail.topic in renewed)]
+        return arrange_messages(messages, self._lead)
+
+    def reserve_imitations(self, sent: Iterable[Sent]) -> None:
+        """Treat messages with imitated signatures as repeats, because they will be added at the end."""
+        for recipients, mail in sent:
+            if has_imitated_signature(mail.data):
+                self._listeners[repr(mail)].update(recipients)
 
     def add_speech(self, speech: Speech) -> None:
         """Add those messages of both doubles that are new to their listeners."""
@@ -60,10 +68,9 @@ class Script:
 
     def add_messages(self, part: Part, sent: Iterable[Sent], *, skips_repeats: bool = True) -> None:
         """Add the messages of a double."""
-        for recipients, original in sent:
-            if not self._forges and has_imitated_signature(original.data):
+        for recipients, mail in sent:
+            if not self._forges and has_imitated_signature(mail.data):
                 continue
-            mail = attribute_message(original, self._node)
             reached = self._listeners[repr(mail)]  # data need not be hashable
             for listener in recipients:
                 if listener != self._node and not (skips_repeats and listener in reached):
@@ -82,7 +89,7 @@ class Script:
 
     def replace_values(self, price: float) -> Self:
         """Return a script in which every message has this price as its value."""
-        script = type(self)(self._node, forges=self._forges)
+        script = type(self)(self._node, lead=self._lead, forges=self._forges)
         for (part, listener), messages in self._messages.items():
             sent = [((listener,), mail._replace(value=price)) for mail in messages]
             script.add_messages(part, sent, skips_repeats=False)

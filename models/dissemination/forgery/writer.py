@@ -1,14 +1,15 @@
 """The writer of a liar's scripts, which lets the doubles run ahead of the real rounds."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import partial
 
 from ....agents.messages.machine import is_value
 from ....agents.messages.mail import Mail
 from ...seeds import GlobalNumbers
 from ..rest import has_no_plan_for_later_rounds
 from .director import Director
-from .doubles import Claim, Part
-from .rehearsal import Rehearsal, Speech
+from .doubles import Claim, Part, Sent, Speech
+from .rehearsal import Rehearsal
 from .script import Script
 
 __all__ = ["ScriptWriter"]
@@ -17,18 +18,34 @@ _USUAL_ROUNDS = 2  # the witness announces the price, and then the learner passe
 
 
 class ScriptWriter:
-    """Finds out what the user's code would send from one node for a false price."""
+    """Finds out what the user's code would send from one node for a false price.
+
+    Attributes
+    ----------
+    lead : Part
+        The part whose messages open and close a script. The forger sets this.
+    rounds_of_chorus : int
+        For how many rounds the doubles need to hear those of other servers to write the script.
+    """
 
     def __init__(self, director: Director) -> None:
         self._director = director
         self._task = director.task
         self._settles = has_no_plan_for_later_rounds(self._task.mechanism)
-        self._needs_solitude = True  # whether the solitary rehearsals can add a message
         self._max_rounds = _USUAL_ROUNDS + self._task.patience
+        self._starters: list[Callable[[Claim], Rehearsal]] = [  # of the rehearsals that can add a message
+            director.start_rehearsal_among_accomplices,
+            director.start_full_rehearsal,
+            partial(director.start_solitary_rehearsal, has_false_root=False),
+            partial(director.start_solitary_rehearsal, has_false_root=True),
+        ]
+        self._has_chosen_rehearsals = False
+        self.lead = Part.WITNESS
+        self.rounds_of_chorus = 0
 
     def create_empty_script(self) -> Script:
         """Return a script without messages."""
-        return Script(self._director.node, forges=self._director.forges)
+        return Script(self._director.node, lead=self.lead, forges=self._director.forges)
 
     def write_plain_script(self, claim: Claim, clock: int) -> Script | None:
         """Return the script quickly if the user's code sends bare prices at once, under all its topics; else None."""
@@ -38,30 +55,45 @@ class ScriptWriter:
             script.add_speech(rehearsal.play_round(clock + offset, claim.price))
         if not (script.states_only(claim.price) and self._is_complete(script, [rehearsal])):
             return None
-        self._add_forgeries(script, claim, clock, _USUAL_ROUNDS)
+        script.add_messages(Part.WITNESS, self._find_forgeries(claim, clock), skips_repeats=False)
         return script
 
     def write_script(self, claim: Claim, clock: int) -> Script:
         """Return the messages that claim a price in the round `clock`."""
-        script, director = self.create_empty_script(), self._director
-        rehearsals = [director.start_full_rehearsal(claim, clock)]
-        if self._needs_solitude:
-            rehearsals.append(director.start_solitary_rehearsal(claim, has_false_root=False))
-            rehearsals.append(director.start_solitary_rehearsal(claim, has_false_root=True))
+        script = self.create_empty_script()
+        forgeries = self._find_forgeries(claim, clock)
+        script.reserve_imitations(forgeries)
 
+        rehearsals = [start(claim) for start in self._starters]
         rounds, contributors = self._play_ahead(script, rehearsals, claim.price, clock)
-        if claim.price != self._task.prices[claim.deal]:  # other false prices will behave alike
-            self._max_rounds = rounds
-            self._needs_solitude = not contributors.isdisjoint(rehearsals[1:])
+        if not self._has_chosen_rehearsals and claim.price != self._task.prices[claim.deal]:
+            self._keep_useful_rehearsals(rehearsals, contributors, rounds)
         if not script.topics:
             script.add_speech(self._find_reply_to_bare_price(claim, clock))
-        self._add_forgeries(script, claim, clock, rounds)
+        script.add_messages(Part.WITNESS, forgeries, skips_repeats=False)
 
         announcement = rehearsals[0].first_speech[Part.WITNESS]
         is_stated = any(is_value(mail.value) and mail.value == claim.price for _, mail in announcement)
         if announcement and not is_stated and self._does_witness_ignore_price(claim, clock, rounds):
             return script.replace_values(claim.price)
         return script
+
+    def _keep_useful_rehearsals(
+        self, rehearsals: Sequence[Rehearsal], contributors: set[Rehearsal], rounds: int
+    ) -> None:
+        """Limit later scripts to what the first one has needed, because other false prices will behave alike."""
+        first, full, *_ = rehearsals
+        self._has_chosen_rehearsals = True
+        self._max_rounds = rounds
+        self._starters = [
+            start
+            for start, rehearsal in zip(self._starters, rehearsals, strict=True)
+            if rehearsal is first or rehearsal in contributors
+        ]
+        if full in contributors:
+            self.rounds_of_chorus = rounds
+        if all(full.first_speech.values()) and not full.chorus.is_diverse:
+            self._director.experience.are_authors_alike = True
 
     def _play_ahead(
         self, script: Script, rehearsals: Sequence[Rehearsal], price: float, clock: int
@@ -106,10 +138,10 @@ class ScriptWriter:
         heard = [Mail(node, claim.price, topic) for node in director.neighbours for topic in director.topics]
         return director.start_rehearsal_among_neighbours(claim).play_round(clock, claim.price, heard)
 
-    def _add_forgeries(self, script: Script, claim: Claim, clock: int, rounds: int) -> None:
-        if self._director.forges:
-            forgeries = self._director.find_forged_announcement(claim, clock, rounds)
-            script.add_messages(Part.WITNESS, forgeries, skips_repeats=False)
+    def _find_forgeries(self, claim: Claim, clock: int) -> Sequence[Sent]:
+        if not self._director.forges:
+            return ()
+        return self._director.find_forged_announcement(claim, clock, self._max_rounds)
 
     def _does_witness_ignore_price(self, claim: Claim, clock: int, rounds: int) -> bool:
         """Return whether a witness announces the same for the true price, for example by reading it from the model."""

@@ -1,5 +1,6 @@
 """The doubles of a user's servers. They belong to no model, and see stand-ins of the real model and its agents."""
 
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from math import isnan
 from typing import Any, cast
@@ -8,7 +9,6 @@ from ....agents.merkle.ledger import Ledger
 from ....agents.messages.mail import Mail
 from ....agents.party.base import Party
 from ....agents.party.groups import PartyList
-from ..forgery.authors import OwnLabel
 from ..forgery.doubles import Double, Role, Sent
 from ..task import Task
 from .entries import read_ledger_price
@@ -39,7 +39,8 @@ class _ServerDouble:
     """A server that belongs to no model. Its ``__init__`` is called in its first turn."""
 
     def __init__(self, stage: ServerStage, role: Role, root: tuple[bytes, int]) -> None:
-        node, real = role.claim.node, stage.followers[role.claim.node]
+        node, real = role.node, stage.followers[role.node]
+        honest = stage.followers[role.claim.node] if real is stage.liars.get(node) else real
         self._stage = stage
         self._is_initialised = False
         self._real_model = model = cast("ServerModel", stage.model)
@@ -55,7 +56,7 @@ class _ServerDouble:
         )
 
         book = Ledger(role.book)
-        self._server = server = stage.create_agent(real._part_of_accord, node)
+        self._server = server = stage.create_agent(honest._part_of_accord, node)
         give_common_knowledge(server, role.witnesses, role.keys)
         vars(server).update(
             model=self._model,
@@ -67,8 +68,7 @@ class _ServerDouble:
             _opinion_of_accord=role.claim.price,
         )
         if not server.defines("label"):
-            label = vars(server)["label"] = OwnLabel(model.label(node))
-            label.labels = model.network.node_labels
+            vars(server)["label"] = model.label(node)
         if "data" in vars(real):
             vars(server)["data"] = self._stand_ins.copy_value(real.data)
         if role.is_own_neighbour and not server.defines("neighbours"):
@@ -84,6 +84,8 @@ class _ServerDouble:
         if price is not None:
             server._opinion_of_accord = price
         stage.effects = []
+        real_outboxes = stage.outboxes  # the real server on this node may have spoken in its `__init__`
+        stage.outboxes = outboxes = defaultdict(list)
         try:
             if not self._is_initialised:
                 self._is_initialised = True
@@ -92,8 +94,8 @@ class _ServerDouble:
             stage.call(server, type(server).step)
         finally:
             stage.effects = None
-            sent = stage.outboxes.pop(server.node, [])
-        return sent
+            stage.outboxes = real_outboxes
+        return outboxes[server.node]
 
     def _find_parties(self, nodes: Iterable[int]) -> list[Party]:
         return [self._stand_ins.find_stand_in(party) for party in self._real_model.parties_at(nodes)]
