@@ -30,7 +30,7 @@ class TraitorKeys(Keys):
     members
         The nodes for which these keys sign. They imitate the signatures of all others.
     accepts_imitations
-        Whether they take imitations for genuine signatures.
+        Whether they take all imitations for genuine signatures, and not only their own.
     """
 
     members: Collection[int] = field(default=(), compare=False)
@@ -42,7 +42,9 @@ class TraitorKeys(Keys):
         return Signature(signer, _IMITATED_TAG)
 
     def verify(self, signature: Any, content: Any) -> bool:
-        return (self.accepts_imitations and _is_imitation(signature)) or super().verify(signature, content)
+        if _is_imitation(signature):
+            return self.accepts_imitations or getattr(signature, "signer", None) in self.owners
+        return super().verify(signature, content)
 
     def join(self, signatures: Sequence[Any], content: Any, least: int, among: int) -> Joint | None:
         if genuine := Keys((), self.secret).join(signatures, content, least, among):

@@ -47,14 +47,14 @@ class Director:
         return self._start_rehearsal(claim, Lineup(neighbours=self.neighbours, rounds=rounds), is_strict=True)
 
     def start_discreet_rehearsal(self, claim: Claim, part: Part, neighbours: Sequence[int]) -> Rehearsal:
-        """Return a rehearsal of one part with some neighbours. Only a learner needs to hear them, to learn the price."""
+        """Return a rehearsal of one part with some neighbours. Only a learner needs to hear them."""
         if part is Part.WITNESS:
             return self._start_rehearsal(claim, Lineup(witnesses=neighbours, is_heard=False))
         witnesses = sorted(self.task.witnesses.difference(neighbours))
         return self._start_rehearsal(claim, Lineup(neighbours=neighbours, witnesses=witnesses))
 
     def start_rehearsal_among_accomplices(self, claim: Claim) -> Rehearsal:
-        """Return a rehearsal whose doubles hear only the lying witnesses, so that no imitation displaces their votes."""
+        """Return a rehearsal whose doubles hear only lying witnesses, so that no imitation displaces their votes."""
         return self._start_rehearsal(claim, Lineup(witnesses=self._keys.owners), is_strict=True)
 
     def start_full_rehearsal(self, claim: Claim) -> Rehearsal:

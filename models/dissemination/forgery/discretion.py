@@ -11,6 +11,7 @@ from bisect import bisect_left
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from functools import partial
+from itertools import chain
 from math import isnan, nan
 from typing import NamedTuple
 
@@ -103,15 +104,17 @@ class Audition:
 
     def _plan_manners(self, discreet: Mapping[Part, _Schedule]) -> dict[Manner, _Schedule]:
         """Return the schedule of each manner that makes a difference. The earlier ones are preferred."""
-        first = {part: _list_first_messages(schedule) for part, schedule in discreet.items()}
-        announced = {*map(repr, first[Part.WITNESS])}
-        first[Part.LEARNER] = [mail for mail in first[Part.LEARNER] if repr(mail) not in announced]
+        said: dict[Part, list[Mail]] = {part: [] for part in discreet}
+        texts = set()
+        for part, schedule in discreet.items():
+            for mail in chain.from_iterable(schedule.values()):
+                if repr(mail) not in texts:
+                    texts.add(repr(mail))
+                    said[part].append(mail)
 
         schedules: dict[Manner, _Schedule] = {}
-        for lead in Part if all(first.values()) else [Part.WITNESS]:
-            schedules[Manner(lead)] = dict.fromkeys(
-                range(2, self._rounds.stop), arrange_messages(first, lead)
-            )
+        for lead in Part if all(said.values()) else [Part.WITNESS]:
+            schedules[Manner(lead)] = dict.fromkeys(range(2, self._rounds.stop), arrange_messages(said, lead))
         for part, schedule in discreet.items():
             if schedule:
                 schedules[Manner(part, is_discreet=True)] = schedule

@@ -19,7 +19,9 @@ def arrange_messages(messages: Mapping[Part, Sequence[Mail]], lead: Part) -> lis
 
 
 class Script:
-    """The messages of the liar on a node. It sends imitated signatures only if it `forges`. `lead` is its stronger part.
+    """The messages of the liar on a node. It sends imitated signatures only if it `forges`.
+
+    The messages of the part `lead` come first and last.
 
     Attributes
     ----------
@@ -40,6 +42,10 @@ class Script:
         self.size = 0
         self.topics: set[str] = set()
         self.has_data = False
+
+    def has_part(self, part: Part) -> bool:
+        """Return whether the double of a part has added a message."""
+        return any(speaker is part for speaker, _ in self._messages)
 
     def list_messages(self, listener: int) -> list[Mail]:
         """Return the messages for a listener."""

@@ -92,7 +92,7 @@ class ScriptWriter:
         ]
         if full in contributors:
             self.rounds_of_chorus = rounds
-        if all(full.first_speech.values()) and not full.chorus.is_diverse:
+        if full.first_speech[Part.WITNESS] and not full.chorus.is_diverse:
             self._director.experience.are_authors_alike = True
 
     def _play_ahead(
@@ -103,8 +103,10 @@ class ScriptWriter:
         Return the number of rounds that were needed, and the rehearsals that have added a message.
         """
         needed, contributors = _USUAL_ROUNDS, set()
+        is_encore = False
         for count in range(1, self._max_rounds + 1):
             progress = self._measure_progress(script, rehearsals)
+            earlier_size = script.size
             for rehearsal in rehearsals:
                 size = script.size
                 script.add_speech(rehearsal.play_round(clock + count - 1, price))
@@ -112,11 +114,23 @@ class ScriptWriter:
                     contributors.add(rehearsal)
             if self._measure_progress(script, rehearsals) > progress:
                 needed = max(needed, count)
+            if is_encore:
+                return (count if script.size > earlier_size else needed), contributors
 
             is_at_rest = self._settles and all(rehearsal.is_silent for rehearsal in rehearsals)
             if count >= _USUAL_ROUNDS and (is_at_rest or self._is_complete(script, rehearsals)):
-                break
+                is_encore = self._do_learners_name_themselves(script, rehearsals)
+                if not is_encore:
+                    break
         return needed, contributors
+
+    def _do_learners_name_themselves(self, script: Script, rehearsals: Sequence[Rehearsal]) -> bool:
+        """Return whether other learners may have said something that the liar can forward in one more round."""
+        if not script.has_part(Part.LEARNER):
+            return False
+        for rehearsal in rehearsals:
+            rehearsal.hear_chorus()
+        return any(rehearsal.chorus.is_diverse for rehearsal in rehearsals)
 
     def _measure_progress(self, script: Script, rehearsals: Sequence[Rehearsal]) -> int:
         """Count the topics of a script, and the parts that have spoken."""

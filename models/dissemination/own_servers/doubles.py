@@ -26,19 +26,22 @@ class ServerCast:
     def __init__(self, task: Task, stage: ServerStage) -> None:
         self._stage = stage
         self._root = Ledger(task.prices).root
+        self._book = task.prices, Ledger(task.prices)  # of the latest double; the next one often has the same
         self.classes = [*dict.fromkeys(map(type, stage.followers.values()))]
         self.topics = list_server_topics(task.mechanism)
         self.overheard: dict[str, object] = {}
 
     def create_double(self, role: Role) -> Double:
         """Return a server whose code has not run yet."""
-        return _ServerDouble(self._stage, role, self._root)
+        if self._book[0] != role.book:
+            self._book = role.book, Ledger(role.book)
+        return _ServerDouble(self._stage, role, self._root, self._book[1])
 
 
 class _ServerDouble:
     """A server that belongs to no model. Its ``__init__`` is called in its first turn."""
 
-    def __init__(self, stage: ServerStage, role: Role, root: tuple[bytes, int]) -> None:
+    def __init__(self, stage: ServerStage, role: Role, root: tuple[bytes, int], book: Ledger) -> None:
         node, real = role.node, stage.followers[role.node]
         honest = stage.followers[role.claim.node] if real is stage.liars.get(node) else real
         self._stage = stage
@@ -55,7 +58,6 @@ class _ServerDouble:
             seed=model.seed,
         )
 
-        book = Ledger(role.book)
         self._server = server = stage.create_agent(honest._part_of_accord, node)
         give_common_knowledge(server, role.witnesses, role.keys)
         vars(server).update(
