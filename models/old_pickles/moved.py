@@ -22,6 +22,8 @@ MOVED = {
     **{f"mesa_model.society_{name}": f"society.{name}" for name in ("channel", "run", "scenario", "state")},
     # up to 0.14.0
     "opinions.padding": "opinions.neighbour_table",
+    # up to 0.15.0
+    "dissemination.forgery.authors": "old_pickles.doubles",
 }
 """Today's module for each former one. Both paths omit the leading ``accord.models``."""
 

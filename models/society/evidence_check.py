@@ -14,7 +14,7 @@ from ...agents.messages.keys import Keys, Signature
 from ...agents.messages.mail import Mail
 from ...core.parameters import is_of_accord
 from ..dissemination.evidence import WRONG_SECRET
-from ..dissemination.forgery.authors import has_imitated_signature
+from ..dissemination.forgery.signatures import has_imitated_signature
 from ..dissemination.task import Task
 
 __all__ = ["EvidenceCheck", "EvidenceFinding"]

@@ -31,17 +31,22 @@ class Adversary:
         self._cast = cast
         self._post = post
         self._clock = 0  # of the latest messages
-        self._experience = Experience(can_name_authors=len({*cast.topics}) > 1)
+        self._create_forgers(lies)
+        self.error = ""
+
+    def _create_forgers(self, lies: Mapping[int, Lies]) -> None:
+        self._experience = Experience(can_name_authors=len({*self._cast.topics}) > 1)
         self._manners: dict[tuple[bool, int], Manner] = {}  # by what an audition depends on
         self.forgers: dict[int, Forger] = {}
         for node, quotes in lies.items():
-            director = Director(task, node, quotes.evidence, cast, self._experience)
-            self.forgers[node] = Forger(director, quotes, cast.overheard)
-        self.error = ""
+            director = Director(self._task, node, quotes.evidence, self._cast, self._experience)
+            self.forgers[node] = Forger(director, quotes, self._cast.overheard)
 
     def compose_messages(self, node: int, insight: Insight) -> Messages:
         """Return the messages of a liar in this round. The first call of a round composes those of all liars."""
         if self._clock < insight.clock:
+            if not hasattr(self, "_experience"):  # a pickle of 0.15.0 has forgers of another kind
+                self._create_forgers({liar: forger._lies for liar, forger in self.forgers.items()})
             self._clock = insight.clock
             self._play_round(insight)
         return self.forgers[node].messages

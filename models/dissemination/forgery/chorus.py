@@ -4,8 +4,8 @@ Each is played by doubles on its own node, so its messages name their author in 
 long as messages cannot name anybody, the chorus only repeats those of the liar, which is much faster.
 
 A signature that the user's code computes without `Keys` would be valid, so it must not leave the double of an honest
-server. It is known as a word that the liar does not say itself, and that nobody says if the price is true. The chorus
-then passes on the message for the true price with the false value, as a liar could do after overhearing it.
+server. It is known as a word that is new to the liar, and that this server does not say if the price is true. The
+chorus then passes on the message for the true price with the false value, as a liar could do after overhearing it.
 """
 
 from collections.abc import Mapping, Sequence
@@ -17,8 +17,8 @@ from typing import NamedTuple
 
 from ....agents.messages.mail import Mail
 from ....core.debugging import interrupt_on_quit
-from .authors import collect_words
 from .doubles import Claim, Double, Part, Sent, Speech, select_first_of_each_topic, select_messages
+from .signatures import collect_words
 lazy from .director import Director
 
 __all__ = ["Chorus", "Experience", "Lineup", "Voices", "sort_by_sender"]
@@ -37,15 +37,15 @@ class Experience:
         Whether the user's code has several topics, or has attached data to a message.
     are_authors_alike : bool
         Whether the doubles of all servers have sent the same messages in a full rehearsal.
-    public_words : set
-        The words that servers say if the price is true.
+    public_words : dict
+        The words that the server on each node says if the price is true.
     announcements : dict
         What strangers say in the present round, by coalition, claim and round of the rehearsal.
     """
 
     can_name_authors: bool
     are_authors_alike: bool = False
-    public_words: set[object] = field(default_factory=set)
+    public_words: dict[int, set[object]] = field(default_factory=dict)
     announcements: dict[tuple[int, Claim, int], Sequence[Sent]] = field(default_factory=dict)
 
 
@@ -107,7 +107,7 @@ class Chorus:
         self._rounds_of_doubles = 0
         self._speech: Speech = {}
         self._announcing_clock: int | None = None  # when the liar's witness first speaks
-        self._own_words: set[object] = set()
+        self._known_words: set[object] = set()  # which the liar has said or heard
         self._true_chorus: Chorus | None = None
         self._true_voices: Voices = {}
         self.echo: list[Mail] = []
@@ -166,27 +166,38 @@ class Chorus:
 
     def _withhold_signatures(self, voices: Voices, own: Mapping[Part, list[Mail]]) -> None:
         """Replace the messages of honest authors that only they could make for the false price."""
-        director = self._director
         for messages in own.values():
-            self._own_words |= collect_words(messages)
+            self._known_words |= collect_words(messages)
 
-        public_words = director.experience.public_words
-        for seat, messages in voices.items():
-            if seat[0] in director.members:
-                continue
-            unknown = collect_words(messages) - self._own_words - public_words
-            if not unknown:
-                continue
-            true_messages = self._hear_true_price().get(seat, [])
-            secrets = unknown - public_words
+        heard: set[object] = set()
+        for (node, part), messages in voices.items():
+            new_words = collect_words(messages) - self._known_words
+            secrets = self._select_secrets(node, new_words)
+            heard |= new_words - secrets
             if secrets:
-                price, true_text = self._rounds[-1].price, repr(director.task.prices[self._claim.deal])
                 kept = [mail for mail in messages if secrets.isdisjoint(collect_words([mail]))]
-                replayed = [mail for mail in true_messages if true_text not in repr(mail.data)]
-                voices[seat] = [*kept, *(mail._replace(value=price) for mail in replayed)]
+                voices[node, part] = [*kept, *self._replay_true_messages(node, part)]
+        self._known_words |= heard
 
-    def _hear_true_price(self) -> Voices:
-        """Return what the others would say in this round if the price were true, and note their words."""
+    def _select_secrets(self, node: int, words: set[object]) -> set[object]:
+        """Return the words of an honest server that it does not say if the price is true."""
+        if node in self._director.members:
+            return set()
+        public_words = self._director.experience.public_words.setdefault(node, set())
+        if not words <= public_words:
+            self._play_true_price()
+        return words - public_words
+
+    def _replay_true_messages(self, node: int, part: Part) -> list[Mail]:
+        """Return a server's messages for the true price with the false value, unless their data tell the truth."""
+        true_text = repr(self._director.task.prices[self._claim.deal])
+        messages = [
+            mail for mail in self._true_voices.get((node, part), ()) if true_text not in repr(mail.data)
+        ]
+        return [mail._replace(value=self._rounds[-1].price) for mail in messages]
+
+    def _play_true_price(self) -> None:
+        """Let a second chorus play the rounds up to this one with the true price, and note its words."""
         director, claim = self._director, self._claim._replace(book=self._director.task.prices)
         if self._true_chorus is None:
             lineup = replace(self._lineup, witnesses=[*self._lineup.witnesses, claim.node])
@@ -196,11 +207,10 @@ class Chorus:
         for missed in self._rounds[len(chorus._rounds) :]:
             chorus._rounds.append(_Round(missed.clock, claim.price, chorus.echo, {}))
             self._true_voices = chorus._hear_doubles(missed.clock == self._announcing_clock)
-            messages = [mail for voice in self._true_voices.values() for mail in voice]
-            director.experience.public_words |= collect_words(messages)
+            for (node, _), messages in self._true_voices.items():
+                director.experience.public_words.setdefault(node, set()).update(collect_words(messages))
             if self._lineup.is_heard:
-                chorus.echo = messages
-        return self._true_voices
+                chorus.echo = [mail for messages in self._true_voices.values() for mail in messages]
 
 
 def sort_by_sender(messages: Sequence[Mail]) -> list[Mail]:

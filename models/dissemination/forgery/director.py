@@ -7,10 +7,10 @@ from dataclasses import replace
 from ....core.debugging import interrupt_on_quit
 from ..evidence import Evidence
 from ..task import Task
-from .authors import TraitorKeys
 from .chorus import Chorus, Experience, Lineup
 from .doubles import Cast, Claim, Double, Part, Role, Sent
 from .rehearsal import Rehearsal
+from .signatures import TraitorKeys
 
 __all__ = ["Director"]
 

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Self
 
 from ....agents.messages.mail import Mail
-from .authors import has_imitated_signature
 from .doubles import Part, Sent, Speech, select_first_of_each_topic
+from .signatures import has_imitated_signature
 
 __all__ = ["Script", "arrange_messages"]
 

@@ -23,17 +23,18 @@ __all__ = ["ServerCast"]
 class ServerCast:
     """The source of the doubles on a stage."""
 
+    _book: tuple[tuple[float, ...], Ledger] | None = None  # of the latest double; the next often has the same
+
     def __init__(self, task: Task, stage: ServerStage) -> None:
         self._stage = stage
         self._root = Ledger(task.prices).root
-        self._book = task.prices, Ledger(task.prices)  # of the latest double; the next one often has the same
         self.classes = [*dict.fromkeys(map(type, stage.followers.values()))]
         self.topics = list_server_topics(task.mechanism)
         self.overheard: dict[str, object] = {}
 
     def create_double(self, role: Role) -> Double:
         """Return a server whose code has not run yet."""
-        if self._book[0] != role.book:
+        if self._book is None or self._book[0] != role.book:
             self._book = role.book, Ledger(role.book)
         return _ServerDouble(self._stage, role, self._root, self._book[1])
 

@@ -195,6 +195,7 @@ SEALS = {
     "text": sign_at_home,
     "short text": lambda node, price: sign_at_home(node, price)[:6],
     "within text": lambda node, price: f"w{node}:{price}:{sign_at_home(node, price)}",
+    "small number": lambda node, price: int(sign_at_home(node, price), 16) % 97,
     "bytes": lambda node, price: bytes.fromhex(sign_at_home(node, price)),
     "number": lambda node, price: int(sign_at_home(node, price), 16),
 }

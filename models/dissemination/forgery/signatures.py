@@ -1,4 +1,4 @@
-"""Authors: what a liar lacks when it speaks in the name of another server.
+"""Signatures: what a liar lacks when it speaks in the name of another server.
 
 A double on another node has all the names of that server, but not its keys, so it can only imitate a signature.
 """
@@ -17,8 +17,7 @@ __all__ = ["TraitorKeys", "collect_words", "has_imitated_signature"]
 
 _IMITATED_TAG = b"imitated"
 _ATOMS = (type(None), int, float, str, bytes, Signature, Joint)
-_WORD = re.compile(r"[0-9.]+|[A-Za-z]+")
-_LONG_WORD = re.compile(r"[0-9A-Za-z]{16,}")
+_WORD = re.compile(r"[^\W_]+")
 
 
 @dataclass(frozen=True, repr=False)
@@ -61,16 +60,16 @@ def has_imitated_signature(data: Any) -> bool:
 def collect_words(messages: Sequence[Mail]) -> set[object]:
     """Return the numbers, bytes and words in some messages, apart from the signatures of `Keys`.
 
-    A text is split wherever a name can meet a price. A long run of letters and digits also counts as a whole.
+    A text counts word by word, because it can join a name and a price.
 
     >>> sorted(collect_words([Mail(0, 1.5, data=("w3:1.5", b"hash"))]), key=repr)
-    ['1.5', '3', 'w', 1.5, b'hash']
+    ['1', '5', 'w3', 1.5, b'hash']
     """
     words: set[object] = set()
     for mail in messages:
         for item in _generate_items((mail.value, mail.data), {}):
             if isinstance(item, str):
-                words.update(_WORD.findall(item), _LONG_WORD.findall(item))
+                words.update(_WORD.findall(item))
             elif not isinstance(item, Signature | Joint | None):
                 words.add(item)
     return words
