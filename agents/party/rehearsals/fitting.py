@@ -37,7 +37,20 @@ class Fitting(Puppet):
     def _fit_effect(self, effect: Send) -> list[Send]:
         """Give each recipient the data that is meant for it."""
         fitted = {to: self._fit_message(effect.message, effect.message, to) for to in effect.to}
-        return [Send(tuple(to), message) for message, to in groupby(effect.to, fitted.__getitem__)]
+        sends = [Send(tuple(to), message) for message, to in groupby(effect.to, fitted.__getitem__)]
+        for to in effect.to:
+            reports = self._invent_reports_of_others(effect.message, to)
+            sends += [Send((to,), report) for report in reports if report != fitted[to]]
+        return sends
+
+    def _invent_reports_of_others(self, message: Message, recipient: int) -> list[Said]:
+        """Return a message that the conduct invents at the start, in the names of the parties that it could forward."""
+        if not isinstance(message, Said) or message.data is not None:
+            return []
+        occasion = self._find_occasion(message, self.seat.node, recipient)
+        if occasion is None or occasion.step:
+            return []
+        return self._rehearsals.list_reports_of_others(message, occasion, self.role.coalition)
 
     def _fit_message(self, message: Any, envelope: Message, hop: int) -> Any:
         """Return a message, or a packet with a message, whose data fits its value."""

@@ -143,6 +143,20 @@ class Unanimous(Rehearsal):
                 self._inboxes[recipient, arrival].append(_address_mail(node, message))
         return lines
 
+    def list_forwarded_messages(self, node: int, recipient: int) -> list[Said]:
+        """Return the messages with data that a party has passed on unchanged, and had not sent before it heard them."""
+        heard: set[Said] = set()
+        own: set[Said] = set()
+        forwarded = []
+        for step, lines in enumerate(self.scripts[node]):
+            heard.update(Said(*mail[1:]) for mail in self._inboxes.get((node, step), ()))
+            for recipients, message in lines:
+                if message not in heard:
+                    own.add(message)
+                elif message not in own and message.data is not None and recipient in recipients:
+                    forwarded.append(message)
+        return [*dict.fromkeys(forwarded)]
+
 
 class Mirrored(Rehearsal):
     """The real run with two values exchanged. It has the same conflicts, delays and losses.

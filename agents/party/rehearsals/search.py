@@ -4,11 +4,13 @@ from collections.abc import Iterable, Iterator
 from math import isclose
 from typing import Any, NamedTuple
 
+from ...messages.keys import Joint, Signature
 from ...messages.machine import Value
 from ..acting import Said
 from ..stage import Stage
 from ..transcript import Transcript
 from .rehearsal import Mirrored, Rehearsal, Script, Unanimous, Variant
+from .signatures import list_pieces
 
 __all__ = ["Match", "Occasion", "Rehearsals"]
 
@@ -88,6 +90,27 @@ class Rehearsals:
                 return matches
         return []
 
+    def list_reports_of_others(
+        self, wanted: Said, occasion: Occasion, coalition: tuple[int, ...]
+    ) -> list[Said]:
+        """Return what the author would forward with the wanted value and topic, unless it needs an honest signature.
+
+        A piece of data that parties also send for another value is a name, and not a signature.
+        """
+        rehearsal = self._get_rehearsal(wanted.value, Variant(), occasion)
+        forwarded = rehearsal.list_forwarded_messages(occasion.author, occasion.recipient)
+        reports = [said for said in forwarded if (said.value, said.topic) == (wanted.value, wanted.topic)]
+        if not reports:
+            return []
+
+        other = self._get_rehearsal(int(not wanted.value), Variant(), occasion)
+        lines = [line for script in other.scripts for step in script for line in step]
+        pieces = {piece for line in lines for piece in list_pieces(line.message.data)}
+        names = tuple(piece for piece in pieces if not isinstance(piece, Signature | Joint))
+        return [
+            said for said in reports if rehearsal.spoil_signatures(said.data, coalition, names) == said.data
+        ]
+
     def _list_sources(
         self, wanted: Said, variant: Variant, occasion: Occasion
     ) -> Iterator[tuple[Rehearsal, Script]]:
@@ -115,7 +138,7 @@ class Rehearsals:
             rehearsal, script, range(min(first, 2 * self._window)), wanted, occasion
         )
 
-    def _get_rehearsal(self, value: Value, variant: Variant, occasion: Occasion) -> Rehearsal:
+    def _get_rehearsal(self, value: Value, variant: Variant, occasion: Occasion) -> Unanimous:
         """Return a unanimous rehearsal that has all steps in which to search."""
         if (value, variant) not in self._unanimous:
             self._unanimous[value, variant] = Unanimous(self._stage, value, variant, self._pace)

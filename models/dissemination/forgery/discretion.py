@@ -107,7 +107,8 @@ class Audition:
         said: dict[Part, list[Mail]] = {part: [] for part in discreet}
         texts = set()
         for part, schedule in discreet.items():
-            for mail in chain.from_iterable(schedule.values()):
+            stated = [mail for mail in chain(*schedule.values()) if mail.value == self._claim.price]
+            for mail in [*_list_first_messages(schedule), *stated]:
                 if repr(mail) not in texts:
                     texts.add(repr(mail))
                     said[part].append(mail)

@@ -421,3 +421,57 @@ def test_a_false_claim_to_be_a_witness_hides_no_echo(quorum, reader):
         settings = TORUS | {"traitors": 4, "placement": "spare-witnesses"}
         built_in = run(f"quorum(size={quorum})", seed, **settings)
         assert list_entries(run(Echoing, seed, **settings)) == list_entries(built_in)
+
+
+# The model generals -----------------------------------------------------------------------------
+
+
+class Poll(accord.General):
+    """Floods the input of each party, and decides for the majority."""
+
+    fixed_steps = False
+
+    def __init__(self, model):
+        super().__init__(model)
+        self.reports, self.age = {}, 0
+
+    def step(self):
+        self.age += 1
+        own = [(self.opinion, *self.address())] if self.age == 1 else []
+        for value, topic, data in own + [mail[1:] for mail in self.inbox]:
+            if (topic, data) not in self.reports and self.checks(value, data):
+                self.reports[topic, data] = value
+                self.say(value, topic, data)
+        if self.age == 4:
+            self.decide(int(2 * sum(self.reports.values()) > len(self.reports)))
+
+    def checks(self, value, data):
+        return True
+
+
+POLLS = {
+    "topic": vary(
+        Poll, topics=[f"w{node}" for node in range(7)], address=lambda self: (f"w{self.node}", None)
+    ),
+    "node": vary(Poll, address=lambda self: ("", self.node)),
+    "unique_id": vary(Poll, address=lambda self: ("", self.unique_id)),
+    "text": vary(Poll, address=lambda self: ("", ("report", (f"w{self.label}",)))),
+    "signed": vary(
+        Poll,
+        address=lambda self: ("", self.keys.sign(self.node, self.opinion)),
+        checks=lambda self, value, data: self.keys.verify(data, value),
+    ),
+    "signed at home": vary(
+        Poll,
+        address=lambda self: ("", (self.node, sign_at_home(self.node, self.opinion))),
+        checks=lambda self, value, data: data is not None and data[1] == sign_at_home(data[0], value),
+    ),
+}
+
+
+@pytest.mark.parametrize("poll", POLLS)
+def test_a_forging_general_speaks_in_all_names_that_need_no_signature(poll):
+    settings = {"network": "complete(n=7)", "traitors": 1, "placement": "last", "initial": "bits(p=0)"}
+    model = accord.models.Generals(protocol=POLLS[poll], conduct="forging", **settings, rng=1).run()
+    decisions = [model.party(node).decision for node in range(6)]
+    assert decisions == ([0] * 6 if "signed" in poll else [0, 0, 0, 1, 1, 1])
