@@ -119,7 +119,8 @@ class Director:
         """Return the role of a witness of the false price, or of a server that is about to hear it."""
         task, keys = self.task, self._keys
         is_witness = part is Part.WITNESS
-        if node not in self.members:
+        is_impostor = node not in self.members
+        if is_impostor:
             keys = replace(keys, owners=(node,))
         if trusts and not is_witness:
             keys = replace(keys, accepts_imitations=True)
@@ -128,7 +129,13 @@ class Director:
         book[claim.deal] = claim.price
         witnesses = task.witnesses | {node} if is_witness else task.witnesses - {node}
         return Role(
-            claim=claim, node=node, is_witness=is_witness, witnesses=witnesses, keys=keys, book=tuple(book)
+            claim=claim,
+            node=node,
+            is_witness=is_witness,
+            witnesses=witnesses,
+            keys=keys,
+            book=tuple(book),
+            is_impostor=is_impostor,
         )
 
     def _wait_for_first_messages(self, role: Role, clock: int, rounds: int) -> Sequence[Sent]:

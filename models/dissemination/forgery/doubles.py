@@ -82,6 +82,8 @@ class Role:
     keys : Keys
     book : tuple of float
         The prices from which a witness takes its proofs.
+    is_impostor : bool
+        Whether its node is outside the liar's coalition, so that it must not draw that server's random numbers.
     is_own_neighbour : bool
         Whether it counts itself among its neighbours, so that it also addresses a message to itself.
     has_false_root : bool
@@ -94,6 +96,7 @@ class Role:
     witnesses: frozenset[int]
     keys: Keys
     book: tuple[float, ...]
+    is_impostor: bool
     is_own_neighbour: bool = False
     has_false_root: bool = False
 

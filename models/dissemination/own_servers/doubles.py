@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from math import isnan
 from typing import Any, cast
 
@@ -18,6 +19,8 @@ from .stand_ins import StandIns
 lazy from ....agents.party.model_types import ServerModel
 
 __all__ = ["ServerCast"]
+
+_OTHER_SEED = 2**64  # added to the number of the run's seed
 
 
 class ServerCast:
@@ -56,7 +59,9 @@ class _ServerDouble:
             neighbours=model.neighbours,
             parties_at=self._find_parties,
             ledger=self._read_ledger,
-            seed=model.seed,
+            seed=replace(model.seed, number=model.seed.number + _OTHER_SEED)
+            if role.is_impostor
+            else model.seed,
         )
 
         self._server = server = stage.create_agent(honest._part_of_accord, node)

@@ -80,7 +80,6 @@ SPELLINGS = {
     "label": name_in_data(lambda self, _: self.label.upper()),
     "nested": name_in_data(lambda self, _: ("report", (1, (f"w{self.unique_id}",)))),
     "hash": name_in_data(lambda self, _: digest(self.node)),
-    "random": name_in_data(lambda self, _: self.random.getrandbits(60) if not self.reports else self.first),
     "with checksum": name_in_data(
         lambda self, price: (self.unique_id, digest(price)),
         identify=lambda self, _, data: data[0],
@@ -101,7 +100,6 @@ SPELLINGS = {
         Flood, topics=[f"w{node}" for node in range(16)], address=lambda self, _: (f"w{self.node}", "report")
     ),
 }
-SPELLINGS["random"].first = property(lambda self: next(iter(self.reports))[1])
 
 
 @pytest.mark.parametrize("spelling", SPELLINGS)
@@ -257,6 +255,30 @@ def test_a_certificate_needs_the_keys_of_its_signers(kind, conduct):
     assert measure_false_share(kind, **COMMITTEE, conduct=conduct) == 0
     with_signers = COMMITTEE | {"traitors": 4, "placement": "given(nodes=[0, 1, 2, 8])"}
     assert measure_false_share(kind, **with_signers, conduct=conduct) == 1
+
+
+def test_a_liar_cannot_foresee_the_random_numbers_of_a_listener():
+    class Challenger(accord.Server):
+        """Believes the first answer to its challenge. In a tie, the witnesses have the lower numbers."""
+
+        topics = ("challenge", "answer")
+
+        def __init__(self, model):
+            super().__init__(model)
+            self.nonce = self.random.getrandbits(60)
+
+        def step(self):
+            if self.is_witness:
+                self.decide(self.opinion)
+            for sender, price, topic, nonce in self.inbox:
+                if topic == "answer" and nonce == self.nonce and self.decision is None:
+                    self.decide(price)
+                elif topic == "challenge" and self.is_witness:
+                    self.send(sender, self.decision, "answer", nonce)
+            if self.decision is None:
+                self.say(0, "challenge", self.nonce)
+
+    assert measure_false_share(Challenger, **COMMITTEE) == 0
 
 
 def test_a_double_takes_no_message_from_the_real_server_on_its_node():
