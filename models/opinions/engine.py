@@ -196,12 +196,18 @@ class Opinions:
                 odds,
                 transit=self.transit,
                 delays=replaced.delays,
+                joined=self.is_joined,
             )
 
     @property
     def now(self) -> Values:
         """The current opinions, (n, R), as a writable view."""
         return self._layout.by_run(self._state)
+
+    @property
+    def conduct(self) -> Conduct:
+        """The conduct of the traitors."""
+        return self._conduct
 
     @property
     def present(self) -> Setting:
@@ -513,8 +519,8 @@ class Opinions:
         return self._layout.by_run(self._state - self._before)
 
     def predict_changes(self) -> Values | None:
-        """Return the changes in the next step if no lie changes, (n, R); None if the rule needs random numbers."""
-        if self._rule.is_random():
+        """Return the changes in the next step if no lie changes, (n, R); None if the rule cannot be tried."""
+        if self._rule.is_random() or not self._rule.takes_arrays:
             return None
         said = self._list_said_opinions().copy()
         (true,) = np.nonzero(self.faults.mark_true_quotes(self._replaced))

@@ -327,6 +327,9 @@ def test_an_interrupted_run_can_be_continued_by_steps(monkeypatch: pytest.Monkey
 class Exploding(Rule):
     """Let an opinion grow slowly up to 500, and then so fast that it overflows in four steps."""
 
+    takes_arrays = True
+    settles = True
+
     def __call__(self, own: Any, heard: Any, weights: Any) -> Any:
         return own * np.where(own < 500, 1.1, 1e99) + (own - own)  # infinity becomes NaN
 
@@ -352,8 +355,8 @@ def test_a_subclass_of_a_conduct_is_asked_in_each_step_and_never_after_the_end(n
 
     scenario = Averaging.Scenario(network="ring(n=7)", traitors=1, conduct=Watched())
     records = Averaging.run_many(scenario, [Seed(1, 0), Seed(1, 1)], ())
-    last_step = max(record.run["steps"] for record in records)
-    assert asked == list(range(1, last_step + 1))
+    last_steps = [record.run["steps"] + scenario.patience - 1 for record in records]
+    assert asked == [step for last_step in last_steps for step in range(1, last_step + 1)]
 
 
 def test_stated_opinions_show_each_step_of_a_drift() -> None:
