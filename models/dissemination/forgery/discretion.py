@@ -114,7 +114,7 @@ class Audition:
                     said[part].append(mail)
 
         schedules: dict[Manner, _Schedule] = {}
-        for lead in Part if all(said.values()) else [Part.WITNESS]:
+        for lead in [*Part] if all(said.values()) else [Part.WITNESS]:
             schedules[Manner(lead)] = dict.fromkeys(range(2, self._rounds.stop), arrange_messages(said, lead))
         for part, schedule in discreet.items():
             if schedule:

@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
 from math import isnan
 from typing import Any, cast
 
@@ -10,6 +9,7 @@ from ....agents.merkle.ledger import Ledger
 from ....agents.messages.mail import Mail
 from ....agents.party.base import Party
 from ....agents.party.groups import PartyList
+from ...seeds import Seed
 from ..forgery.doubles import Double, Role, Sent
 from ..task import Task
 from .entries import read_ledger_price
@@ -53,15 +53,14 @@ class _ServerDouble:
         self._real_model = model = cast("ServerModel", stage.model)
         self._stand_ins = StandIns(model)
         self._model = self._stand_ins.find_stand_in(model)
+        seed = Seed(model.seed.number + _OTHER_SEED, model.seed.replicate) if role.is_impostor else model.seed
         # copies of what these methods read would take time in proportion to the size of the network
         vars(self._model).update(
             audience=model.audience,
             neighbours=model.neighbours,
             parties_at=self._find_parties,
             ledger=self._read_ledger,
-            seed=replace(model.seed, number=model.seed.number + _OTHER_SEED)
-            if role.is_impostor
-            else model.seed,
+            seed=seed,
         )
 
         self._server = server = stage.create_agent(honest._part_of_accord, node)
@@ -93,7 +92,7 @@ class _ServerDouble:
             server._opinion_of_accord = price
         stage.effects = []
         real_outboxes = stage.outboxes  # the real server on this node may have spoken in its `__init__`
-        stage.outboxes = outboxes = defaultdict(list)
+        stage.outboxes = defaultdict(list)
         try:
             if not self._is_initialised:
                 self._is_initialised = True
@@ -102,8 +101,9 @@ class _ServerDouble:
             stage.call(server, type(server).step)
         finally:
             stage.effects = None
+            sent = stage.outboxes[server.node]
             stage.outboxes = real_outboxes
-        return outboxes[server.node]
+        return sent
 
     def _find_parties(self, nodes: Iterable[int]) -> list[Party]:
         return [self._stand_ins.find_stand_in(party) for party in self._real_model.parties_at(nodes)]
