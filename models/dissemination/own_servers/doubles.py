@@ -1,5 +1,6 @@
 """The doubles of a user's servers. They belong to no model, and see stand-ins of the real model and its agents."""
 
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from math import isnan
 from typing import Any, cast
@@ -8,7 +9,7 @@ from ....agents.merkle.ledger import Ledger
 from ....agents.messages.mail import Mail
 from ....agents.party.base import Party
 from ....agents.party.groups import PartyList
-from ..forgery.authors import OwnLabel
+from ...seeds import Seed
 from ..forgery.doubles import Double, Role, Sent
 from ..task import Task
 from .entries import read_ledger_price
@@ -19,9 +20,13 @@ lazy from ....agents.party.model_types import ServerModel
 
 __all__ = ["ServerCast"]
 
+_OTHER_SEED = 2**64  # added to the number of the run's seed
+
 
 class ServerCast:
     """The source of the doubles on a stage."""
+
+    _book: tuple[tuple[float, ...], Ledger] | None = None  # of the latest double; the next often has the same
 
     def __init__(self, task: Task, stage: ServerStage) -> None:
         self._stage = stage
@@ -32,30 +37,33 @@ class ServerCast:
 
     def create_double(self, role: Role) -> Double:
         """Return a server whose code has not run yet."""
-        return _ServerDouble(self._stage, role, self._root)
+        if self._book is None or self._book[0] != role.book:
+            self._book = role.book, Ledger(role.book)
+        return _ServerDouble(self._stage, role, self._root, self._book[1])
 
 
 class _ServerDouble:
     """A server that belongs to no model. Its ``__init__`` is called in its first turn."""
 
-    def __init__(self, stage: ServerStage, role: Role, root: tuple[bytes, int]) -> None:
-        node, real = role.claim.node, stage.followers[role.claim.node]
+    def __init__(self, stage: ServerStage, role: Role, root: tuple[bytes, int], book: Ledger) -> None:
+        node, real = role.node, stage.followers[role.node]
+        honest = stage.followers[role.claim.node] if real is stage.liars.get(node) else real
         self._stage = stage
         self._is_initialised = False
         self._real_model = model = cast("ServerModel", stage.model)
         self._stand_ins = StandIns(model)
         self._model = self._stand_ins.find_stand_in(model)
+        seed = Seed(model.seed.number + _OTHER_SEED, model.seed.replicate) if role.is_impostor else model.seed
         # copies of what these methods read would take time in proportion to the size of the network
         vars(self._model).update(
             audience=model.audience,
             neighbours=model.neighbours,
             parties_at=self._find_parties,
             ledger=self._read_ledger,
-            seed=model.seed,
+            seed=seed,
         )
 
-        book = Ledger(role.book)
-        self._server = server = stage.create_agent(real._part_of_accord, node)
+        self._server = server = stage.create_agent(honest._part_of_accord, node)
         give_common_knowledge(server, role.witnesses, role.keys)
         vars(server).update(
             model=self._model,
@@ -67,8 +75,7 @@ class _ServerDouble:
             _opinion_of_accord=role.claim.price,
         )
         if not server.defines("label"):
-            label = vars(server)["label"] = OwnLabel(model.label(node))
-            label.labels = model.network.node_labels
+            vars(server)["label"] = model.label(node)
         if "data" in vars(real):
             vars(server)["data"] = self._stand_ins.copy_value(real.data)
         if role.is_own_neighbour and not server.defines("neighbours"):
@@ -84,6 +91,8 @@ class _ServerDouble:
         if price is not None:
             server._opinion_of_accord = price
         stage.effects = []
+        real_outboxes = stage.outboxes  # the real server on this node may have spoken in its `__init__`
+        stage.outboxes = defaultdict(list)
         try:
             if not self._is_initialised:
                 self._is_initialised = True
@@ -92,7 +101,8 @@ class _ServerDouble:
             stage.call(server, type(server).step)
         finally:
             stage.effects = None
-            sent = stage.outboxes.pop(server.node, [])
+            sent = stage.outboxes[server.node]
+            stage.outboxes = real_outboxes
         return sent
 
     def _find_parties(self, nodes: Iterable[int]) -> list[Party]:
