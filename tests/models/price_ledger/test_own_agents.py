@@ -171,7 +171,7 @@ class Patient(Mechanism):
 @pytest.mark.parametrize(
     ("settings", "status", "steps"),
     [
-        ({"mechanism": Patient, "patience": 7}, "held", 2 + 4 * 8 + 1),
+        ({"mechanism": Patient, "patience": 7}, "held", 2 + 4 * 8 + 1 + 7),
         ({"mechanism": Patient, "patience": 6}, "inconclusive", 3 + 6),
         ({"mechanism": Sceptic}, "inconclusive", 3 + 100),
         ({"mechanism": QuickSceptic}, "violated", 3),
