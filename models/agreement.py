@@ -37,6 +37,7 @@ from .declarations import (
     add_parameters_to_signature_and_docstring,
     parse_enum_members,
 )
+from .held_values import Reading, ValueRecording, are_pictures_wanted, read_held_values, show_quotes
 from .mesa_bridge import MesaBridge
 from .mesa_bridge.batches import run_one_by_one
 from .mesa_bridge.restoring import restore_state
@@ -170,6 +171,12 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
     """The parameters whose mutable values the run shares with other runs."""
     _usage: Usage | None = None
     """The answers that the run has used; None if it has no speakers."""
+    _draws_values: ClassVar[bool] = False
+    """Whether the picture of a model of the catalogue can show the parties' values over time."""
+    _records_picture = False
+    """Whether the run records what its picture needs, which `held_values.py` explains."""
+    _value_recording: ValueRecording | None = None
+    """The parties' values at earlier steps; None if the run does not record them."""
 
     @count_as_one_call
     def __init__(
@@ -230,6 +237,9 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
         if has_code:
             self.has_own_code = True
             self._numbers = GlobalNumbers.create_independent_of_model(self._model_seed)
+            self._records_picture = are_pictures_wanted()
+            if self._records_picture and (self._draws_values or not self._has_engine()):
+                self._value_recording = ValueRecording()
         if find_language_model_parts(scenario):
             self._start_counting_answers()
         with self._numbers:
@@ -413,22 +423,53 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
 
         # without the check in `__setattr__`, which takes time in each of many short steps
         attributes = self.__dict__
-        attributes["clock"] += 1
         attributes["_is_fixed"] = False
         try:
             if self.has_own_code or self._usage:
                 with self._numbers, enter_call(self._call_id):
+                    # The values are read before the step, because the user can change them between steps.
+                    recording = self._value_recording
+                    if recording is not None and self.clock % recording.every == 0:
+                        self._record_values(recording)
+                    attributes["clock"] += 1
                     self.advance()
                     # agents can be created as late as this
                     if self.clock == 1 and not hasattr(self, "mesa_class"):
                         self._note_reseeded_states()
             else:
+                attributes["clock"] += 1
                 self.advance()
         finally:
             attributes["_is_fixed"] = True
 
         if self.clock >= (self.scenario.max_steps or inf):
             self.running = False
+
+    def _record_values(self, recording: ValueRecording) -> None:
+        """Add the parties' present values to the recording, or else their initial vectors."""
+        try:
+            reading = self._read_values()
+            if reading is not None:
+                recording.note(self.clock, reading)
+            elif self.clock == 0:
+                opinions: Any = getattr(self, "opinions", None)
+                if np.ndim(opinions) == 2:
+                    recording.first_vectors = np.array(opinions, dtype=float)[:, :2].copy()
+        except (
+            Exception
+        ):  # a picture must not end a run; it reads the last values in the same way, and fails then
+            return
+
+    def _read_values(self) -> Reading | None:
+        """Return the parties' present values as their neighbours know them; None if they hold no numbers."""
+        values = read_held_values(self)
+        if values is None:
+            return None
+        traitors = getattr(self, "traitors", None)
+        shown = (
+            values.copy() if traitors is None else show_quotes(self, values, np.asarray(traitors, np.intp))
+        )
+        return shown, None
 
     def run(self) -> Self:
         """Make steps until the run is over, and return the model."""

@@ -12,6 +12,7 @@ from pandas import DataFrame, concat
 from ...core.errors import InputError
 from ...experiments.result import Result
 from ...models.networks.network import Network
+from ..runs.rebuilding import repeat_run
 from ..runs.scenarios import join_run_settings
 from ..runs.selections import select_typical_runs
 from ..styles.heat_map import add_colour_bar
@@ -26,9 +27,15 @@ __all__ = ["opinion_network"]
 def _read_parties(result: Result, runs: DataFrame) -> DataFrame:
     """Return the parties of the runs. If they were not recorded, repeat these few runs, which is fast."""
     try:
-        return join_run_settings(result, "parties", runs)
+        parties = join_run_settings(result, "parties", runs)
     except InputError:
         return concat([trajectory(row) for row in runs.to_dict("records")], ignore_index=True)
+
+    # The figure builds the networks from the frame of parties, which has no column to compare them with.
+    for row in runs.to_dict("records"):
+        with repeat_run(row):
+            pass
+    return parties
 
 
 def _add_key(page: Page, drawn: Sequence[Axes]) -> None:

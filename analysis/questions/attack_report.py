@@ -22,6 +22,7 @@ from ..reports.escaping import escape_markdown, format_code, format_code_block
 from ..reports.first_screen import FirstScreen
 from ..reports.line_kinds import Heading
 from ..reports.tables import shorten_paths, write_csv
+from ..runs.comparing import OtherRunError, require_same_run
 from ..statistics.endings import GAPS
 from ..styles.lettering import formulas_in, keep_as_text
 from ..styles.pages import FOOTNOTE_HEIGHT, add_footnote
@@ -104,18 +105,18 @@ def _write_draft(found: Attack, folder: Path, draft: Path) -> tuple[Report, str]
 
 
 def _repeat_with_schedule(found: Attack) -> AgreementModel | None:
-    """Return the worst run with its recorded messages; None if it has none, or if a repeat would have side effects."""
+    """Return the worst run with its recorded messages; None if it has none, or if it cannot be repeated."""
     if Feature.MESSAGES not in found.check.features:
         return None
     repeat, _ = found.check._prepare_repetition(found.run, None)
     try:
         with forbid_side_effects():
             model = repeat()
-            return type(model)(model.scenario, rng=model.seed, traced=True).run()
-    except SideEffectError as error:
-        getLogger(__name__).warning(
-            "the report leaves out the messages of the worst run; for them, %s", error
-        )
+            traced = type(model)(model.scenario, rng=model.seed, traced=True).run()
+            require_same_run(traced, {**found.check._read_outcomes(found.run), "run": found.run})
+            return traced
+    except (OtherRunError, SideEffectError) as error:
+        getLogger(__name__).warning("the report leaves out the messages of the worst run, because %s", error)
         return None
 
 

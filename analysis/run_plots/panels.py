@@ -10,17 +10,18 @@ from matplotlib.colors import ListedColormap
 from matplotlib.ticker import MaxNLocator
 lazy import mesa
 
-from ...core.side_effects import guard_repeat
 from ...experiments.user_code.model_types import has_network
+from ...models.held_values import ValueRecording
 from ...models.mesa_bridge.versions import collection_times, counts_time_in_steps
 from ...models.networks.network import Network
 from ..labels import axis_label, heading
+from ..runs.comparing import repeat_model
 from ..styles.lettering import keep_in_legend
 from ..styles.node_link import draw_links, name_nodes, node_size
 from ..styles.style import BLUE, GREY, GROUND, ORANGE, VERMILION, colour_map, colour_of
 from ..subjects.held_values import Trail, held, quantity
 from ..subjects.mesa_model import agents_in, find_ground, scaled, space_of, traits
-from ..subjects.opinions import traitors_of
+from ..subjects.opinions import shown_opinions, traitors_of
 from ..subjects.palette import Palette, text_of
 lazy from ...models.agreement import AgreementModel
 
@@ -72,7 +73,7 @@ def draw_network(trail: Trail | None, ax: Axes, model: AgreementModel) -> None:
     if has_value.any():
         noun, _ = quantity(model)
         subject = f"{noun.capitalize()} on the network"
-    title = f"{subject} at {model.step_noun} {model.clock}"
+    title = f"{subject} at {model.step_noun} {model.counted_steps}"
     if len(traitor_positions):
         title += "\nRings mark traitors"
     ax.set_title(title)
@@ -131,21 +132,41 @@ def draw_space(ax: Axes, model: mesa.Model) -> None:
 
 
 def held_so_far(model: AgreementModel) -> Trail | None:
-    """Repeat a run up to its present step, and return what its parties held. Return None if they held no numbers."""
-    if held(model) is None:
-        return None
+    """Return what the parties have held up to the step of the results; None if they held no numbers.
+
+    A run that has not recorded this is repeated.
+    """
+    values = held(model)
     noun, _ = quantity(model)
-    if not noun:
+    if values is None or not noun:
         return None
 
-    with guard_repeat(type(model), model.scenario):
-        trail = Trail()
-        repetition = type(model)(model.scenario, rng=model.seed, record=())
-        trail.note(repetition)
-        while repetition.running and repetition.clock < model.clock:
-            repetition.step()
-            trail.note(repetition)
+    trail = Trail()
+    recording = model._value_recording
+    last_step = model.counted_steps
+
+    def note_counted_step(run: AgreementModel) -> None:
+        if run.clock <= last_step:
+            trail.note(run)
+
+    if model.clock == 0:
+        trail.note(model)
+    elif recording is None:
+        repeat_model(model, note_counted_step, record=())
+    else:
+        present = recording.sample(shown_opinions(model, values))
+        values_by_step = {step: shown for step, shown in recording.list_values() if step <= last_step}
+        values_by_step.setdefault(last_step, present)
+        trail.every = recording.every
+        for step, shown in values_by_step.items():
+            trail.note_values(step, shown)
     return trail
+
+
+def _label_steps(trail: Trail, model: AgreementModel) -> str:
+    """Return the label of the horizontal axis, which says if steps are left out."""
+    selection = "" if trail.every == 1 else f" (one in {trail.every} is shown)"
+    return model.step_noun.capitalize() + selection
 
 
 def draw_values(trail: Trail, ax: Axes, model: AgreementModel) -> None:
@@ -174,6 +195,16 @@ def draw_values(trail: Trail, ax: Axes, model: AgreementModel) -> None:
     else:
         _draw_histograms(trail, ax)
     ax.set(xlabel=model.step_noun.capitalize(), ylabel=value_label)
+    if model._value_recording is not None:
+        _state_gaps_of_recording(trail, ax, model)
+
+
+def _state_gaps_of_recording(trail: Trail, ax: Axes, model: AgreementModel) -> None:
+    """Say which steps and parties the run has left out, so that its recording stays small."""
+    ax.set_xlabel(_label_steps(trail, model))
+    values = held(model)
+    if values is not None and len(sample := ValueRecording.sample(values)) < len(values):
+        ax.set_title(f"{ax.get_title()}\nA sample of {len(sample):,} of the {len(values):,} parties".lstrip())
 
 
 def _draw_party_lines(trail: Trail, ax: Axes, model: AgreementModel) -> None:
@@ -218,8 +249,7 @@ def _draw_rows(trail: Trail, ax: Axes, model: AgreementModel) -> None:
     labelled_rows = range(0, len(values), 1 + len(values) // 20)  # at most 20 labels
     labels = [f"traitor {party}" if party in traitors else f"{party}" for party in labelled_rows]
     ax.set_yticks(labelled_rows, labels)
-    selection = "" if trail.every == 1 else f" (one in {trail.every} is shown)"
-    ax.set(xlabel=model.step_noun.capitalize() + selection, ylabel="Party")
+    ax.set(xlabel=_label_steps(trail, model), ylabel="Party")
 
 
 def draw_columns(ax: Axes, model: AgreementModel) -> None:

@@ -21,6 +21,7 @@ from ...models.networks.network import Network
 from ...models.society.society import Society
 from ...models.society.traitor_reports import list_conducts_that_acted
 from ..labels import number, plural, shortened
+from ..runs.comparing import OtherRunError
 from ..runs.moves import write_move_sentence
 from ..styles.fitting import fit, keep_width
 from ..styles.lettering import formulas_in, keep_as_text
@@ -74,8 +75,8 @@ def picture(model: mesa.Model, *, width: float | None = None, panel: int | None 
     """Return a picture of a run at its present step. `accord.models.AgreementModel.plot` explains the parameters.
 
     Many models have a main picture. Other runs with messages have a sequence chart. The rest have up to
-    two panels: where the parties are, and what they held over time. The model itself is not changed; for values over
-    time, the run is repeated.
+    two panels: where the parties are, and what they held over time. The model itself is not changed. A run with code
+    of the user has recorded what the picture needs; other runs can be repeated.
     """
     run = getattr(model, "mesa_model", model)  # for a wrapped Mesa model, the panels draw the model inside
     panels, plots, chart = _choose_content(model, panel)
@@ -195,8 +196,8 @@ def _choose_content(model: mesa.Model, panel: int | None) -> _Content:
     """Return all panels of a run's picture, or the one with the given number."""
     try:
         content = _build_content(model)
-    except SideEffectError as error:  # the run must not be repeated
-        getLogger(__name__).warning("the picture shows only the recorded steps; for more, %s", error)
+    except (OtherRunError, SideEffectError) as error:  # the run cannot be repeated
+        getLogger(__name__).warning("the picture shows only the recorded steps, because %s", error)
         content = _Content([draw_columns], plots=[])
     if panel is None:
         return content

@@ -23,7 +23,6 @@ from ...experiments.replays.replaying import warn_of_changed_builders
 from ...experiments.result import Result
 from ...experiments.user_code.built_parts import find_builders
 from ...experiments.user_code.model_types import has_network
-from ...models.catalogue.dispatch import Dispatch
 from ...models.catalogue.negotiation import Negotiation
 from ...models.deals.party_gains import drop_rounding_errors
 from ...models.networks.built import build
@@ -31,10 +30,11 @@ from ...models.networks.everybody import Everybody
 from ...models.networks.network import Network
 from ...models.scenario import Scenario
 from ...models.seeds import Purpose
-from ...models.society.run import SocietyRun
 from ...models.society.scenario import SocietyScenario
+from .comparing import START_COLUMNS, require_same_start
 from .frames import select_last_steps
 from .recorded_traitors import RecordedTraitors, has_recorded_parties
+from .setting_columns import Row
 
 __all__ = ["build_nodes_frame", "has_nodes_table"]
 
@@ -81,7 +81,7 @@ def build_nodes_frame(result: Result) -> pd.DataFrame:
 def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
     """Yield the rows of each run. The replicates of a setting share their plan, which takes long to rebuild."""
     folder = result._require_folder()
-    runs = result.runs.reindex(columns=["run", "replicate", "traitor_nodes", "edges"])
+    runs = result.runs.reindex(columns=[*START_COLUMNS, "replicate", "traitor_nodes"])
     runs = runs.dropna(subset="traitor_nodes")
     recorded_traitors = RecordedTraitors(result)
 
@@ -90,22 +90,17 @@ def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
     for _, replicates in runs.groupby(runs["run"] // result.replicates):
         plan = _rebuild_plan(result, int(replicates["run"].iloc[0]))
         scenario = plan.scenario(0)
-        counts_final_links = issubclass(plan.model, SocietyRun | Dispatch)
         builders = {builder.key: builder for builder in find_builders(scenario)}
         if not has_warned and not builders.keys() <= compared:
             has_warned = warn_of_changed_builders(result.manifest, builders.values())
             compared.update(builders)
 
-        for run, replicate, traitors, edges in replicates.itertuples(index=False):
+        for row in replicates.to_dict("records"):
+            run = row["run"]
             with recorded_in(folder):
-                network, labels, roles = _rebuild_network(plan, scenario, int(replicate))
-            if not (has_warned or counts_final_links) and pd.notna(edges) and edges != network.m:
-                raise InputError(
-                    f"run {run} had {edges} links, but its settings now give a network with {network.m}",
-                    "repeat the sweep in another folder",
-                )
+                network, labels, roles = _rebuild_network(plan, scenario, row)
 
-            is_traitor = recorded_traitors.mark_nodes(run, traitors, labels)
+            is_traitor = recorded_traitors.mark_nodes(run, row["traitor_nodes"], labels)
             role_cells: list[str | None] = [*roles] if roles else [None] * network.n
             yield pd.DataFrame(
                 {
@@ -130,17 +125,16 @@ def _rebuild_plan(result: Result, run: int) -> Plan:
         ) from None
 
 
-def _rebuild_network(
-    plan: Plan, scenario: Scenario, replicate: int
-) -> tuple[Network, list[str], Sequence[str]]:
+def _rebuild_network(plan: Plan, scenario: Scenario, row: Row) -> tuple[Network, list[str], Sequence[str]]:
     """Return the initial network of a run, the names of its nodes, and their roles in a negotiation with `roles`."""
-    seed = plan.build_seed(plan.seed, replicate)
+    seed = plan.build_seed(plan.seed, int(row["replicate"]))
     if isinstance(scenario, SocietyScenario):  # the user's constructor can be slow, or write files
         network = build(scenario.topology, seed.stream(Purpose.NETWORK)).undirected()
         return network, list(network.node_labels), ()
 
     with guard_repeat(plan.model, scenario):
         model = plan.model(scenario, rng=seed, record=())
+    require_same_start(model, row)
     if not has_network(model):
         raise InputError(
             "the table 'nodes' needs a network", f"set self.network in {plan.model.__name__}.setup"

@@ -2,7 +2,8 @@
 
 A figure can need something that a sweep did not record, such as the network of a run. The row of the run has its model,
 settings and seed, which are enough to build it again. `rebuild_model` does so for one row, and `rebuild_models` for
-many. `repeat_run` also guards against side effects while the caller steps the model.
+many. `repeat_run` also guards against side effects while the caller steps the model. All three compare the model with
+its row, and raise OtherRunError instead of letting a figure show another run.
 
 `rebuild_models` and `repeat_run` yield `Any`, because only the frame says which class a model has.
 """
@@ -24,8 +25,10 @@ from ...experiments.stored_code.fingerprints import has_fingerprints
 from ...experiments.user_code.built_parts import find_builders
 from ...experiments.user_code.loading import find_known_model
 from ...models.agreement import AgreementModel
+from ...models.held_values import skip_pictures
 from ...models.scenario import Scenario
 from ...models.seeds import Seed, read_seed_of_row
+from .comparing import START_COLUMNS, require_same_run, require_same_start
 from .python_networks import warn_of_replaced_graphs, warn_of_uncertain_attributes
 from .setting_columns import Row, find_design_points, list_settings
 from .stored_levels import warn_of_lost_types
@@ -50,23 +53,29 @@ def rebuild_model(row: Row) -> AgreementModel:
     ------
     InputError
         If a column is missing, if the class of the model is not loaded, or if the row does not describe a valid
-        scenario. Also if a file has changed, and the results folder has no copy.
+        scenario. Also if a file has changed, and the results folder has no copy, or if the start differs from the row.
     """
     model_class = _require_model_class(row)
     scenario = read_scenario(model_class, row)
     warn_of_uncertain_attributes(row)
-    return _start_model(model_class, scenario, read_seed_of_row(row), row)
+    model = _start_model(model_class, scenario, read_seed_of_row(row), row)
+    require_same_start(model, row)
+    return model
 
 
 @contextmanager
 def repeat_run(row: Row) -> Iterator[Any]:
     """Rebuild a run for a figure or a measure, which can make its steps inside the `with` block.
 
-    Raises SideEffectError instead of letting the user's code change a file or start a program.
+    Raises SideEffectError instead of letting the user's code change a file or start a program. If the caller has made
+    steps, the run is finished after the block, and compared with the row.
     """
     model_class = _require_model_class(row)
-    with guard_repeat(model_class, read_scenario(model_class, row)):
-        yield rebuild_model(row)
+    with guard_repeat(model_class, read_scenario(model_class, row)), skip_pictures():
+        model = rebuild_model(row)
+        yield model
+        if model.clock and "steps" in row:  # a row of another frame has no results
+            require_same_run(model.run(), row)
 
 
 def rebuild_models(
@@ -90,14 +99,16 @@ def rebuild_models(
         scenarios = [read_scenario(model_class, row) for row in points.rows]
     for row in points.rows:
         warn_of_uncertain_attributes(row)
-    seed_rows = runs.filter(["seed", "replicate", "origin_of_seed"]).to_dict("records")
+    run_rows = runs.filter(["seed", "replicate", "origin_of_seed", *START_COLUMNS]).to_dict("records")
 
-    for point, seed in zip(points.point_of_run, map(read_seed_of_row, seed_rows), strict=True):
+    for point, run_row in zip(points.point_of_run, run_rows, strict=True):
+        seed = read_seed_of_row(run_row)
         scenario = scenarios[point]
-        with guard_repeat(model_class, scenario), enter_call(call_id):
+        with guard_repeat(model_class, scenario), enter_call(call_id), skip_pictures():
             model = None if build_substitute is None else build_substitute(model_class, scenario, seed)
             if model is None:
                 model = _start_model(model_class, scenario, seed, points.rows[point])
+        require_same_start(model, run_row)
         yield model
 
 

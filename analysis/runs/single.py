@@ -1,15 +1,12 @@
 """Single runs: the result that figures and measures need, from a result or from a model."""
 
-from collections.abc import Mapping
 from typing import Any
 
-from ...core.user_line import warn_at_user_line
-from ...experiments.replays.replaying import VersionWarning, list_differing_columns
 from ...experiments.result import Result
 from ...experiments.sweeps import sweep
-from ...experiments.user_code.built_parts import find_builders
 from ...models.agreement import AgreementModel
 from ...models.seeds import ListedSeed
+from .comparing import read_results, require_same_numbers
 
 __all__ = ["convert_to_result"]
 
@@ -17,7 +14,8 @@ __all__ = ["convert_to_result"]
 def convert_to_result(given: Any) -> Result | None:
     """Turn a model into a result with one run, by repeating its run to the end.
 
-    A result is returned unchanged. Any other object, such as a frame, gives None.
+    A result is returned unchanged. Any other object, such as a frame, gives None. Raises OtherRunError if the model
+    has ended, and its repetition ends differently.
 
     >>> from accord.models import Averaging
     >>> convert_to_result(Averaging(network="petersen", rng=3)).runs["seed"].tolist()
@@ -45,17 +43,8 @@ def convert_to_result(given: Any) -> Result | None:
         record=("steps", "parties"),
         progress=False,
     )
-    if not given.running and any(find_builders(scenario)):
-        _warn_of_other_ending(given, result._read_outcomes(seed.replicate))
+    if not given.running:
+        repeated = result._read_outcomes(seed.replicate)
+        results = read_results(given)
+        require_same_numbers({name: repeated[name] for name in results if name in repeated}, results)
     return result.only([seed.replicate])
-
-
-def _warn_of_other_ending(model: AgreementModel, repeated: Mapping[str, Any]) -> None:
-    """Warn if the repetition of a model differs, as it can because the user's parts were built again."""
-    columns = list_differing_columns(model, repeated)
-    if columns:
-        warn_at_user_line(
-            f"accord has repeated the run of this model, and {columns[0]} differs; restore the code, variables and "
-            "files that your parts read, or create the model again",
-            VersionWarning,
-        )

@@ -14,7 +14,7 @@ from ...agents.messages.base import Problem
 from ...models.agreement import AgreementModel
 from ...models.catalogue.generals import Generals
 from ...models.catalogue.negotiation import Negotiation
-from ...models.declarations import Feature, features
+from ...models.held_values import ValueRecording, read_held_values
 from .mesa_model import is_society
 from .model_types import has_mesa_model, has_simulation
 from .opinions import hull, shown_opinions, traitors_of
@@ -28,34 +28,12 @@ Values = NDArray[np.float64]
 def held(model: AgreementModel) -> Values | None:
     """Return the number that each party holds now, (n,). Return None if the parties of this model hold no numbers.
 
-    The values are the attribute `opinions`. If the model has no such attribute, they are the first numeric column that
-    the model records for its parties. NaN means that a party holds no value at present. Vectors are not numbers.
-    The agents of a society hold their gains.
+    `read_held_values` says which numbers these are. The agents of a society hold their gains, and negotiators their
+    demands.
     """
     if is_society(model):
         return np.asarray(model.gains(), dtype=float)
-    opinions = model.demands if isinstance(model, Negotiation) else getattr(model, "opinions", None)
-    if opinions is not None:
-        numbers_held = np.asarray(opinions, dtype=float)
-        return numbers_held if numbers_held.ndim == 1 else None
-    if Feature.MESSAGES in features(model):  # the parties hold the states of a protocol, not numbers
-        return None
-    # A wrapped Mesa model declares that it has no features. Its agents are not parties that agree.
-    declares_no_features = model.has is not None and len(model.has) == 0  # None means no declaration
-    if declares_no_features:
-        return None
-
-    # The recorded columns have a row for each step and party.
-    recorded = dict(model.party_columns())
-    steps = recorded.pop("step", np.empty(0))
-    recorded.pop("party", None)
-    is_present_step = steps == model.clock
-    for recorded_column in recorded.values():
-        column = np.asarray(recorded_column)
-        if column.dtype.kind in "biuf":  # booleans, signed or unsigned integers, or floats
-            present_values: Values = column[is_present_step].astype(float)
-            return present_values
-    return None
+    return model.demands if isinstance(model, Negotiation) else read_held_values(model)
 
 
 def quantity(model: AgreementModel) -> tuple[str, str]:
@@ -107,6 +85,8 @@ class Trail:
     counts : list of (`BINS`,) arrays
         For more than `FEW` parties, histograms of the values at these steps. The bins start at `low` and have the width
         `width`.
+    first_values : (n,) array, or None
+        The initial value of each party. Traitors have their own values here.
     opening : tuple of float, or None
         The smallest and largest initial value of the honest parties. None if both are equal or there are no values.
     opening_mean : float
@@ -129,7 +109,7 @@ class Trail:
     ([0, 1], (0.0, 1.0), [[0.0, 0.5, 1.0], [0.17, 0.5, 0.83]])
     """
 
-    MOST = 160  # largest number of recorded steps
+    MOST = ValueRecording.MOST  # largest number of recorded steps
     FEW = 50  # largest number of parties whose values are recorded one by one
     BINS = 48  # number of bins in the histograms that replace the values of more parties
 
@@ -140,6 +120,7 @@ class Trail:
         self.counts: list[NDArray[np.int64]] = []
         self.low = 0.0
         self.width = 0.0
+        self.first_values: Values | None = None
         self.opening: tuple[float, float] | None = None
         self.opening_mean = np.nan
         self.hull: tuple[float, float] | None = None
@@ -156,9 +137,12 @@ class Trail:
             return
 
         if not self.steps:
+            self.first_values = values.copy()
             self._note_opening(np.delete(values, traitors_of(model)))
+        self.note_values(model.clock, shown_opinions(model, values))
 
-        shown = shown_opinions(model, values)  # traitors have the values that they tell their neighbours
+    def note_values(self, step: int, shown: Values) -> None:
+        """Record the values of a step, in which traitors have the values that they tell their neighbours."""
         present_range = hull(shown)  # the smallest and the largest value, or None
         if present_range:
             low, high = present_range
@@ -166,8 +150,8 @@ class Trail:
             self.hull = (min(earlier_low, low), max(earlier_high, high))
 
         self._thin_out_steps()
-        self.steps.append(model.clock)
-        if len(values) <= self.FEW:
+        self.steps.append(step)
+        if len(shown) <= self.FEW:
             self.values.append(shown)
         else:
             counts = self._count_in_bins(shown)  # this may also change the bins of the earlier histograms

@@ -15,6 +15,8 @@ from ...core.errors import InputError
 from ...core.parameters import get_public_name
 from ...models.catalogue.averaging import Averaging
 from ...models.declarations import Feature, features
+from ...models.held_values import show_quotes
+from ...models.verdict import Status
 from ..runs.frames import select_last_steps
 from ..runs.rebuilding import repeat_run
 from ..runs.setting_columns import Row, list_origin_columns
@@ -72,8 +74,8 @@ class Decay(NamedTuple):
         return predicted_disagreement(self.initial, self.rate, steps)
 
 
-def decay(model: AgreementModel | Start) -> Decay | None:
-    """Return the predicted decay of the disagreement in a run. The model must not have made a step yet.
+def decay(model: AgreementModel | Start, first_opinions: Values | None = None) -> Decay | None:
+    """Return the predicted decay of the disagreement in a run. After its first step, it needs `first_opinions`.
 
     Without traitors, the rate is the largest absolute eigenvalue of the weight matrix W, not counting the eigenvalue of
     the constant vector. If all traitors always state the same value, all opinions tend to this value. The rate is then
@@ -91,13 +93,15 @@ def decay(model: AgreementModel | Start) -> Decay | None:
         return None
 
     is_bound = _is_symmetric(model.matrix)
+    opinions = model.opinions if first_opinions is None else first_opinions
     if not len(model.traitors):
-        return Decay(model.disagreement, rate(model.matrix), is_bound)
+        initial = model.disagreement if first_opinions is None else np.linalg.norm(opinions - opinions.mean())
+        return Decay(float(initial), rate(model.matrix), is_bound)
 
-    traitor_value = stubborn_value(model)
+    traitor_value = stubborn_value(model, opinions)
     if traitor_value is None:
         return None
-    honest_opinions = np.delete(model.opinions, model.traitors)
+    honest_opinions = np.delete(opinions, model.traitors)
     distance = float(np.linalg.norm(honest_opinions - traitor_value))
     return Decay(distance, rate(model.matrix, model.traitors), is_bound)
 
@@ -137,13 +141,14 @@ def rate(matrix: csr_array, captors: NDArray[np.intp] | None = None) -> float:
     return _compute_decay_rate(matrix, () if captors is None else tuple(captors.tolist()))
 
 
-def stubborn_value(model: Start) -> float | None:
+def stubborn_value(model: Start, first_opinions: Values | None = None) -> float | None:
     """Return the value that all traitors of a model always state; None if there is no such value."""
     conduct = model.scenario.conduct
     if not isinstance(conduct, Stubborn) or not len(model.traitors):
         return None
     # without a `value`, each traitor keeps its initial opinion
-    stated_values = set(model.opinions[model.traitors].tolist()) if conduct.value is None else {conduct.value}
+    opinions = model.opinions if first_opinions is None else first_opinions
+    stated_values = set(opinions[model.traitors].tolist()) if conduct.value is None else {conduct.value}
     return float(stated_values.pop()) if len(stated_values) == 1 else None
 
 
@@ -173,15 +178,7 @@ def shown_opinions(model: AgreementModel, opinions: Values) -> Values:
     it sends no opinion. The traitor's entry in `opinions` is not used, because it can be the traitor's own opinion,
     which its neighbours do not know. For other models, the result is equal to `opinions`.
     """
-    shown = np.array(opinions, dtype=np.float64)
-    traitors = traitors_of(model)
-    if hasattr(model, "mean_quotes"):  # much faster if there are many traitors
-        shown[traitors] = model.mean_quotes[traitors]
-    elif hasattr(model, "quotes"):
-        for node in traitors.tolist():
-            quotes = [quote for quote in model.quotes(node).values() if not np.isnan(quote)]
-            shown[node] = np.mean(quotes) if quotes else np.nan
-    return shown
+    return show_quotes(model, opinions, traitors_of(model))
 
 
 def trajectory(row: Row, most: int | None = None) -> DataFrame:
@@ -214,9 +211,13 @@ def trajectory(row: Row, most: int | None = None) -> DataFrame:
                 f"runs of {get_public_name(type(model))} have no opinions that change step by step"
             )
         last_step = min(row.get("steps", inf), inf if most is None else most)
-        # `stated_opinions` is a faster form of the loop below. A subclass may define its steps differently.
-        if type(model) is Averaging:
+        # `stated_opinions` is a faster form of the loop below. Code of the user must not run twice.
+        if type(model) is Averaging and not model.has_own_code:
             opinions = list(model.stated_opinions(last_step))
+            if (
+                row.get("termination", Status.INCONCLUSIVE) != Status.INCONCLUSIVE
+            ):  # today's limit can be higher
+                model.run()  # so that it is compared with the row
         else:
             opinions = [shown_opinions(model, model.opinions)]
             while model.running and model.clock < last_step:

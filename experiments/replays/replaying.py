@@ -24,7 +24,6 @@ lazy from ...models.messages.base import MessageModel
 
 __all__ = [
     "VersionWarning",
-    "list_differing_columns",
     "replay_and_compare_run",
     "warn_of_changed_builders",
     "warn_of_skipped_events",
@@ -157,11 +156,6 @@ def warn_of_skipped_events(model: MessageModel, name: str) -> None:
             "cannot happen today; to see the recorded messages, use the version that wrote the file",
             VersionWarning,
         )
-
-
-def list_differing_columns(model: AgreementModel, recorded: Mapping[str, Any]) -> list[str]:
-    """Return the columns in which a finished model differs from the recorded row of a run."""
-    return _list_differences(recorded, _build_row(model))
 
 
 def _list_differences(record: Mapping[str, Any], repeated: Mapping[str, Any]) -> list[str]:

@@ -76,6 +76,7 @@ class Deadlock(AgreementModel[DeadlockScenario]):
     headlines = ("termination", "recovery_time", "restarts")
     reported_assumptions = Assumptions(choices=("recovery",))
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
+    _draws_values = True
     theory: ClassVar[tuple[str, ...]] = (Theory.DEADLOCK,)
     quantity = ("finished processes", "1")
     properties: ClassVar[tuple[Property, ...]] = (

@@ -81,6 +81,7 @@ class Locks(AgreementModel[LocksScenario]):
     result_rules = ResultRules(has_planned_length=True)
     reported_assumptions = Assumptions(choices=("lock",))
     has: ClassVar[tuple[str, ...]] = (Feature.NETWORK,)
+    _draws_values = True
     theory: ClassVar[tuple[str, ...]] = (Theory.LOCKS,)
     quantity = ("visits to the critical section", "1")
     properties: ClassVar[tuple[Property, ...]] = (

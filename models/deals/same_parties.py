@@ -13,6 +13,7 @@ from numpy.typing import NDArray
 from ...agents.language.server import HaltError
 from ...core.cautions import Caution
 from ...core.side_effects import SideEffectError
+from ..held_values import skip_pictures
 from ..placements import Placement
 from ..placements._search import draw_candidates, measure_trials
 from ..shares import SHARE, has_traitor_share
@@ -79,7 +80,8 @@ def _run_without_traitors(model: DealingModel[Any]) -> DealingModel[Any] | None:
     has_share = has_traitor_share(type(scenario)) and getattr(scenario, SHARE) is not None
     count = SHARE if has_share else "traitors"  # a society's constructor can read the share
     try:
-        return type(model)(scenario.but(**{count: 0}), rng=model.seed).run()
+        with skip_pictures():
+            return type(model)(scenario.but(**{count: 0}), rng=model.seed).run()
     except HaltError, SideEffectError:  # these must end the whole run
         raise
     except Exception:  # the user's code can rely on traitors

@@ -46,6 +46,7 @@ from .assumptions import MessageAssumptions
 from .channels.constant import Constant
 from .guarantees import is_safety_required_of_traitors, uncovered, unguaranteed, untimely
 from .judge import Account
+from .latest_events import LatestEvents
 from .outcome_cautions import list_attack_cautions, list_quorum_cautions, list_tolerance_cautions
 from .scenario import USUAL_EVENTS, USUAL_STEPS, MessageScenario, find_limit_factor
 from .schedulers.earliest import Earliest
@@ -221,6 +222,7 @@ class MessageModel[ScenarioT: MessageScenario = MessageScenario](AgreementModel[
             links=self.party_setup.links,
             seize=self._corrupt_party if corrupts_during_run else None,
             traced=self._traced,
+            latest=LatestEvents() if self._records_picture and not self._traced else None,
             max_events=scenario.max_events or USUAL_EVENTS,
         )
 

@@ -40,9 +40,11 @@ from ...agents.messages.machine import (
     Machine,
     Message,
     Persist,
+    Restart,
     Return,
     Send,
     State,
+    Stop,
     Timer,
     Value,
 )
@@ -50,6 +52,7 @@ from ...core.parameters import has_own_code
 from .channels import Channel, Row
 from .channels.constant import Constant
 from .channels.uniform import Uniform
+from .latest_events import LatestEvents
 from .promise_check import PromiseCheck
 from .schedulers import Event, Queue, Scheduler
 
@@ -194,6 +197,8 @@ class Simulation:
         it returns a faulty machine, which replaces the party's machine.
     traced
         Whether to record the choices and their effects.
+    latest
+        Where to keep the latest events, if the simulation is not traced.
     max_events
         Number of events after which the run is cut off.
 
@@ -236,6 +241,8 @@ class Simulation:
         of these flips are at the end of its list.
     """
 
+    latest: LatestEvents | None = None  # for pickles that lack the attribute
+
     def __init__(
         self,
         machines: Sequence[Machine],
@@ -247,6 +254,7 @@ class Simulation:
         links: Sequence[frozenset[int]] | None = None,
         seize: Callable[[int, State, Sequence[Effect]], Machine | None] | None = None,
         traced: bool = False,
+        latest: LatestEvents | None = None,
         max_events: int = 1_000_000,
     ) -> None:
         n = len(machines)
@@ -274,6 +282,7 @@ class Simulation:
         self.cut = False
         self.trace: list[Choice | Coin] | None = [] if traced else None
         self.deeds: list[list[Effect]] = []
+        self.latest = latest
 
         # the network; a channel sees the leaders, so that it can cut them off
         self._links = links
@@ -338,6 +347,7 @@ class Simulation:
         """
         limit = self.max_events if most is None else min(self.events + most, self.max_events)
         machines, states, trace, pop = self.machines, self.states, self.trace, self.queue.pop
+        latest = None if self.latest is None else self.latest.entries
         until = float(until)  # Python compares two floats faster than a float and an integer
 
         while True:
@@ -362,6 +372,8 @@ class Simulation:
             if trace is not None:
                 trace.append(Choice(node, sender, content, time))
                 self.deeds.append([])
+            elif latest is not None:
+                latest.append(event)
 
             if sender >= 0:
                 states[node], effects = machines[node].receive(states[node], sender, content)
@@ -384,6 +396,8 @@ class Simulation:
 
         if self.trace is not None:
             self.deeds[-1] += effects
+        elif self.latest is not None:
+            self.latest.entries.extend(effects)
 
         # The effects of a coin flip come before the remaining effects, and can include further flips. A stack allows
         # longer chains of flips than recursion would.
@@ -475,10 +489,12 @@ class Simulation:
         if self.trace is not None:
             self.trace.append(Coin(node, flip.key, value))
             self.deeds[-1] += effects
+        elif self.latest is not None:
+            self.latest.entries.extend(effects)
         return effects
 
     def _record_result(self, node: int, effect: Effect) -> None:
-        """Record what a party announces. `Stop` and `Restart` appear only in `deeds`."""
+        """Record what a party announces. Only pictures need `Stop` and `Restart`."""
         if isinstance(effect, Decide):
             self.decisions[node].append(Decision(self.now, effect.value, effect.round))
             self.done += 1
@@ -494,3 +510,5 @@ class Simulation:
                 self.led.append((self.now, node, effect.reign))
         elif isinstance(effect, Accuse):
             self.accusations.append((self.now, node, effect.node, effect.reason))
+        elif self.latest is not None and isinstance(effect, Stop | Restart):
+            self.latest.faults.append((self.events, self.now, node, effect))

@@ -29,12 +29,22 @@ from .schedulers import Event
 from .simulation import DIGITS, START, TIMER, Choice, Coin, Simulation
 lazy from .base import MessageModel
 
-__all__ = ["Happening", "Promise", "Schedule", "Script", "has_scheduler", "spelled"]
+__all__ = ["Happening", "Promise", "Schedule", "Script", "has_scheduler", "require_scheduler", "spelled"]
 
 
 def has_scheduler(model: object) -> TypeGuard[MessageModel]:
     """Return whether a scheduler orders the events of a model."""
     return hasattr(model, "simulation")
+
+
+def require_scheduler(model: object) -> MessageModel:
+    """Return a model whose events a scheduler orders, and raise InputError for any other."""
+    if not has_scheduler(model):
+        raise InputError(
+            f"{get_public_name(type(model))} has no schedule, because no scheduler orders its events",
+            "use a model such as generals or servers",
+        )
+    return model
 
 
 @dataclass(frozen=True)
@@ -73,13 +83,7 @@ class Schedule:
         InputError
             If the model has no scheduler.
         """
-        run: object = model
-        if not has_scheduler(run):
-            raise InputError(
-                f"{get_public_name(type(model))} has no schedule, because no scheduler orders its events",
-                "use a model such as generals or servers",
-            )
-
+        run = require_scheduler(model)
         if run.simulation.trace is None:
             run = type(run)(model.scenario, rng=model.seed, traced=True).run()
         assert run.simulation.trace is not None

@@ -6,6 +6,7 @@ from typing import Any
 import numpy as np
 
 from ...core.array_types import Indices
+from ..held_values import skip_pictures
 from ..networks.network import Network
 from ..scenario import Scenario
 from ..seeds import Purpose
@@ -62,4 +63,5 @@ def _run_trial[Model: AgreementModel[Scenario]](
     model: Model, network: Network, nodes: Iterable[int]
 ) -> Model:
     scenario = model.scenario.but(placement=Given.at(map(int, nodes), network))
-    return type(model)(scenario, rng=model.seed).run()
+    with skip_pictures():
+        return type(model)(scenario, rng=model.seed).run()

@@ -1,6 +1,5 @@
 """The disagreement of the parties by step, with theoretical predictions."""
 
-from logging import getLogger
 from math import floor, isfinite, log10
 from typing import Any
 from weakref import WeakKeyDictionary
@@ -9,7 +8,6 @@ import numpy as np
 
 from ....agents.messages.protocols import Problem
 from ....core.columns import Column
-from ....core.side_effects import SideEffectError, guard_repeat
 from ....core.signatures import read_signature
 from ....models.agreement import AgreementModel
 from ....models.catalogue.exchange import Exchange
@@ -133,15 +131,7 @@ def _theory(playback: Playback) -> Decay | None:
     if not has_spectrum(model) or model.network.n > _MAX_PARTIES:
         return None
     if model not in _PREDICTIONS:
-        model_class = playback.kind
-        # A prediction needs the model before its first step, so the model is built again. The guard raises
-        # SideEffectError if the user's code would have side effects in this repetition.
-        try:
-            with guard_repeat(model_class, model.scenario):
-                _PREDICTIONS[model] = decay(model_class(model.scenario, rng=model.seed))
-        except SideEffectError as error:
-            getLogger(__name__).warning("the chart leaves out the predicted decay; for it, %s", error)
-            _PREDICTIONS[model] = None
+        _PREDICTIONS[model] = decay(model, playback.trail.first_values)
     return _PREDICTIONS[model]
 
 

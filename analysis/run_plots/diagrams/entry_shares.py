@@ -32,5 +32,5 @@ def entry_shares(model: PriceLedger) -> Plot:
         for kind, (line, colour) in _SHARES.items()
     ]
     now = [f"{share[-1]:.0f} % {kind}" for kind, share in percents.items() if np.isfinite(share[-1])]
-    steps = Axis(model.step_noun.capitalize(), 0, 1.03 * max(model.clock, 10), counts=True)
+    steps = Axis(model.step_noun.capitalize(), 0, 1.03 * max(model.counted_steps, 10), counts=True)
     return Plot(", ".join(now) or "No entries to learn", steps, Axis("Share of prices (%)", -3, 105), marks)

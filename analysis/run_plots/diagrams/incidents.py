@@ -9,6 +9,7 @@ from weakref import WeakKeyDictionary
 
 from ....agents.messages.machine import Restart, Stop
 from ....models.messages.simulation import Choice
+from .traced_run import Trace, read_trace
 lazy from ....models.messages.base import MessageModel
 
 __all__ = ["Incidents", "find_crashed_parties", "read_incidents"]
@@ -31,13 +32,11 @@ class Incidents:
         default_factory=lambda: defaultdict(lambda: deque(maxlen=_MAX_VALUES))
     )
 
-    def read(self, run: MessageModel) -> Incidents:
+    def read(self, run: MessageModel, trace: Trace) -> Incidents:
         """Add the events since the last call, so that late steps of a run cost no more than early ones."""
-        trace = run.simulation.trace
-        assert trace is not None
         # A `Choice` is an event: a start, a message or a timer. `deeds` has a list of effects for each event.
-        new_events = [entry for entry in trace[self.choices :] if isinstance(entry, Choice)]
-        new_effects = run.simulation.deeds[self.events :]
+        new_events = [entry for entry in trace.choices[self.choices :] if isinstance(entry, Choice)]
+        new_effects = trace.deeds[self.events :]
         for event, effects in zip(new_events, new_effects, strict=True):
             # The servers are the nodes below n, and the clients follow them. Starts and timers have a negative sender.
             is_from_server = 0 <= event.sender < run.network.n
@@ -54,7 +53,7 @@ class Incidents:
                     begin, _, lost_disk = self.outages[event.node][-1]
                     self.outages[event.node][-1] = (begin, event.time, lost_disk)
 
-        self.choices = len(trace)
+        self.choices = len(trace.choices)
         self.events += len(new_events)
         return self
 
@@ -62,17 +61,19 @@ class Incidents:
 _INCIDENTS: WeakKeyDictionary[Any, Incidents] = WeakKeyDictionary()
 
 
-def read_incidents(run: MessageModel) -> Incidents:
-    """Return the incidents of a traced run so far."""
+def read_incidents(run: MessageModel, trace: Trace) -> Incidents:
+    """Return the incidents of a run so far."""
+    if run.simulation.trace is None:  # only the run's own trace continues the one that was read before
+        return Incidents().read(run, trace)
     if run not in _INCIDENTS:
         _INCIDENTS[run] = Incidents()
-    return _INCIDENTS[run].read(run)
+    return _INCIDENTS[run].read(run, trace)
 
 
 def find_crashed_parties(run: MessageModel) -> list[int]:
     """Return the parties of a traced run that have crashed and not yet restarted."""
     crashed = []
-    for node, outages in read_incidents(run).outages.items():
+    for node, outages in read_incidents(run, read_trace(run)).outages.items():
         if outages:
             _, end, _ = outages[-1]
             if end == inf:

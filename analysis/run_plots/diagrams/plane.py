@@ -5,9 +5,9 @@ from weakref import WeakKeyDictionary
 
 import numpy as np
 
-from ....core.side_effects import guard_repeat
 from ....models.declarations import Feature, features
 from ...labels import plural
+from ...runs.comparing import repeat_model
 from ...styles.style import BLUE, GREY, VERMILION
 from ...subjects.opinions import shown_opinions, traitors_of
 from . import diagram
@@ -24,9 +24,20 @@ _STARTS: WeakKeyDictionary[Any, Any] = WeakKeyDictionary()  # the browser draws 
 
 def first_opinions(model: Averaging | Vectors) -> Any:
     """Return the first two coordinates of the initial opinions, (n, 2)."""
+    recording = model._value_recording
+    if model.clock == 0:
+        return model.opinions[:, :2]
+    if recording is not None:
+        return recording.first_vectors
+
     if model not in _STARTS:
-        with guard_repeat(type(model), model.scenario):
-            _STARTS[model] = type(model)(model.scenario, rng=model.seed, record=()).opinions[:, :2]
+        if model.has_own_code:  # an old pickle, whose start counts only if its whole repetition is equal
+            starts: list[Any] = []
+            repeat_model(model, lambda run: starts.extend([] if run.clock else [run.opinions]), record=())
+            [start] = starts
+        else:
+            start = type(model)(model.scenario, rng=model.seed, record=()).opinions
+        _STARTS[model] = start[:, :2]
     return _STARTS[model]
 
 
@@ -56,7 +67,7 @@ def plane(model: Vectors) -> Plot:
     honest = np.concatenate([start, now[~lies]])
     is_far = (np.abs(now[lies] - honest.mean(axis=0)) > _FAR * (np.ptp(honest) or 1)).any(axis=1)
     seen = np.concatenate([honest, now[lies][~is_far]])
-    title = f"Opinions at step {model.clock}"
+    title = f"Opinions at step {model.counted_steps}"
     if is_far.any():
         title += f"; {plural(int(is_far.sum()), 'traitor')} far outside"
     x, y = Axis.around("Coordinate 0", seen[:, 0]), Axis.around("Coordinate 1", seen[:, 1])

@@ -75,9 +75,9 @@ def _network(model: PriceLedger) -> Plot:
     witnesses = where[sorted(model.witness_nodes)]
     marks.append(Mark("square", "Witness", _TRANSPARENT, witnesses, (), 1.9 * size, "tooltip", edge=GREY))
 
-    title = f"Step {model.clock}: the ledgers of {network.n:,} servers"
+    title = f"Step {model.counted_steps}: the ledgers of {network.n:,} servers"
     if not model.prices:
-        title = f"Step {model.clock}: {'no negotiation ended with a deal' if model.clock else 'no deal yet'}"
+        title = f"Step {model.counted_steps}: {'no negotiation ended with a deal' if model.clock else 'no deal yet'}"
     if network.m > _LINKS:
         title += f"\n{network.m:,} links, too many to draw"
     elif reasons.omits_claims:

@@ -41,4 +41,6 @@ def robots(model: Swarm) -> Plot:
             Mark("dot", name, colour, where[own], names, size, "tooltip", velocities=velocities[own])
         )
     x, y = (Axis(f"{name} (distance)", at - half, at + half) for name, at in zip("xy", middle, strict=True))
-    return Plot(f"Robots and their velocities at step {model.clock}", x, y, marks, (1, 1.1), is_map=True)
+    return Plot(
+        f"Robots and their velocities at step {model.counted_steps}", x, y, marks, (1, 1.1), is_map=True
+    )

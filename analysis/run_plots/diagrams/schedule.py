@@ -29,7 +29,7 @@ def schedule(model: Dispatch) -> list[Plot]:
     breaking_units = np.flatnonzero(delivered_powers != agreed_powers).tolist()
     notes = dict.fromkeys(breaking_units, ", breaks the deal")
     benchmarks: Any = [("diamond", "Cheapest schedule", GREY, model.best.powers)]
-    heading = f"Step {model.clock}: {balance}"
+    heading = f"Step {model.counted_steps}: {balance}"
     bars = rows(
         heading, "Power (MW)", model, delivered_powers, sides(model), benchmarks, role="unit", notes=notes
     )
@@ -48,7 +48,7 @@ def schedule(model: Dispatch) -> list[Plot]:
 
 def _plot_prices(model: Dispatch, unit_count: int) -> Plot:
     """Return the panel with the prices of some units over time, and the price of the cheapest schedule."""
-    steps = some(len(model.prices), POINTS // 2).tolist()  # evenly spaced indices
+    steps = some(model.counted_steps + 1, POINTS // 2).tolist()  # evenly spaced indices
     # A last row of NaN ends the line of each unit, so that one mark can have the lines of several units.
     prices = np.array([*(model.prices[step] for step in steps), np.full(unit_count, np.nan)])
     marks = []
@@ -63,4 +63,4 @@ def _plot_prices(model: Dispatch, unit_count: int) -> Plot:
     best_prices = [(step, model.optima[step].price) for step in steps]
     marks.append(Mark("dashed", "Price of the cheapest schedule", GREY, best_prices))
     title = f"The median price is {number(model.price, short=True)}; the best is {number(model.best.price, short=True)}"
-    return course(title, "Price (money/MWh)", marks, model.clock)
+    return course(title, "Price (money/MWh)", marks, model.counted_steps)

@@ -17,7 +17,7 @@ from ...styles.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from . import diagram
 from .incidents import Incidents, read_incidents
 from .sketch import Box, Sketch, Stroke, Text
-from .traced_run import ensure_trace, first_of
+from .traced_run import first_of, read_trace
 lazy from ....models.stores.base import StoreModel
 
 __all__ = ["server_logs"]
@@ -46,14 +46,14 @@ Cell = tuple[str, str]
 
 
 @diagram("Logs", features=("store",), place=0, main=True)
-def server_logs(model: StoreModel) -> Sketch:
+def server_logs(run: StoreModel) -> Sketch:
     """Each server has a row of committed entries, and each client a row of commands. W3 writes 3, and R3 reads 3.
 
     An entry that a server has stored is not shown until the server commits it.
     The row of a lying server shows the latest values that it told clients, if it told any.
     """
-    run = ensure_trace(model)
-    incidents = read_incidents(run)
+    trace = read_trace(run)
+    incidents = read_incidents(run, trace)
     n = run.network.n  # the servers are the nodes below n, and the clients follow them
     traitors = set(run.traitors.tolist())
     # `led` has the time, the server and the term of each new leader.
@@ -70,7 +70,7 @@ def server_logs(model: StoreModel) -> Sketch:
             logs[server] = [(_SAID, _shorten_value(value)) for value in incidents.said[server]]
     spans = list(_list_spans(run, servers, incidents))
 
-    sketch = Sketch(summary, scale=(1.2, 1.45))
+    sketch = Sketch(summary + trace.describe_omission(), scale=(1.2, 1.45))
     bottom = 0.89 - _TIME_ROW * len(servers) if spans else 1.0  # the time line is below the rows
     room_for_rows = bottom - 0.1  # each of the two headings takes 0.05
     height = min(room_for_rows / (len(servers) + len(clients)), 0.12)

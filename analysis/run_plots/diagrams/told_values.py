@@ -16,7 +16,7 @@ from ...styles.style import BLUE, GREY, ORANGE, VALUES, VERMILION
 from ...subjects.held_values import name_orders
 from . import diagram
 from .sketch import Sketch, Stroke, Text
-from .traced_run import ensure_trace, first_of
+from .traced_run import Trace, first_of, read_trace
 lazy from ....models.catalogue.generals import Generals
 
 __all__ = ["told_values"]
@@ -46,12 +46,12 @@ class _Told(NamedTuple):
 @diagram(
     "Who said what", model="generals", place=0, main=True, on_traitors="The arrows of traitors are thick."
 )
-def told_values(model: Generals) -> Sketch:
+def told_values(run: Generals) -> Sketch:
     """Each arrow is a message that has arrived, in the colour of its value.
 
     The latest step in which a traitor had two faces stays in the sketch, even if many steps follow.
     """
-    run = ensure_trace(model)
+    trace = read_trace(run)
     n = run.network.n
     traitors = set(run.traitors.tolist())
     decided = {
@@ -67,7 +67,7 @@ def told_values(model: Generals) -> Sketch:
     row_height = (1 - _TOP) / len(shown)
     y_by_node = {node: _TOP + row_height * (row + 0.5) for row, node in enumerate(shown)}
     names = {node: shortened(party_name(run.label(node), "general"), 12) for node in shown}
-    messages_by_step = _read_latest_steps(run, y_by_node, traitors)
+    messages_by_step = _read_latest_steps(trace, y_by_node, traitors)
 
     sketch = Sketch([_describe_decisions(decided.values(), n - len(traitors))], scale=(1.2, 1.25))
     if len(shown) < n:
@@ -107,6 +107,7 @@ def told_values(model: Generals) -> Sketch:
             status = "traitor" if is_traitor else "undecided"
             sketch.texts.append(Text((_DECISION_X, y), status, colour=text_colour))
     sketch.texts.append(Text((_LEFT - 0.01, _HEADER_Y), "input", "right", size=10))
+    sketch.title += trace.describe_omission()
     return sketch
 
 
@@ -157,14 +158,13 @@ def _draw_arrows(
                 sketch.box(label_at, (0.06, 0.04), colours[value], f"{value:.2g}")
 
 
-def _read_latest_steps(run: Generals, shown: Collection[int], traitors: set[int]) -> dict[int, list[_Told]]:
+def _read_latest_steps(trace: Trace, shown: Collection[int], traitors: set[int]) -> dict[int, list[_Told]]:
     """Return the messages between the shown generals in the latest steps, by step and in the order of time.
 
     If no traitor contradicts itself in these steps, the latest step in which one does replaces the earliest of them.
     """
-    assert run.simulation.trace is not None
     # The trace is read backwards. A `Choice` in it is an event: the arrival of a message, a timer or a start.
-    events = (entry for entry in reversed(run.simulation.trace) if isinstance(entry, Choice))
+    events = (entry for entry in reversed(trace.choices) if isinstance(entry, Choice))
     steps: dict[int, list[_Told]] = {}
     searched_events = 0
     has_found_lie = False

@@ -10,7 +10,7 @@ from ...labels import plural
 from ...styles.style import BLUE, GREEN, GREY, VERMILION
 from . import diagram
 from .plots import NAMED, Axis, Mark, Plot, names_of, some
-from .traced_run import ensure_trace
+from .traced_run import Trace, read_trace
 lazy from ....models.catalogue.treaty import Treaty
 
 __all__ = ["votes"]
@@ -21,7 +21,7 @@ _MAX_ROWS = 100
 @diagram("Votes", model="treaty", place=0, main=True)
 def votes(model: Treaty) -> Plot:
     """Rows are countries: what they gain from the draft, how they vote, and what they have ratified."""
-    model = ensure_trace(model)
+    trace = read_trace(model)
     setup = model.party_setup
     honest = set(model.honest)
     n = model.network.n
@@ -35,7 +35,7 @@ def votes(model: Treaty) -> Plot:
     # the point (column, row) and the text of each cell, by kind
     cells: dict[str, list[tuple[tuple[int, int], str]]] = {kind: [] for kind in colours}
     shown = some(n, _MAX_ROWS).tolist()  # evenly spaced nodes
-    traitor_votes = _read_traitor_votes(model)
+    traitor_votes = _read_traitor_votes(model, trace)
 
     def describe_cell(drafts: Sequence[Any]) -> tuple[str, str]:
         """Return the kind and the text of a cell that shows some drafts."""
@@ -76,7 +76,8 @@ def votes(model: Treaty) -> Plot:
             countries = f"{len(shown)} of {countries}"
         y_axis = Axis(countries, names=[""] * len(shown))
 
-    return Plot(_compose_title(model), x_axis, y_axis, marks)
+    title = "\n".join([_compose_title(model), *trace.describe_omission()])
+    return Plot(title, x_axis, y_axis, marks)
 
 
 def _compose_title(model: Treaty) -> str:
@@ -90,7 +91,7 @@ def _compose_title(model: Treaty) -> str:
     return f"Step {model.clock}: {summary}; {setup.approving(0)} approve, {needed} needed"
 
 
-def _read_traitor_votes(model: Treaty) -> dict[int, list[Any]]:
+def _read_traitor_votes(model: Treaty, trace: Trace) -> dict[int, list[Any]]:
     """Return the drafts that each traitor has voted for, in the messages that have arrived.
 
     They are read from the trace, because the state of a traitor does not show what it has sent.
@@ -99,7 +100,7 @@ def _read_traitor_votes(model: Treaty) -> dict[int, list[Any]]:
     if not drafts:
         return drafts
 
-    for event in model.simulation.trace or ():
+    for event in trace.choices:
         if isinstance(event, Choice) and event.sender in drafts:
             # `what` is the message that arrives. Between traitors, it is a wrapper with the attribute `message`.
             message: Any = getattr(event.what, "message", event.what)

@@ -15,11 +15,11 @@ from typing import Any
 lazy import matplotlib as mpl
 
 from ....core.errors import InputError
-from ....core.side_effects import guard_repeat
 from ....models.agreement import AgreementModel
-from ....models.messages.trace import Schedule
+from ....models.messages.trace import Promise, require_scheduler
 from ...labels import heading, number, party_name, plural
 from ...subjects.model_types import has_simulation
+from ..diagrams.traced_run import read_trace
 from .content import Content
 from .lines import INCIDENTS, Line, latest_lines, lines_of
 lazy from ....core.whole_files import replace_file
@@ -65,25 +65,22 @@ class SequenceChart(Content):
 
     @classmethod
     def of(cls, model: AgreementModel) -> SequenceChart:
-        """Return the chart of a finished run.
-
-        The method repeats the run to record its messages, unless the run already follows a recorded `Schedule`.
+        """Return the chart of a run so far. A run that has not recorded its messages is repeated.
 
         Raises
         ------
         InputError
-            If the parties of the model send no messages.
+            If the parties of the model send no messages, or if the repetition differs from the run.
         """
-        whole = getattr(model, "schedule", None) is None
-        if whole:
-            with guard_repeat(type(model), model.scenario):
-                model = Schedule.of(model).replay(model)
-        assert has_simulation(model)
-
-        lines = lines_of(model, lost=whole and model.script is not None and not model.script.promise.reliable)
+        run = require_scheduler(model)
+        trace = read_trace(run)
+        promise = Promise.of(run.scenario.channel.with_network(run.network), run.scenario.protocol.timing)
+        lines = lines_of(run, trace, lost=run.schedule is None and not promise.reliable)
         parties = _taking_part(lines)
-        idle = [node for node in range(model.network.n) if node not in parties]
+        idle = [node for node in range(run.network.n) if node not in parties]
         notes = [_HOW]
+        if trace.omitted:
+            notes.append(f"the messages of the first {trace.omitted:,} events were not kept")
         if idle:
             named = [model.label(node) for node in idle]
             text = f"parties {', '.join(named)}" if len(idle) <= 5 else f"{len(idle)} parties"
@@ -92,10 +89,10 @@ class SequenceChart(Content):
             )
         if any(line.down for line in lines):
             notes.append("a party has no lifeline while it is down")
-        under_way = _under_way(model)
+        under_way = _under_way(run)
         if under_way and not any(line.kind == "lost" for line in lines):
             notes.append(f"{plural(under_way, 'message')} still under way")
-        traitors = tuple(int(node) for node in model.traitors)
+        traitors = tuple(int(node) for node in run.traitors)
         return cls(lines, parties, traitors, tuple(notes), _title(model), _labels(model, parties))
 
     @classmethod

@@ -4,11 +4,12 @@ A timer has a line only if it makes the party send a message, decide, add an ent
 an answer. Crashes, restarts, new leaders and partitions are *incidents*: they explain what follows.
 """
 
+from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from heapq import merge
 from itertools import chain, islice, product
 from operator import attrgetter
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from ....agents.messages.machine import Commit, Decide, Effect, Lead, Restart, Return, Send, Stop
 from ....core.parameters import get_public_name
@@ -18,6 +19,7 @@ from ....models.messages.channels.partition import Partition
 from ....models.messages.simulation import START, TIMER, Choice
 from ...labels import number
 lazy from ....models.messages.base import MessageModel
+lazy from ..diagrams.traced_run import Trace
 
 __all__ = ["CAME", "FALLS", "INCIDENTS", "Line", "latest_lines", "lines_of"]
 
@@ -78,18 +80,13 @@ class Line(NamedTuple):
         return self.text if self.detail is None else self.detail
 
 
-def lines_of(run: MessageModel, lost: bool) -> tuple[Line, ...]:
-    """Return the lines of a run that records its messages.
-
-    The run needs the attribute `simulation`. `lost` includes messages that never arrived. The run must then follow a
-    schedule.
-    """
-    lost_lines = _find_lost_messages(run) if lost else {}  # by the number of events before they were sent
-    assert run.simulation.trace is not None
+def lines_of(run: MessageModel, trace: Trace, lost: bool) -> tuple[Line, ...]:
+    """Return the lines of a run with a trace. `lost` includes messages that never arrived."""
     # A `Choice` in the trace is an event, and `deeds` has the list of effects of each event.
-    events = (entry for entry in run.simulation.trace if isinstance(entry, Choice))
+    events = [entry for entry in trace.choices if isinstance(entry, Choice)]
+    lost_lines = _find_lost_messages(run, events, trace.deeds) if lost else {}
     lines: list[Line] = []
-    for events_so_far, (event, effects) in enumerate(zip(events, run.simulation.deeds, strict=True), 1):
+    for events_so_far, (event, effects) in enumerate(zip(events, trace.deeds, strict=True), 1):
         lines += _build_event_lines(event, effects)
         lines += lost_lines.get(events_so_far, ())
     merged_lines = _merge_lines(_add_partitions(lines, run))
@@ -163,19 +160,29 @@ def _build_result_line(event: Choice, effect: Effect) -> Line | None:
     return Line(event.time, kind, (event.node,), text, detail=detail)
 
 
-def _find_lost_messages(run: MessageModel) -> dict[int, list[Line]]:
-    """Return the messages that never arrived. Each key is the number of events before these messages were sent."""
-    assert run.script is not None
-    # The script follows the run's schedule. `sent` lists all events that were scheduled, and `happened` those that
-    # took place. The `place` of an event is its index in `sent`.
-    arrived = {event.place for event in run.script.happened}
+def _find_lost_messages(
+    run: MessageModel, events: Sequence[Choice], deeds: Sequence[Sequence[Effect]]
+) -> dict[int, list[Line]]:
+    """Return the messages that never arrived. Each key is the number, from 1, of the event that sent these messages."""
+    links = run.party_setup.links
+    sent: list[tuple[int, Choice]] = []  # the number of the event, and the arrival that it would cause
+    # the indices in `sent` of the messages that have not arrived, by recipient, sender and content
+    missing: defaultdict[tuple[int, int, Any], deque[int]] = defaultdict(deque)
+    for event_number, (event, effects) in enumerate(zip(events, deeds, strict=True), 1):
+        if equal_messages := missing.get((event.node, event.sender, event.what)):
+            equal_messages.popleft()
+        sends = (effect for effect in effects if isinstance(effect, Send))
+        for send in sends:
+            for recipient in send.to:
+                if recipient != event.node and (links is None or recipient in links[event.node]):
+                    missing[recipient, event.node, send.message].append(len(sent))
+                    sent.append((event_number, Choice(recipient, event.node, send.message, event.time)))
+
     lost: dict[int, list[Line]] = {}
-    for index, (events_before, event) in enumerate(run.script.sent):
-        time, _, recipient, sender, message = event
-        is_message_to_other = sender >= 0 and sender != recipient  # timers and starts have negative senders
-        if is_message_to_other and index not in arrived:
-            line = Line(time, "lost", (recipient,), str(message), sender)
-            lost.setdefault(events_before, []).append(line)
+    for index in sorted(chain.from_iterable(missing.values())):
+        event_number, arrival = sent[index]
+        line = Line(arrival.time, "lost", (arrival.node,), str(arrival.what), arrival.sender)
+        lost.setdefault(event_number, []).append(line)
     return lost
 
 

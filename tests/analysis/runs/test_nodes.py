@@ -110,7 +110,7 @@ def test_each_run_of_a_society_has_its_own_network(options):
 def test_a_network_that_differs_from_the_recorded_one_is_refused():
     result = sweep("averaging", FIRST, network="path(n=5)")
     result.runs = result.runs.assign(edges=7)
-    with pytest.raises(InputError, match="had 7 links, but its settings now give a network with 4"):
+    with pytest.raises(InputError, match="run 0 had edges=7, but its repetition has 4"):
         result.to_pandas("nodes")
 
 

@@ -7,6 +7,7 @@ from accord import Result, resume, sweep
 from accord.analysis.browser.reopening import reopened
 from accord.analysis.figures import figures
 from accord.analysis.measures import measures
+from accord.analysis.runs.comparing import OtherRunError
 from accord.core.errors import InputError
 from accord.core.user_classes import OWN
 from accord.experiments import VersionWarning
@@ -138,19 +139,22 @@ def test_a_replay_warns_of_another_bargain():
         result.replay(0)
 
 
-def test_the_table_of_nodes_warns_once_if_the_number_of_links_has_changed():
+def test_the_table_of_nodes_is_refused_if_the_number_of_links_has_changed():
     result = sweep("averaging", network=load("Chords")(), traitors=[0, 1], max_steps=1)
     set_step(1)
-    with pytest.warns(VersionWarning, match=CHANGED) as warned:
-        assert set(result.to_pandas("nodes")["degree"]) == {2}
+    with (
+        pytest.warns(VersionWarning, match=CHANGED) as warned,
+        pytest.raises(OtherRunError, match="had edges="),
+    ):
+        result.to_pandas("nodes")
     assert len(warned) == 1
 
 
-def test_a_measure_of_a_single_model_warns_of_another_network():
+def test_a_measure_of_a_single_model_refuses_another_network():
     model = Averaging(network=load("Chords")(), rng=1).run()
     measures["agreement-time"](model)
     set_step(4)
-    with pytest.warns(VersionWarning, match="repeated the run of this model"):
+    with pytest.raises(OtherRunError, match="but its repetition has"):
         measures["agreement-time"](model)
 
 

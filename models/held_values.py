@@ -1,0 +1,155 @@
+"""Held values: the number that each party holds, and its recording for the picture of a run.
+
+A picture of a run with only built-in parts repeats the run. Code of the user must not run again, because it can keep a
+log, or depend on variables that have changed. Such a run therefore records what its picture needs: these values, or its
+latest events (`messages/latest_events.py`). Runs that nobody can draw, such as those of sweeps, record nothing.
+"""
+
+from contextlib import AbstractContextManager
+from contextvars import ContextVar
+from functools import lru_cache
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from ..core.array_types import Indices, Values
+from .declarations import Feature, features
+lazy from .agreement import AgreementModel
+lazy from .deals.quotes import average_quotes
+
+__all__ = [
+    "Reading",
+    "ValueRecording",
+    "are_pictures_wanted",
+    "read_held_values",
+    "show_quotes",
+    "skip_pictures",
+]
+
+type Quotes = tuple[Indices, Indices, Values]
+"""The traitors, and the speaker and the value of each of their quotes."""
+type Reading = tuple[Values | list[float], Quotes | None]
+"""The values of all parties, and the quotes whose means replace those of the traitors; None if they have done so.
+
+Nobody may change the parts later. Only a picture averages the quotes, which takes as long as a step of a small run.
+"""
+
+_MAX_PARTIES = 10_000  # of more parties, a recording keeps a sample
+_MAX_QUOTES = 5_000  # of more quotes, it keeps the means
+
+_are_wanted: ContextVar[bool] = ContextVar("are_pictures_wanted", default=True)
+
+
+def skip_pictures() -> AbstractContextManager[object]:
+    """Let the models that are created in a block record nothing for pictures, because only their results are read."""
+    return _are_wanted.set(False)
+
+
+def are_pictures_wanted() -> bool:
+    """Return whether somebody may draw a model that is created now."""
+    return _are_wanted.get()
+
+
+def read_held_values(model: AgreementModel) -> Values | None:
+    """Return the number that each party holds now, (n,); None if the parties of this model hold no numbers.
+
+    The values are the attribute `opinions`, or else the first numeric column that the model records for its parties.
+    NaN means that a party holds no value at present. Vectors are not numbers.
+    """
+    opinions = getattr(model, "opinions", None)
+    if opinions is not None:
+        numbers_held = np.asarray(opinions, dtype=float)
+        return numbers_held if numbers_held.ndim == 1 else None
+    if Feature.MESSAGES in features(model):  # the parties hold the states of a protocol, not numbers
+        return None
+    # A wrapped Mesa model declares that it has no features. Its agents are not parties that agree.
+    declares_no_features = model.has is not None and len(model.has) == 0  # None means no declaration
+    if declares_no_features:
+        return None
+
+    # The recorded columns have a row for each step and party.
+    recorded = dict(model.party_columns())
+    steps = recorded.pop("step", np.empty(0))
+    recorded.pop("party", None)
+    is_present_step = steps == model.counted_steps
+    for recorded_column in recorded.values():
+        column = np.asarray(recorded_column)
+        if column.dtype.kind in "biuf":  # booleans, signed or unsigned integers, or floats
+            present_values: Values = column[is_present_step].astype(float)
+            return present_values
+    return None
+
+
+def show_quotes(model: Any, values: Values, traitors: NDArray[np.intp]) -> Values:
+    """Return a copy of the values in which each traitor has the mean of its quotes, if the model tells them."""
+    shown = np.array(values, dtype=np.float64)
+    if not len(traitors):
+        return shown
+
+    mean_quotes = getattr(model, "mean_quotes", None)  # much faster if there are many traitors
+    if mean_quotes is not None:
+        shown[traitors] = mean_quotes[traitors]
+    elif hasattr(model, "quotes"):
+        for node in traitors.tolist():
+            quotes = [quote for quote in model.quotes(node).values() if not np.isnan(quote)]
+            shown[node] = np.mean(quotes) if quotes else np.nan
+    return shown
+
+
+class ValueRecording:
+    """The values that the parties have shown at evenly spaced steps, in at most about 60 MB.
+
+    Attributes
+    ----------
+    every : int
+        The distance between the recorded steps. It doubles when there would be more than `MOST` of them.
+    first_vectors : (n, 2) array, or None
+        The first two coordinates of the initial opinions, if these are vectors.
+    """
+
+    MOST = 160
+
+    def __init__(self) -> None:
+        self.every = 1
+        self.first_vectors: Values | None = None
+        self._readings: dict[int, Reading] = {}
+
+    def note(self, step: int, reading: Reading) -> None:
+        """Keep the values of a step, which must be a multiple of `every`."""
+        if len(self._readings) >= self.MOST:
+            self.every *= 2
+            self._readings = {at: kept for at, kept in self._readings.items() if at % self.every == 0}
+
+        values, quotes = reading
+        if len(values) > _MAX_PARTIES or (quotes is not None and len(quotes[-1]) > _MAX_QUOTES):
+            reading = self.sample(_average_reading(reading)), None
+        self._readings[step] = reading
+
+    def list_values(self) -> list[tuple[int, Values]]:
+        """Return each recorded step with its values."""
+        return [(step, _average_reading(reading)) for step, reading in self._readings.items()]
+
+    @staticmethod
+    def sample(values: Values) -> Values:
+        """Return the values of the parties that a recording keeps. They are the same parties in each step."""
+        return values if len(values) <= _MAX_PARTIES else values[_choose_parties(len(values))]
+
+
+def _average_reading(reading: Reading) -> Values:
+    values, quotes = reading
+    numbers = np.asarray(values, dtype=np.float64)
+    if quotes is None:
+        return numbers
+    traitors, speakers, quoted = quotes
+    if not len(traitors):
+        return numbers
+    shown = numbers.copy()
+    shown[traitors] = np.nan  # a traitor without listeners has no quotes
+    return average_quotes(shown, speakers, quoted)
+
+
+@lru_cache(maxsize=1)
+def _choose_parties(n: int) -> Indices:
+    """Return a random sample, because evenly spaced parties could all be on one side of a pattern."""
+    return np.sort(np.random.default_rng(0).choice(n, _MAX_PARTIES, replace=False))
