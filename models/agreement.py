@@ -465,11 +465,8 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
         values = read_held_values(self)
         if values is None:
             return None
-        traitors = getattr(self, "traitors", None)
-        shown = (
-            values.copy() if traitors is None else show_quotes(self, values, np.asarray(traitors, np.intp))
-        )
-        return shown, None
+        traitors = np.asarray(getattr(self, "traitors", ()), dtype=np.intp)
+        return show_quotes(self, values, traitors) if len(traitors) else values, None
 
     def run(self) -> Self:
         """Make steps until the run is over, and return the model."""

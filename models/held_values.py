@@ -32,11 +32,12 @@ type Quotes = tuple[Indices, Indices, Values]
 type Reading = tuple[Values | list[float], Quotes | None]
 """The values of all parties, and the quotes whose means replace those of the traitors; None if they have done so.
 
-Nobody may change the parts later. Only a picture averages the quotes, which takes as long as a step of a small run.
+A recording copies the arrays, but keeps a list itself. It leaves the means to the picture, because they take as long as
+a step of a small run.
 """
 
-_MAX_PARTIES = 10_000  # of more parties, a recording keeps a sample
-_MAX_QUOTES = 5_000  # of more quotes, it keeps the means
+_MAX_PARTIES = 5_000  # of more parties, a recording keeps a sample
+_MAX_QUOTES = 20_000  # of more quotes, it keeps the means
 
 _are_wanted: ContextVar[bool] = ContextVar("are_pictures_wanted", default=True)
 
@@ -122,9 +123,18 @@ class ValueRecording:
             self._readings = {at: kept for at, kept in self._readings.items() if at % self.every == 0}
 
         values, quotes = reading
-        if len(values) > _MAX_PARTIES or (quotes is not None and len(quotes[-1]) > _MAX_QUOTES):
-            reading = self.sample(_average_reading(reading)), None
-        self._readings[step] = reading
+        if len(values) > _MAX_PARTIES:
+            values, quotes = _sample_reading(reading)
+        elif not isinstance(values, list):
+            values = values.copy()
+
+        if quotes is not None:
+            traitors, speakers, quoted = quotes
+            if len(quoted) > _MAX_QUOTES:
+                values, quotes = _average_reading((values, quotes)), None
+            else:
+                quotes = traitors, speakers, quoted.copy()
+        self._readings[step] = values, quotes
 
     def list_values(self) -> list[tuple[int, Values]]:
         """Return each recorded step with its values."""
@@ -133,7 +143,21 @@ class ValueRecording:
     @staticmethod
     def sample(values: Values) -> Values:
         """Return the values of the parties that a recording keeps. They are the same parties in each step."""
-        return values if len(values) <= _MAX_PARTIES else values[_choose_parties(len(values))]
+        return values if len(values) <= _MAX_PARTIES else _average_reading(_sample_reading((values, None)))
+
+
+def _sample_reading(reading: Reading) -> Reading:
+    """Return the reading of the parties in the sample, with their places in it as their ids."""
+    values, quotes = reading
+    sample, places = _choose_parties(len(values))
+    chosen = np.take(values, sample)
+    if quotes is None:
+        return chosen, None
+
+    traitors, speakers, quoted = quotes
+    traitor_places, speaker_places = places[traitors], places[speakers]
+    is_chosen = speaker_places >= 0
+    return chosen, (traitor_places[traitor_places >= 0], speaker_places[is_chosen], quoted[is_chosen])
 
 
 def _average_reading(reading: Reading) -> Values:
@@ -150,6 +174,12 @@ def _average_reading(reading: Reading) -> Values:
 
 
 @lru_cache(maxsize=1)
-def _choose_parties(n: int) -> Indices:
-    """Return a random sample, because evenly spaced parties could all be on one side of a pattern."""
-    return np.sort(np.random.default_rng(0).choice(n, _MAX_PARTIES, replace=False))
+def _choose_parties(n: int) -> tuple[Indices, Indices]:
+    """Return a sample of the parties, and the place of each party in it, or -1.
+
+    The sample is random, because evenly spaced parties could all be on one side of a pattern.
+    """
+    sample = np.sort(np.random.default_rng(0).choice(n, _MAX_PARTIES, replace=False))
+    places = np.full(n, -1)
+    places[sample] = np.arange(_MAX_PARTIES)
+    return sample, places

@@ -228,7 +228,10 @@ class Locks(AgreementModel[LocksScenario]):
     @property
     def opinions(self) -> NDArray[np.float64]:
         """Whether each thread was in the critical section in the latest round, (n,): 1 if it was, and otherwise 0."""
-        return np.isin(np.arange(len(self.states)), self.insiders[-1]).astype(float)
+        is_inside = np.zeros(len(self.states))
+        for thread in self.insiders[-1]:
+            is_inside[thread] = 1.0
+        return is_inside
 
     def parties(self) -> None:
         """Create the threads."""

@@ -222,7 +222,7 @@ class MessageModel[ScenarioT: MessageScenario = MessageScenario](AgreementModel[
             links=self.party_setup.links,
             seize=self._corrupt_party if corrupts_during_run else None,
             traced=self._traced,
-            latest=LatestEvents() if self._records_picture and not self._traced else None,
+            latest=LatestEvents(len(machines)) if self._records_picture and not self._traced else None,
             max_events=scenario.max_events or USUAL_EVENTS,
         )
 

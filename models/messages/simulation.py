@@ -347,7 +347,7 @@ class Simulation:
         """
         limit = self.max_events if most is None else min(self.events + most, self.max_events)
         machines, states, trace, pop = self.machines, self.states, self.trace, self.queue.pop
-        latest = None if self.latest is None else self.latest.entries
+        latest = None if self.latest is None else self.latest.fields
         until = float(until)  # Python compares two floats faster than a float and an integer
 
         while True:
@@ -373,7 +373,7 @@ class Simulation:
                 trace.append(Choice(node, sender, content, time))
                 self.deeds.append([])
             elif latest is not None:
-                latest.append(event)
+                latest.extend(event)
 
             if sender >= 0:
                 states[node], effects = machines[node].receive(states[node], sender, content)
@@ -397,7 +397,8 @@ class Simulation:
         if self.trace is not None:
             self.deeds[-1] += effects
         elif self.latest is not None:
-            self.latest.entries.extend(effects)
+            self.latest.effects.extend(effects)
+            self.latest.effects.append(self.events)
 
         # The effects of a coin flip come before the remaining effects, and can include further flips. A stack allows
         # longer chains of flips than recursion would.
@@ -490,7 +491,8 @@ class Simulation:
             self.trace.append(Coin(node, flip.key, value))
             self.deeds[-1] += effects
         elif self.latest is not None:
-            self.latest.entries.extend(effects)
+            self.latest.effects.extend(effects)
+            self.latest.effects.append(self.events)
         return effects
 
     def _record_result(self, node: int, effect: Effect) -> None:

@@ -8,9 +8,9 @@ __all__ = ["read_opinions_and_quotes"]
 
 
 def read_opinions_and_quotes(run: Batch) -> Reading:
-    """Return the present opinions and the latest quotes, without the statistics of steps that agents have gone ahead."""
+    """Return the present opinions and the latest quotes. Unlike `opinions`, this lets agents stay ahead."""
     engine = run.opinions
-    quotes = run._settings[0].traitors, engine.speakers, engine.quotes.copy()
+    quotes = run._settings[0].traitors, engine.speakers, engine.quotes
     if isinstance(run, SteppedRun) and run.opinions.ahead:
         return run.opinions.ahead[-1], quotes  # nothing changes this list later
-    return run.now(0).copy(), quotes
+    return run.now(0), quotes

@@ -67,7 +67,7 @@ def told_values(run: Generals) -> Sketch:
     row_height = (1 - _TOP) / len(shown)
     y_by_node = {node: _TOP + row_height * (row + 0.5) for row, node in enumerate(shown)}
     names = {node: shortened(party_name(run.label(node), "general"), 12) for node in shown}
-    messages_by_step = _read_latest_steps(trace, y_by_node, traitors)
+    messages_by_step, has_read_all = _read_latest_steps(trace, y_by_node, traitors)
 
     sketch = Sketch([_describe_decisions(decided.values(), n - len(traitors))], scale=(1.2, 1.25))
     if len(shown) < n:
@@ -107,7 +107,8 @@ def told_values(run: Generals) -> Sketch:
             status = "traitor" if is_traitor else "undecided"
             sketch.texts.append(Text((_DECISION_X, y), status, colour=text_colour))
     sketch.texts.append(Text((_LEFT - 0.01, _HEADER_Y), "input", "right", size=10))
-    sketch.title += trace.describe_omission()
+    if has_read_all:
+        sketch.title += trace.describe_omission()
     return sketch
 
 
@@ -158,16 +159,23 @@ def _draw_arrows(
                 sketch.box(label_at, (0.06, 0.04), colours[value], f"{value:.2g}")
 
 
-def _read_latest_steps(trace: Trace, shown: Collection[int], traitors: set[int]) -> dict[int, list[_Told]]:
+def _read_latest_steps(
+    trace: Trace, shown: Collection[int], traitors: set[int]
+) -> tuple[dict[int, list[_Told]], bool]:
     """Return the messages between the shown generals in the latest steps, by step and in the order of time.
 
     If no traitor contradicts itself in these steps, the latest step in which one does replaces the earliest of them.
+    Also return whether the search has reached the first step of the trace, which can lack events.
     """
     # The trace is read backwards. A `Choice` in it is an event: the arrival of a message, a timer or a start.
     events = (entry for entry in reversed(trace.choices) if isinstance(entry, Choice))
     steps: dict[int, list[_Told]] = {}
     searched_events = 0
     has_found_lie = False
+    first_time = next(
+        (entry.time for entry in trace.choices if isinstance(entry, Choice) and entry.sender >= 0), 0.0
+    )
+    step = 0
     # Step k has the events after the time k - 1 and up to the time k. Step 1 also has those at the time 0.
     for step, group in groupby(events, lambda event: max(ceil(event.time), 1)):
         step_events = list(group)
@@ -183,7 +191,7 @@ def _read_latest_steps(trace: Trace, shown: Collection[int], traitors: set[int])
         is_search_over = has_found_lie or not traitors or searched_events > _MAX_SEARCHED_EVENTS
         if len(steps) == _MAX_STEPS and is_search_over:
             break
-    return dict(reversed(steps.items()))
+    return dict(reversed(steps.items())), step <= max(ceil(first_time), 1)
 
 
 def _is_between(event: Choice, generals: Collection[int]) -> bool:

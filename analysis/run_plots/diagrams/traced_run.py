@@ -35,7 +35,7 @@ def read_trace(model: MessageModel) -> Trace:
     if simulation.latest is None:
         return read_trace(repeat_model(model, traced=True))
 
-    events = simulation.latest.list_events()
+    events = simulation.latest.list_events(simulation.events)
     omitted = simulation.events - len(events)
     choices = []
     deeds: list[Sequence[Effect]] = []
