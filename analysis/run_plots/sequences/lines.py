@@ -12,11 +12,13 @@ from operator import attrgetter
 from typing import Any, NamedTuple
 
 from ....agents.messages.machine import Commit, Decide, Effect, Lead, Restart, Return, Send, Stop
+from ....agents.messages.protocols import Timing
 from ....core.parameters import get_public_name
 from ....models.messages.borders import Border
 from ....models.messages.channels import Row
 from ....models.messages.channels.partition import Partition
 from ....models.messages.simulation import START, TIMER, Choice
+from ....models.messages.trace import Promise
 from ...labels import number
 lazy from ....models.messages.base import MessageModel
 lazy from ..diagrams.traced_run import Trace
@@ -165,12 +167,15 @@ def _find_lost_messages(
 ) -> dict[int, list[Line]]:
     """Return the messages that never arrived. Each key is the number, from 1, of the event that sent these messages."""
     links = run.party_setup.links
+    promise = Promise.of(run.scenario.channel.with_network(run.network), Timing.SYNCHRONOUS)
     sent: list[tuple[int, Choice]] = []  # the number of the event, and the arrival that it would cause
     # the indices in `sent` of the messages that have not arrived, by recipient, sender and content
     missing: defaultdict[tuple[int, int, Any], deque[int]] = defaultdict(deque)
     for event_number, (event, effects) in enumerate(zip(events, deeds, strict=True), 1):
         if equal_messages := missing.get((event.node, event.sender, event.what)):
-            equal_messages.popleft()
+            # A party can send a message again, and only one that is not overdue can arrive.
+            possible = (index for index in equal_messages if event.time <= promise.due(sent[index][1].time))
+            equal_messages.remove(next(possible, equal_messages[-1]))
         sends = (effect for effect in effects if isinstance(effect, Send))
         for send in sends:
             for recipient in send.to:

@@ -2,6 +2,7 @@
 
 import socket
 import sys
+from contextlib import nullcontext
 from pathlib import Path
 from types import ModuleType
 
@@ -10,6 +11,7 @@ import mesa
 import pytest
 from accord.analysis.subjects.opinions import trajectory
 from accord.core.side_effects import SideEffectError, forbid_side_effects
+from accord.models.held_values import skip_pictures
 from matplotlib import pyplot as plt
 
 FARM = """
@@ -88,13 +90,15 @@ class Clerk(accord.General):
 @pytest.mark.parametrize(
     ("name", "part"), [("averaging", {"rule": Diarist}), ("generals", {"protocol": Clerk})]
 )
-def test_the_picture_of_a_run_changes_no_file(name, part, caplog):
-    model = accord.models.models[name](**part, max_steps=3, rng=1).run()
+@pytest.mark.parametrize("is_recorded", [True, False])
+def test_the_picture_of_a_run_changes_no_file(name, part, is_recorded, caplog):
+    with nullcontext() if is_recorded else skip_pictures():  # an old pickle has no recording
+        model = accord.models.models[name](**part, max_steps=3, rng=1).run()
     before = list_files()
     assert before
     accord.plot(model)
     assert list_files() == before
-    assert "shows only the recorded steps" in caplog.text
+    assert ("shows only the recorded steps" in caplog.text) != is_recorded
 
 
 def test_a_figure_of_a_sweep_changes_no_file_but_a_replay_does():
@@ -121,7 +125,8 @@ def test_the_validation_of_a_society_changes_no_file():
 
 def test_a_sequence_chart_gives_way_to_the_recorded_steps(caplog, monkeypatch):
     monkeypatch.setattr("accord.analysis.run_plots.picture.main_diagrams", lambda model: [])
-    model = accord.models.Generals(protocol=Clerk, max_steps=3, rng=1).run()
+    with skip_pictures():
+        model = accord.models.Generals(protocol=Clerk, max_steps=3, rng=1).run()
     before = list_files()
     assert accord.plot(model).axes
     assert list_files() == before
@@ -160,7 +165,8 @@ def test_a_picture_posts_nothing_and_says_what_it_lacks(caplog):
 
     with socket.create_server(("127.0.0.1", 0), backlog=64) as server:
         address = server.getsockname()
-        model = accord.models.Averaging(rule=Reporter, network="path(n=3)", max_steps=1, rng=1).run()
+        with skip_pictures():
+            model = accord.models.Averaging(rule=Reporter, network="path(n=3)", max_steps=1, rng=1).run()
         accord.plot(model)
         server.settimeout(0)
         for _ in range(3):
