@@ -1,6 +1,6 @@
 """Side effects: stop the user's code before it changes a file, starts a program or reaches a server.
 
-accord sometimes makes a run that the user has not asked for, for example to draw a picture or to fill a table. Such a
+accord sometimes makes a run that the user has not asked for, to rebuild a stored run or to try out some code. Such a
 run must not overwrite or post again what the real runs have written, so its log records are dropped too. It must not
 start a daemon thread either: this could be a writer that the real runs need, and the guard would end it.
 

@@ -37,7 +37,7 @@ from .declarations import (
     add_parameters_to_signature_and_docstring,
     parse_enum_members,
 )
-from .held_values import Reading, ValueRecording, are_pictures_wanted, read_held_values, show_quotes
+from .mesa_bridge.held_values import Reading, ValueRecording, are_pictures_wanted, read_held_values, show_quotes
 from .mesa_bridge import MesaBridge
 from .mesa_bridge.batches import run_one_by_one
 from .mesa_bridge.restoring import restore_state
@@ -174,7 +174,7 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
     _draws_values: ClassVar[bool] = False
     """Whether the picture of a model of the catalogue can show the parties' values over time."""
     _records_picture = False
-    """Whether the run records what its picture needs, which `held_values.py` explains."""
+    """Whether the run records what its picture needs, which `mesa_bridge/held_values.py` explains."""
     _value_recording: ValueRecording | None = None
     """The parties' values at earlier steps; None if the run does not record them."""
 

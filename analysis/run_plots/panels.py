@@ -11,7 +11,7 @@ from matplotlib.ticker import MaxNLocator
 lazy import mesa
 
 from ...experiments.user_code.model_types import has_network
-from ...models.held_values import ValueRecording
+from ...models.mesa_bridge.held_values import ValueRecording
 from ...models.mesa_bridge.versions import collection_times, counts_time_in_steps
 from ...models.networks.network import Network
 from ..labels import axis_label, heading

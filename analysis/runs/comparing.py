@@ -17,7 +17,7 @@ from ...experiments.user_code.model_types import has_network
 from ...models.agreement import AgreementModel
 from ...models.catalogue.averaging import Averaging
 from ...models.catalogue.dispatch import Dispatch
-from ...models.held_values import skip_pictures
+from ...models.mesa_bridge.held_values import skip_pictures
 from ...models.society.run import SocietyRun
 
 __all__ = [

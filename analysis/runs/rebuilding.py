@@ -25,7 +25,7 @@ from ...experiments.stored_code.fingerprints import has_fingerprints
 from ...experiments.user_code.built_parts import find_builders
 from ...experiments.user_code.loading import find_known_model
 from ...models.agreement import AgreementModel
-from ...models.held_values import skip_pictures
+from ...models.mesa_bridge.held_values import skip_pictures
 from ...models.scenario import Scenario
 from ...models.seeds import Seed, read_seed_of_row
 from .comparing import START_COLUMNS, require_same_run, require_same_start

@@ -14,7 +14,7 @@ from ...agents.messages.base import Problem
 from ...models.agreement import AgreementModel
 from ...models.catalogue.generals import Generals
 from ...models.catalogue.negotiation import Negotiation
-from ...models.held_values import ValueRecording, read_held_values
+from ...models.mesa_bridge.held_values import ValueRecording, read_held_values
 from .mesa_model import is_society
 from .model_types import has_mesa_model, has_simulation
 from .opinions import hull, shown_opinions, traitors_of

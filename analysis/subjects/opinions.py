@@ -15,7 +15,7 @@ from ...core.errors import InputError
 from ...core.parameters import get_public_name
 from ...models.catalogue.averaging import Averaging
 from ...models.declarations import Feature, features
-from ...models.held_values import show_quotes
+from ...models.mesa_bridge.held_values import show_quotes
 from ...models.verdict import Status
 from ..runs.frames import select_last_steps
 from ..runs.rebuilding import repeat_run

@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 from ...agents.language.server import HaltError
 from ...core.cautions import Caution
 from ...core.side_effects import SideEffectError
-from ..held_values import skip_pictures
+from ..mesa_bridge.held_values import skip_pictures
 from ..placements import Placement
 from ..placements._search import draw_candidates, measure_trials
 from ..shares import SHARE, has_traitor_share

@@ -1,6 +1,6 @@
 """The opinions of a single run, as the recording for its picture reads them."""
 
-from ..held_values import Reading
+from ..mesa_bridge.held_values import Reading
 from .batch import Batch
 from .stepped import SteppedRun
 

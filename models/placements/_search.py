@@ -6,7 +6,7 @@ from typing import Any
 import numpy as np
 
 from ...core.array_types import Indices
-from ..held_values import skip_pictures
+from ..mesa_bridge.held_values import skip_pictures
 from ..networks.network import Network
 from ..scenario import Scenario
 from ..seeds import Purpose

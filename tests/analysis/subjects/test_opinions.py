@@ -121,7 +121,7 @@ def test_a_trajectory_has_every_step_of_a_run() -> None:
     assert set(traitor["opinion"].dropna()) == {3.0}
     assert set(parties["conduct"]) == {"stubborn(value=3.0)"}
     assert trajectory(row, most=4)["step"].max() == 4
-    assert trajectory({**row, "steps": 3})["step"].max() == 3
+    assert trajectory({**row, "steps": 3, "termination": "inconclusive"})["step"].max() == 3
 
 
 def test_messages_have_no_trajectory() -> None:

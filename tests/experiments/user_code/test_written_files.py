@@ -11,7 +11,7 @@ import mesa
 import pytest
 from accord.analysis.subjects.opinions import trajectory
 from accord.core.side_effects import SideEffectError, forbid_side_effects
-from accord.models.held_values import skip_pictures
+from accord.models.mesa_bridge.held_values import skip_pictures
 from matplotlib import pyplot as plt
 
 FARM = """

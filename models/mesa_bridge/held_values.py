@@ -13,10 +13,9 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from ..core.array_types import Indices, Values
-from .declarations import Feature, features
-lazy from .agreement import AgreementModel
-lazy from .deals.quotes import average_quotes
+from ...core.array_types import Indices, Values
+from ..declarations import Feature, features
+lazy from ..agreement import AgreementModel
 
 __all__ = [
     "Reading",
@@ -168,9 +167,12 @@ def _average_reading(reading: Reading) -> Values:
     traitors, speakers, quoted = quotes
     if not len(traitors):
         return numbers
+    is_spoken = ~np.isnan(quoted)
+    counts = np.bincount(speakers[is_spoken], minlength=len(numbers))
+    totals = np.bincount(speakers[is_spoken], quoted[is_spoken], minlength=len(numbers))
     shown = numbers.copy()
-    shown[traitors] = np.nan  # a traitor without listeners has no quotes
-    return average_quotes(shown, speakers, quoted)
+    shown[traitors] = np.nan  # for those that said nothing
+    return np.divide(totals, counts, out=shown, where=counts > 0)
 
 
 @lru_cache(maxsize=1)
