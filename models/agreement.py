@@ -37,9 +37,15 @@ from .declarations import (
     add_parameters_to_signature_and_docstring,
     parse_enum_members,
 )
-from .mesa_bridge.held_values import Reading, ValueRecording, are_pictures_wanted, read_held_values, show_quotes
 from .mesa_bridge import MesaBridge
 from .mesa_bridge.batches import run_one_by_one
+from .mesa_bridge.held_values import (
+    Reading,
+    ValueRecording,
+    are_pictures_wanted,
+    read_held_values,
+    show_quotes,
+)
 from .mesa_bridge.restoring import restore_state
 from .records import Detail, Record, RunColumns, format_party_names, parse_details
 from .scenario import Scenario
