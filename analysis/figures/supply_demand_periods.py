@@ -60,10 +60,11 @@ def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
             model.step()
         if not 1 <= period <= model.clock:
             raise InputError(f"the run has no period {period}", f"use a period from 1 to {model.run().clock}")
+        # the model has stopped at the end of the period, so the deals of this period are the last ones so far
+        so_far = DealPrices.of(model)
+        equilibrium = model.equilibrium
 
     schedules = model.schedules.at(period)
-    # the model has stopped at the end of the period, so the deals of this period are the last ones so far
-    so_far = DealPrices.of(model)
     earlier_count = len(so_far.deals) - len(model.period(period))
     prices = so_far.prices[earlier_count:]
     is_honoured = so_far.kept[earlier_count:]
@@ -73,7 +74,7 @@ def supply_demand_periods(runs: DataFrame, *, ax: Axes) -> None:
     ax.plot(x[is_honoured], prices[is_honoured], markersize=4, label="Price of a deal", **KEPT_DEAL)
     if not is_honoured.all():
         ax.plot(x[~is_honoured], prices[~is_honoured], label="Broken deal", **BROKEN_DEAL)
-    band(ax, schedules, model.equilibrium)
+    band(ax, schedules, equilibrium)
     controls(ax, model.scenario.interventions)  # draws the ceiling, the floor and the reserve price
     ax.xaxis.set_major_locator(MaxNLocator(4, integer=True))
     ax.set(xlabel="Units, and deals in order", ylabel="Price (monetary units)")

@@ -62,9 +62,9 @@ def test_the_slope_uses_root_mean_squares_by_number_of_the_deal(
     assert random["slope"].tolist() == pytest.approx([10**0.5 - 50**0.5] * 2)
 
 
-def test_other_institutions_have_no_values_in_the_paper(result: Result) -> None:
-    runs = result.select(valuation="gode-sunder(market=1)").runs
-    table = gode_sunder(runs.assign(institution="call-auction"))
+def test_other_institutions_have_no_values_in_the_paper() -> None:
+    factors = {"valuation": "gode-sunder(market=1)", "trader": [FREE, "zero-intelligence", "truthful"]}
+    table = gode_sunder(sweep("market", factors, institution="call-auction", periods=2, seed=1).runs)
     assert table[["efficiency_paper", "dispersion_paper", "slope_paper"]].isna().all(axis=None)
 
 
