@@ -31,8 +31,10 @@ from typing import Any, cast
 import numpy as np
 
 from ...agents.conducts._crashes import can_be_silent, is_always_silent
+from ...agents.conducts._each_traitor import honour_for_traitors
 from ...agents.party.dealing import KnownDeal, call
 from ...core.errors import InputError
+from ...core.promises import makes_promise
 from ..deals.deal import UNANSWERED, Catch, Deal, Ending
 from ..seeds import GlobalNumbers, Purpose
 from .alternatives import Alternatives
@@ -242,6 +244,9 @@ class Rounds:
         """
         if self._model.stage or self._alternatives is not None:
             return True
+        # an inherited `settle` was written for other rounds
+        if not makes_promise(type(self._procedure), "settle", "rounds", "play"):
+            return True
         tactics = {id(tactic): tactic for table in self._tables for tactic in table.tactics}
         return any(tactic.speaks or tactic.follows_session for tactic in tactics.values())
 
@@ -288,7 +293,7 @@ class Rounds:
         agent_honours = agent is None or call(
             agent, "honours", _build_known_deal(table, node), otherwise=True
         )
-        conduct_honours = self._model.conducts[node].honours(rng.random(1))[0]
+        conduct_honours = honour_for_traitors(self._model.conducts[node], node, rng.random(1))[0]
         return bool(conduct_honours and agent_honours)
 
     def _catch_silent_traitors(self, table: Table, traitors: Sequence[int]) -> None:

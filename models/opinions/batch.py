@@ -5,7 +5,7 @@ keeps what the judge and the frames need. A single run is a batch of one.
 
 **One step.** `advance` lets the engine make one or more steps, and describes them as a `Stretch`. `Endings` finds the
 runs that settled or diverged in it, and the `Monitor` notes violations. The batch counts messages and lies, records
-the steps, and retires the runs that are over.
+the steps, and retires the runs that are over. With code of the user, `Waits` keeps a run going after its rest.
 
 **Invariants.** All unfinished runs have made `clock` steps. The engine can carry a run beyond its end, but those steps
 never count. Results therefore depend neither on the length of the stretches nor on the other runs.
@@ -18,6 +18,8 @@ A new condition for the end of a run belongs in `Endings`, and a new property in
 
 from collections.abc import Collection, Sequence
 from contextlib import suppress
+from dataclasses import replace
+from functools import cached_property
 from math import inf
 from typing import Any
 
@@ -31,7 +33,7 @@ from ...core.errors import InputError
 from ..networks.convergence import spectral_rate, steps_to
 from ..records import Detail
 from .columns import HIGH, LOW, outcome, party_columns, sd, step_columns
-from .endings import Endings, Thresholds
+from .endings import Ending, Endings, Thresholds, is_untried
 from .engine import Lies, Opinions
 from .equal_weights import EqualWeights
 from .judge import Account
@@ -39,6 +41,7 @@ from .monitor import CONSERVED, Monitor
 from .setup import Setting
 from .step_limits import USUAL_LIMIT, should_extend_run_with_traitors, should_extend_run_without_traitors
 from .stretch import Stretch
+from .waits import Rest, Waits
 
 __all__ = ["Batch"]
 
@@ -78,6 +81,8 @@ class Batch:
         The engine for these settings, if it is not the usual one.
     may_be_disturbed
         Whether other code may change the opinions between steps, so that the promises of the rule prove nothing.
+    patience
+        Number of quiet steps that end a run.
     """
 
     earliest = 0
@@ -96,6 +101,7 @@ class Batch:
         joined: bool = False,
         engine: Opinions | None = None,
         may_be_disturbed: bool = False,
+        patience: int = 1,
     ) -> None:
         self._settings = list(settings)
         self._rule = rule
@@ -110,6 +116,8 @@ class Batch:
         self._endings = Endings(
             self.opinions, rule, conduct, self._tolerance, may_be_disturbed=may_be_disturbed
         )
+        if patience > 1:
+            self._waits = Waits(self._endings, len(settings), patience, joined=joined)
         self._monitor = Monitor(self.opinions)
         self._rates: dict[int, float] = {}  # spectral rates, by the identity of the weight matrix
 
@@ -158,7 +166,7 @@ class Batch:
         limit_by_age += min(self.opinions.count_cheap_steps(), _CHEAP_STEPS_PER_PAST_STEP * self.clock)
         limit_by_size = _MAX_OPINIONS_PER_LEAP // self.opinions.step_size
         most = int(min(limit_by_age, limit_by_size, most))
-        if most < 2 or not self.opinions.can_leap:
+        if most < 2 or self._waits or not self.opinions.can_leap:
             return 1
         return max(min(most, self.limit - self.clock), 1)
 
@@ -189,9 +197,12 @@ class Batch:
         self.clock += steps
         self._require_finite_opinions(stretch)
 
+        endings = self._endings.find_in_stretch(stretch, self.earliest)
+        resting = self._remove_rests(endings, steps) if self._waits else []
+
         reasons = {}  # why a run is over, by place
         last_steps = np.full(len(stretch.runs), steps - 1)  # index of the last step that counts, by place
-        for place, ending in self._endings.find_in_stretch(stretch, self.earliest).items():
+        for place, ending in endings.items():
             reasons[place] = ending.reason
             last_steps[place] = ending.step
         is_counted = np.arange(steps)[:, None] <= last_steps  # (steps, places)
@@ -201,7 +212,12 @@ class Batch:
         self._update_totals(stretch, lies, last_steps, is_counted)
         self._record_details(stretch, last_steps)
 
-        for place in self._find_places_at_limit(steps - 1):
+        places_at_limit = self._find_places_at_limit(steps - 1)
+        if self._waits:
+            self._waits.interrupt_waits(stretch)
+            self._waits.begin_waits(stretch, self.clock, resting, self._read_rest)
+            reasons |= dict.fromkeys(self._waits.end_waits(stretch, self.clock, places_at_limit), "settled")
+        for place in places_at_limit:
             reasons.setdefault(place, "limit")
         if reasons and self._joined:
             reasons = self._end_coordinates_together(reasons)
@@ -266,6 +282,31 @@ class Batch:
                 trajectory = self._trajectories[run]
                 for step in range(last_step + 1):
                     trajectory.append(self.opinions.get_opinions_after(step, column).copy())
+
+    # The final wait -------------------------------------------------------------------------------
+
+    @cached_property
+    def _waits(self) -> Waits | None:
+        """None if the first quiet step ends a run. With a greater patience, the constructor sets this attribute."""
+        if not is_untried(self._rule):
+            return None
+        return Waits(self._endings, len(self._settings), patience=1, joined=self._joined)
+
+    def _remove_rests(self, endings: dict[int, Ending], steps: int) -> list[int]:
+        """Remove the endings of runs that have settled, and return the places that are at rest in the last step."""
+        rests = {place: ending for place, ending in endings.items() if ending.reason == "settled"}
+        for place in rests:
+            del endings[place]
+        return [place for place, ending in rests.items() if ending.step == steps - 1]
+
+    def _read_rest(self, run: int) -> Rest:
+        """Return the present results of a run, as if it had ended at rest."""
+        account = replace(self.build_account_for_judge(run), end="settled", opinions=self.now(run).copy())
+        return Rest(account, self.outcome(run))
+
+    def _get_counted_rest(self, run: int) -> Rest | None:
+        """Return the results at the start of the wait that has ended a run; None if no wait has ended it."""
+        return self._waits.by_run[run].counted if self._waits else None
 
     # The end of runs ------------------------------------------------------------------------------
 
@@ -372,6 +413,8 @@ class Batch:
 
     def build_account_for_judge(self, run: int) -> Account:
         """Return the data of a run that the judge needs."""
+        if rest := self._get_counted_rest(run):
+            return rest.account
         return Account(
             steps=self.steps(run),
             end=self._reasons[run],
@@ -405,17 +448,23 @@ class Batch:
         return isinstance(matrix, EqualWeights) or bool(abs(matrix.sum(axis=0) - 1).max() <= CONSERVED)
 
     def steps(self, run: int) -> int:
-        """Return the number of steps of a run."""
-        return int(self._steps[run])
+        """Return the number of steps of a run, without its final wait."""
+        rest = self._get_counted_rest(run)
+        return rest.account.steps if rest else int(self._steps[run])
 
     def measure_honest_opinion_range(self, run: int) -> float:
-        """Return the current range of the honest opinions."""
+        """Return the range of the honest opinions after the steps that count."""
+        if rest := self._get_counted_rest(run):
+            return rest.account.last_range
         return float(self._latest[HIGH, run] - self._latest[LOW, run])
 
     # Records --------------------------------------------------------------------------------------
 
     def outcome(self, run: int) -> dict[str, Any]:
         """Return the values of `columns.OUTCOMES`."""
+        if rest := self._get_counted_rest(run):
+            return dict(rest.outcome)
+
         setting = self._settings[run]
         if self._rule.contact is Contact.ALL and not self.opinions.is_changing:
             messages = int(self._steps[run]) * setting.links_of_honest - int(self._silences[run])
@@ -435,7 +484,7 @@ class Batch:
     def step_columns(self, run: int) -> dict[str, NDArray[Any]]:
         """Return the step numbers from 0, and the values of `columns.STEP_OUTCOMES`."""
         history = np.concatenate([rows[:, :, run] for rows in self._history], axis=1)
-        columns = step_columns(history[:, : self._steps[run] + 1])
+        columns = step_columns(history[:, : self.steps(run) + 1])
 
         setting = self._settings[run]
         honest_parties = setting.network.n - len(setting.traitors)
@@ -444,8 +493,11 @@ class Batch:
     def party_columns(self, run: int) -> dict[str, NDArray[Any]]:
         """Return the values of `columns.PARTY_OUTCOMES`, for the first and the last step or for all steps."""
         setting = self._settings[run]
+        steps = self.steps(run)
         if Detail.TRAJECTORIES in self._record:
-            return party_columns(setting, np.arange(self._steps[run] + 1), np.stack(self._trajectories[run]))
-        return party_columns(
-            setting, np.array([0, self._steps[run]]), np.stack([setting.opinions, self.now(run)])
-        )
+            trajectory = self._trajectories[run][: steps + 1]
+            return party_columns(setting, np.arange(steps + 1), np.stack(trajectory))
+
+        rest = self._get_counted_rest(run)
+        last_opinions = rest.account.opinions if rest else self.now(run)
+        return party_columns(setting, np.array([0, steps]), np.stack([setting.opinions, last_opinions]))
