@@ -327,7 +327,7 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
     def build_identity_columns(
         self, parties: int, traitors: NDArray[np.intp] | None = None
     ) -> dict[str, NDArray[Any]]:
-        """Return the columns `step`, `party`, `label` and `role` of the frame `parties`, at the current step.
+        """Return the columns `step`, `party`, `label` and `role` of the frame `parties`, at the last counted step.
 
         Parameters
         ----------
@@ -337,7 +337,7 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
             The ids of the traitors. If this is None, there is no column `role`.
         """
         columns: dict[str, NDArray[Any]] = {
-            "step": np.full(parties, self.clock),
+            "step": np.full(parties, self.counted_steps),
             "party": np.arange(parties),
             "label": np.array([self.label(party) for party in range(parties)], dtype=object),
         }
@@ -461,10 +461,8 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
                 opinions: Any = getattr(self, "opinions", None)
                 if np.ndim(opinions) == 2:
                     recording.first_vectors = np.array(opinions, dtype=float)[:, :2].copy()
-        except (
-            Exception
-        ):  # a picture must not end a run; it reads the last values in the same way, and fails then
-            return
+        except Exception as error:  # only a picture needs the values, so the run goes on
+            recording.failure = recording.failure or f"at step {self.clock}, reading them raised {error!r}"
 
     def _read_values(self) -> Reading | None:
         """Return the parties' present values as their neighbours know them; None if they hold no numbers."""

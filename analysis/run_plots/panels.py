@@ -10,6 +10,7 @@ from matplotlib.colors import ListedColormap
 from matplotlib.ticker import MaxNLocator
 lazy import mesa
 
+from ...core.errors import InputError
 from ...experiments.user_code.model_types import has_network
 from ...models.mesa_bridge.held_values import ValueRecording
 from ...models.mesa_bridge.versions import collection_times, counts_time_in_steps
@@ -153,6 +154,8 @@ def held_so_far(model: AgreementModel) -> Trail | None:
         trail.note(model)
     elif recording is None:
         repeat_model(model, note_counted_step, record=())
+    elif recording.failure:
+        raise InputError(f"the run has not recorded the {noun} for its picture: {recording.failure}")
     else:
         present = recording.sample(shown_opinions(model, values))
         values_by_step = {step: shown for step, shown in recording.list_values() if step <= last_step}

@@ -14,7 +14,7 @@ from ...agents.messages.base import Problem
 from ...models.agreement import AgreementModel
 from ...models.catalogue.generals import Generals
 from ...models.catalogue.negotiation import Negotiation
-from ...models.mesa_bridge.held_values import ValueRecording, read_held_values
+from ...models.mesa_bridge.held_values import read_held_values
 from .mesa_model import is_society
 from .model_types import has_mesa_model, has_simulation
 from .opinions import hull, shown_opinions, traitors_of
@@ -109,7 +109,7 @@ class Trail:
     ([0, 1], (0.0, 1.0), [[0.0, 0.5, 1.0], [0.17, 0.5, 0.83]])
     """
 
-    MOST = ValueRecording.MOST  # largest number of recorded steps
+    MOST = 160  # largest number of recorded steps
     FEW = 50  # largest number of parties whose values are recorded one by one
     BINS = 48  # number of bins in the histograms that replace the values of more parties
 

@@ -35,8 +35,11 @@ A recording copies the arrays, but keeps a list itself. It leaves the means to t
 a step of a small run.
 """
 
+_MAX_STEPS = (
+    320  # twice as many as a picture shows, so that a final wait does not thin out the steps before it
+)
 _MAX_PARTIES = 5_000  # of more parties, a recording keeps a sample
-_MAX_QUOTES = 20_000  # of more quotes, it keeps the means
+_MAX_QUOTES = 10_000  # of more quotes, it keeps the means
 
 _are_wanted: ContextVar[bool] = ContextVar("are_pictures_wanted", default=True)
 
@@ -98,26 +101,27 @@ def show_quotes(model: Any, values: Values, traitors: NDArray[np.intp]) -> Value
 
 
 class ValueRecording:
-    """The values that the parties have shown at evenly spaced steps, in at most about 60 MB.
+    """The values that the parties have shown at evenly spaced steps, in at most about 80 MB.
 
     Attributes
     ----------
     every : int
-        The distance between the recorded steps. It doubles when there would be more than `MOST` of them.
+        The distance between the recorded steps. It doubles when there would be too many of them.
     first_vectors : (n, 2) array, or None
         The first two coordinates of the initial opinions, if these are vectors.
+    failure : str
+        Why the values of a step are missing; empty if none are.
     """
-
-    MOST = 160
 
     def __init__(self) -> None:
         self.every = 1
         self.first_vectors: Values | None = None
+        self.failure = ""
         self._readings: dict[int, Reading] = {}
 
     def note(self, step: int, reading: Reading) -> None:
         """Keep the values of a step, which must be a multiple of `every`."""
-        if len(self._readings) >= self.MOST:
+        if len(self._readings) >= _MAX_STEPS:
             self.every *= 2
             self._readings = {at: kept for at, kept in self._readings.items() if at % self.every == 0}
 

@@ -65,12 +65,15 @@ def server_logs(run: StoreModel) -> Sketch:
 
     answers, summary = _build_client_rows(run, clients)
     logs = _build_log_rows(run, servers, incidents)
-    for server in set(servers).difference(run.truthful_servers):
+    liars = set(servers).difference(run.truthful_servers)
+    if liars:  # the rest of the sketch needs no messages
+        summary += trace.describe_omission()
+    for server in liars:
         if incidents.said[server]:  # the latest values that this server told clients
             logs[server] = [(_SAID, _shorten_value(value)) for value in incidents.said[server]]
     spans = list(_list_spans(run, servers, incidents))
 
-    sketch = Sketch(summary + trace.describe_omission(), scale=(1.2, 1.45))
+    sketch = Sketch(summary, scale=(1.2, 1.45))
     bottom = 0.89 - _TIME_ROW * len(servers) if spans else 1.0  # the time line is below the rows
     room_for_rows = bottom - 0.1  # each of the two headings takes 0.05
     height = min(room_for_rows / (len(servers) + len(clients)), 0.12)

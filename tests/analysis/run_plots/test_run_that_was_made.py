@@ -153,6 +153,7 @@ def test_no_picture_builds_a_subclass_again(name, settings):
     CALLS.clear()
     picture(model)
     assert not CALLS
+    assert model._value_recording is None or not model._value_recording.failure
 
 
 def test_the_recording_has_the_known_values_and_changes_between_steps():
@@ -189,6 +190,30 @@ class Counter(AgreementModel):
         return {}
 
     Scenario = accord.models.Scenario
+
+
+def test_values_that_cannot_be_read_end_only_the_picture():
+    class Late(Counter):
+        def setup(self):
+            self.opinions = ["none yet"]
+
+        def advance(self):
+            self.opinions = [1.0]
+
+    model = Late(max_steps=2, rng=1).run()
+    with pytest.raises(accord.InputError, match="at step 0, reading them raised ValueError"):
+        picture(model)
+
+
+def test_a_picture_leaves_out_the_final_wait():
+    class Patient(Follower):
+        settles = None
+
+    model = run("agents", rule=Patient, traitors=0, max_steps=900)
+    steps = model.recorded().run["steps"]
+    assert steps < 160 < model.clock
+    assert held_so_far(model).steps == [*range(steps + 1)]
+    assert f"at step {steps}" in draw(model).axes[0].get_title()
 
 
 def test_a_long_run_keeps_some_steps_and_says_so():
@@ -236,7 +261,8 @@ def test_a_long_run_keeps_its_latest_events_and_all_crashes(monkeypatch):
     assert outages == read_incidents(whole, read_trace(whole)).outages
 
     [diagram] = main_diagrams(model)
-    assert f"first {trace.omitted} events were not kept" in diagram.plots(model)[0].title
+    assert "not kept" not in diagram.plots(model)[0].title
+    assert "not kept" in diagram.plots(run("servers", commands=9, conduct="equivocating"))[0].title
     assert f"first {trace.omitted} events were not kept" in SequenceChart.of(model).text(200)
 
 
