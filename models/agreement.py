@@ -39,6 +39,13 @@ from .declarations import (
 )
 from .mesa_bridge import MesaBridge
 from .mesa_bridge.batches import run_one_by_one
+from .mesa_bridge.held_values import (
+    Reading,
+    ValueRecording,
+    are_pictures_wanted,
+    read_held_values,
+    show_quotes,
+)
 from .mesa_bridge.restoring import restore_state
 from .records import Detail, Record, RunColumns, format_party_names, parse_details
 from .scenario import Scenario
@@ -170,6 +177,12 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
     """The parameters whose mutable values the run shares with other runs."""
     _usage: Usage | None = None
     """The answers that the run has used; None if it has no speakers."""
+    _draws_values: ClassVar[bool] = False
+    """Whether the picture of a model of the catalogue can show the parties' values over time."""
+    _records_picture = False
+    """Whether the run records what its picture needs, which `mesa_bridge/held_values.py` explains."""
+    _value_recording: ValueRecording | None = None
+    """The parties' values at earlier steps; None if the run does not record them."""
 
     @count_as_one_call
     def __init__(
@@ -230,6 +243,9 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
         if has_code:
             self.has_own_code = True
             self._numbers = GlobalNumbers.create_independent_of_model(self._model_seed)
+            self._records_picture = are_pictures_wanted()
+            if self._records_picture and (self._draws_values or not self._has_engine()):
+                self._value_recording = ValueRecording()
         if find_language_model_parts(scenario):
             self._start_counting_answers()
         with self._numbers:
@@ -311,7 +327,7 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
     def build_identity_columns(
         self, parties: int, traitors: NDArray[np.intp] | None = None
     ) -> dict[str, NDArray[Any]]:
-        """Return the columns `step`, `party`, `label` and `role` of the frame `parties`, at the current step.
+        """Return the columns `step`, `party`, `label` and `role` of the frame `parties`, at the last counted step.
 
         Parameters
         ----------
@@ -321,7 +337,7 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
             The ids of the traitors. If this is None, there is no column `role`.
         """
         columns: dict[str, NDArray[Any]] = {
-            "step": np.full(parties, self.clock),
+            "step": np.full(parties, self.counted_steps),
             "party": np.arange(parties),
             "label": np.array([self.label(party) for party in range(parties)], dtype=object),
         }
@@ -413,22 +429,48 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
 
         # without the check in `__setattr__`, which takes time in each of many short steps
         attributes = self.__dict__
-        attributes["clock"] += 1
         attributes["_is_fixed"] = False
         try:
             if self.has_own_code or self._usage:
                 with self._numbers, enter_call(self._call_id):
+                    # The values are read before the step, because the user can change them between steps.
+                    recording = self._value_recording
+                    if recording is not None and self.clock % recording.every == 0:
+                        self._record_values(recording)
+                    attributes["clock"] += 1
                     self.advance()
                     # agents can be created as late as this
                     if self.clock == 1 and not hasattr(self, "mesa_class"):
                         self._note_reseeded_states()
             else:
+                attributes["clock"] += 1
                 self.advance()
         finally:
             attributes["_is_fixed"] = True
 
         if self.clock >= (self.scenario.max_steps or inf):
             self.running = False
+
+    def _record_values(self, recording: ValueRecording) -> None:
+        """Add the parties' present values to the recording, or else their initial vectors."""
+        try:
+            reading = self._read_values()
+            if reading is not None:
+                recording.note(self.clock, reading)
+            elif self.clock == 0:
+                opinions: Any = getattr(self, "opinions", None)
+                if np.ndim(opinions) == 2:
+                    recording.first_vectors = np.array(opinions, dtype=float)[:, :2].copy()
+        except Exception as error:  # only a picture needs the values, so the run goes on
+            recording.failure = recording.failure or f"at step {self.clock}, reading them raised {error!r}"
+
+    def _read_values(self) -> Reading | None:
+        """Return the parties' present values as their neighbours know them; None if they hold no numbers."""
+        values = read_held_values(self)
+        if values is None:
+            return None
+        traitors = np.asarray(getattr(self, "traitors", ()), dtype=np.intp)
+        return show_quotes(self, values, traitors) if len(traitors) else values, None
 
     def run(self) -> Self:
         """Make steps until the run is over, and return the model."""

@@ -17,7 +17,7 @@ from ...styles.style import BLUE, GREEN, GREY, ORANGE, PURPLE, VERMILION
 from . import diagram
 from .incidents import Incidents, read_incidents
 from .sketch import Box, Sketch, Stroke, Text
-from .traced_run import ensure_trace, first_of
+from .traced_run import first_of, read_trace
 lazy from ....models.stores.base import StoreModel
 
 __all__ = ["server_logs"]
@@ -46,14 +46,14 @@ Cell = tuple[str, str]
 
 
 @diagram("Logs", features=("store",), place=0, main=True)
-def server_logs(model: StoreModel) -> Sketch:
+def server_logs(run: StoreModel) -> Sketch:
     """Each server has a row of committed entries, and each client a row of commands. W3 writes 3, and R3 reads 3.
 
     An entry that a server has stored is not shown until the server commits it.
     The row of a lying server shows the latest values that it told clients, if it told any.
     """
-    run = ensure_trace(model)
-    incidents = read_incidents(run)
+    trace = read_trace(run)
+    incidents = read_incidents(run, trace)
     n = run.network.n  # the servers are the nodes below n, and the clients follow them
     traitors = set(run.traitors.tolist())
     # `led` has the time, the server and the term of each new leader.
@@ -65,7 +65,10 @@ def server_logs(model: StoreModel) -> Sketch:
 
     answers, summary = _build_client_rows(run, clients)
     logs = _build_log_rows(run, servers, incidents)
-    for server in set(servers).difference(run.truthful_servers):
+    liars = set(servers).difference(run.truthful_servers)
+    if liars:  # the rest of the sketch needs no messages
+        summary += trace.describe_omission()
+    for server in liars:
         if incidents.said[server]:  # the latest values that this server told clients
             logs[server] = [(_SAID, _shorten_value(value)) for value in incidents.said[server]]
     spans = list(_list_spans(run, servers, incidents))
