@@ -34,6 +34,7 @@ from ..agreement import AgreementModel
 from ..deals.quotes import average_quotes
 from ..declarations import Feature, Theory
 from ..mesa_bridge.batches import guard_batch_simulation
+from ..mesa_bridge.held_values import Reading
 from ..networks.network import Network
 from ..opinions.assumptions import OpinionAssumptions
 from ..opinions.batch import Batch
@@ -43,6 +44,7 @@ from ..opinions.finality import has_own_steps
 from ..opinions.harm import Harm, measure_harm
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
 from ..opinions.judge import PROPERTIES, judge
+from ..opinions.reading import read_opinions_and_quotes
 from ..opinions.result_rules import OpinionRules
 from ..opinions.robustness import ALTERNATIVES
 from ..opinions.scenario import SETTLES_ADVICE, AveragingScenario
@@ -96,6 +98,7 @@ class Averaging(AgreementModel[AveragingScenario]):
         choices=("rule", "network", "weights"), alternatives=ALTERNATIVES
     )
     has = (Feature.NETWORK, Feature.OPINIONS)
+    _draws_values = True
     theory = (Theory.SPECTRUM, Theory.ROBUSTNESS)
     properties = PROPERTIES
     outcomes = OUTCOMES
@@ -226,6 +229,9 @@ class Averaging(AgreementModel[AveragingScenario]):
         """The mean of the opinions that each traitor quoted in the last step, (n,); NaN for all other parties."""
         opinions = self._batch.opinions
         return average_quotes(np.full(self.network.n, np.nan), opinions.speakers, opinions.quotes)
+
+    def _read_values(self) -> Reading:
+        return read_opinions_and_quotes(self._simulation)
 
     def stated_opinions(self, most: float = inf) -> NDArray[np.float64]:
         """Repeat the run from its start, and return the opinions that neighbours know at every step, (steps + 1, n).

@@ -178,6 +178,7 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
     headlines = ("final_disagreement", "mean_error", "drift")
     reported_assumptions = Assumptions(choices=("controller", "kind"))
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS)
+    _draws_values = True
     theory: ClassVar[Collection[str]] = (Theory.INTEGRAL_ACTION,)
     properties: ClassVar[tuple[Property, ...]] = (
         Property(

@@ -31,6 +31,7 @@ from ...core.errors import InputError
 from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, ResultRules, Theory
 from ..limits import HEARD, PRODUCTS, Sizes
+from ..mesa_bridge.held_values import Reading
 from ..networks.built import build_undirected_network, check_enough_honest_parties, count_nodes_and_edges
 from ..networks.network import Network
 from ..networks.schemes import Scheme, schemes
@@ -274,6 +275,7 @@ class Optimisation(AgreementModel[OptimisationScenario]):
     result_rules = ResultRules(plain_names={"loss": "loss_function"})
     reported_assumptions = Assumptions(choices=("algorithm", "rule"))
     has: ClassVar[Collection[str]] = (Feature.NETWORK, Feature.OPINIONS)
+    _draws_values = True
     theory: ClassVar[Collection[str]] = (Theory.OPTIMISATION,)
     quantity = ("estimates", "1")
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
@@ -441,6 +443,10 @@ class Optimisation(AgreementModel[OptimisationScenario]):
     def mean_quotes(self) -> Values:
         """The mean of the constant terms that each traitor sent in the last step, (n,); NaN means silence."""
         return self._exchange.stated(self.opinions)
+
+    def _read_values(self) -> Reading:
+        speakers, quotes = self._exchange.get_latest_quotes()
+        return self.opinions, (speakers, speakers, quotes)
 
     def judge(self) -> list[Judgement]:
         last = self._counted.estimates[self._is_honest]

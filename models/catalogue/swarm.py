@@ -176,6 +176,9 @@ class Swarm(AgreementModel[SwarmScenario]):
     result_rules = _SwarmRules()
     reported_assumptions = Assumptions(choices=("behaviour",))
     has: ClassVar[Collection[str]] = (Feature.OPINIONS, Feature.MOTION)
+    _draws_values = True
+    _common: Values | None = None
+    """The goal vectors of all robots after the latest step, so that a picture need not ask the behaviour again."""
     theory: ClassVar[Collection[str]] = (Theory.FLOCKS,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
@@ -359,6 +362,8 @@ class Swarm(AgreementModel[SwarmScenario]):
         The behaviour chooses the vector: for example, the position for a rendezvous, and the velocity for a flock.
         """
         common: Values = self.scenario.behaviour.common(scene)
+        if scene is self.scene:
+            self._common = common
         return common[self._honest]
 
     def _measure_step(self) -> tuple[float, float]:
@@ -386,7 +391,9 @@ class Swarm(AgreementModel[SwarmScenario]):
         It is the first coordinate of the position (rendezvous), of the difference between position and place
         (formation), of the velocity (flocks), or of the way to the centroid of the cell (coverage).
         """
-        common: Values = self.scenario.behaviour.common(self.scene)
+        common = self._common
+        if common is None or self.clock == 0:  # the user can have changed the positions
+            common = self.scenario.behaviour.common(self.scene)
         return common[:, 0].copy()
 
     def neighbours(self, node: int) -> list[int]:

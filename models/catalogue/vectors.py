@@ -124,6 +124,7 @@ class Vectors(AgreementModel[VectorsScenario]):
     result_rules = _VectorRules()
     reported_assumptions = OpinionAssumptions(choices=("rule",))
     has: ClassVar[Collection[str]] = (Feature.NETWORK,)
+    _draws_values = True
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
         "nodes": Column.of_parties("parties in the network", worse="neither"),

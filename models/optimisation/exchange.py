@@ -146,9 +146,12 @@ class Exchange:
 
     def stated(self, own: Values) -> Values:
         """Return the first coefficients `own`, (n,), with the mean of its latest quotes for each party that lies."""
+        return average_quotes(own, *self.get_latest_quotes())
+
+    def get_latest_quotes(self) -> tuple[Indices, Values]:
+        """Return the speaker and the value of each latest quote of the first coefficient; NaN is silence."""
         speakers = self._quotes.lies.speakers
-        quotes = np.full(len(speakers), np.nan) if self._stated is None else self._stated
-        return average_quotes(own, speakers, quotes)
+        return speakers, np.full(len(speakers), np.nan) if self._stated is None else self._stated
 
     def _lie(self, values: Values, opening: Values) -> Values:
         """Let the traitors choose the values of one coefficient that they send, and return them, (l,)."""
