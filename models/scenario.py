@@ -400,6 +400,10 @@ class Scenario(Parameters):
         """
         return {}
 
+    def _may_depend_on_default(self) -> bool:
+        """Return whether a sweep passes this point to `_check_comparable_with`."""
+        return True
+
     def _check_comparable_with(self, other: Self) -> None:
         """Raise InputError if a default differs at another point of a sweep, and would decide their comparison."""
 

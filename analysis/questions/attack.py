@@ -194,6 +194,7 @@ def attack(
         proven=tuple(simulator.proven or ()),
         unproven=simulator.unproven,
         broken=tuple(simulator.broken.values()),
+        omitted=space.omitted,
         tallies=tuple(attempt.tally for attempt in checked),
         searched=tuple(attempt.tally for attempt in (*from_catalogue, *from_search)),
         setting_cautions=setting_cautions,

@@ -55,6 +55,8 @@ class Attack(ReturnsFrameCopies):
         The reason why no proof covers some of the strategies; empty if the model gives no reasons.
     broken : tuple of str
         For each guaranteed property that was violated nevertheless, the first such run.
+    omitted : tuple of str
+        A sentence for each conduct that the search has left out, but would try with another setting.
     tallies : tuple of mappings
         The numbers of runs that did not end normally in each third of `check`, as in
         `accord.analysis.questions.tally`. A mean with unfinished durations is a lower bound.
@@ -77,6 +79,7 @@ class Attack(ReturnsFrameCopies):
     proven: tuple[str, ...]
     unproven: str
     broken: tuple[str, ...]
+    omitted: tuple[str, ...] = ()
     tallies: tuple[Mapping[str, int], ...] = ({}, {}, {})
     searched: tuple[Mapping[str, int], ...] = ()
     setting_cautions: tuple[Caution, ...] = ()
@@ -111,6 +114,7 @@ def answer(found: Attack) -> list[str]:
     }
     is_proven = found.response.name in found.proven and not found.smallest
     cautions = [theory(found) if found.broken or is_proven else "A better attack can exist."]
+    cautions += found.omitted
     if found.response.name == "traitor_gain" and not found.smallest:
         cautions.append("These traitors may gain as much without lies; see `accord incentives`.")
     wider = [format_code(f"conduct={written(conduct)}") for conduct in found.beyond]

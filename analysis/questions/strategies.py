@@ -5,7 +5,7 @@ traitors choose the level of any other factor.
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import product
 from typing import Any, Self
 
@@ -80,6 +80,8 @@ class Strategies:
         The cautions about ranges of which only the ends are tried.
     weak_spots
         The placements at which each conduct is also tried.
+    omitted
+        A sentence for each conduct that would be a candidate with another setting.
     """
 
     model: type[AgreementModel]
@@ -90,6 +92,7 @@ class Strategies:
     network: Network | None = None
     cautions: Sequence[Caution] = ()
     weak_spots: Sequence[str] = ()
+    omitted: tuple[str, ...] = ()
 
     @classmethod
     def of(cls, model: type[AgreementModel], factors: Mapping[str, Any]) -> Self:
@@ -158,18 +161,20 @@ class Strategies:
         for factor in listed.levels:
             cautions += describe_range_of_two_values(model, listed, factor, factors[factor])
 
+        omitted = _describe_omitted_conducts(model, first_settings) if named_conducts is None else ()
+        space = cls(model, settings, candidates, choices, cautions=cautions, omitted=omitted)
         if "placement" not in fields or "placement" in levels_by_factor:
-            return cls(model, settings, candidates, choices, cautions=cautions)
+            return space
 
         # If a scenario has a `topology`, this is its `network` with the changes that a table of parties makes.
         topology = getattr(scenario, "topology", getattr(scenario, "network", None))
         if topology is not None and not topology.is_random:
             network = build(topology, np.random.default_rng(0), changing=True)
             nodes = np.argsort(-network.out_degrees, kind="stable")
-            return cls(model, settings, candidates, choices, nodes, network, cautions)
+            return replace(space, nodes=nodes, network=network)
 
-        choices["placement"] = {name: name for name in _list_placements(topology, scenario.traitors)}
-        return cls(model, settings, candidates, choices, cautions=cautions)
+        placement_levels = {name: name for name in _list_placements(topology, scenario.traitors)}
+        return replace(space, levels={**choices, "placement": placement_levels})
 
     @property
     def traitors(self) -> int:
@@ -312,6 +317,19 @@ def _find_candidates(
         candidates |= accusers
         candidates[_SLANDERERS_FIRST] = candidates.pop("slander + breach")
     return scenario, candidates
+
+
+def _describe_omitted_conducts(model: type[AgreementModel], settings: Mapping[str, Any]) -> tuple[str, ...]:
+    """Return a sentence if the model refuses `replaying` because there is only one deal."""
+    if "pairs" not in model.Scenario.model_fields:
+        return ()
+    strategy: Strategy = {"conduct": Replaying()}
+    try:
+        model.Scenario(**settings, **strategy)
+    except InputError as error:
+        if error.setting == "pairs":
+            return ("The search left out `conduct=replaying`, which needs `pairs=2` or more.",)
+    return ()
 
 
 def _omit_refused_options(

@@ -93,9 +93,10 @@ def check_points(
                 raise SomePointsError.of(error) from None
             raise
 
-        if previous is not None:
-            scenario._check_comparable_with(previous)
-        previous = scenario
+        if scenario._may_depend_on_default():
+            if previous is not None:
+                scenario._check_comparable_with(previous)
+            previous = scenario
 
         if point < MAX_KEPT_SCENARIOS and is_built_in and not has_own_code(scenario):
             checked.scenarios[point] = scenario

@@ -12,6 +12,7 @@ from ..designs.resolved_settings import StoredSettings, read_plain_defaults
 from ..folders.layout import read_design
 from ..folders.manifest_keys import Manifest
 from ..folders.rebuilt_points import RebuiltPoints
+from .agent_classes import find_former_relays, find_points_with_agent_classes
 from .part_texts import PartTexts
 
 __all__ = ["FormerValues"]
@@ -35,6 +36,13 @@ class FormerValues:
 
     def find_all(self) -> _ByPoint:
         """Return the former value of each such parameter at the points that need one."""
+        former = self._find_former_defaults()
+        if self._revision <= 6:
+            former |= find_former_relays(self._manifest, self._model)
+        return {name: values for name, values in former.items() if values}
+
+    def _find_former_defaults(self) -> _ByPoint:
+        """Return the values that today's defaults would not give. A parameter can be left without points."""
         former = {name: self._read_values(name) for name in self._list_changed_defaults()}
         if list_former_defaults(self._owner, self._revision):
             for point in range(len(self._design)):
@@ -46,6 +54,9 @@ class FormerValues:
             # only these folders need the modules of negotiations
             price_ranges = import_module(".price_ranges", __package__)
             former |= price_ranges.find_former_price_ranges(self._manifest, self._model)
+        if "pairs" in former:  # a class of servers has always had one deal
+            for point in find_points_with_agent_classes(self._manifest, "mechanism"):
+                del former["pairs"][point]
         if not is_of_accord(self._model):  # a scenario would run the user's code
             return former
 
@@ -55,7 +66,7 @@ class FormerValues:
         if former:
             self._drop_refused_values(former)
             self._drop_needless_values(former)
-        return {name: values for name, values in former.items() if values}
+        return former
 
     def _list_changed_defaults(self) -> list[str]:
         """Return the untyped parameters whose declared default has changed, or has a part whose defaults have."""

@@ -161,19 +161,6 @@ class GeneralsScenario(MessageScenario):
             )
         return sentences
 
-    def switched_rules(self) -> dict[str, bool]:
-        """Return whether the default relays messages, which it does for all protocols except classes of agents."""
-        if "relay" in self.model_fields_set or not self._may_lack_links():
-            return {}
-        sentence = Caution.decisive(
-            "relay",
-            "a class of agents reaches only its neighbours, but the other protocols relay messages where links are "
-            "missing",
-            fix="set relay=True for all",
-            plain="only some of the compared protocols relay messages where links are missing",
-        )
-        return {sentence: bool(self.relay)}
-
     def count_planned_steps(self) -> dict[str, float]:
         """Return the time that the protocol needs, if it has a fixed number of rounds."""
         protocol = self.protocol

@@ -1,7 +1,7 @@
 """MessageScenario: the parameters that all models with messages share, and their checks."""
 
 from contextlib import suppress
-from typing import TYPE_CHECKING, Annotated, Any, ClassVar
+from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Self
 
 from pydantic import Field, PositiveFloat, model_validator
 
@@ -183,6 +183,23 @@ class MessageScenario(PartyScenario):
     def has_implied_relay(self) -> bool:
         """Whether accord, and not the user, chose to relay messages."""
         return bool(self.__dict__.get("relay")) and "relay" not in self.model_fields_set
+
+    def _may_depend_on_default(self) -> bool:
+        """Return whether accord has chosen `relay`, on a network where this matters."""
+        if "relay" not in self.__dict__ or "relay" in self.model_fields_set:
+            return False
+        return self._may_lack_links() if isinstance(self.protocol, Agents) else bool(self.relay)
+
+    def _check_comparable_with(self, other: Self) -> None:
+        """Ask for `relay` if only one of the two protocols gets it by default."""
+        if self.relay != other.relay:
+            raise InputError(
+                "by default, a class of agents reaches only its neighbours, but the other protocols relay messages "
+                "where links are missing, so they could not be compared",
+                "set relay=True",
+                setting="relay",
+                changes=[("relay", True)],
+            )
 
     @model_validator(mode="after")
     def _fits(self) -> MessageScenario:

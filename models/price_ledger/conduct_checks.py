@@ -29,12 +29,20 @@ def check_conduct(conduct: Conduct, mechanism: Mechanism, pairs: int) -> None:
                 f"{', '.join(name for name in conducts if can_server_follow_conduct(conducts[name]))}",
             )
         if isinstance(single, Replaying) and pairs == 1:
-            fix = "conduct=forging" if isinstance(mechanism, Agents) else "pairs=2 or more"
-            raise InputError("conduct=replaying needs the proof of another deal", f"use {fix}")
+            raise _build_error_of_single_deal(mechanism)
 
     kinds = {type(single) for single in conduct.singles}
     if isinstance(conduct, Joined) and kinds.issuperset(EVIDENCE):
         raise InputError(f"conduct={conduct}: a traitor cannot forge what it replays", "use one of the two")
+
+
+def _build_error_of_single_deal(mechanism: Mechanism) -> InputError:
+    """Return the refusal of `replaying` in a run with one deal."""
+    need = "conduct=replaying needs the proof of another deal"
+    if isinstance(mechanism, Agents):
+        sentence = f"{need}, but a class of servers handles only one"
+        return InputError(sentence, "use conduct=forging", setting="pairs", changes=[("conduct", "forging")])
+    return InputError(need, "use pairs=2 or more", setting="pairs", changes=[("pairs", 2)])
 
 
 def _check_traitor_class(traitors: Agents, conduct: Conduct, mechanism: Mechanism) -> None:
