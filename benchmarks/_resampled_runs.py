@@ -50,13 +50,13 @@ SURPLUS = ("efficiency", "network_efficiency")
 DEALS = ("realised_efficiency", "efficiency", "deal_share", "zone")
 LOSSES = ["loss(p=0.05)", "loss(p=0.3)"]
 POOLS = (
-    Pool("price-ledger", [0, 3, 12], "mechanism", MECHANISMS, {}, ENTRIES),
+    Pool("price-ledger", [0, 3, 12], "mechanism", MECHANISMS, {"pairs": 3}, ENTRIES),
     Pool(
         "price-ledger",
         [0, 3, 12],
         "mechanism",
         MECHANISMS,
-        {"network": "barabasi-albert(n=36, m=2)"},
+        {"network": "barabasi-albert(n=36, m=2)", "pairs": 3},
         ENTRIES,
     ),
     Pool("market", [0, 4], "trader", ["zip", "zero-intelligence"], {"conduct": "breach"}, SURPLUS),

@@ -39,6 +39,7 @@ LEDGER = {
     "network": NETWORKS,
     "mechanism": ["averaging", "quorum(size=2)", "merkle"],
     "witnesses": 12,
+    "pairs": 3,
     "head_start": True,
     "tactic": BOULWARE,
     "lies_use_channel": False,

@@ -15,7 +15,10 @@ from statistics import median
 from ._releases import RELEASE, check_out_both_versions
 from ._turns import TURNS
 
-SWEEP = "sweep price-ledger traitors=0,3,6,9 mechanism=averaging,quorum,merkle --replicates 10 --seed 1 --out ledgers"
+SWEEP = (
+    "sweep price-ledger traitors=0,3,6,9 mechanism=averaging,quorum,merkle pairs=3 --replicates 10 --seed 1 "
+    "--out ledgers"
+)
 PLOTTING = """
 import accord
 result = accord.Result.open("ledgers")

@@ -23,5 +23,5 @@ def measure() -> Iterator[str]:
 def _create_model() -> PriceLedger:
     network = "random-regular(n=100000, d=4)"
     return PriceLedger(
-        mechanism="averaging", network=network, witnesses=100, traitors=10_000, max_steps=200, rng=1
+        mechanism="averaging", network=network, witnesses=100, traitors=10_000, pairs=3, max_steps=200, rng=1
     )

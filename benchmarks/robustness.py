@@ -49,7 +49,7 @@ CASES = (
         "true_share",
         "head_start=False",
         50,
-        {"traitors": 2, "network": ["complete(n=20)", "watts-strogatz(n=20)"]},
+        {"traitors": 2, "network": ["complete(n=20)", "watts-strogatz(n=20)"], "pairs": 3},
     ),
     Case(
         "negotiation",
@@ -71,7 +71,7 @@ CASES = (
             "commands": 3,
         },
     ),
-    Case("price-ledger", "false_share", None, 20, {"mechanism": "merkle", "traitors": [0, 2, 6]}),
+    Case("price-ledger", "false_share", None, 20, {"mechanism": "merkle", "traitors": [0, 2, 6], "pairs": 3}),
     Case("generals", "succeeded", None, 20, {"network": "complete(n=7)", "traitors": [0, 1, 2]}),
 )
 

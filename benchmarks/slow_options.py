@@ -25,7 +25,7 @@ LEAST_SECONDS = 0.2
 OUTSIDE_PARTS = {"language-model", "person", "negmas"}
 BASELINES: dict[str, dict[str, Any]] = {
     "averaging": {"network": "complete(n=36)", "rule": "w-msr", "conduct": "extreme", "max_steps": 1000},
-    "price-ledger": {"network": "complete(n=36)", "mechanism": "averaging", "conduct": "forging"},
+    "price-ledger": {"network": "complete(n=36)", "mechanism": "averaging", "conduct": "forging", "pairs": 3},
     "negotiation": {"network": "torus(rows=6, columns=6)", "domain": "trade", "conduct": "bluff"},
     "market": {"trader": "zip", "conduct": "bluff"},
     "generals": {"network": "complete(n=10)", "conduct": "forging", "f": 1, "max_steps": 1000},

@@ -32,7 +32,7 @@ def measure() -> Iterator[str]:
         graph = _draw_clusters(np.random.default_rng(seed))
         neighbours = {node: set(graph[node]) for node in graph}
         for mechanism, stalls in rules.items():
-            settings = {"network": graph, "mechanism": mechanism, "conduct": "silent", "pairs": 1}
+            settings = {"network": graph, "mechanism": mechanism, "conduct": "silent"}
             factors = settings | {"traitors": range(MOST_TRAITORS + 1), "placement": "weak-spots"}
             result = accord.sweep("price-ledger", factors, replicates=REPLICATES, seed=seed, workers=1)
             claimed = result.tolerance().to_pandas()["tolerated"].fillna(-1)[0]

@@ -67,7 +67,7 @@ def write_level_phrase(result: Result, factor: str, level: object) -> str:
     """Return a level with its preposition. It has parameters only if another level has the same name.
 
     >>> from accord import sweep
-    >>> result = sweep("price-ledger", network=["torus", "petersen"], traitors=[0, 1], pairs=1)
+    >>> result = sweep("price-ledger", network=["torus", "petersen"], traitors=[0, 1])
     >>> [write_level_phrase(result, *setting) for setting in [("network", "torus"), ("traitors", 0), ("traitors", 1)]]
     ['on the torus', 'without traitors', 'with 1 traitor']
     """

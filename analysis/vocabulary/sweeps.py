@@ -18,7 +18,7 @@ def name_sweep(result: Result) -> str:
     """Return the model and the varied factors in words.
 
     >>> from accord import sweep
-    >>> name_sweep(sweep("price-ledger", mechanism=["merkle", "quorum"], traitors=[0, 1], pairs=1))
+    >>> name_sweep(sweep("price-ledger", mechanism=["merkle", "quorum"], traitors=[0, 1]))
     'Price ledger, by mechanism and number of traitors'
     """
     runs = result.runs

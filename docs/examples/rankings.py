@@ -46,7 +46,7 @@ def rank_mechanisms(shares: DataFrame) -> str:
 
 def run_panel(topology: str, change: dict[str, Any]) -> DataFrame:
     """Return the study's runs with six traitors on one topology, after a change of its settings."""
-    factors = {"mechanism": list(LETTERS), "witnesses": 13, "traitors": 6, **TOPOLOGIES[topology]}
+    factors = {"mechanism": list(LETTERS), "witnesses": 13, "pairs": 3, "traitors": 6, **TOPOLOGIES[topology]}
     return accord.sweep("price-ledger", factors | change, replicates=30, seed=1, record=()).runs
 
 

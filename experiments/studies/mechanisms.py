@@ -1,6 +1,6 @@
 """Mechanisms: averaging, quorum voting and Merkle proofs on one task, by number of traitors and topology.
 
-**Question.** Negotiators hand the prices of their deals to some servers, the witnesses. The other servers must learn
+**Question.** Negotiators hand the prices of three deals to some servers, the witnesses. The other servers must learn
 the prices from their neighbours. Which shares of their ledger entries become true and false under each mechanism?
 **Design.** Of 36 servers, 13 random ones are witnesses. Up to 18 random servers are traitors, witnesses included, and
 add 50 % to each price. They speak one round before the witnesses. The four networks have about four links per server:
@@ -36,6 +36,7 @@ mechanisms = Study(
         "traitors": [0, 1, 3, 6, 9, 12, 15, 18],
         "mechanism": ["averaging", "trimmed-averaging", "quorum", "signed-quorum", "merkle"],
         "witnesses": 13,
+        "pairs": 3,
         "conduct": "misreport(factor=1.5)",
     },
     where=f"placement == 'random' or network == '{_SCALE_FREE}'",

@@ -20,11 +20,14 @@ def summarise_price_ledger(model: PriceLedger) -> RunSummary:
         reason = "every honest server is a witness" if outcome["deals"] else "the negotiators made no deal"
         return RunSummary(f"No server had to learn a price, because {reason}.")
 
+    has_one_deal = outcome["deals"] == 1
+    success = "recorded the true price" if has_one_deal else "recorded all true prices"
+    goal = "recorded a price" if has_one_deal else "recorded every price"
     groups = {
-        "recorded all true prices": int(audit.is_true.all(axis=1).sum()),
+        success: int(audit.is_true.all(axis=1).sum()),
         "recorded a false price": int(audit.is_false.any(axis=1).sum()),
     }
-    clause = count_parties(_LEARNERS, len(audit.learners), groups, "recorded every price")
+    clause = count_parties(_LEARNERS, len(audit.learners), groups, goal)
     true, false, missing = (
         share(outcome[name], short=True) for name in ("true_share", "false_share", "missing_share")
     )
