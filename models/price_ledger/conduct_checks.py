@@ -28,12 +28,12 @@ def check_conduct(conduct: Conduct, mechanism: Mechanism, pairs: int) -> None:
                 f"use one of "
                 f"{', '.join(name for name in conducts if can_server_follow_conduct(conducts[name]))}",
             )
-        if isinstance(single, Replaying) and pairs == 1:
-            raise _build_error_of_single_deal(mechanism)
 
     kinds = {type(single) for single in conduct.singles}
     if isinstance(conduct, Joined) and kinds.issuperset(EVIDENCE):
         raise InputError(f"conduct={conduct}: a traitor cannot forge what it replays", "use one of the two")
+    if pairs == 1 and any(isinstance(single, Replaying) for single in conduct.singles):
+        raise _build_error_of_single_deal(mechanism)
 
 
 def _build_error_of_single_deal(mechanism: Mechanism) -> InputError:

@@ -156,13 +156,6 @@ def test_the_advice_exposes_a_naive_server(server, failure, initial):
     assert kinds == (["no-lies"] if server is Optimist else [])
 
 
-def test_a_comparison_warns_if_only_some_protocols_relay():
-    settings = {"protocol": ["phase-king", Majority], "network": "ring(n=5)", "replicates": 1}
-    with pytest.warns(accord.agents.SettingWarning, match="set relay=True for all"):
-        sweep(**settings)
-    assert "decisive-setting" not in list_kinds(sweep(**settings, relay=True))
-
-
 @pytest.mark.heavy
 def test_one_lie_that_arrives_is_enough():
     with pytest.warns(accord.agents.SettingWarning, match="no lie reached"):

@@ -16,6 +16,7 @@ pytestmark = [
 ]
 
 OLD_MARKET = {"shouts": 200}
+THREE_DEALS = {"pairs": 3}
 AUCTION = {"valuation": "private-values(buyers=4)", "institution": "second-price"}
 STAR = {"network": "star(n=5)", "domain": "trade(value=80, cost=30)", "roles": "{0: seller, '*': buyer}"}
 RATIONAL = {"tactic": "equilibrium", "rivals": "equilibrium", "information": "complete"}
@@ -41,22 +42,22 @@ STEPS = {
     "lies-skip-channel": (
         "price-ledger",
         {"traitors": [0, 9], "mechanism": "quorum(size=1)", "channel": "constant(delay=3)"},
-        {"lies_use_channel": False},
+        THREE_DEALS | {"lies_use_channel": False},
     ),
     "ties": (
         "price-ledger",
         {"traitors": 7, "placement": "highest-degree"},
-        {"placement": "highest-degree(ties=first)"},
+        THREE_DEALS | {"placement": "highest-degree(ties=first)"},
     ),
     "varied-ties": (
         "price-ledger",
         {"traitors": 7, "placement": "highest-degree", "placement.ties": ["first", "random"]},
-        {},
+        THREE_DEALS,
     ),
     "nested-ties": (
         "price-ledger",
         {"traitors": 7, "placement": "worst(draws=2, of=highest-degree)"},
-        {"placement": "worst(draws=2, of=highest-degree(ties=first))"},
+        THREE_DEALS | {"placement": "worst(draws=2, of=highest-degree(ties=first))"},
     ),
     "silent-generals": (
         "generals",
@@ -200,6 +201,16 @@ def test_the_folder_replays_as_stored(old_folders, name):
     replayed = pd.DataFrame([{**model.outcome(), "steps": model.clock} for model in models])
     pd.testing.assert_frame_equal(read_results(replayed), read_results(result.runs))
     assert str(result.summary())
+
+
+def test_three_pairs_restore_the_ledgers_of_0_15(tmp_path):
+    factors = {"mechanism": ["averaging", "merkle"], "traitors": 5, "conduct": ["forging", "replaying"]}
+    run_in_release("0.15.0", PROGRAM, tmp_path, {"deals": ("price-ledger", factors, {})})
+    stored = accord.Result.open(tmp_path / "deals")
+    restored = accord.sweep("price-ledger", factors | THREE_DEALS, **COMMON).runs
+    pd.testing.assert_frame_equal(read_results(restored), read_results(stored.runs))
+    assert stored.factors["pairs"] == (3,)
+    assert stored.replay(15).run().outcome()["messages"] == stored.runs["messages"][15]
 
 
 def test_each_step_in_the_table_of_the_changelog_is_tried():

@@ -18,7 +18,7 @@ PATH = {"network": "path(n=5)", "witnesses": [0], "traitors": 1, "placement": "l
 
 
 def test_the_agents_are_negotiators_servers_and_traitors():
-    model = PriceLedger(traitors=4, rng=1).run()
+    model = PriceLedger(traitors=4, pairs=3, rng=1).run()
     assert [len(model.agents.select(agent_type=kind)) for kind in (Negotiator, Server, Traitor)] == [6, 32, 4]
     assert model.prices == deals(model)["price"].tolist()
     assert len(set(model.prices)) == 3
@@ -207,7 +207,7 @@ def test_traitors_have_their_own_conducts_by_name():
     network = nx.path_graph(["ann", "bob", "cy", "dee", "eve"])
     conduct = {"ann": "misreport(factor=2)", "eve": "stubborn(value=7)"}
     model = PriceLedger(
-        network=network, witnesses=["cy"], conduct=conduct, mechanism="quorum(size=1)", rng=1
+        network=network, witnesses=["cy"], conduct=conduct, mechanism="quorum(size=1)", pairs=3, rng=1
     ).run()
     assert model.ledger(1) == tuple(2 * price for price in model.prices)
     assert model.ledger(3) == (7, 7, 7)
@@ -261,7 +261,7 @@ def test_batch_run_collects_the_shares():
             "does not say which price a server claims; use one of .*forging",
         ),
         ({"traitors": 1, "conduct": "replaying(after=2)"}, "only to message protocols; use replaying"),
-        ({"traitors": 1, "conduct": "replaying", "pairs": 1}, "use pairs=2 or more"),
+        ({"traitors": 1, "conduct": "replaying"}, "use pairs=2 or more"),
         ({"traitors": 1, "conduct": "forging + replaying"}, "use one of the two"),
         ({"traitors": 1, "conduct": "crash(at=2, recover=1)"}, r"never restart; use crash\(at=2\)"),
         ({"channel": "loss + leader-partition"}, "have no leader"),

@@ -155,7 +155,7 @@ def test_the_agents_play_with_an_own_channel_or_forgeries_that_can_be_lost(param
 def test_a_changed_server_is_not_skipped():
     model = PriceLedger(mechanism="averaging", conduct={0: Flatterer}, witnesses=[1], max_steps=4, rng=1)
     model.party(2).step = lambda: None
-    assert model.run().ledger(2) == (None, None, None)
+    assert model.run().ledger(2) == (None,)
 
 
 def test_a_copy_continues_a_run_that_was_cut():

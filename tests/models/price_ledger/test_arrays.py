@@ -141,7 +141,7 @@ def test_a_lie_succeeds_if_its_evidence_is_accepted(monkeypatch):
     monkeypatch.setattr(Merkle, "leaf", lambda self, deal, price: repr(price))
     monkeypatch.setattr(Keys, "verify", lambda *_: True)
     for mechanism, conduct in [("merkle", "replaying"), ("signed-quorum", "forging")]:
-        model = compare_paths(mechanism=mechanism, conduct=conduct, traitors=4)
+        model = compare_paths(mechanism=mechanism, conduct=conduct, traitors=4, pairs=3)
         assert has_used_arrays(model)
         assert model.outcome()["false_share"] > 0
 
@@ -177,14 +177,14 @@ def test_the_agents_play_all_other_runs(parameters):
 
 def test_a_subclass_and_changed_agents_are_not_skipped():
     assert not has_used_arrays(type("Mine", (PriceLedger,), {"__module__": __name__})(rng=1).run())
-    model = PriceLedger(rng=1)
+    model = PriceLedger(pairs=3, rng=1)
     model.negotiators[1].reservation_price = 0
     assert len(model.run().prices) == 2
 
 
 @needs_numba
 def test_agents_are_created_on_demand_and_show_the_finished_run():
-    model = PriceLedger(mechanism="merkle", rng=1).run()
+    model = PriceLedger(mechanism="merkle", pairs=3, rng=1).run()
     assert model.recorded() == pickle.loads(pickle.dumps(model)).recorded()
     assert not model._looked_at
     assert {server.ledger for server in model.servers} == {tuple(model.prices)}

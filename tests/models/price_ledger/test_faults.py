@@ -109,7 +109,7 @@ def test_no_channel_breaks_a_safety_guarantee(mechanism, channel, lies_use_chann
         "channel": channel,
         "lies_use_channel": lies_use_channel,
     }
-    settings |= {"mechanism": mechanism, "traitors": 2, "placement": "given(nodes=[1, 7])"}
+    settings |= {"mechanism": mechanism, "traitors": 2, "placement": "given(nodes=[1, 7])", "pairs": 3}
     for seed, conduct in enumerate(["misreport", "equivocating + forging", "replaying", "random"]):
         outcome = run(seed, **settings, conduct=conduct, resends=seed + 1).outcome()
         assert outcome["false_share"] == 0 < outcome["true_share"]

@@ -39,7 +39,7 @@ def compiled_loops():
 
 def compare_rounds(max_rounds=60, **parameters):
     """Compare leaps with the agents' rounds, also two rounds later, and return the number of rounds without a leap."""
-    usual = {"mechanism": "averaging", "network": "petersen", "witnesses": [0, 7], "rng": 1}
+    usual = {"mechanism": "averaging", "network": "petersen", "witnesses": [0, 7], "pairs": 2, "rng": 1}
     with catch_warnings(action="ignore", category=SettingWarning):  # some random settings have no effect
         model = PriceLedger(**usual | parameters)
     fast, slow = (kind(build_dissemination_task(model, [37.0, 58.0])) for kind in (ArrayRounds, Rounds))

@@ -217,8 +217,8 @@ def test_a_late_lie_can_change_the_full_ledgers_of_a_mechanism():
 
 
 def test_negotiators_of_the_user_bargain_and_bluff():
-    honest, bluffing = run(tactic=Haggler), run(tactic=Haggler, seller_bluff=0.2)
-    assert honest.prices != run().prices
+    honest, bluffing = run(tactic=Haggler, pairs=3), run(tactic=Haggler, pairs=3, seller_bluff=0.2)
+    assert honest.prices != run(pairs=3).prices
     assert honest.outcome()["price"] < bluffing.outcome()["price"]
     assert honest.agents.select(agent_type=Haggler).get("sales") == [1] * 6
 
@@ -236,9 +236,8 @@ def test_a_sweep_varies_arguments_and_records_reporters_with_two_workers(tmp_pat
 
 
 def test_a_class_of_servers_handles_one_deal():
-    with pytest.warns(SettingWarning, match="set pairs=1 for all"):
-        runs = accord.sweep("price-ledger", {"mechanism": [QuickSceptic, "quorum"]}).runs
-    assert runs["deals"].tolist() == [1, 3]
+    runs = accord.sweep("price-ledger", {"mechanism": [QuickSceptic, "quorum"]}).runs
+    assert runs["deals"].tolist() == [1, 1]
     with pytest.raises(accord.InputError, match="use pairs=1"):
         PriceLedger.Scenario(mechanism=Sceptic, pairs=3)
 
