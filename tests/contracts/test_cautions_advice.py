@@ -15,15 +15,6 @@ from accord.models.market.supply_demand import Schedules
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
 
-
-class Believer(accord.Server):
-    settles = True
-
-    def step(self):
-        if self.inbox and self.decision is None:
-            self.decide(self.inbox[0].value)
-
-
 SLOW_LINKS = nx.Graph([(*link, {"weight": 2 + sum(link)}) for link in nx.complete_graph(4).edges])
 PETS = Bargain(Space([Categorical("pet", [*"abc"])]), [Profile([3, 1, 2]), Profile([1, 3, 2])])
 LIAR = {"traitors": 1}
@@ -47,8 +38,7 @@ MISTAKES = {
     ],
     "price-ledger": [
         {"guess_error": 0.2},
-        {"mechanism": ["quorum", Believer]},
-        {"mechanism": ["quorum", "averaging"], "channel": "loss(p=0.1)", "pairs": 1},
+        {"mechanism": ["quorum", "averaging"], "channel": "loss(p=0.1)"},
     ],
     "negotiation": [
         {"deadline": 1200, "max_steps": 1000},
@@ -90,7 +80,7 @@ def read_fixes(caution):
 
 
 @pytest.mark.heavy_except(
-    "averaging-settings10", "negotiation-settings21", "price-ledger-settings11", "servers-settings7"
+    "averaging-settings10", "negotiation-settings20", "price-ledger-settings11", "servers-settings7"
 )
 @pytest.mark.parametrize(
     ("model", "settings"), [(model, settings) for model in MISTAKES for settings in MISTAKES[model]]

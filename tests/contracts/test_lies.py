@@ -32,7 +32,9 @@ SETTINGS: dict[tuple[str, str], list[dict[str, Any]]] = {
     ("averaging", "conduct"): [{}],
     ("dispatch", "conduct"): [{}],
     ("optimisation", "conduct"): [{}],
-    ("price-ledger", "conduct"): [{"mechanism": "averaging", "network": "ring(n=6)", "max_steps": 10}],
+    ("price-ledger", "conduct"): [
+        {"mechanism": "averaging", "network": "ring(n=6)", "pairs": 3, "max_steps": 10}
+    ],
     ("swarm", "conduct"): [{}],
     ("vectors", "conduct"): [{}],
     ("exchange", "conduct"): [

@@ -47,7 +47,9 @@ def test_a_copy_of_the_quorum_sends_as_many_messages():
     assert runs["messages"].tolist() == [36 * 4] * 2  # each server tells its four neighbours once
 
 
-@pytest.mark.parametrize(("mechanism", "change"), [("merkle", ("pairs", "2")), (Sceptic, ("conduct", "forging"))])
+@pytest.mark.parametrize(
+    ("mechanism", "change"), [("merkle", ("pairs", "2")), (Sceptic, ("conduct", "forging"))]
+)
 def test_replaying_asks_for_a_setting_that_works(mechanism, change):
     settings = {"mechanism": mechanism, "traitors": 1, "conduct": "replaying"}
     with pytest.raises(accord.InputError, match="use {}={}".format(*change)) as refusal:

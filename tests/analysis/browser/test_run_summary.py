@@ -118,7 +118,7 @@ def read_groups(clause: str, nothing: str) -> dict[str, int]:
         (
             "true-and-false-price",
             {},
-            "In the end, 11 of the 17 honest servers that are not witnesses have recorded all true prices and 6 have "
+            "In the end, 11 of the 17 honest servers that are not witnesses have recorded the true price and 6 have "
             "recorded a false price. In their ledgers, 65 % of the prices are true, 35 % false and 0 % missing.",
         ),
         (
@@ -245,7 +245,7 @@ def test_averaging(rule: str) -> None:
 def test_price_ledger(mechanism: str) -> None:
     for model in visit_runs(
         "price-ledger",
-        {"mechanism": mechanism, "witnesses": 4},
+        {"mechanism": mechanism, "witnesses": 4, "pairs": 3},
         network=["grid(rows=3, columns=4)", "ring(n=12)"],
         traitors=[0, 1, 4],
         conduct=["silent", "misreport", "equivocating"],

@@ -77,6 +77,7 @@ def test_invalid_factors(factors: dict[str, Any], message: str) -> None:
 def test_named_conduct_varies_only_parameters_that_the_model_accepts(
     model: Any, conduct: str, proposed: str, last: Any
 ) -> None:
-    space = strategies(model, conduct=conduct)
+    deals = {"pairs": 2} if model is PriceLedger else {}
+    space = strategies(model, conduct=conduct, **deals)
     strategy = space.suggest(last)
     assert space.check(strategy) == space.check(strategy | {"conduct": proposed})
