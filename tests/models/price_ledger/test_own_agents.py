@@ -3,7 +3,7 @@
 import accord
 import networkx as nx
 import pytest
-from accord.agents import Mechanism, NoEffectWarning, SettingWarning
+from accord.agents import Mechanism, NoEffectWarning
 from accord.models import PriceLedger
 
 pytestmark = pytest.mark.quick
