@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from typing import Any
 
 __all__ = [
+    "had_no_wait_for_own_code",
     "had_prices_in_pairs",
     "had_random_traitors",
     "has_auction_values",
@@ -32,6 +33,17 @@ _PROTOCOLS_WITHOUT_SENDER = (
     *("approximate", "ben-or", "ben-or-byzantine", "berman-garay-perry", "flood-set"),
     *("minimum", "paxos", "phase-king", "two-phase-commit"),
 )
+# the entries of revision 6, by parameter
+_BUILT_IN_PARTS = {
+    "rule": "broadcast-gossip deffuant friedkin-johnsen galam geometric-median hegselmann-krause linear majority max "
+    "median min momentum pairwise-gossip push-sum q-voter quantised sznajd trimmed-mean voter w-msr",
+    "conduct": "adaptive bluff breach colluding corrupting crash delaying drift equivocating extreme forging honest "
+    "hunting inventing language-model misreport plausible random replaying ring selective shill silent slander stale "
+    "stubborn",
+    "controller": "average-estimator double-integral integral proportional",
+    "algorithm": "admm extra gradient-descent gradient-tracking",
+    "behaviour": "coverage cucker-smale formation rendezvous vicsek",
+}
 
 
 def _read_number(stored: _Stored, name: str, default: float = 0) -> float:
@@ -156,6 +168,21 @@ def has_many_commands(stored: _Stored) -> bool:
     service = commands * (12 * _read_number(stored, "channel.delay", 1) + _read_number(stored, "pause"))
     arrivals = 2 * _read_number(stored, "clients") * commands / rate if rate else 0
     return _lacks_relay(stored) and _read_number(stored, "warmup") + arrivals + service > _FORMER_STEP_LIMIT
+
+
+def had_no_wait_for_own_code(stored: _Stored) -> bool:
+    """Return whether data from before `patience` name a part that is not built in.
+
+    >>> [had_no_wait_for_own_code({"conduct": text}) for text in ("drift(rate=1e+3) + silent", "silent + mine.py:Late")]
+    [False, True]
+    """
+    if "patience" in stored:
+        return False
+    for parameter, built_in in _BUILT_IN_PARTS.items():
+        without_arguments = re.sub(r"\([^()]*\)", "", str(stored.get(parameter) or ""))
+        if set(without_arguments.replace("+", " ").split()) - set(built_in.split()):
+            return True
+    return False
 
 
 def _lacks_relay(stored: _Stored) -> bool:

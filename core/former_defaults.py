@@ -130,6 +130,17 @@ FORMER_DEFAULTS = [
         last_revision=2,
         applies=lambda stored: "initial_election" not in stored,
     ),
+    # the first quiet step ended a run with the user's code
+    *(
+        FormerDefault(owner, "patience", 1, last_revision=6, applies=conditions.had_no_wait_for_own_code)
+        for owner in (
+            "models.opinions.scenario:AveragingScenario",
+            "models.catalogue.biased_averaging:BiasedAveragingScenario",
+            "models.catalogue.optimisation:OptimisationScenario",
+            "models.catalogue.swarm:SwarmScenario",
+            "models.dispatch.scenario:DispatchScenario",
+        )
+    ),
 ]
 """The table of former defaults, with the oldest rows first."""
 
