@@ -19,10 +19,11 @@ from accord.core.errors import InputError, quote_value
 from accord.core.shell import format_shell_command
 from accord.core.text_form import has_address_colon
 lazy from accord.analysis.reports.dialogue import describe_dialogue
+lazy from accord.analysis.run_plots.diagrams.traced_run import read_trace
 lazy from accord.analysis.run_plots.sequences.chart import MOST_IN_FILE, SequenceChart
+lazy from accord.analysis.runs.comparing import repeat_model
 lazy from accord.analysis.subjects.model_types import has_schedule
 lazy from accord.core.misspelt_keys import reject_misspelt_keys_of_run
-lazy from accord.core.side_effects import SideEffectError
 lazy from accord.experiments import Result, VersionWarning, read_run, write_run
 lazy from accord.experiments.replays import replaying
 lazy from accord.experiments.replays.run_file import format_run
@@ -32,7 +33,7 @@ lazy from accord.experiments.user_code.loading import forbid_sweeps, load_model
 lazy from accord.models import AgreementModel, MessageModel
 lazy from accord.models.mesa_model import add_open_parameters
 lazy from accord.models.messages.shrinking import shrink as shrink_
-lazy from accord.models.messages.trace import Schedule
+lazy from accord.models.messages.trace import Schedule, require_scheduler
 
 __all__ = ["RunError", "recorded_run", "replay", "shrink"]
 
@@ -399,12 +400,10 @@ def _show_run(model: AgreementModel, out: Path | None, window: tuple[float, floa
 
 def _render_chart(model: AgreementModel, out: Path | None, window: tuple[float, float] | None) -> list[str]:
     """Return the lines that show the sequence chart of a run, and write the chart to `out` if that is given."""
-    try:
-        chart = SequenceChart.of(model)
-    except SideEffectError as error:  # the chart would have to repeat the run, which is not allowed
-        if out is not None:  # a script must not go on without its file
-            raise
-        return ["", f"no chart: {error}"]
+    run = require_scheduler(model)
+    if window is not None and run.simulation.latest is not None and read_trace(run).omitted:
+        run = repeat_model(run, traced=True)  # the part can be among the events that the run has not kept
+    chart = SequenceChart.of(run)
     if window is not None:
         chart = chart.between(*window)
 

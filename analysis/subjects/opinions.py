@@ -9,6 +9,7 @@ from pandas import DataFrame
 from scipy.sparse import csr_array
 
 from ...agents.conducts.stubborn import Stubborn
+from ...agents.opinions.rules import keeps_call_of
 from ...agents.opinions.rules.hegselmann_krause import HegselmannKrause
 from ...agents.opinions.rules.voter import Voter
 from ...core.errors import InputError
@@ -127,7 +128,7 @@ def agreement_time(model: Averaging) -> float:
     values = set(model.opinions.tolist())
     is_complete = len(model.network.indices) == n * (n - 1)  # `indices` lists the neighbours of all nodes
     is_constant = model.network.changes is None and model.network.delays is None
-    if isinstance(model.scenario.rule, Voter) and is_complete and is_constant and len(values) <= 2:
+    if keeps_call_of(model.scenario.rule, Voter) and is_complete and is_constant and len(values) <= 2:
         holders_of_lower_value = int(np.count_nonzero(model.opinions == min(values)))
         return consensus_time(n, holders_of_lower_value)
     return np.nan
@@ -282,7 +283,7 @@ def with_clusters(runs: DataFrame, parties: DataFrame) -> DataFrame:
     theory = []
     for run, rule in zip(runs["run"], read_field_values(runs, "rule"), strict=True):
         # The theory needs one confidence bound, `epsilon`, for all parties. `bounds` would give each its own.
-        if isinstance(rule, HegselmannKrause) and rule.bounds is None and run in initial_ranges:
+        if keeps_call_of(rule, HegselmannKrause) and rule.bounds is None and run in initial_ranges:
             theory.append(expected_clusters(rule.epsilon, initial_ranges[run]))
         else:
             theory.append(np.nan)
