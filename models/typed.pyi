@@ -131,6 +131,7 @@ class Averaging(_Averaging):
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'stubborn',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         tolerance: float = 1e-06,
+        patience: int = 100,
         parties: Table | None | str | Any = None,
         rng: Any = None,
         replicate: int = 0,
@@ -150,6 +151,7 @@ class Averaging(_Averaging):
             conduct: behaviour of the traitors: which opinions they quote
             placement: placement of the traitors in the network
             tolerance: largest range of honest opinions that counts as agreement, in units of opinion
+            patience: number of quiet steps that end a run with your code, unless its class sets settles = True
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
         """
 
@@ -180,6 +182,7 @@ class BiasedAveraging(_BiasedAveraging):
         bias: float = 0.1,
         allow_unstable: bool = False,
         tolerance: float = 1e-06,
+        patience: int = 100,
         parties: Table | None | str | Any = None,
         rng: Any = None,
         replicate: int = 0,
@@ -199,6 +202,7 @@ class BiasedAveraging(_BiasedAveraging):
             bias: size of the bias: change of the opinion in each step, growth of this change in each step, or error of the sensor
             allow_unstable: whether to allow gains with which the disagreement does not vanish
             tolerance: largest range of opinions that counts as agreement, in units of opinion
+            patience: number of quiet steps that end a run with your code, unless its class sets settles = True
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
         """
 
@@ -436,6 +440,7 @@ class Dispatch(_Dispatch):
         events: str | None | Any = None,
         rest: float = 1e-10,
         tolerance: float = 1e-06,
+        patience: int = 100,
         parties: Table | None | str | Any = None,
         node_ids: bool | None = None,
         rng: Any = None,
@@ -461,6 +466,7 @@ class Dispatch(_Dispatch):
             events: changes during the run, joined by +: demand(at=ROUND, to=MW), unit-fails(at=ROUND, unit=NAME) and link-fails(at=ROUND, between=[NAME, NAME]); the run goes on until prices rest after the last event
             rest: the run ends when every price changes by less than this number in a round, in money per MWh
             tolerance: largest relative error of prices, power balance and costs with which a property still holds; a tighter tolerance needs a smaller rest, or else the run ends too early to meet it
+            patience: number of quiet steps that end a run with your code, unless its class sets settles = True
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
             node_ids: whether the numbers 0 to n-1 of a matrix or a Python network are the ids of the parties, as they always are in a file of edges; none: they are in a DataFrame of edges, and otherwise you must choose if the parties have the same ids
         """
@@ -932,6 +938,7 @@ class Optimisation(_Optimisation):
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         tolerance: float = 1e-06,
         rest: float = 1e-10,
+        patience: int = 100,
         parties: Table | None | str | Any = None,
         rng: Any = None,
         replicate: int = 0,
@@ -957,6 +964,7 @@ class Optimisation(_Optimisation):
             placement: placement of the traitors in the network
             tolerance: largest distance between estimates that counts as zero, in units of opinion; a tighter tolerance needs a smaller rest, or else the run ends too early to meet it
             rest: the run ends when every honest estimate changes by at most this number in a step, in units of opinion
+            patience: number of quiet steps that end a run with your code, unless its class sets settles = True
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
         """
 
@@ -986,7 +994,7 @@ class PriceLedger(_PriceLedger):
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport(factor=1.5)',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         head_start: bool = True,
-        pairs: int = 3,
+        pairs: int = 1,
         tactic: Tactic | str | Mapping[Any, Any] | type[Party] | type[Tactic] = 'time-dependent',
         buyer_bluff: float = 0.0,
         seller_bluff: float = 0.0,
@@ -1014,7 +1022,7 @@ class PriceLedger(_PriceLedger):
             conduct: behaviour of the traitors; by default, they all add 50 % to the price
             placement: choice of the traitors' nodes
             head_start: whether the traitors speak one round before the witnesses; a lie held by a partition keeps its lead
-            pairs: number of pairs of a buyer and a seller, each of which bargains over one deal; 1 if the mechanism is a class of servers
+            pairs: number of pairs of a buyer and a seller, each of which bargains over one deal; a class of servers handles only one
             tactic: tactic of all negotiators
             buyer_bluff: share of the way from their true values to 0 by which the buyers bluff
             seller_bluff: share of the way from their true costs to 100 by which the sellers bluff
@@ -1373,6 +1381,7 @@ class Swarm(_Swarm):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'stubborn',
         tolerance: float = 0.001,
+        patience: int = 100,
         rng: Any = None,
         replicate: int = 0,
         record: Iterable[str] = ('steps',),
@@ -1393,6 +1402,7 @@ class Swarm(_Swarm):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors: it chooses both parts of their velocity
             tolerance: largest difference between robots that counts as agreement on their goal
+            patience: number of quiet steps that end a run with your code, unless its class sets settles = True
         """
 
 class _ExactlyTreaty(Protocol):
@@ -1526,6 +1536,7 @@ class Vectors(_Vectors):
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'stubborn',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
         tolerance: float = 1e-06,
+        patience: int = 100,
         parties: Table | None | str | Any = None,
         dimensions: int = 2,
         rng: Any = None,
@@ -1546,6 +1557,7 @@ class Vectors(_Vectors):
             conduct: behaviour of the traitors: which opinions they quote
             placement: placement of the traitors in the network
             tolerance: largest range of honest opinions that counts as agreement, in units of opinion
+            patience: number of quiet steps that end a run with your code, unless its class sets settles = True
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
             dimensions: number of coordinates of an opinion; if `initial` reads several columns, their number
         """
