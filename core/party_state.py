@@ -1,15 +1,16 @@
-"""Party state: each party gets its own copy of the state of a user's part, which is in its private attributes."""
+"""The state of a user's part, which is in its private attributes. Each run or party gets its own copy."""
 
 from copy import copy
 from random import Random
 
 import numpy as np
 
-from .copies import own_copies
+from .by_party import walk_named_parts
+from .copies import is_immutable, own_copies
 from .named_objects import named_in
 from .parameters import Parameters
 
-__all__ = ["copy_for_party", "copy_with_own_state"]
+__all__ = ["copy_for_party", "copy_states_of_parts", "copy_with_own_state"]
 
 _GENERATORS = Random, np.random.Generator, np.random.RandomState
 
@@ -24,6 +25,20 @@ def copy_with_own_state[Part: Parameters](part: Part) -> Part:
     copies, _ = own_copies(state, named=named_in(state.values(), type(part)) | generators)
     own = copy(part)
     object.__setattr__(own, "__pydantic_private__", copies)
+    return own
+
+
+def copy_states_of_parts[Owner: Parameters](owner: Owner, model: type) -> Owner:
+    """Return an object whose parts have their own state, but share the values of their parameters."""
+    parts = [part for _, part in walk_named_parts(owner)]
+    if not any(part.__pydantic_private__ and not is_immutable(part) for part in parts):
+        return owner
+
+    values = [vars(part)[name] for part in (owner, *parts) for name in type(part).model_fields]
+    shared = {id(value): value for value in values if not isinstance(value, Parameters | tuple)}
+    copies, _ = own_copies(vars(owner), named=named_in(vars(owner).values(), model) | shared)
+    own = copy(owner)
+    vars(own).update(copies)
     return own
 
 

@@ -87,6 +87,8 @@ class Batch:
 
     earliest = 0
     """The first step at which a run can settle."""
+    _awaits_lies = False
+    """Whether a lie may still come, so that only the step limit ends a final wait."""
 
     def __init__(
         self,
@@ -216,7 +218,9 @@ class Batch:
         if self._waits:
             self._waits.interrupt_waits(stretch)
             self._waits.begin_waits(stretch, self.clock, resting, self._read_rest)
-            reasons |= dict.fromkeys(self._waits.end_waits(stretch, self.clock, places_at_limit), "settled")
+            if places_at_limit or not self._awaits_lies:
+                ended = self._waits.end_waits(stretch, self.clock, places_at_limit)
+                reasons |= dict.fromkeys(ended, "settled")
         for place in places_at_limit:
             reasons.setdefault(place, "limit")
         if reasons and self._joined:

@@ -1,6 +1,6 @@
 """The parameters of the model `averaging`, and their checks."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from typing import Annotated, ClassVar
 
 import numpy as np
@@ -12,7 +12,6 @@ from ...agents.opinions.rules.sznajd import Sznajd
 from ...agents.party.stage import find_parts_with_agents
 from ...core.cautions import Caution
 from ...core.errors import InputError
-from ..agreement import AnyScenario
 from ..declarations import ToleranceCriterion
 from ..limits import Sizes
 from ..networks.built import build, check_enough_honest_parties
@@ -261,20 +260,6 @@ class AveragingScenario(PartyScenario):
 
     def _respects_link_directions(self) -> bool:
         return self.weights.keeps_directions
-
-    def list_notes_on_inputs(self, others: Sequence[AnyScenario] = ()) -> list[str]:
-        """Add a note for classes of agents that do not say whether a run can end when they rest."""
-        classes = [kind for part in find_parts_with_agents(self, self.rule) for kind in part.classes]
-        notes = super().list_notes_on_inputs(others)
-        if any(kind.fixed_steps for kind in classes):
-            return notes
-
-        return notes + [
-            f"{kind.__name__}: runs that rest without agreement go on to max_steps, and are inconclusive; "
-            f"{SETTLES_ADVICE}, and otherwise settles = False"
-            for kind in classes
-            if kind.settles is None
-        ]
 
     def cautions(self) -> list[str]:
         """Also warn if the test for rest can overlook an opinion that a traitor passes on."""

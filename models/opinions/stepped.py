@@ -236,7 +236,9 @@ class SteppedRun(Batch):
         # only the run itself can show whether agents ignore all lies that keep coming back
         has_traitors = not engine.honest.all()
         self._watches_lies = has_traitors and isinstance(rule, Agents) and has_recurring_lies(conduct)
-        self.earliest = self.limit if waits or self._watches_lies or stage.has_fixed_steps else 0
+        self._awaits_lies = waits or self._watches_lies
+        if stage.has_fixed_steps or (self._awaits_lies and self._waits is None):
+            self.earliest = self.limit
 
         self._thresholds = self.compute_thresholds(0)
         honest = np.flatnonzero(self.opinions.honest[:, 0]).tolist()
@@ -249,7 +251,7 @@ class SteppedRun(Batch):
         if self.clock == 0 or not self._goes_ahead:
             super().advance()
             if self._lied[0] and not (self._watches_lies or self._stage.has_fixed_steps):
-                self.earliest = 0
+                self._stop_awaiting_lies()
         else:
             self._go_ahead()
 
@@ -257,6 +259,13 @@ class SteppedRun(Batch):
             self._reports.append(self._stage.read_reporters())
         if not self.running:
             self._check_agents_after_run()
+
+    def _stop_awaiting_lies(self) -> None:
+        """Let the run end at its next rest. The steps before the first lie are no part of the final wait."""
+        if self._awaits_lies and self._waits:
+            self._waits.by_run[0].interrupt()
+        self._awaits_lies = False
+        self.earliest = 0
 
     def _go_ahead(self) -> None:
         """Let the agents make a step, and catch up with them if it can begin, interrupt or end a wait or the run."""

@@ -198,7 +198,7 @@ def test_rest_without_agreement_ends_a_run_only_if_the_class_allows_it(caplog):
     assert not caplog.text
     model = Averaging(rule=Unsure, **given).run()
     assert (model.clock, model.verdict.agreement.value) == (200, "inconclusive")
-    assert "settles = True" in caplog.text
+    assert "settles = True" in model.recorded().cautions[0]
 
 
 def test_the_user_can_read_and_change_opinions_between_steps():

@@ -1,6 +1,7 @@
 """Runs with code of the user wait for `patience` quiet steps, and the final wait counts in no result."""
 
 import pickle
+from typing import Any
 
 import accord
 import numpy as np
@@ -100,8 +101,8 @@ def test_an_opinion_that_the_user_changes_interrupts_the_wait():
     assert model.run().outcome()["final_mean"] == pytest.approx(0.9)
 
 
-@pytest.mark.parametrize(("kind", "clock"), [(Settling, 2), (Heir, 101)])
-def test_only_the_class_that_promises_to_settle_ends_at_its_first_rest(kind, clock):
+@pytest.mark.parametrize(("kind", "clock"), [(Settling, 2), (Heir, 2), (Counting, 101)])
+def test_only_a_class_that_promises_to_settle_ends_at_its_first_rest(kind, clock):
     assert Averaging(**TRIO, rule=kind).run().clock == clock
 
 
@@ -301,3 +302,47 @@ def test_a_rule_runs_as_in_a_plain_loop(seed):
 
     assert (model.clock, model.counted_steps, habits[0].calls) == (clock, steps, clock)
     assert model.party_columns()["opinion"][-4:].tolist() == final
+
+
+class Frank(accord.Traitor):
+    def quote(self, listener):
+        return self.opinion
+
+
+@pytest.mark.parametrize("rule", ["linear", Counting])
+def test_the_wait_for_a_lie_that_never_comes_counts_in_no_result(rule):
+    settings = {"rule": rule, "network": "ring(n=5)", "traitors": 1, "max_steps": 300, "rng": 1}
+    honest, frank = (Averaging(conduct=conduct, **settings).run() for conduct in ("honest", Frank))
+    assert frank.clock == 300
+    assert frank.counted_steps == honest.counted_steps
+    assert frank.outcome()["messages"] == honest.outcome()["messages"]
+    assert str(frank.verdict.termination) == "held"
+
+
+class Warming(Rule):
+    log: Any
+    _ages: dict = {}  # noqa: RUF012  # pydantic copies it
+
+    def __call__(self, own, heard, weights, node):
+        self._ages[node] = self._ages.get(node, 0) + 1
+        self.log.append(node)
+        return own if self._ages[node] <= 10 else (own + heard.sum()) / 3
+
+
+class Pulsing(Conduct):
+    _calls: int = 0
+
+    def quote(self, view):
+        self._calls += 1
+        return 2.0 if self._calls <= 12 else np.nan
+
+
+def test_single_models_do_not_share_the_state_of_their_parts():
+    rule, conduct = Warming(log=[]), Pulsing()
+    models = [Averaging(rule=rule, conduct=conduct, traitors=1, max_steps=12, **TRIO) for _ in range(2)]
+    first, second = (model.run() for model in models)
+
+    assert first.opinions.tolist() == second.opinions.tolist()
+    assert first.outcome()["final_mean"] > 0.9
+    assert (rule._ages, second.scenario.rule._ages) == ({}, {0: 12, 1: 12, 2: 12})
+    assert len(rule.log) == 2 * 12 * 3
