@@ -6,7 +6,7 @@ from random import Random
 import numpy as np
 
 from .by_party import walk_named_parts
-from .copies import is_immutable, own_copies
+from .copies import copy_mutable_parameters, is_immutable, own_copies
 from .named_objects import named_in
 from .parameters import Parameters
 
@@ -34,11 +34,13 @@ def copy_states_of_parts[Owner: Parameters](owner: Owner, model: type) -> Owner:
     if not any(part.__pydantic_private__ and not is_immutable(part) for part in parts):
         return owner
 
-    values = [vars(part)[name] for part in (owner, *parts) for name in type(part).model_fields]
-    shared = {id(value): value for value in values if not isinstance(value, Parameters | tuple)}
-    copies, _ = own_copies(vars(owner), named=named_in(vars(owner).values(), model) | shared)
-    own = copy(owner)
-    vars(own).update(copies)
+    own, _ = copy_mutable_parameters(owner, model)
+    own_parts = [part for _, part in walk_named_parts(own)]
+    for original, copied in zip([owner, *parts], [own, *own_parts], strict=True):
+        for name in type(original).model_fields:
+            value = vars(original)[name]
+            if not isinstance(value, Parameters | tuple):  # such as a list in which the user collects a log
+                vars(copied)[name] = value
     return own
 
 
