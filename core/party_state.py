@@ -10,7 +10,7 @@ from .copies import copy_mutable_parameters, is_immutable, own_copies
 from .named_objects import named_in
 from .parameters import Parameters
 
-__all__ = ["copy_for_party", "copy_states_of_parts", "copy_with_own_state"]
+__all__ = ["copy_for_party", "copy_states_of_parts", "copy_with_own_state", "restart_copied_parts"]
 
 _GENERATORS = Random, np.random.Generator, np.random.RandomState
 
@@ -42,6 +42,18 @@ def copy_states_of_parts[Owner: Parameters](owner: Owner, model: type) -> Owner:
             if not isinstance(value, Parameters | tuple):  # such as a list in which the user collects a log
                 vars(copied)[name] = value
     return own
+
+
+def restart_copied_parts(own: Parameters, original: Parameters) -> None:
+    """Give the parts of a run's copy their state from before all runs, so that `model.scenario` repeats a run."""
+    if own is original:
+        return
+    for (_, part), (_, source) in zip(walk_named_parts(own), walk_named_parts(original), strict=True):
+        if part is not source and part.__pydantic_private__:
+            vars(part).pop("_copies_by_party", None)
+            initial = vars(part).setdefault("_initial_state", part.__pydantic_private__)
+            state, _ = own_copies(initial, type(part))
+            object.__setattr__(part, "__pydantic_private__", state)
 
 
 def copy_for_party[Part: Parameters](part: Part, party: int) -> Part:

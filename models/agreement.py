@@ -28,7 +28,7 @@ from ..core.display import Displayed
 from ..core.errors import InputError, quote_value
 from ..core.misspelt_keys import reject_misspelt_keys_of_run
 from ..core.parameters import get_public_name, has_own_code, is_of_accord
-from ..core.party_state import copy_states_of_parts
+from ..core.party_state import copy_states_of_parts, restart_copied_parts
 from ..core.user_line import warn_at_user_line
 from .declarations import (
     Assumptions,
@@ -230,11 +230,13 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
 
         self.seed = Seed.of(rng, replicate)
         has_code = self.involves_user_code(scenario)
+        given = scenario
         if isinstance(rng, Seed) and (has_code or hasattr(self, "mesa_class")):
             scenario, shared = copy_mutable_parameters(scenario, type(self))
             self._uncopied = frozenset(shared)
         elif has_code:
             scenario = copy_states_of_parts(scenario, type(self))
+        restart_copied_parts(scenario, given)
         self._scenario_of_accord: ScenarioT = scenario  # type: ignore[assignment]  # checked above
 
         super().__init__()

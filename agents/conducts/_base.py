@@ -152,14 +152,14 @@ class Conduct(Parameters, ABC):
         True if `quote`, `claim` and `honours` take the entries of many traitors and runs at once, which is faster. A
         subclass that overrides one of them does not inherit this for that method.
     needs_luck
-        True if `quote` may read `View.luck`. This is the default unless the conduct sets `takes_arrays`, `is_constant`
-        or `settles`.
+        True if `quote` may read `View.luck`. This is the default unless the conduct sets `takes_arrays` or
+        `is_constant`.
     is_constant
         True if `quote` returns the same opinions in every step. Long runs are then much faster.
     quote_pattern : QuotePattern
         A weaker promise than `is_constant`, which also speeds up long runs of `averaging`.
     settles
-        True if `quote` has no memory, clock or chance. `price-ledger` then does not wait for a later lie.
+        True if `quote` has no memory, clock or chance. A run then does not wait for a later lie.
     needs_briefing
         True if the conduct needs the rules of the model in words. Models that state them then call `under`, `claim_by`
         and `honours_by`. All other models refuse the conduct.
@@ -235,7 +235,7 @@ class Conduct(Parameters, ABC):
         # A conduct with `stands_for` is a user's class of agents, which have their own random numbers.
         if not self._is_called_for_each_traitor("quote") or hasattr(type(self), "stands_for"):
             return False
-        return not (self._has_constant_quotes() or self.settles)
+        return not self._has_constant_quotes()
 
     def _of_traitor(self, node: int) -> Conduct:
         """Return the object that has the state of one traitor."""

@@ -12,13 +12,13 @@ __all__ = [
     "crashes_after",
     "has_begun",
     "is_always_silent",
+    "is_plain_silence_or_crash",
     "only_crashes",
-    "only_falls_silent",
     "resolve_crash",
 ]
 
 
-def only_falls_silent(single: Conduct) -> bool:
+def is_plain_silence_or_crash(single: Conduct) -> bool:
     """Return whether a single conduct is `silent` or `crash`, or a subclass without its own `quote`."""
     return type(single).quote in (Silent.quote, Crash.quote)
 
@@ -59,7 +59,7 @@ def can_be_silent(conduct: Conduct, step: int) -> bool:
 
 def is_always_silent(conduct: Conduct) -> bool:
     """Return whether a part of a conduct quotes nothing from the first step on."""
-    return any(map(only_falls_silent, resolve_crash(conduct, 1).singles))
+    return any(map(is_plain_silence_or_crash, resolve_crash(conduct, 1).singles))
 
 
 def resolve_crash(conduct: Conduct, step: int) -> Conduct:

@@ -24,7 +24,7 @@ def quote_for_traitors(conduct: Conduct, speakers: ArrayLike, view: View) -> Val
 
 
 def quote_and_mark_truths(conduct: Conduct, speakers: ArrayLike, view: View) -> tuple[Values, Flags]:
-    """Return the quotes, and for each one whether its call has returned `View.own` itself."""
+    """Return the quotes, and for each one whether its call has returned `View.own` unchanged."""
     shape = view.own.shape
     if not conduct._is_called_for_each_traitor("quote"):
         quotes = quote_for_traitors(conduct, speakers, view)
@@ -37,8 +37,9 @@ def quote_and_mark_truths(conduct: Conduct, speakers: ArrayLike, view: View) -> 
 
     def quote(entries: Indices) -> Values:
         own_view = view if is_single else View(**_select_entries(arrays, entries), step=view.step)
+        truths = own_view.own.tobytes()  # the conduct may lie by changing this array
         own_quotes = conduct._of_traitor(owners.item(entries[0])).quote(own_view)
-        is_passed_on[entries] = own_quotes is own_view.own
+        is_passed_on[entries] = own_quotes is own_view.own and own_quotes.tobytes() == truths
         return own_quotes
 
     quotes = call_for_each_party(conduct.quote, owners, quote, float)

@@ -102,7 +102,7 @@ class Acting(mesa.Agent):
     fixed_steps: ClassVar[bool] = False
     """True if a run goes on until `max_steps`, even if all parties agree. This is the deadline for decisions."""
     settles: ClassVar[bool | None] = None
-    """True if an agent stays at rest once it is at rest. Opinions that rest without agreement then end the run."""
+    """True if an agent never acts after a quiet step. A run then ends at its first rest, without a final wait."""
     topics: ClassVar[Sequence[str]] = ("",)
     """The kinds of messages. Traitors can forge each of them."""
     problem: ClassVar[str] = "consensus"

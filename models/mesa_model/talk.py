@@ -13,7 +13,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from ...agents.conducts import Claims, Conduct, Joined, View
-from ...agents.conducts._crashes import only_falls_silent
+from ...agents.conducts._crashes import is_plain_silence_or_crash
 from ...agents.conducts.crash import Crash
 from ...agents.conducts.forging import Forging
 from ...agents.conducts.misreport import Misreport
@@ -48,7 +48,7 @@ def read_lies_in_talk(model: object) -> bool | None:
 
 def can_fall_silent(single: Conduct) -> bool:
     """Return whether a single conduct is `silent` or `crash`. A subclass with its own `quote` is asked instead."""
-    return only_falls_silent(single)
+    return is_plain_silence_or_crash(single)
 
 
 def is_silent_in_step(conduct: Conduct, step: int) -> bool:

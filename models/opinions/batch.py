@@ -33,7 +33,7 @@ from ...core.errors import InputError
 from ..networks.convergence import spectral_rate, steps_to
 from ..records import Detail
 from .columns import HIGH, LOW, outcome, party_columns, sd, step_columns
-from .endings import Ending, Endings, Thresholds, is_untried
+from .endings import Ending, Endings, Thresholds, forbids_trials
 from .engine import Lies, Opinions
 from .equal_weights import EqualWeights
 from .judge import Account
@@ -41,7 +41,7 @@ from .monitor import CONSERVED, Monitor
 from .setup import Setting
 from .step_limits import USUAL_LIMIT, should_extend_run_with_traitors, should_extend_run_without_traitors
 from .stretch import Stretch
-from .waits import Rest, Waits
+from .waits import ResultsAtRest, Waits
 
 __all__ = ["Batch"]
 
@@ -292,7 +292,7 @@ class Batch:
     @cached_property
     def _waits(self) -> Waits | None:
         """None if the first quiet step ends a run. With a greater patience, the constructor sets this attribute."""
-        if not is_untried(self._rule):
+        if not forbids_trials(self._rule):
             return None
         return Waits(self._endings, len(self._settings), patience=1, joined=self._joined)
 
@@ -303,12 +303,12 @@ class Batch:
             del endings[place]
         return [place for place, ending in rests.items() if ending.step == steps - 1]
 
-    def _read_rest(self, run: int) -> Rest:
+    def _read_rest(self, run: int) -> ResultsAtRest:
         """Return the present results of a run, as if it had ended at rest."""
         account = replace(self.build_account_for_judge(run), end="settled", opinions=self.now(run).copy())
-        return Rest(account, self.outcome(run))
+        return ResultsAtRest(account, self.outcome(run))
 
-    def _get_counted_rest(self, run: int) -> Rest | None:
+    def _get_counted_rest(self, run: int) -> ResultsAtRest | None:
         """Return the results at the start of the wait that has ended a run; None if no wait has ended it."""
         return self._waits.by_run[run].counted if self._waits else None
 

@@ -25,7 +25,7 @@ from .final_wait import LEEWAY
 from .finality import Finality
 from .stretch import Stretch
 
-__all__ = ["Ending", "Endings", "Thresholds", "is_untried"]
+__all__ = ["Ending", "Endings", "Thresholds", "forbids_trials"]
 
 
 # Rounding changes even an opinion at rest. A change below this share of the tolerance counts as rest.
@@ -159,7 +159,7 @@ class Endings:
 
         if engine.is_changing:  # the next links can bring new opinions
             is_at_rest &= has_agreed & ~has_traitors
-        elif self._rule.is_random() and is_untried(self._rule):  # only the final wait can show more
+        elif self._rule.is_random() and forbids_trials(self._rule):  # only the final wait can show more
             is_at_rest = (moves <= self._absorbed_move) & ~has_new_quotes
             if engine.longest_delay:
                 for index in np.flatnonzero(is_at_rest):
@@ -281,7 +281,7 @@ class Endings:
         quiet_moves = np.where(has_agreed, share_with_agreement, _AT_REST) * LEEWAY * self._tolerance
         if self._rule.is_random():
             # without a trial, a move below this limit may be chance, and gets no leeway
-            leeway = 1 if is_untried(self._rule) else LEEWAY
+            leeway = 1 if forbids_trials(self._rule) else LEEWAY
             quiet_moves = np.maximum(quiet_moves, leeway * self._absorbed_move)
 
         steps, places = np.indices(has_agreed.shape).reshape(2, -1)
@@ -297,11 +297,11 @@ class Endings:
     def must_watch_lies(self, run: int) -> bool:
         """Return whether lies keep coming back to a rule that cannot be tried on them."""
         has_lies = bool(self._has_traitors[run]) and has_recurring_lies(self._engine.conduct)
-        return has_lies and is_untried(self._rule) and not self._engine.is_changing
+        return has_lies and forbids_trials(self._rule) and not self._engine.is_changing
 
     def mark_places_awaiting_drift(self, stretch: Stretch, places: Indices) -> Flags:
         """Return for each of these places whether a drifting lie has yet to reach a rule that cannot be tried."""
-        if self._changing_lies is None or not is_untried(self._rule) or self._engine.is_changing:
+        if self._changing_lies is None or not forbids_trials(self._rule) or self._engine.is_changing:
             return np.zeros(len(places), dtype=np.bool_)
         last_steps = np.full_like(places, stretch.after.shape[1] - 1)
         return self._changing_lies.mark_threatened_runs(stretch, last_steps, places)
@@ -309,7 +309,7 @@ class Endings:
     def is_awaiting_meetings(self, stretch: Stretch, place: int) -> bool:
         """Return whether a random rule that cannot be tried has yet to show that no contact moves a party."""
         engine, limit = self._engine, self._absorbed_move
-        if not (self._rule.is_random() and is_untried(self._rule)) or engine.is_changing:
+        if not (self._rule.is_random() and forbids_trials(self._rule)) or engine.is_changing:
             return False
 
         column = stretch.columns[place]
@@ -325,7 +325,7 @@ class Endings:
         return not has_agreed and self._is_converging_slowly(column, limit)
 
 
-def is_untried(rule: Rule) -> bool:
+def forbids_trials(rule: Rule) -> bool:
     """Return whether this is a user's `Rule` that may be called only for the updates of a run."""
     return not rule.takes_arrays and not isinstance(rule, Agents)
 

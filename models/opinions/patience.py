@@ -27,7 +27,7 @@ def declare_patience_field() -> Any:
 
 def may_act_later(part: Parameters, *methods: str) -> bool:
     """Return whether the user wrote one of the methods by which a part acts, and has not promised that it `settles`."""
-    if Agents in type(part).__mro__ and isinstance(part, Agents):  # the first test is quicker
+    if isinstance(part, Agents):
         return not all(kind.settles for kind in part.classes)
 
     settles: bool | None = getattr(part, "settles", None)

@@ -34,11 +34,10 @@ from .patience import declare_patience_field, list_idle_patience, may_act_later,
 from .setup import build_fixed_network_and_weights
 from .sizes import estimate_run_sizes
 
-__all__ = ["SETTLES_ADVICE", "AveragingScenario"]
+__all__ = ["AveragingScenario"]
 
 
 _WEIGHTS_ADVICE = "leave the weights out, such as with weight=none for a file, or use rule=voter"
-SETTLES_ADVICE = "if an agent stays at rest once it is at rest, give its class the attribute settles = True"
 
 
 class AveragingScenario(PartyScenario):

@@ -27,7 +27,7 @@ from .batch import Batch
 from .changing_lies import has_recurring_lies
 from .engine import Opinions
 from .setup import Setting
-from .waits import Rest
+from .waits import ResultsAtRest
 lazy from ..catalogue.averaging import Averaging
 lazy from ..mesa_model.values import add_reporter_columns
 
@@ -288,7 +288,7 @@ class SteppedRun(Batch):
         if must_judge or step >= self.limit or len(engine.ahead) * len(after) > _MAX_OPINIONS_AHEAD:
             self.update_step_statistics()
 
-    def _read_rest(self, run: int) -> Rest:
+    def _read_rest(self, run: int) -> ResultsAtRest:
         self._reports_at_rest = self._stage.freeze_reporters()
         return super()._read_rest(run)
 

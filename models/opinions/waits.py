@@ -15,13 +15,13 @@ from .final_wait import FinalWait
 from .judge import Account
 from .stretch import Stretch
 
-__all__ = ["Rest", "Waits"]
+__all__ = ["ResultsAtRest", "Waits"]
 
 # Some meetings are too rare for any run. At the step limit, so many quiet steps make up for them.
 _STEPS_WITHOUT_ALL_MEETINGS = 100
 
 
-class Rest(NamedTuple):
+class ResultsAtRest(NamedTuple):
     """The results of a run at the step in which it came to rest."""
 
     account: Account
@@ -41,7 +41,7 @@ class Waits:
     def __init__(self, endings: Endings, runs: int, patience: int, *, joined: bool) -> None:
         self._endings = endings
         self._joined = joined
-        self.by_run = [FinalWait[Rest](patience) for _ in range(runs)]
+        self.by_run = [FinalWait[ResultsAtRest](patience) for _ in range(runs)]
 
     def interrupt_waits(self, stretch: Stretch) -> None:
         """Interrupt the waits of the runs in which opinions have moved."""
@@ -55,7 +55,7 @@ class Waits:
             waiting[place].interrupt()
 
     def begin_waits(
-        self, stretch: Stretch, step: int, resting: list[int], read_rest: Callable[[int], Rest]
+        self, stretch: Stretch, step: int, resting: list[int], read_rest: Callable[[int], ResultsAtRest]
     ) -> None:
         """Let the runs at the `resting` places wait, unless they already do."""
         runs = [run for run in stretch.runs[resting].tolist() if not self.by_run[run].start]
@@ -85,7 +85,7 @@ class Waits:
             place for place in free if waiting[place].try_to_end(step, is_at_limit=place in places_at_limit)
         ]
 
-    def _find_waits(self, stretch: Stretch) -> dict[int, FinalWait[Rest]]:
+    def _find_waits(self, stretch: Stretch) -> dict[int, FinalWait[ResultsAtRest]]:
         """Return the waits that have begun, by place."""
         waits = (self.by_run[run] for run in stretch.runs.tolist())
         return {place: wait for place, wait in enumerate(waits) if wait.start}

@@ -428,3 +428,37 @@ def test_part_is_called_once_in_each_run_of_a_batch():
     calls.clear()
     Averaging.run_many(scenario, [Seed(1, replicate) for replicate in range(3)])
     assert len(calls) == 3
+
+
+@pytest.mark.parametrize("traitors", [1, 2])
+@pytest.mark.parametrize("model", ["averaging", "dispatch", "optimisation", "price-ledger", "swarm"])
+def test_a_conduct_may_lie_by_changing_its_array(model, traitors):
+    class Adding(Conduct):
+        def quote(self, view):
+            return view.own + 5
+
+    class AddingInPlace(Conduct):
+        def quote(self, view):
+            quotes = view.own
+            quotes += 5
+            return quotes
+
+    copied, changed = (
+        models[model](conduct=kind(), traitors=traitors, max_steps=20, rng=1).run().outcome()
+        for kind in (Adding, AddingInPlace)
+    )
+    np.testing.assert_equal(changed, copied)
+
+
+def test_a_conduct_that_settles_gets_random_numbers():
+    draws = []
+
+    class Lucky(Conduct):
+        settles = True
+
+        def quote(self, view):
+            draws.extend(view.luck)
+            return view.own
+
+    models["averaging"](conduct=Lucky(), traitors=1, max_steps=2, rng=1).run()
+    assert len(set(draws)) == len(draws) > 1

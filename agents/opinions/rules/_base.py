@@ -76,7 +76,7 @@ def meetings_per_step() -> Any:
 class Rule(Parameters, ABC):
     """A rule that computes a party's next opinion from its own opinion and the opinions that it receives.
 
-    A class that replaces `__call__` inherits no shortcut: it must repeat `takes_arrays`, `is_linear`,
+    A class that replaces `__call__` must repeat `takes_arrays`, `is_linear`,
     `conserves_average`, `handles_isolation`, `on_complete_network` and `for_one_party` if they still apply.
 
     Attributes

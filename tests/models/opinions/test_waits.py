@@ -346,3 +346,11 @@ def test_single_models_do_not_share_the_state_of_their_parts():
     assert first.outcome()["final_mean"] > 0.9
     assert (rule._ages, second.scenario.rule._ages) == ({}, {0: 12, 1: 12, 2: 12})
     assert len(rule.log) == 2 * 12 * 3
+
+
+@pytest.mark.parametrize("by_seed", [False, True])
+def test_the_scenario_of_a_finished_model_repeats_its_run(by_seed):
+    model = Averaging(rule=Warming(log=[]), conduct=Pulsing(), traitors=1, max_steps=12, **TRIO).run()
+    again = Averaging(model.scenario, rng=model.seed if by_seed else 1).run()
+    assert again.opinions.tolist() == model.opinions.tolist()
+    assert again.scenario.rule._ages == model.scenario.rule._ages == {0: 12, 1: 12, 2: 12}
