@@ -1,8 +1,9 @@
 """The director of a liar's doubles, which gives them their roles and starts their rehearsals."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import replace
+from itertools import islice
 
 from ....core.debugging import interrupt_on_quit
 from ..evidence import Evidence
@@ -85,10 +86,20 @@ class Director:
         """Return a double of the server on a node. A learner that `trusts` believes the imitations of signatures."""
         return self._cast.create_double(self._assign_role(claim, node, part, trusts=trusts))
 
-    def create_listener(self, claim: Claim, witnesses: frozenset[int]) -> Double:
-        """Return a learner on the liar's node that knows other witnesses, and believes the imitations of signatures."""
+    def create_listener(self, claim: Claim, speaker: int, supporters: Sequence[int]) -> Double:
+        """Return a learner on the liar's node that believes the imitations of signatures.
+
+        It takes the `speaker` for the liar, and the `supporters` for witnesses.
+        It knows no fewer witnesses than there are.
+        """
+        witnesses = set(self.task.witnesses).union(supporters) - {speaker, self.node}
+        if self.node in self.task.witnesses:
+            witnesses.add(speaker)
+        others = sorted(set(range(self.task.network.n)) - witnesses - {speaker, self.node})
+        witnesses.update(others[: max(len(self.task.witnesses) - len(witnesses), 0)])
+
         role = self._assign_role(claim, self.node, Part.LEARNER, trusts=True)
-        return self._cast.create_double(replace(role, witnesses=witnesses - {self.node}))
+        return self._cast.create_double(replace(role, witnesses=frozenset(witnesses)))
 
     def find_announcement(self, claim: Claim, clock: int, rounds: int) -> Sequence[Sent]:
         """Return the first messages of a witness that hears nothing for some rounds."""
@@ -127,16 +138,29 @@ class Director:
 
         book = list(task.prices)
         book[claim.deal] = claim.price
-        witnesses = task.witnesses | {node} if is_witness else task.witnesses - {node}
         return Role(
             claim=claim,
             node=node,
             is_witness=is_witness,
-            witnesses=witnesses,
+            witnesses=self._recast_witnesses(node, is_witness=is_witness),
             keys=keys,
             book=tuple(book),
             is_impostor=is_impostor,
         )
+
+    def _recast_witnesses(self, node: int, *, is_witness: bool) -> frozenset[int]:
+        """Return the witnesses as a double knows them. It swaps parts with another server if its own part is new.
+
+        Their number stays the same, because a quorum or the position of an author among them depends on it.
+        """
+        witnesses = self.task.witnesses
+        if is_witness == (node in witnesses):
+            return witnesses
+        if is_witness:
+            candidates: Iterable[int] = sorted(witnesses, key=lambda witness: witness in self.members)
+        else:
+            candidates = (other for other in range(self.task.network.n) if other not in witnesses)
+        return witnesses.symmetric_difference([node, *islice(candidates, 1)])
 
     def _wait_for_first_messages(self, role: Role, clock: int, rounds: int) -> Sequence[Sent]:
         double = self._cast.create_double(role)

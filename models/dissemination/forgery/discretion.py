@@ -160,10 +160,7 @@ class Audition:
         inboxes = {clock: [*schedule.get(clock, ())] for clock in self._rounds}
         inboxes[self._rounds[-1]] += [mail for messages in support for mail in messages]
 
-        witnesses = task.witnesses.union(supporters) - {speaker}
-        if director.node in task.witnesses:
-            witnesses |= {speaker}
-        listener = director.create_listener(self._claim._replace(book=task.prices), witnesses)
+        listener = director.create_listener(self._claim._replace(book=task.prices), speaker, supporters)
 
         with suppress(Exception), interrupt_on_quit():  # the invented messages may cause any error
             for clock in range(self._rounds.start, self._deadline):

@@ -102,6 +102,53 @@ SPELLINGS = {
 }
 
 
+class Roll(accord.Server):
+    """Forwards only the reports of witnesses, and believes two of them."""
+
+    def __init__(self, model):
+        super().__init__(model)
+        self.authors = {}
+
+    def step(self):
+        if self.is_witness and self.decision is None:
+            self.decide(self.opinion)
+            self.say(self.opinion, data=self.spell_name())
+        for mail in () if self.is_witness else self.inbox:
+            author, authors = self.read_name(mail.data), self.authors.setdefault(mail.value, set())
+            if author in self.witnesses and author not in authors:
+                authors.add(author)
+                self.say(mail.value, data=mail.data)
+            if self.decision is None and len(authors) >= 2:
+                self.decide(mail.value)
+
+    def spell_name(self):
+        return self.node
+
+    def read_name(self, name):
+        return name
+
+
+class RollByRank(Roll):
+    def spell_name(self):
+        return sorted(self.witnesses).index(self.node)
+
+    def read_name(self, name):
+        return sorted(self.witnesses)[name]
+
+
+@pytest.mark.parametrize("liar", [0, 2, 4])
+@pytest.mark.parametrize("witnesses", [[0, 1, 2], [2, 3, 4], [0, 1, 4]])
+def test_a_position_among_the_witnesses_is_a_name_too(witnesses, liar):
+    settings = {"network": "complete(n=6)", "witnesses": witnesses, "conduct": {liar: LIE}}
+    assert measure_false_share(RollByRank, **settings) == measure_false_share(Roll, **settings) == 1
+
+
+@pytest.mark.parametrize("seed", range(6))
+def test_positions_and_nodes_give_the_same_ledgers(seed):
+    by_rank, by_node = (list_entries(run(kind, seed, **TORUS)) for kind in (RollByRank, Roll))
+    assert by_rank == by_node
+
+
 @pytest.mark.parametrize("spelling", SPELLINGS)
 def test_one_liar_outvotes_a_committee_under_any_names(spelling):
     assert measure_false_share(SPELLINGS[spelling], **COMMITTEE) == 1
