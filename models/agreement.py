@@ -469,6 +469,10 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
         except Exception as error:  # only a picture needs the values, so the run goes on
             recording.failure = recording.failure or f"at step {self.clock}, reading them raised {error!r}"
 
+    def _measure_start(self) -> dict[str, float]:
+        """Return the `outcomes` that are known before the first step. They show whether a rebuilt run begins alike."""
+        return {}
+
     def _read_values(self) -> Reading | None:
         """Return the parties' present values as their neighbours know them; None if they hold no numbers."""
         values = read_held_values(self)

@@ -77,6 +77,7 @@ class Several(PerParty, Conduct):
 
     @property
     def needs_luck(self) -> bool:  # type: ignore[override]  # it depends on the parties
+        """Whether one of the conducts reads `View.luck`."""
         return any(conduct.needs_luck for conduct in self._kinds)
 
     @property

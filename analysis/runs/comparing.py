@@ -15,13 +15,11 @@ from ...core.errors import InputError
 from ...core.side_effects import guard_repeat
 from ...experiments.user_code.model_types import has_network
 from ...models.agreement import AgreementModel
-from ...models.catalogue.averaging import Averaging
 from ...models.catalogue.dispatch import Dispatch
 from ...models.mesa_bridge.held_values import skip_pictures
 from ...models.society.run import SocietyRun
 
 __all__ = [
-    "START_COLUMNS",
     "OtherRunError",
     "read_results",
     "repeat_model",
@@ -29,9 +27,6 @@ __all__ = [
     "require_same_run",
     "require_same_start",
 ]
-
-START_COLUMNS = "run", "edges", "initial_mean"
-"""The columns of a row that `require_same_start` reads."""
 
 
 class OtherRunError(InputError):
@@ -57,8 +52,8 @@ def require_same_start(model: object, row: Mapping[Any, Any]) -> None:
     counts_final_links = isinstance(model, SocietyRun | Dispatch)
     if "edges" in row and has_network(model) and not counts_final_links:
         start["edges"] = model.network.m
-    if "initial_mean" in row and isinstance(model, Averaging):
-        start["initial_mean"] = float(np.delete(model._setting.opinions, model.traitors).mean())
+    if isinstance(model, AgreementModel):
+        start |= model._measure_start()
     require_same_numbers(start, row)
 
 

@@ -31,7 +31,7 @@ from ...models.networks.network import Network
 from ...models.scenario import Scenario
 from ...models.seeds import Purpose
 from ...models.society.scenario import SocietyScenario
-from .comparing import START_COLUMNS, require_same_start
+from .comparing import require_same_start
 from .frames import select_last_steps
 from .recorded_traitors import RecordedTraitors, has_recorded_parties
 from .setting_columns import Row
@@ -81,7 +81,7 @@ def build_nodes_frame(result: Result) -> pd.DataFrame:
 def _describe_nodes_of_runs(result: Result) -> Iterator[pd.DataFrame]:
     """Yield the rows of each run. The replicates of a setting share their plan, which takes long to rebuild."""
     folder = result._require_folder()
-    runs = result.runs.reindex(columns=[*START_COLUMNS, "replicate", "traitor_nodes"])
+    runs = result.runs.reindex(columns=result.runs.columns.union(["traitor_nodes"]))
     runs = runs.dropna(subset="traitor_nodes")
     recorded_traitors = RecordedTraitors(result)
 

@@ -28,7 +28,7 @@ from ...models.agreement import AgreementModel
 from ...models.mesa_bridge.held_values import skip_pictures
 from ...models.scenario import Scenario
 from ...models.seeds import Seed, read_seed_of_row
-from .comparing import START_COLUMNS, require_same_run, require_same_start
+from .comparing import require_same_run, require_same_start
 from .python_networks import warn_of_replaced_graphs, warn_of_uncertain_attributes
 from .setting_columns import Row, find_design_points, list_settings
 from .stored_levels import warn_of_lost_types
@@ -99,7 +99,8 @@ def rebuild_models(
         scenarios = [read_scenario(model_class, row) for row in points.rows]
     for row in points.rows:
         warn_of_uncertain_attributes(row)
-    run_rows = runs.filter(["seed", "replicate", "origin_of_seed", *START_COLUMNS]).to_dict("records")
+    columns = ["run", "seed", "replicate", "origin_of_seed", *model_class.outcomes]
+    run_rows = runs.loc[:, runs.columns.isin(columns)].to_dict("records")
 
     for point, run_row in zip(points.point_of_run, run_rows, strict=True):
         seed = read_seed_of_row(run_row)

@@ -230,6 +230,9 @@ class Averaging(AgreementModel[AveragingScenario]):
         opinions = self._batch.opinions
         return average_quotes(np.full(self.network.n, np.nan), opinions.speakers, opinions.quotes)
 
+    def _measure_start(self) -> dict[str, float]:
+        return {"initial_mean": float(np.delete(self._setting.opinions, self.traitors).mean())}
+
     def _read_values(self) -> Reading:
         return read_opinions_and_quotes(self._simulation)
 

@@ -19,7 +19,7 @@ LAYERS = ("core", "agents", "models", "experiments", "analysis", "commands")
 CONSTRUCTORS = ("Caution", "Caution.idle", "Caution.decisive")
 USERS_SENTENCE = ("models/scenario.py", "next(named, '')")
 # the message of an error has its fix in it
-WITHOUT_FIX = {USERS_SENTENCE, ("agents/party/stage.py", "str(error)")}
+WITHOUT_FIX = {USERS_SENTENCE, ("agents/party/reports.py", "str(error)")}
 # `analysis/vocabulary/cautions.py` writes the sentence about a conduct's idle parameter
 WITHOUT_PLAIN = {USERS_SENTENCE, ("models/deals/base.py", "f'conduct.{name}'")}
 

@@ -40,7 +40,7 @@ RELEASED = {
     "bargaining.LanguageModel": "talk=True",
     "bargaining.LegislatureScenario": "discount=1.0 >0 <=1; deadline=None >=1 <=10000; break_off=0.0 >=0 <1; "
     "generosity=1.0 >=0; demand=1.0 >=0; tremble=0.0 >=0 <=1",
-    "bargaining.Lying": "turn=0.0 >=0 <=1",
+    "bargaining.Lying": "turn=0.0 >=0 <=1; node=0",
     "bargaining.NegotiationScenario": "deadline=100 >=1; break_off=0.0 >=0 <1; capacity=None >=0",
     "bargaining.Next": "scale=1.0 >0; plus=0.0",
     "bargaining.Pie": "size=1.0 >0; steps=100 >=1 <5e+07; powers=(1.0, 1.0); reservation=0.0; discount=1.0",

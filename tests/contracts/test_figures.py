@@ -62,6 +62,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "conduct": ("stubborn(value=2)", "stubborn(value=3)"),
         "tolerance": (1e-3, 1e-2),
         "max_steps": (20, 30),
+        "patience": (100, 50),
     },
     "generals": {
         **MESSAGES,
@@ -167,6 +168,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "events": (None, "demand(at=5, to=200)"),
         "tolerance": (1e-6, 1e-5),
         "max_steps": (20, 30),
+        "patience": (100, 50),
     },
     "settlement": {
         "node_ids": (None, False),
@@ -205,6 +207,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "tolerance": (1e-6, 1e-5),
         "rest": (1e-10, 1e-9),
         "max_steps": (20, 30),
+        "patience": (100, 50),
     },
     "matching": {
         **TRAITORS,
@@ -225,6 +228,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "clearance": (0.0, 0.1),
         "tolerance": (1e-3, 1e-2),
         "max_steps": (20, 30),
+        "patience": (100, 50),
     },
     "treaty": {
         "node_ids": (None, False),
@@ -247,6 +251,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "allow_unstable": (False, True),
         "tolerance": (1e-6, 1e-5),
         "max_steps": (20, 30),
+        "patience": (100, 50),
     },
     "chain": {
         "network": ("complete(n=5)", "ring(n=6)"),

@@ -151,6 +151,7 @@ _OTHER: dict[str, Any] = {
     "traitors": 2,
     "tolerance": 0.5,
     "rest": 0.5,
+    "patience": 20,
     "weights": "max-degree",
     "channel": "uniform",
     "scheduler": "random",

@@ -1,6 +1,7 @@
 """Folders of version 0.11.0 match new ones, although the classes of their levels are now in other modules."""
 
 import tarfile
+from copy import deepcopy
 from functools import partial
 from pathlib import Path
 
@@ -41,7 +42,10 @@ def test_a_released_folder_equals_a_new_one(name, tmp_path, monkeypatch):
 
     new = sweep("gossip.py:Gossip", setting=LEVELS[name], max_steps=2)
 
-    assert Result(name).manifest["identity"]["factors"] == new.manifest["identity"]["factors"]
+    factors = deepcopy(new.manifest["identity"]["factors"])
+    if name == "scenarios":
+        del factors["setting"][0]["patience"]  # a later parameter
+    assert Result(name).manifest["identity"]["factors"] == factors
     assert compare(name, new).empty
 
 

@@ -6,6 +6,7 @@ import networkx as nx
 import pandas as pd
 import pytest
 from accord import InputError, Result, sweep
+from accord.analysis.runs.comparing import OtherRunError
 from accord.analysis.runs.rebuilding import rebuild_model, rebuild_models, warn_of_changed_parts
 from accord.analysis.runs.scenarios import described
 from accord.core.errors import SettingWarning
@@ -80,7 +81,7 @@ def test_rows_warn_if_their_folder_is_gone(tmp_path):
     runs = sweep_opinions(build_path(LOW), out=tmp_path / "first").runs
     _second = sweep_opinions(build_path(HIGH))
     shutil.rmtree(tmp_path / "first")
-    with pytest.warns(SettingWarning, match="comes from another folder"):
+    with pytest.warns(SettingWarning, match="comes from another folder"), pytest.raises(OtherRunError):
         rebuild_first(runs)
 
 
@@ -94,7 +95,7 @@ def test_a_result_warns_if_its_folder_has_been_overwritten(tmp_path):
 
 def test_graphs_of_one_sweep_that_differ_only_in_attributes_are_not_confused_silently():
     named = sweep_opinions([build_path(LOW, name="low"), build_path(HIGH, name="high")])
-    with pytest.warns(SettingWarning, match="make one sweep for each graph"):
+    with pytest.warns(SettingWarning, match="make one sweep for each graph"), pytest.raises(OtherRunError):
         rebuild_first(named.runs)
 
     unnamed = sweep_opinions([build_path(LOW), build_path(HIGH)])

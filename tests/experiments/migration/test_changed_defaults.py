@@ -12,6 +12,7 @@ from ..old_folders.archives import unpack_archive
 HERE = Path(__file__).parent
 FOLDERS = ("ledger", "market", "typed")
 DEFAULT_CONDUCTS = {"old": "misreport(factor=1.1)", "new": "bluff(share=0.2)"}
+DEFAULT_PAIRS = {"old": 3, "new": 1}
 
 
 def run_program(folder, *arguments):
@@ -52,7 +53,7 @@ def test_each_run_is_repeated_as_stored(findings, name, way):
 
 def test_the_former_defaults_count_as_typed(findings, age):
     before, after = findings
-    assert after["ledger"]["factors"] == {**before["ledger"]["factors"], "pairs": [3]}
+    assert after["ledger"]["factors"] == {**before["ledger"]["factors"], "pairs": [DEFAULT_PAIRS[age]]}
     assert after["market"]["factors"] == {**before["market"]["factors"], "conduct": [DEFAULT_CONDUCTS[age]]}
     conducts = ["misreport(factor=1.1)", "misreport(factor=1.1) + breach", "misreport(factor=1.4)"]
     assert after["typed"]["factors"] == {**before["typed"]["factors"], "conduct": conducts}
@@ -61,7 +62,8 @@ def test_the_former_defaults_count_as_typed(findings, age):
 def test_summaries_and_captions_state_the_former_values(findings, age):
     before, after = findings
     assert after["ledger"]["summary"] == before["ledger"]["summary"]
-    assert "The ledger records 3 negotiations" in after["ledger"]["latex"]
+    deals = {"old": "3 negotiations", "new": "one negotiation"}[age]
+    assert f"The ledger records {deals}" in after["ledger"]["latex"]
     assert "pairs=5" not in after["ledger"]["latex"]
     for text in (after["market"]["summary"], after["market"]["latex"], after["pickle"]["summary"]):
         assert f"Traitors: {DEFAULT_CONDUCTS[age]}." in text

@@ -39,7 +39,9 @@ def test_a_run_file_replays_as_recorded():
 
 
 @pytest.mark.filterwarnings("ignore::accord.experiments.VersionWarning")
-def test_an_unfinished_sweep_of_a_mesa_model_continues():
+def test_an_unfinished_sweep_of_a_mesa_model_continues_within_its_revision(monkeypatch):
+    for module in ("storage.revisions", "maintenance.claiming", "maintenance.growing"):
+        monkeypatch.setattr(f"accord.experiments.{module}.REVISION", 6)
     before = Result.open("unfinished").steps["crop"].tolist()
     with pytest.warns(SettingWarning, match="another version of Python wrote it"):
         result = resume("unfinished", model="farm.py:Farm", workers=1)

@@ -33,6 +33,7 @@ def test_the_prediction_follows_the_content_of_a_file(tmp_path: Path) -> None:
     file, predictions = tmp_path / "net.csv", []
     for graph in (nx.path_graph(6), nx.cycle_graph(6)):
         nx.write_edgelist(graph, file, delimiter=",", data=False)
-        playback: Any = SimpleNamespace(kind=Averaging, model=Averaging(network=str(file), rng=1))
+        model = Averaging(network=str(file), rng=1)
+        playback: Any = SimpleNamespace(model=model, trail=SimpleNamespace(first_values=model.opinions))
         predictions.append(repr(_theory(playback)))
     assert predictions[0] != predictions[1]
