@@ -47,7 +47,7 @@ from ..opinions.judge import PROPERTIES, judge
 from ..opinions.reading import read_opinions_and_quotes
 from ..opinions.result_rules import OpinionRules
 from ..opinions.robustness import ALTERNATIVES
-from ..opinions.scenario import AveragingScenario
+from ..opinions.scenario import SETTLES_ADVICE, AveragingScenario
 from ..opinions.setup import Setting, draw_initial_settings
 from ..opinions.shared_networks import generate_settings_for_batch
 from ..opinions.stepped import SteppedRun, initialise_agents_and_read_opinions
@@ -308,8 +308,7 @@ class Averaging(AgreementModel[AveragingScenario]):
             return []
         finding = f"{', '.join(undeclared)}: runs reached the step limit although the opinions were at rest"
         plain = "the step limit was reached although the opinions were already at rest"
-        fix = "if the agent never acts after a quiet step, give its class the attribute settles = True"
-        return [Caution(finding, CautionKind.CUT_RUNS, fix=fix, plain=plain)]
+        return [Caution(finding, CautionKind.CUT_RUNS, fix=SETTLES_ADVICE, plain=plain)]
 
     def outcome(self) -> dict[str, Any]:
         run = self._batch

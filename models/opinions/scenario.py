@@ -34,7 +34,9 @@ from .patience import declare_patience_field, list_idle_patience, may_act_later,
 from .setup import build_fixed_network_and_weights
 from .sizes import estimate_run_sizes
 
-__all__ = ["AveragingScenario"]
+__all__ = ["SETTLES_ADVICE", "AveragingScenario"]
+
+SETTLES_ADVICE = "if the agent never acts after a quiet step, give its class the attribute settles = True"
 
 
 _WEIGHTS_ADVICE = "leave the weights out, such as with weight=none for a file, or use rule=voter"
