@@ -144,7 +144,7 @@ def _build_fixed_part(fixed: Same) -> Any:
     """
     rng = np.random.default_rng(0)
     if not has_own_code(fixed.part):
-        return fixed.part.build(rng)
+        return _build_uncached_part(fixed.part, rng)
 
     first_state = rng.bit_generator.state
     with seed_global_numbers(fixed.part, first_state) as numbers:

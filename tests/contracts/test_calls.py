@@ -167,7 +167,10 @@ def test_a_valuation_inside_shocks_builds_anew(monkeypatch: pytest.MonkeyPatch) 
 
 
 @pytest.mark.heavy
-def test_a_sweep_a_search_and_the_table_of_nodes_each_build_once(builds: list[Any]) -> None:
+def test_a_sweep_a_search_and_the_table_of_nodes_each_build_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    builds = []
+    from_networkx = Network.from_networkx
+    monkeypatch.setattr(Network, "from_networkx", lambda graph: builds.append(graph) or from_networkx(graph))
     factors = {"network": [Lattice()], "max_steps": [200], "traitors": [0, 1, 2]}
     result = sweep("averaging", factors, replicates=2)
     assert len(builds) == 1

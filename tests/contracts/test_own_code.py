@@ -21,6 +21,7 @@ from ..stepping import run_by_steps
 
 PARTS = '''
 import random
+from typing import ClassVar
 
 import numpy as np
 from accord.agents import Conduct, Rule
@@ -103,6 +104,8 @@ class Rough(Opening):
 
 class Anywhere(Ring):
     """A ring of a random size."""
+
+    is_random: ClassVar[bool] = True
 
     def build(self, rng):
         return Ring(n=random.randrange(3, 40)).build(rng)

@@ -1,9 +1,8 @@
 """The director of a liar's doubles, which gives them their roles and starts their rehearsals."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
-from itertools import islice
 
 from ....core.debugging import interrupt_on_quit
 from ..evidence import Evidence
@@ -149,18 +148,17 @@ class Director:
         )
 
     def _recast_witnesses(self, node: int, *, is_witness: bool) -> frozenset[int]:
-        """Return the witnesses as a double knows them. It swaps parts with another server if its own part is new.
+        """Return the witnesses as a double knows them, if it plays another part than the real server on its node.
 
         Their number stays the same, because a quorum or the position of an author among them depends on it.
         """
         witnesses = self.task.witnesses
         if is_witness == (node in witnesses):
             return witnesses
-        if is_witness:
-            candidates: Iterable[int] = sorted(witnesses, key=lambda witness: witness in self.members)
-        else:
-            candidates = (other for other in range(self.task.network.n) if other not in witnesses)
-        return witnesses.symmetric_difference([node, *islice(candidates, 1)])
+        if not is_witness:
+            return witnesses - {node} | {self.task.network.n}  # a node that never speaks
+        honest_first = sorted(witnesses, key=lambda witness: (witness in self.members, witness))
+        return frozenset([node, *honest_first[1:]])
 
     def _wait_for_first_messages(self, role: Role, clock: int, rounds: int) -> Sequence[Sent]:
         double = self._cast.create_double(role)
