@@ -35,8 +35,9 @@ def copy_states_of_parts[Owner: Parameters](owner: Owner, model: type) -> Owner:
         return owner
 
     own, _ = copy_mutable_parameters(owner, model)
-    own_parts = [part for _, part in walk_named_parts(own)]
-    for original, copied in zip([owner, *parts], [own, *own_parts], strict=True):
+    originals: list[Parameters] = [owner, *parts]
+    copies = [own, *(part for _, part in walk_named_parts(own))]
+    for original, copied in zip(originals, copies, strict=True):
         for name in type(original).model_fields:
             value = vars(original)[name]
             if not isinstance(value, Parameters | tuple):  # such as a list in which the user collects a log

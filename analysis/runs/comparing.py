@@ -79,7 +79,7 @@ def repeat_model[Model: AgreementModel](
 def require_same_numbers(results: Mapping[str, Any], row: Mapping[Any, Any]) -> None:
     """Raise OtherRunError if the results of a repetition differ from the numbers in the row of a run."""
     for name, repeated in results.items():
-        recorded = row.get(name)
+        recorded: Any = row.get(name)
         # A number is missing if the run failed, or if its release did not have the column.
         if not _is_number(recorded) or isnan(recorded):
             continue

@@ -216,5 +216,7 @@ class AllNeighbours:
     def _apply_rule(self, own: Values, heard: Values, weights: Values, **more: Values) -> Values:
         if self._adds_axis:
             more = {name: values[..., None] for name, values in more.items()}
-            return self._rule(own[..., None], heard[..., None], weights[..., None], **more)[..., 0]
-        return self._rule(own, heard, weights, **more)
+            after: Values = self._rule(own[..., None], heard[..., None], weights[..., None], **more)[..., 0]
+        else:
+            after = self._rule(own, heard, weights, **more)
+        return after

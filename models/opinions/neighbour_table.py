@@ -47,7 +47,8 @@ class NeighbourTable:
         if self._links is not None:
             return self._call_rule_for_each_party(own, heard[self._links], weights[self._links])
         if self._groups is None:
-            return self._rule(own, heard, weights)
+            opinions: Values = self._rule(own, heard, weights)
+            return opinions
 
         after = self._groups.apply_rule(self._rule, own, heard[self._entries], weights[self._entries], {})
         if len(self._isolated):

@@ -257,7 +257,8 @@ class RandomContacts:
             mine, others = mine.repeat(2), others.repeat(2, axis=1)
             more = {name: values.repeat(2) for name, values in more.items()}
         weights = np.full((partners, 1), 1 / (1 + partners))
-        return self._rule(mine, others, weights, **more)[:size].reshape(own.shape)
+        after: Values = self._rule(mine, others, weights, **more)
+        return after[:size].reshape(own.shape)
 
     def _push_mass(
         self,

@@ -96,7 +96,8 @@ def _list_parts(data: Any) -> Collection[object]:
         return [*data, *data.values()]
     if isinstance(data, np.generic | np.ndarray):
         return [data.tolist()]
-    if type(data).__repr__ is object.__repr__ and hasattr(data, "__dict__"):  # its text is only an address
+    kind: Any = type(data)
+    if kind.__repr__ is object.__repr__ and hasattr(data, "__dict__"):  # its text is only an address
         return [vars(data)]
     if hasattr(data, "__dataclass_fields__"):
         return [getattr(data, name, None) for name in data.__dataclass_fields__]
