@@ -448,7 +448,7 @@ def test_every_measure_is_tested() -> None:
 @pytest.mark.filterwarnings("ignore::accord.agents.NoEffectWarning")
 def test_separates_every_setting(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     # the rows below get other settings but keep their results, so no repetition can match them
-    monkeypatch.setattr("accord.analysis.runs.rebuilding.require_same_run", lambda model, row: None)
+    monkeypatch.setattr("accord.analysis.runs.comparing.require_same_numbers", lambda results, row: None)
     measure, (model, point) = measures[name], _POINTS[name]
     result = _sweep(model, **point)
     runs, beside = described(result.runs), [getattr(result, measure.beside)] if measure.beside else []
