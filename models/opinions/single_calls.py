@@ -155,10 +155,10 @@ def _split_extras(extras: Mapping[str, Values], calls: int) -> Iterable[Mapping[
     """Return the further arguments of each call, given arrays with a row for each."""
     if not extras:
         return repeat(_NOTHING, calls)
-    columns = [
-        values[:, 0] if values.ndim > 1 and name in _EQUAL_IN_ALL_COORDINATES else values
-        for name, values in extras.items()
-    ]
+    columns = []
+    for name, values in extras.items():
+        is_repeated = values.ndim > 1 and name in _EQUAL_IN_ALL_COORDINATES
+        columns.append(values[:, 0] if is_repeated else values)
     return [dict(zip(extras, row, strict=False)) for row in zip(*columns, strict=True)]
 
 
