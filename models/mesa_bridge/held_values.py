@@ -84,7 +84,7 @@ def read_held_values(model: AgreementModel) -> Values | None:
     return None
 
 
-def show_quotes(model: Any, values: Values, traitors: NDArray[np.intp]) -> Values:
+def show_quotes(model: AgreementModel, values: Values, traitors: NDArray[np.intp]) -> Values:
     """Return a copy of the values in which each traitor has the mean of its quotes, if the model tells them."""
     shown = np.array(values, dtype=np.float64)
     if not len(traitors):
@@ -93,9 +93,9 @@ def show_quotes(model: Any, values: Values, traitors: NDArray[np.intp]) -> Value
     mean_quotes = getattr(model, "mean_quotes", None)  # much faster if there are many traitors
     if mean_quotes is not None:
         shown[traitors] = mean_quotes[traitors]
-    elif hasattr(model, "quotes"):
+    elif get_quotes := getattr(model, "quotes", None):
         for node in traitors.tolist():
-            quotes = [quote for quote in model.quotes(node).values() if not np.isnan(quote)]
+            quotes = [quote for quote in get_quotes(node).values() if not np.isnan(quote)]
             shown[node] = np.mean(quotes) if quotes else np.nan
     return shown
 
