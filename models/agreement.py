@@ -441,7 +441,7 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
                     # The values are read before the step, because the user can change them between steps.
                     recording = self._value_recording
                     if recording is not None and self.clock % recording.every == 0:
-                        self._record_values(recording)
+                        recording.record_model(self)
                     attributes["clock"] += 1
                     self.advance()
                     # agents can be created as late as this
@@ -455,19 +455,6 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
 
         if self.clock >= (self.scenario.max_steps or inf):
             self.running = False
-
-    def _record_values(self, recording: ValueRecording) -> None:
-        """Add the parties' present values to the recording, or else their initial vectors."""
-        try:
-            reading = self._read_values()
-            if reading is not None:
-                recording.note(self.clock, reading)
-            elif self.clock == 0:
-                opinions: Any = getattr(self, "opinions", None)
-                if np.ndim(opinions) == 2:
-                    recording.first_vectors = np.array(opinions, dtype=float)[:, :2].copy()
-        except Exception as error:  # only a picture needs the values, so the run goes on
-            recording.failure = recording.failure or f"at step {self.clock}, reading them raised {error!r}"
 
     def _measure_start(self) -> dict[str, float]:
         """Return the `outcomes` that are known before the first step. They show whether a rebuilt run begins alike."""

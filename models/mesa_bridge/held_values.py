@@ -119,6 +119,19 @@ class ValueRecording:
         self.failure = ""
         self._readings: dict[int, Reading] = {}
 
+    def record_model(self, model: AgreementModel) -> None:
+        """Add the parties' present values, or else their initial vectors."""
+        try:
+            reading = model._read_values()
+            if reading is not None:
+                self.note(model.clock, reading)
+            elif model.clock == 0:
+                opinions: Any = getattr(model, "opinions", None)
+                if np.ndim(opinions) == 2:
+                    self.first_vectors = np.array(opinions, dtype=float)[:, :2].copy()
+        except Exception as error:  # only a picture needs the values, so the run goes on
+            self.failure = self.failure or f"at step {model.clock}, reading them raised {error!r}"
+
     def note(self, step: int, reading: Reading) -> None:
         """Keep the values of a step, which must be a multiple of `every`."""
         if len(self._readings) >= _MAX_STEPS:
