@@ -19,7 +19,7 @@ from mesa.time import EventList, Priority, Schedule
 
 from ..mesa_bridge.versions import agent_records, count_steps_begun
 from .collectors import list_collectors, upgrade_collector
-lazy from .wrapped_models import align_noted_times, replace_generated_classes
+lazy from .wrapped_models import add_runner, align_noted_times, replace_generated_classes
 
 __all__ = ["upgrade_mesa_state"]
 
@@ -41,6 +41,7 @@ def upgrade_mesa_state(model: Any) -> None:
     if hasattr(type(model), "mesa_class") and "mesa_model" in attributes:
         upgrade_mesa_state(model.mesa_model)
         replace_generated_classes(model)
+        add_runner(model)
         if predates_events:
             align_noted_times(model)
 

@@ -4,8 +4,9 @@ from typing import Any
 
 from ..mesa_bridge.versions import count_steps_begun
 from ..mesa_model import MesaModel, add_open_parameters
+from ..mesa_model.runner import Runner
 
-__all__ = ["align_noted_times", "replace_generated_classes"]
+__all__ = ["add_runner", "align_noted_times", "replace_generated_classes"]
 
 
 def replace_generated_classes(model: Any) -> None:
@@ -23,6 +24,13 @@ def replace_generated_classes(model: Any) -> None:
     if kind is not type(model):
         object.__setattr__(model, "__class__", kind)
         object.__setattr__(model.scenario, "__class__", kind.Scenario)
+
+
+def add_runner(model: Any) -> None:
+    """Give a model a runner in place of its simulator, unless it has one."""
+    attributes = vars(model)
+    if "_runner" not in attributes:
+        attributes.update(_runner=Runner(model.mesa_model), _simulator=None)
 
 
 def align_noted_times(model: Any) -> None:
