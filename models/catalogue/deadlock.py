@@ -67,7 +67,7 @@ class Deadlock(AgreementModel[DeadlockScenario]):
     Examples
     --------
     >>> model = Deadlock(recovery="equal-back-off", rng=1).run()
-    >>> model.outcome()["ended"], model.states
+    >>> model.outcome()["ended"], model.party_states
     ('repeats', ['waits waits', 'backed-off backed-off', 'waits waits'])
     """
 
@@ -178,7 +178,7 @@ class Deadlock(AgreementModel[DeadlockScenario]):
         self.running = self._ending == "open"
 
     @property
-    def states(self) -> list[str]:
+    def party_states(self) -> list[str]:
         """The states of the processes in the latest round: before it, after some processes backed off, and after it."""
         finished_before, backs_off, finished_after = self._latest_round
         before = np.where(finished_before, "finished", "waits")
@@ -211,7 +211,7 @@ class Deadlock(AgreementModel[DeadlockScenario]):
 
         waiting = tuple(np.flatnonzero(~self.finished).tolist())
         reasons = {
-            "repeats": f"the states repeat forever: {' -> '.join(self.states)}",
+            "repeats": f"the states repeat forever: {' -> '.join(self.party_states)}",
             "inconsistent": "the recovery failed, because a resource has two owners or none",
         }
         if not waiting:

@@ -56,7 +56,7 @@ class Locks(AgreementModel[LocksScenario]):
         The threads, all of which compete with each other.
     memory : Memory
         The shared memory and the mailboxes, which count transfers and messages.
-    states : list of State
+    party_states : list of State
         The phase of each thread, and what its lock remembers.
     entries : list of int
         The threads that entered the critical section, in order.
@@ -161,7 +161,7 @@ class Locks(AgreementModel[LocksScenario]):
         self.network = Everybody(scenario.threads, "threads")
         self.memory = Memory()
         self._threads = [Thread(number, scenario.threads) for number in range(scenario.threads)]
-        self.states = [State()] * scenario.threads
+        self.party_states = [State()] * scenario.threads
         self._operations = [scenario.lock.operation(thread, State()) for thread in self._threads]
         self._order = self.seed.stream(Purpose.SCHEDULE)
         self.entries: list[int] = []
@@ -177,8 +177,8 @@ class Locks(AgreementModel[LocksScenario]):
     def advance(self) -> None:
         """Play one round: one operation of each thread outside the critical section, those of leaving threads last."""
         inside, leaving = [], []
-        for thread in self._order.permutation(len(self.states)).tolist():
-            phase = self.states[thread].phase
+        for thread in self._order.permutation(len(self.party_states)).tolist():
+            phase = self.party_states[thread].phase
             if phase is Phase.ENTER and self._act(thread) is Phase.INSIDE:
                 self._enter(thread)
                 phase = Phase.INSIDE
@@ -199,7 +199,7 @@ class Locks(AgreementModel[LocksScenario]):
 
     def _act(self, thread: int) -> Phase:
         """Perform a thread's next operation, and return its new phase."""
-        old = self.states[thread]
+        old = self.party_states[thread]
         found = self.memory.perform(thread, self._operations[thread])
         new = self.scenario.lock.after(self._threads[thread], old, found)
         if new is not old:  # otherwise, the thread repeats its operation
@@ -208,7 +208,7 @@ class Locks(AgreementModel[LocksScenario]):
         return phase
 
     def _continue(self, thread: int, state: State) -> None:
-        self.states[thread] = state
+        self.party_states[thread] = state
         if state.phase is not Phase.INSIDE:
             self._operations[thread] = self.scenario.lock.operation(self._threads[thread], state)
 
@@ -223,19 +223,19 @@ class Locks(AgreementModel[LocksScenario]):
         self.counter = self._read.pop(thread) + 1
         if self.counter < self._left and self._first_loss is None:
             self._first_loss = self.clock, thread
-        self._continue(thread, self.states[thread]._replace(phase=Phase.LEAVE))
+        self._continue(thread, self.party_states[thread]._replace(phase=Phase.LEAVE))
 
     @property
     def opinions(self) -> NDArray[np.float64]:
         """Whether each thread was in the critical section in the latest round, (n,): 1 if it was, and otherwise 0."""
-        is_inside = np.zeros(len(self.states))
+        is_inside = np.zeros(len(self.party_states))
         for thread in self.insiders[-1]:
             is_inside[thread] = 1.0
         return is_inside
 
     def parties(self) -> None:
         """Create the threads."""
-        for thread in range(len(self.states)):
+        for thread in range(len(self.party_states)):
             Party(self, thread)
 
     def _date_termination(self) -> int:
@@ -245,7 +245,7 @@ class Locks(AgreementModel[LocksScenario]):
 
     def judge(self) -> list[Judgement]:
         entered = set(self.entries)
-        waiting = tuple(thread for thread in range(len(self.states)) if thread not in entered)
+        waiting = tuple(thread for thread in range(len(self.party_states)) if thread not in entered)
         safe = Judgement(Status.HELD, vacuous=len(entered) < 2)
         if self._first_overlap is not None:
             safe = Judgement(Status.VIOLATED, *self._first_overlap)
@@ -269,7 +269,7 @@ class Locks(AgreementModel[LocksScenario]):
         entries = np.array(self.entries, dtype=np.int64)
         early = entries[: (len(entries) + 1) // 2]
         found, unfinished = [], 0
-        for thread in range(len(self.states)):
+        for thread in range(len(self.party_states)):
             places = np.flatnonzero(entries == thread)
             begun = int(np.count_nonzero(early == thread))
             found.append(np.diff(places, append=len(entries))[:begun])
@@ -281,12 +281,12 @@ class Locks(AgreementModel[LocksScenario]):
 
         This includes the time before its first entry, and the time that it has waited since its last entry.
         """
-        last = np.full(len(self.states), -1)
-        longest = np.zeros(len(self.states), dtype=np.int64)
+        last = np.full(len(self.party_states), -1)
+        longest = np.zeros(len(self.party_states), dtype=np.int64)
         for turn, thread in enumerate(self.entries):
             longest[thread] = max(longest[thread], turn - last[thread])
             last[thread] = turn
-        waiting = [thread for thread, state in enumerate(self.states) if state.phase is Phase.ENTER]
+        waiting = [thread for thread, state in enumerate(self.party_states) if state.phase is Phase.ENTER]
         longest[waiting] = np.maximum(longest[waiting], len(self.entries) - last[waiting])
         return longest
 
@@ -298,7 +298,7 @@ class Locks(AgreementModel[LocksScenario]):
             "variance_wait": float(waits.var()) if len(waits) else np.nan,
             "unfinished_waits": unfinished,
             "longest_wait": int(self.longest_waits().max()),
-            "starved": len(self.states) - len(set(self.entries)),
+            "starved": len(self.party_states) - len(set(self.entries)),
             "lost": self._left - self.counter,
             "transfers": self.memory.transfers,
             "invalidations": self.memory.invalidations,
@@ -311,7 +311,7 @@ class Locks(AgreementModel[LocksScenario]):
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the turns and the longest waiting time of each thread, at the current step."""
-        threads = len(self.states)
+        threads = len(self.party_states)
         return {
             **self.build_identity_columns(threads),
             "turns": np.bincount(np.array(self.entries, dtype=np.int64), minlength=threads),

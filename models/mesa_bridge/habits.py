@@ -19,7 +19,7 @@ from ...core.errors import InputError
 from ...core.parameters import Parameters, is_of_accord
 from ...core.signatures import read_members
 from ..scenario import Scenario
-from .versions import agent_records
+from .versions import agent_records, get_groups_of_mesa
 
 __all__ = ["HabitChecks", "is_own", "is_unused_collector", "unwatch"]
 
@@ -64,7 +64,7 @@ class HabitChecks(mesa.Model):
         The agent gets a stand-in for each method: an instance attribute that hides the method until its first call.
         """
         for name in ("step", "advance"):
-            if is_own(getattr(type(agent), name)):
+            if is_own(getattr(type(agent), name, None)):
                 key = type(agent), name
                 if key not in self._uncalled_since:
                     is_called_by_accord = getattr(agent, "_acts", False)
@@ -75,7 +75,7 @@ class HabitChecks(mesa.Model):
 
     def _stop_watching(self, agent_class: type, name: str) -> None:
         self._uncalled_since[agent_class, name] = None
-        for agent in self._agents_by_type.get(agent_class, ()):
+        for agent in get_groups_of_mesa(self).get(agent_class, ()):
             unwatch(agent, name)
 
     def _check_habits(self) -> None:
@@ -95,7 +95,7 @@ class HabitChecks(mesa.Model):
         if not self._looked_at and not is_of_accord(type(self).parties):
             self._look()  # the user's own `parties` may create agents whose methods must be watched
         for (agent_class, name), since in list(self._uncalled_since.items()):
-            if since is None or not self._agents_by_type.get(agent_class):
+            if since is None or not get_groups_of_mesa(self).get(agent_class):
                 continue
             if not self._may_call(agent_class, name, since):
                 self._stop_watching(agent_class, name)

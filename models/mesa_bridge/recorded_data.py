@@ -8,6 +8,7 @@ lazy from pandas import DataFrame
 
 from ...core.columns import choose_unused_column_names
 from ...core.errors import InputError
+from .versions import set_collection_times
 lazy from .model import MesaBridge
 
 __all__ = ["RecordedData"]
@@ -22,7 +23,7 @@ class RecordedData(mesa.DataCollector):
         # batch_run expects that the first entry is the state after the first step, not the initial state
         self._steps = {name: list(values[1:]) for name, values in columns.items()}
         del self.model_vars  # see the property
-        self._collection_steps = list(range(1, model.counted_steps + 1))
+        set_collection_times(self, list(range(1, model.counted_steps + 1)))
         self._model = model
 
     @cached_property

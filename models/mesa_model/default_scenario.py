@@ -9,9 +9,8 @@ from collections.abc import Iterable, Mapping
 from inspect import Parameter
 from typing import Any
 
-from mesa.experimental.scenarios import Scenario as MesaScenario
-
 from ...core.signatures import read_annotations, read_signature
+from ..mesa_bridge.versions import MesaScenario
 
 __all__ = ["find_changed_values", "list_changed_fields"]
 

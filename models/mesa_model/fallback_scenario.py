@@ -11,12 +11,11 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from mesa.experimental.scenarios import Scenario as MesaScenario
-
 from ...core.closures import read_closure_variables
 from ...core.errors import InputError
 from ...core.lazy_globals import resolve_global
 from ...core.signatures import read_signature
+from ..mesa_bridge.versions import MesaScenario
 from .default_scenario import list_changed_fields
 
 __all__ = ["Fallback", "find_fallback"]

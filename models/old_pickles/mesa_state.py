@@ -12,12 +12,13 @@ from itertools import chain
 from typing import Any
 
 import mesa
-from mesa.agentset import _HardKeyAgentSet
-from mesa.experimental.data_collection.dataset import DataRegistry
-from mesa.experimental.scenarios import Scenario
 from mesa.time import EventList, Priority, Schedule
+lazy from mesa.agentset import _HardKeyAgentSet
+lazy from mesa.experimental.data_collection.dataset import DataRegistry  # Mesa 4 lacks it
 
-from ..mesa_bridge.versions import agent_records, count_steps_begun
+from ...core.parameters import list_class_addresses
+from ..mesa_bridge import MesaBridge
+from ..mesa_bridge.versions import MesaScenario, agent_records, count_steps_begun, has_replaced_step
 from .collectors import list_collectors, upgrade_collector
 lazy from .wrapped_models import add_runner, align_noted_times, replace_generated_classes
 
@@ -37,6 +38,8 @@ def upgrade_mesa_state(model: Any) -> None:
         _move_agents_into_sets(model)
     elif "_event_list" in attributes:
         _complete_event_list(model._event_list)
+    if isinstance(model, MesaBridge):
+        _give_up_names_of_mesa(model)
 
     if hasattr(type(model), "mesa_class") and "mesa_model" in attributes:
         upgrade_mesa_state(model.mesa_model)
@@ -44,6 +47,17 @@ def upgrade_mesa_state(model: Any) -> None:
         add_runner(model)
         if predates_events:
             align_noted_times(model)
+
+
+def _give_up_names_of_mesa(model: Any) -> None:
+    """Replace the two attributes in which accord up to 0.15.0 used names of Mesa."""
+    attributes = vars(model)
+    if not has_replaced_step(model):  # the pickle names a private method of Mesa, which accord overrode
+        attributes["step"] = model._run_one_step
+
+    has_old_states = "states" in attributes and "party_states" not in attributes
+    if has_old_states and "models.catalogue.locks:Locks" in list_class_addresses(type(model)):
+        attributes["party_states"] = attributes.pop("states")
 
 
 def _complete_event_list(events: Any) -> None:
@@ -58,7 +72,7 @@ def _add_signals_and_scenario(model: Any) -> None:
     if "scenario" in attributes:  # Mesa's property would hide the user's attribute
         attributes["_scenario"] = attributes.pop("scenario")
     elif not hasattr(model, "scenario"):
-        model.scenario = Scenario(rng=attributes.get("_seed"))
+        model.scenario = MesaScenario(rng=attributes.get("_seed"))
 
 
 def _start_clock(model: Any) -> None:

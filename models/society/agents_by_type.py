@@ -9,6 +9,7 @@ from typing import Any
 import mesa
 from mesa.agent import AgentSet
 
+from ..mesa_bridge.versions import add_to_group, get_groups_of_mesa
 from .state import SocietyState
 
 __all__ = ["AgentsByType", "list_under_class"]
@@ -18,7 +19,7 @@ class AgentsByType(dict[type[mesa.Agent], AgentSet]):
     """The groups of a society's agents. Looking up a class of traitors returns all its agents, from any group."""
 
     def __init__(self, society: SocietyState) -> None:
-        super().__init__(society._agents_by_type)
+        super().__init__(get_groups_of_mesa(society))
         self._society = society
 
     def __getitem__(self, kind: type[mesa.Agent]) -> AgentSet:
@@ -34,7 +35,7 @@ class AgentsByType(dict[type[mesa.Agent], AgentSet]):
 
 def list_under_class(society: SocietyState, agent: mesa.Agent, old: type, new: type) -> None:
     """Move an agent to the group of another class, if it is in that of the class `old`."""
-    by_type: Any = society._agents_by_type
+    by_type = get_groups_of_mesa(society)
     listed = by_type.get(old, ())
     if old is new or agent not in listed:
         return
@@ -46,4 +47,4 @@ def list_under_class(society: SocietyState, agent: mesa.Agent, old: type, new: t
         by_type[old] = create_set(remaining, random=society.random)
     if new not in by_type:
         by_type[new] = create_set([], random=society.random)
-    by_type[new].add(agent)
+    add_to_group(by_type[new], agent)

@@ -157,6 +157,7 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
     """
 
     at: list[MemberT]
+    running = True  # Mesa 4 lacks it
     _run_class = SocietyRun
     _is_creating_agents = False
     grid: Any = DefaultGrid()
@@ -267,7 +268,7 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
 
         A class of traitors is no key, so a loop meets each agent once. If you look it up, you get its present agents.
         """
-        return AgentsByType(self) if self._classes else self._agents_by_type
+        return AgentsByType(self) if self._classes else super().agents_by_type
 
     def register_agent(self, agent: mesa.Agent) -> None:
         """Add an agent, and give it its id. Mesa calls this method when an agent is created."""

@@ -12,10 +12,12 @@ _WRITTEN_STEPS = 5  # with more steps, the cells are too narrow for words
 _COLOURS = {"outside": "#c8c8c8", "inside": BLUE, "inside together": VERMILION}
 
 
-@diagram("Critical section", model="locks", fits=lambda run: len(run.states) <= _THREADS, place=0, main=True)
+@diagram(
+    "Critical section", model="locks", fits=lambda run: len(run.party_states) <= _THREADS, place=0, main=True
+)
 def critical_section(model: Locks) -> Sketch:
     """Columns are steps. Red cells show threads that were in the critical section at the same time."""
-    threads, columns, sketch, outcome = range(len(model.states)), {}, Sketch(), model.outcome()
+    threads, columns, sketch, outcome = range(len(model.party_states)), {}, Sketch(), model.outcome()
     latest = list(model.insiders)[-(_CELLS // len(threads)) :]
     for step, inside in enumerate(latest, start=model.clock + 1 - len(latest)):
         meaning = "inside together" if len(inside) > 1 else "inside"

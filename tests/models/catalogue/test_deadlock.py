@@ -33,7 +33,7 @@ def test_processes_finish_one_after_the_other() -> None:
 def test_equal_processes_repeat_the_same_states_forever() -> None:
     model = Deadlock(processes=2, recovery="equal-back-off", rng=1).run()
     assert model.clock == 1
-    assert model.states == ["waits waits", "backed-off backed-off", "waits waits"]
+    assert model.party_states == ["waits waits", "backed-off backed-off", "waits waits"]
     assert "waits waits -> backed-off backed-off -> waits waits" in model.verdict["termination"].reason
     assert model.verdict.violated == ("termination",)
 
