@@ -1,8 +1,9 @@
 """Forks of the current process. They have its imports and its data at once.
 
 A fork can hang if another thread holds a lock at the time of the fork. Forks are therefore made only on Linux, and only
-if the process has no other Python threads. The native threads of OpenBLAS and Arrow are prepared for forks. The
-libraries for graphics processors are not, so a process that has loaded one of them is not forked either.
+if the process has no other Python threads. The native threads of OpenBLAS and Arrow are prepared for forks, and
+those of SciPy's solver HiGHS are ended first. The libraries for graphics processors are not prepared, so a process that
+has loaded one of them is not forked either.
 """
 
 import os
@@ -53,6 +54,7 @@ class Fork:
     """
 
     def __init__(self, work: Callable[[], None]) -> None:
+        _end_solver_threads()
         source, stdin = os.pipe()
         stdout, sink = os.pipe()
         self.stdin, self.stdout = os.fdopen(stdin, "wb"), os.fdopen(stdout, "rb")
@@ -76,6 +78,12 @@ class Fork:
 
 
 _forks: WeakSet[Fork] = WeakSet()
+
+
+def _end_solver_threads() -> None:
+    """End the threads that `scipy.optimize.milp` keeps. A fork would wait for them forever, but can start its own."""
+    if solver := sys.modules.get("scipy.optimize._highspy._core"):
+        solver._Highs.resetGlobalScheduler(True)  # True waits until they have ended
 
 
 def _live(work: Callable[[], None], source: int, sink: int) -> None:

@@ -69,6 +69,8 @@ class ModuleState:
     caches
         The cached functions that have entries. These can be older than a value that a worker replaces. A function is
         marked as true if it reads variables of a script or a notebook, because their changes leave no trace.
+    has_generators
+        Whether a member is a random generator.
     finder
         It lets the worker find the modules beside a user's file.
     """
@@ -79,6 +81,7 @@ class ModuleState:
     holders: tuple[Key, ...]
     variables: Mapping[str, str]
     caches: Mapping[str, bool]
+    has_generators: bool
     finder: object = FINDER
 
     @classmethod
@@ -114,7 +117,8 @@ class ModuleState:
                 key for key, value in members.items() if _contains_named_object(value, named, key)
             )
         variables = {name: _hash_environment_variable(name) for name in search.variables()}
-        return cls(tuple(modules), checksums, pickles, holders, variables, search.caches)
+        has_generators = any(issubclass(type(value), _GENERATORS) for value in members.values())
+        return cls(tuple(modules), checksums, pickles, holders, variables, search.caches, has_generators)
 
     def adopt(self) -> tuple[str, ...]:
         """Give the modules of this worker the state. Return the names of the members that still differ."""

@@ -11,7 +11,7 @@ import pytest
 from accord.core.errors import InputError
 from accord.core.pickling import is_importable
 from accord.experiments import sweep
-from accord.experiments.executors.processes import _hello, compute_in_workers
+from accord.experiments.executors.processes import _build_hello, compute_in_workers
 from accord.experiments.executors.scheduling import split_into_blocks
 from accord.experiments.plans.job import Job
 from accord.experiments.plans.plan import Plan
@@ -103,7 +103,8 @@ def test_workers_import_the_models_of_accord(name, monkeypatch) -> None:
     monkeypatch.setattr(FINDER, "folders", {})
     monkeypatch.setattr(FINDER, "renamed", {})
     # in an editable installation, only a finder of setuptools knows where accord is
-    assert len(_hello(Job(models[name], ()))) < 10_000
+    hello, _ = _build_hello(Job(models[name], ()))
+    assert len(hello) < 10_000
     assert is_importable(models[name].__module__)
 
 
