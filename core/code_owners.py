@@ -70,6 +70,7 @@ def is_local_module(module: ModuleType) -> bool:
     return module.__name__ == "__main__" or is_local_file(module.__name__, getattr(module, "__file__", None))
 
 
+@lru_cache(maxsize=4096)
 def is_local_file(module: str, file: str | None) -> bool:
     """Return whether the file of a module lies outside accord, Python and all installed packages."""
     if file is None or module.partition(".")[0] in _RESERVED_PACKAGES:
@@ -77,6 +78,7 @@ def is_local_file(module: str, file: str | None) -> bool:
     return not find_installed_package(file) and not Path(file).is_relative_to(_STDLIB)
 
 
+@lru_cache(maxsize=4096)
 def find_installed_package(file: str) -> str:
     """Return the name of the installed package that contains a file; empty if the file is not installed.
 

@@ -14,7 +14,7 @@ import sys
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, lru_cache
 from hashlib import sha256
 from importlib import invalidate_caches
 from importlib.machinery import ModuleSpec, PathFinder
@@ -195,11 +195,16 @@ def _locate_default_list() -> Path:
     return Path(get_app_dir("accord")) / "models.txt"
 
 
-def _read_imports(path: Path, package: str) -> set[str]:
+def _read_imports(path: Path, package: str) -> frozenset[str]:
     """Return the names that a file imports. Its relative imports start from `package`."""
+    return _parse_imports(path.read_bytes(), package)
+
+
+@lru_cache(maxsize=256)  # parsing takes longer than a short run
+def _parse_imports(content: bytes, package: str) -> frozenset[str]:
     with suppress(SyntaxError, ValueError):  # such a file cannot be imported
-        return imported_names(ast.parse(path.read_bytes()), package)
-    return set()
+        return frozenset(imported_names(ast.parse(content), package))
+    return frozenset()
 
 
 def _search_module(name: str, folder: str | None) -> Iterator[tuple[str, ModuleSpec, bool]]:
