@@ -75,7 +75,7 @@ def _split_point(
     plan: Plan, point: int, seed: int, is_missing: NDArray[np.bool_], size: int
 ) -> Iterator[Block]:
     values = _get_scenario_or_parameters(plan, point)
-    missing = np.flatnonzero(is_missing[point])
+    missing = np.flatnonzero(is_missing[point]).tolist()
     for start in range(0, len(missing), size):
         yield Block(values, *_list_runs_and_seeds(plan, point, seed, missing[start : start + size]))
 
@@ -90,17 +90,17 @@ def _split_family(
         replicates = missing[start : start + size]
         family = Family(has_traitors(scenarios[members[0]]))
         for point in members:
-            chosen = replicates[is_missing[point, replicates]]
-            if len(chosen):
+            chosen = replicates[is_missing[point, replicates]].tolist()
+            if chosen:
                 yield Block(scenarios[point], *_list_runs_and_seeds(plan, point, seed, chosen), family)
 
 
 def _list_runs_and_seeds(
-    plan: Plan, point: int, seed: int, replicates: NDArray[np.intp]
+    plan: Plan, point: int, seed: int, replicates: list[int]
 ) -> tuple[tuple[int, ...], tuple[Seed, ...]]:
-    runs = point * plan.replicates + replicates
-    seeds = [plan.build_seed(seed, replicate) for replicate in replicates.tolist()]
-    return tuple(runs.tolist()), tuple(seeds)
+    runs = [point * plan.replicates + replicate for replicate in replicates]
+    seeds = [plan.build_seed(seed, replicate) for replicate in replicates]
+    return tuple(runs), tuple(seeds)
 
 
 def _count_new_runs(plan: Plan, is_missing: NDArray[np.bool_], families: list[list[int]]) -> NDArray[np.intp]:

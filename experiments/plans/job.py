@@ -10,6 +10,7 @@ from ...core.parameters import is_of_accord
 from ...core.user_classes import GUESTS
 from ...models.agreement import AgreementModel
 from ...models.mesa_model import adapted, add_open_parameters
+from ...models.scenario import Scenario
 from ..user_code.own_modules import FINDER
 from .workload import Workload
 
@@ -35,6 +36,8 @@ class Job:
     """The features of the first successful run in this process, if the model does not declare them."""
     # A feature is something that a model has, such as a network. The list has at most one entry. It is a list because
     # the job is frozen, and the first run adds the entry.
+    shared_scenarios: dict[str, Scenario] = field(default_factory=dict, init=False, compare=False)
+    """The scenario of the latest block in this process, by the text of its values, if the next blocks can share it."""
 
     def __reduce__(self) -> tuple[Any, ...]:
         """Send a Mesa model as the class that the user wrote, because a worker can import this class.

@@ -80,7 +80,7 @@ class _File:
 class _Watch:
     """The files of one block of runs, by their absolute paths."""
 
-    working_folder: Path = field(default_factory=Path.cwd)
+    working_folder: str = field(default_factory=os.getcwd)
     files: dict[Path, _File] = field(default_factory=dict)
     first_matches: dict[Path, list[Path]] = field(default_factory=dict)  # for the files that are listings
     program_start: float | None = None

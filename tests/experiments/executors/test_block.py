@@ -2,10 +2,12 @@
 
 from typing import Any
 
+import mesa
 import pytest
 from accord.experiments.executors.block import Block, perform
 from accord.experiments.plans.job import Job
 from accord.experiments.storage.packet import unpack
+from accord.models.mesa_model import adapted
 from accord.models.seeds import Seed
 
 
@@ -73,3 +75,20 @@ def test_ctrl_c_ends_the_sweep_not_the_run(walk: Any) -> None:
 
     with pytest.raises(KeyboardInterrupt):
         perform(Job(Stopped, ()), block(1))
+
+
+class Shop(mesa.Model):
+    def __init__(self, price=None, stock=None, rng=None):
+        super().__init__(rng=rng)
+        if stock is not None:
+            stock.append(price)
+        self.datacollector = mesa.DataCollector({"seen": lambda _: repr([price, stock])})
+        self.datacollector.collect(self)
+
+
+def test_blocks_share_a_scenario_only_if_it_has_the_same_plain_values():
+    job = Job(adapted(Shop), ())
+    levels = [{"price": 1}, {"price": 1}, {"price": 1.0}, {"price": True}, *2 * [{"price": 1, "stock": [7]}]]
+    packets = [perform(job, block(1, max_steps=1, **values)) for values in levels]
+    seen = [unpack(packet.payload).outcomes["seen"][0] for packet in packets]
+    assert seen == ["[1, None]", "[1, None]", "[1.0, None]", "[True, None]", "[1, [7, 1]]", "[1, [7, 1]]"]
