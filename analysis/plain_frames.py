@@ -38,16 +38,17 @@ def build_frame(result: Result, table: str, *, carry: bool) -> pd.DataFrame:
     """Return a table of a sweep with its factors, in plain types. A selection has the columns of its sweep."""
     table = "parties" if table == "agents" else table
     whole = result._find_whole()
-    frame = _join_factors(result, whole, table, carry=carry)
+    headlines = _list_headline_columns(whole)
+    frame = _join_factors(result, whole, table, headlines, carry=carry)
     result._report_failures_once()
     if table == "runs":
-        all_runs = frame if whole is result else _join_factors(whole, whole, table, carry=carry)
+        all_runs = frame if whole is result else _join_factors(whole, whole, table, headlines, carry=carry)
         # a trade has the column `price` even if no deal was honoured
-        further = add_trade_names(whole.runs).columns.difference(whole.runs.columns)
+        further = {*add_trade_names(whole.runs).columns} - {*whole.runs.columns}
         declared = set(whole.manifest["plan"].get("headlines", ()))
         if not has_traitors(whole.runs):
             declared.discard("traitor_gain")  # otherwise, `dropna()` would drop every run
-        kept = {*_drop_empty_columns(all_runs).columns, *further, *declared, *_list_headline_columns(whole)}
+        kept = {*_drop_empty_columns(all_runs).columns, *further, *declared, *headlines}
         return frame.reindex(columns=[name for name in all_runs.columns if name in kept])
     if _means_computed_nodes(result, table):  # `traitor_distance` stays even if no run has traitors
         return frame
@@ -90,15 +91,17 @@ def _find_columns_empty_in_sweep(whole: Result, table: str, selected: pd.DataFra
     return [name for name in empty if name in rows and rows[name].isna().all()]
 
 
-def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> pd.DataFrame:
-    """Return a table with its factors and all its columns. The headline results of the `whole` sweep come first."""
+def _join_factors(
+    result: Result, whole: Result, table: str, headlines: list[str], *, carry: bool
+) -> pd.DataFrame:
+    """Return a table with its factors and all its columns. The `headlines` of the `whole` sweep come first."""
     runs = result.runs
     factors = pd.DataFrame(
         {name: label_factor(result, name, runs[name]) for name in result.factors}, index=runs.index
     )
     renamed = _find_plain_names(result)
-    factors = factors.rename(columns=renamed)
-    first = _list_headline_columns(whole)
+    factors = _rename_columns(factors, renamed)
+    first = headlines
     is_nodes = _means_computed_nodes(result, table)
     last = list_effect_columns(runs) if table in ("runs", "steps") else []
 
@@ -106,7 +109,7 @@ def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> 
         runs = add_trade_names(runs)
         copies = ["witnesses"] if result._has_witnesses_alias else []
         rows = _rename_witnesses(runs.drop(columns=[*result.factors, *copies], errors="ignore"))
-        rows = rows.rename(columns=renamed)
+        rows = _rename_columns(rows, renamed)
     else:
         rows = carry_steps(result, carry=carry) if table == "steps" else _read_table(result, table)
         places = pd.Index(runs["run"]).get_indexer(pd.Index(rows["run"]))
@@ -122,8 +125,14 @@ def _join_factors(result: Result, whole: Result, table: str, *, carry: bool) -> 
     )
     if table == "deals" and "outcome" in rows and not pd.api.types.is_numeric_dtype(rows["outcome"]):
         rows = rows.rename(columns={"outcome": "outcome_text"})  # in markets, the outcome is a price
-    rows = rows.rename(columns=choose_unused_column_names([*rows.columns], [*factors.columns], "_recorded"))
+    rows = _rename_columns(rows, choose_unused_column_names([*rows.columns], [*factors.columns], "_recorded"))
     return pd.concat([factors, rows], axis=1)
+
+
+def _rename_columns(frame: pd.DataFrame, names: Mapping[str, str]) -> pd.DataFrame:
+    """Return a frame with new names. Most frames need none, and pandas would take long to find that out."""
+    has_new_names = any(old != new and old in frame for old, new in names.items())
+    return frame.rename(columns=names) if has_new_names else frame
 
 
 def describe_plain_factor(result: Result, factor: str, column: str) -> PlainFactor:
@@ -185,7 +194,7 @@ def _simplify_type(column: AnySeries, *, keeps_truth: bool) -> AnySeries:
     """
     if keeps_truth and column.dtype.kind == "b":
         return column if column.hasnans else column.astype(bool)
-    if column.dtype.kind not in "bif":
+    if column.dtype.kind not in "bif" or column.dtype in ("float64", "int64"):
         return column
     return column.astype("float64") if column.hasnans or column.dtype.kind == "f" else column.astype("int64")
 

@@ -4,12 +4,11 @@ from collections.abc import Generator, Iterable
 from contextlib import closing
 from functools import partial
 
-from threadpoolctl import threadpool_limits
-
 from ...models.seeds import defer_restoring_generators
 from ..plans.job import Job
 from ..storage.packet import Packet
 from .block import Block, perform
+from .native_threads import limit_native_threads
 from .threads import in_threads
 
 __all__ = ["compute_in_process"]
@@ -25,7 +24,7 @@ def compute_in_process(
     Linear algebra uses one thread, as in worker processes. With more threads, the order of summation could change, and
     this could change the last bits of the results.
     """
-    with threadpool_limits(limits=1), defer_restoring_generators():
+    with limit_native_threads(), defer_restoring_generators():
         for block in blocks:
             packet = perform(job, block)
             if packet is not None:

@@ -22,6 +22,7 @@ from ...core.cautions import Caution
 from ...core.errors import InputError, SettingWarning, shorten_text
 from ...core.files_in_use import FileInUseError, find_file_in_use, retry_while_in_use
 from ...core.user_line import warn_at_user_line
+from ...models.agreement import AgreementModel
 from ..designs.parts import Needed, Part
 from ..display import serialise_choices
 from ..folders.file_names import (
@@ -70,6 +71,7 @@ __all__ = ["StorageError", "Store"]
 
 _SHARD_BYTES = 16 * 2**20
 _SHARD_RUNS = SHARD_RUNS
+_TRAITOR_PARAMETERS = frozenset({"conduct", "placement", "traitors"})
 
 
 class StorageError(InputError, OSError):
@@ -349,7 +351,7 @@ class Store:
 
     def record_choices(self) -> None:
         """Store the assumptions of a user's model for readers without its class. This reads the stored inputs."""
-        if ":" not in self._layout.model:
+        if ":" not in self._layout.model or not _may_have_assumptions(self.plan):
             return
         choices = {}
         with suppress(Exception):  # the user's validators can raise any error for the text of an object
@@ -404,7 +406,9 @@ class Store:
     def _note_run_effects(self, *, is_finished: bool) -> None:
         """Note what the runs have done to the user's values and files, also an unfinished run."""
         has_new_runs = self.done.sum() > self._session["found"]
-        if has_new_runs or not is_finished:
+        # the values were compared after the first run, so a sweep of one run needs no second comparison
+        has_later_runs = has_new_runs and self._layout.total > 1
+        if has_later_runs or not is_finished:
             self._effects.compare_with_present()
             self._effects.mark_unstable(self._manifest)
         if has_new_runs:
@@ -454,6 +458,14 @@ class Store:
             if path := find_file_in_use(error):
                 raise StorageError(f"{FileInUseError.of(path)}{kept}") from error
             raise StorageError(f"{self.folder}: {_trouble(error)}{kept}") from error
+
+
+def _may_have_assumptions(plan: Plan) -> bool:
+    """Return whether a sweep has declared choices, traitors, or several points, between which a default can vary."""
+    declares_choices = plan.model.reported_assumptions is not AgreementModel.reported_assumptions
+    is_plain_mesa = hasattr(plan.model, "mesa_class") and not declares_choices
+    has_traitors = not _TRAITOR_PARAMETERS.isdisjoint(plan.model.Scenario.model_fields)
+    return not is_plain_mesa or has_traitors or len(plan.design) > 1
 
 
 def _trouble(error: OSError) -> str:

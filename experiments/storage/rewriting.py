@@ -152,7 +152,10 @@ def compact(folder: Path, layout: Layout) -> None:
     """
     metadata_by_frame: dict[str, dict[int, pq.FileMetaData]] = defaultdict(dict)
     shard_bytes: Counter[int] = Counter()
-    for number, names in shard_files(folder).items():
+    files = shard_files(folder)
+    if len(files) < 2:
+        return
+    for number, names in files.items():
         if shard_file("runs", number) in names:  # otherwise, the runs are still in a journal
             for name in names - {journal_file(number)}:
                 frame, _, _ = name.partition("-")  # the name of a file begins with its frame

@@ -2,11 +2,14 @@
 
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
+from types import NoneType
 from typing import Any
 
 from ...models.files import line_end_digests
 
 __all__ = ["collect_file_checksums", "line_end_variants", "with_checksums"]
+
+_SCALARS = (str, int, float, NoneType)
 
 
 def collect_file_checksums(settings: Any) -> dict[str, str]:
@@ -19,14 +22,14 @@ def collect_file_checksums(settings: Any) -> dict[str, str]:
     """
     checksums: dict[str, str] = {}
     values: Iterable[Any] = ()
-    if isinstance(settings, Mapping):
+    if isinstance(settings, list | tuple):
+        values = settings
+    elif isinstance(settings, Mapping):
         if "sha256" in settings:
             checksums.update(_list_own_files(settings))
         values = settings.values()
-    elif isinstance(settings, list | tuple):
-        values = settings
     for value in values:
-        if not isinstance(value, str | int | float):  # this saves a call for most values
+        if not isinstance(value, _SCALARS):  # this saves a call for most values
             checksums |= collect_file_checksums(value)
     return checksums
 

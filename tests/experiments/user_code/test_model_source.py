@@ -138,3 +138,12 @@ def test_the_chosen_configuration_folder_applies_on_all_systems(
 
     (tmp_path / "chosen").rename(tmp_path / "AppData")  # where earlier versions kept the list
     assert ModelSource.of(f"{tmp_path}/mine.py:Mine").is_remembered()
+
+
+def test_a_new_import_is_found_although_the_file_has_its_old_size_and_time(tmp_path):
+    for name in ("rents", "wages"):
+        (tmp_path / f"{name}.py").touch()
+    for name in ("rents", "wages"):
+        (tmp_path / "mine.py").write_text(f"import {name}")
+        os.utime(tmp_path / "mine.py", (1, 1))
+        assert set(ModelSource.of(f"{tmp_path}/mine.py:Town").files) == {"mine.py", f"{name}.py"}
