@@ -9,6 +9,7 @@ from graphlib import TopologicalSorter
 from pathlib import Path
 
 import accord
+import mesa
 import pytest
 from accord.core.lazy import public_names
 
@@ -180,6 +181,19 @@ def test_shared_code_of_models_names_no_subject_even_in_annotations() -> None:
 def test_the_code_for_any_mesa_model_does_not_import_society() -> None:
     files = (ROOT / "models/mesa_model").glob("*.py")
     assert [file.name for file in files if "society" in subjects_used(file, typing=True)] == []
+
+
+def test_one_file_has_the_private_names_of_mesa() -> None:
+    """Only the migration of old pickles needs others."""
+    model = mesa.Model(rng=1)
+    parts = model, mesa.Agent(model), model._default_schedule, mesa.DataCollector()
+    private = {name for part in parts for name in dir(part) if re.match(r"_[a-z]", name)}
+    # accord's own classes have attributes with these names, too
+    private -= {"_active", "_paused", "_rng", "_scenario", "_seed", "_start", "_stop", "_time"}
+    use = re.compile(rf"""(?:[."']|def )({"|".join(private)})\b""")
+    files = [file for file in sources() if file.parent.name != "old_pickles"]
+    users = {str(file.relative_to(ROOT)) for file in files if use.search(file.read_text())}
+    assert users == {"models/mesa_bridge/versions.py"}
 
 
 def test_each_subject_exports_its_models() -> None:

@@ -42,6 +42,22 @@ def test_a_model_can_be_pickled_again_and_run_by_time(name):
     assert_outcome(model, stored)
 
 
+def test_the_states_of_threads_and_processes_have_their_new_name():
+    locks = pickle.loads(STORED["models"]["locks"]["finished"])
+    assert not hasattr(locks, "states")
+    assert locks.party_states == type(locks)(locks.scenario, rng=locks.seed).run().party_states
+    deadlock = pickle.loads(STORED["models"]["deadlock"]["finished"])
+    assert deadlock.party_states == type(deadlock)(deadlock.scenario, rng=deadlock.seed).run().party_states
+
+
+def test_a_model_keeps_its_fast_path_and_refuses_a_step_after_its_end():
+    assert pickle.loads(STORED["models"]["market"]["new"]).can_skip_steps
+    model = pickle.loads(STORED["models"]["market"]["finished"])
+    with pytest.raises(accord.InputError, match="cannot continue"):
+        model.step()
+    assert model.time == model.clock
+
+
 def test_a_collector_keeps_its_data_and_their_times():
     model = pickle.loads(STORED["models"]["own-agents"]["running"])
     model.datacollector.collect(model)
