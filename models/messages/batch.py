@@ -75,9 +75,9 @@ def simulate_batches(setups: Sequence[MessageSetup]) -> list[BatchResult | None]
 def _runs_in_lockstep(scenario: MessageScenario) -> bool:
     row = Row.of(scenario.channel)
     return (
-        all(isinstance(stage, Constant) for stage in row.stages)
+        all(type(stage) is Constant for stage in row.stages)
         and row.worst() == scenario.pace == 1
-        and isinstance(scenario.scheduler, Earliest)
+        and type(scenario.scheduler) is Earliest
         and not (scenario.traitors and scenario.conduct.adaptive)
     )
 

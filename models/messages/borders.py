@@ -53,16 +53,8 @@ class Border(Channel, ABC):
             )
         return self
 
-    @property
-    def timing(self) -> dict[str, float | bool | None]:
-        """The fields of `Border`, to create another border with the same times."""
-        return {"at": self.at, "until": self.until, "every": self.every, "holds": self.holds}
-
     def crosses(self, sender: int, recipient: int) -> bool:
-        """Return whether a message must cross the border.
-
-        A subclass overrides this method, or its method `among` returns a `Partition`.
-        """
+        """Return whether a message must cross the border. A subclass overrides this method."""
         return False
 
     def spans(self, until: float) -> Iterator[tuple[float, float]]:

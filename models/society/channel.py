@@ -1,5 +1,7 @@
 """The channel of a `Society`: its checks, and the statements that it loses in `hear`."""
 
+from functools import cached_property
+
 import numpy as np
 
 from ...agents.party.acting import Said
@@ -37,10 +39,7 @@ class Losses:
         for stage in Row.of(channel).stages:
             only_loses = isinstance(stage, Loss) or (isinstance(stage, Border) and not stage.holds)
             if not only_loses and stage != PERFECT:
-                raise InputError(
-                    f"channel={channel}: hear answers at once, so it cannot delay or repeat a statement",
-                    "use only loss, and partitions without holds",
-                )
+                raise _describe_delay(channel)
         self._row = Row.of(channel).among(n, n)
         self._luck = luck
 
@@ -51,4 +50,19 @@ class Losses:
         now = max(step - 1, 0)
         sender = getattr(speaker, "node", -1)
         recipient = getattr(listener, "node", -1)
-        return not self._row.route(self._luck, now, sender, recipient, _STATEMENT, (now,))
+        arrivals = self._row.route(self._luck, now, sender, recipient, _STATEMENT, (now,))
+        if arrivals and tuple(arrivals) != (now + self._usual_delay,):  # a subclass can replace `route`
+            raise _describe_delay(self._row)
+        return not arrivals
+
+    @cached_property
+    def _usual_delay(self) -> int:
+        """The rounds that a statement takes if no stage holds it back."""
+        return max(self._row.stages.count(PERFECT), 1)
+
+
+def _describe_delay(channel: Channel) -> InputError:
+    return InputError(
+        f"channel={channel}: hear answers at once, so it cannot delay or repeat a statement",
+        "use only loss, and partitions without holds",
+    )

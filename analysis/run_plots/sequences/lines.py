@@ -17,6 +17,7 @@ from ....core.parameters import get_public_name
 from ....models.messages.borders import Border
 from ....models.messages.channels import Row
 from ....models.messages.channels.partition import Partition
+from ....models.messages.fixed_splits import FixedSplit
 from ....models.messages.simulation import START, TIMER, Choice
 from ....models.messages.trace import Promise
 from ...labels import number
@@ -236,14 +237,12 @@ def _add_partitions(lines: Sequence[Line], run: MessageModel) -> Iterable[Line]:
     channel = run.scenario.channel
     changes: list[Line] = []
     # A channel is a sequence (`Row`) of stages, such as delays and losses. A `Border` is a stage that blocks some links
-    # during its spans of time. `among` adapts the stages to the parties, and can change their class: a bridge becomes
-    # a partition. The line has the name of the stage that the user wrote.
-    applied_stages = Row.of(channel.among(run.network.n, run.party_setup.parties)).stages
-    for written_stage, stage in zip(Row.of(channel).stages, applied_stages, strict=True):
+    # during its spans of time. `among` adapts the stages to the parties.
+    for stage in Row.of(channel.among(run.network.n, run.party_setup.parties)).stages:
         if isinstance(stage, Border):
-            name = get_public_name(type(written_stage))
-            # only a `Partition` has fixed sides; other borders can move during the run
-            shows_sides = isinstance(stage, Partition) and len(parties) <= _MAX_PARTIES_FOR_SIDES
+            name = get_public_name(type(stage))
+            has_fixed_sides = isinstance(stage, Partition | FixedSplit)  # others can move during the run
+            shows_sides = has_fixed_sides and len(parties) <= _MAX_PARTIES_FOR_SIDES
             sides = _describe_sides(stage, parties, run.label) if shows_sides else ""
             for begin, end in stage.spans(now):
                 changes += [

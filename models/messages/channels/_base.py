@@ -3,7 +3,7 @@
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from functools import cached_property
-from typing import Any, ClassVar
+from typing import Any, ClassVar, Self
 
 from numpy.random import Generator
 from pydantic import Field
@@ -84,6 +84,13 @@ class Channel(Parameters, ABC):
         `led` is the run's history of leaders: the time, party and term of each leader. It grows during the run.
         """
         return self
+
+    def _copy_for_run(self) -> Self:
+        """Return a copy for `with_network`, `among` or `following`. It keeps what the earlier of them have noted."""
+        channel = self.but()
+        if channel.__pydantic_private__ is not None:
+            channel.__pydantic_private__.update(self.__pydantic_private__ or {})
+        return channel
 
     @cached_property
     def alone(self) -> Row:

@@ -23,17 +23,16 @@ Examples
 """
 
 from ....core.errors import InputError
-from ..borders import Border
-from .partition import Partition
+from ..fixed_splits import FixedSplit
 
 __all__ = ["Bridge"]
 
 
-class Bridge(Border):
+class Bridge(FixedSplit):
     """Split the servers into two halves that share one server."""
 
-    def among(self, servers: int, parties: int) -> Partition:
-        """Return the partition for a given number of servers and parties. Clients have the node ids after the servers.
+    def group_servers(self, servers: int) -> list[range]:
+        """Return the two halves, which both contain the bridge.
 
         Raises
         ------
@@ -46,6 +45,5 @@ class Bridge(Border):
                 "use n >= 3",
                 changes=[("network.n", 3)],
             )
-        middle, clients = servers // 2, range(servers, parties)
-        halves = range(middle + 1), range(middle, servers)
-        return Partition(groups=[[*half, *clients] for half in halves], **self.timing)
+        middle = servers // 2
+        return [range(middle + 1), range(middle, servers)]

@@ -39,14 +39,14 @@ class LeaderPartition(Border):
 
     def among(self, servers: int, parties: int) -> Self:
         """Return this channel for a given number of servers. Clients have the node ids after the servers."""
-        made: Self = self.but()
+        made = self._copy_for_run()
         made._servers = servers
         return made
 
     def following(self, led: Sequence[tuple[float, int, int]]) -> Self:
         """Return this channel for a run with the given history of leaders."""
-        made: Self = self.but()
-        made._servers, made._led = self._servers, led
+        made = self._copy_for_run()
+        made._led = led
         return made
 
     def crosses(self, sender: int, recipient: int) -> bool:

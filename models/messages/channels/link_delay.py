@@ -59,7 +59,7 @@ class LinkDelay(Channel):
 
     def with_network(self, network: Network) -> Self:
         """Return this channel with the weights of a network."""
-        channel: Self = self.but()
+        channel = self._copy_for_run()
         channel._network = network
         channel._servers = network.n
         return channel
@@ -68,7 +68,7 @@ class LinkDelay(Channel):
         """Return this channel for a given number of servers. Clients have the node ids after the servers."""
         if self._network is None:
             return self
-        channel = self.with_network(self._network)
+        channel = self._copy_for_run()
         channel._servers = servers
         return channel
 

@@ -20,17 +20,16 @@ Examples
 """
 
 from ....core.errors import InputError
-from ..borders import Border
-from .partition import Partition
+from ..fixed_splits import FixedSplit
 
 __all__ = ["MajorityRing"]
 
 
-class MajorityRing(Border):
+class MajorityRing(FixedSplit):
     """Give each server a different majority."""
 
-    def among(self, servers: int, parties: int) -> Partition:
-        """Return the partition for a given number of servers and parties. Clients have the node ids after the servers.
+    def group_servers(self, servers: int) -> list[list[int]]:
+        """Return the arcs of the ring within which servers can talk.
 
         Raises
         ------
@@ -44,6 +43,4 @@ class MajorityRing(Border):
                 changes=[("network.n", 4)],
             )
         side = (servers // 2 + 1) // 2  # the number k of neighbours on each side
-        clients = range(servers, parties)
-        arcs = [[(first + step) % servers for step in range(side + 1)] for first in range(servers)]
-        return Partition(groups=[[*arc, *clients] for arc in arcs], **self.timing)
+        return [[(first + step) % servers for step in range(side + 1)] for first in range(servers)]

@@ -43,6 +43,5 @@ def test_all_promise_the_same(kind: str) -> None:
         assert border.stable_from(0) == (9 if settings == {"holds": True} else 0)
         assert border.reliable(True) == ("holds" in settings)
         told = border.among(4, 4)
-        assert isinstance(told, Partition)
+        assert told == border
         assert (told.worst(1), told.stable_from(0)) == (border.worst(1), border.stable_from(0))
-        assert told.timing == border.timing

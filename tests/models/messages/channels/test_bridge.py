@@ -4,7 +4,6 @@ import pytest
 from accord.core.errors import InputError
 from accord.models import Servers
 from accord.models.messages.channels.bridge import Bridge
-from accord.models.messages.channels.partition import Partition
 
 
 @pytest.mark.parametrize(
@@ -26,7 +25,8 @@ def test_the_halves_do_not_hear_each_other(servers: int, halves: list[set[int]])
 
 def test_it_lasts_as_long_as_it_says() -> None:
     bridge = Bridge(at=3, until=6, every=20, holds=True)
-    assert bridge.among(3, 4) == Partition(groups=[[0, 1, 3], [1, 2, 3]], at=3, until=6, every=20, holds=True)
+    assert bridge.among(3, 4) == bridge
+    assert bridge.among(3, 4).groups == ((0, 1, 3), (1, 2, 3))
     assert bridge.worst(1) == bridge.among(3, 4).worst(1) == 3
 
 
