@@ -37,7 +37,7 @@ from ..exchange.encounters import Encounters, Terms
 from ..exchange.history import History
 from ..exchange.holdings import counted
 from ..exchange.judge import PROPERTIES, judge
-from ..exchange.pairs import Nodes, Pairs, waves
+from ..exchange.pairs import Nodes, Pairs
 from ..exchange.population import Population
 from ..exchange.scenario import ExchangeScenario
 from ..exchange.tax import redistribute
@@ -262,7 +262,7 @@ class Exchange(DealingModel[ExchangeScenario]):
             encounters.honest_rates = self.terms.honest_rates(self.units)
 
         # a wave is a set of encounters that have no party in common
-        for wave in waves(first, second, self.network.n):
+        for wave in self.terms.group_encounters(encounters):
             self.population.play(encounters, wave, self.clock)
         if self.scenario.tax:
             redistribute(self.units, self.scenario.tax)

@@ -7,7 +7,7 @@ only if it would gain from it. Its conduct decides whether it honours the deals 
 money, there is no price, so a traitor can only stay silent or refuse to pay.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from copy import copy
 from dataclasses import dataclass, field
 from math import nan
@@ -22,7 +22,7 @@ from ...agents.exchange.edgeworth import walras_price
 from ...agents.exchange.exchanges import ExchangeRule, TradingPairs
 from ...agents.exchange.exchanges._base import Held, Units, Values
 from ...agents.exchange.exchanges._each_pair import apply_rule, compute_transfers
-from .pairs import Nodes, Pairs
+from .pairs import Nodes, Pairs, waves
 
 __all__ = ["Encounters", "Outcome", "Terms"]
 
@@ -199,6 +199,21 @@ class Terms:
         rates = self.rates(units)[self.honest]
         return float(rates.min()), float(rates.max()), float(rates.mean())
 
+    def group_encounters(self, step: Encounters) -> Iterable[Nodes]:
+        """Return the indices of encounters to compute together, in the order in which to play them.
+
+        Waves change the order of unrelated encounters, which code of the user could notice.
+        """
+        singles = self.conduct.singles if self.any_lie else ()
+        calls_each_traitor = any(
+            single._is_called_for_each_traitor(method)
+            for single in singles
+            for method in ("quote", "honours")
+        )
+        if calls_each_traitor or not self.rule.meets_many_pairs:
+            return list(np.arange(len(step.first))[:, None])
+        return waves(step.first, step.second, len(self.lies))
+
     def meet(self, units: Units, step: Encounters, wave: Nodes | slice, clock: int) -> Outcome:
         """Return the results of encounters that have no party in common. No goods are transferred yet.
 
@@ -218,9 +233,11 @@ class Terms:
         if self._has_false_quotes:
             price = self._impose_quotes(step, wave, clock, amounts, odds, price)
             has_price = price > 0
-            # Encounters without a price are computed with the price 1, and their transfers are then set to 0.
-            pairs = TradingPairs(*amounts, *odds, np.where(has_price, price, 1.0), luck)
-            moved = compute_transfers(self.rule, pairs) * has_price
+            moved = np.zeros_like(held[0])
+            if has_price.any():
+                # Encounters without a price are computed with the price 1, and their transfers are then set to 0.
+                pairs = TradingPairs(*amounts, *odds, np.where(has_price, price, 1.0), luck)
+                moved = compute_transfers(self.rule, pairs) * has_price
         else:
             moved = compute_transfers(self.rule, TradingPairs(*amounts, *odds, price, luck))
 
