@@ -6,6 +6,7 @@ from enum import StrEnum
 from typing import Any, ClassVar, NamedTuple
 
 from ...core.parameters import Parameters
+from ...core.promises import makes_promise
 
 __all__ = ["Kind", "Lock", "Operation", "Phase", "State", "Thread"]
 
@@ -108,6 +109,13 @@ class Lock(Parameters, ABC):
 
     fair: ClassVar[bool] = False
     counts: ClassVar[bool] = False
+
+    def __init_subclass__(cls, **keywords: Any) -> None:
+        """Let a subclass with another program inherit no `from_zero`, whose situations need not be equal for it."""
+        super().__init_subclass__(**keywords)
+        if cls.from_zero is not Lock.from_zero and not makes_promise(cls, "from_zero", "operation", "after"):
+            cls.from_zero = Lock.from_zero  # type: ignore[method-assign]
+            cls.counts = vars(cls).get("counts", True)
 
     @abstractmethod
     def operation(self, thread: Thread, state: State) -> Operation:

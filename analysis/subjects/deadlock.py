@@ -10,6 +10,7 @@ from ...agents.deadlock.preemption import Preemption
 from ...agents.deadlock.random_back_off import RandomBackOff
 from ...agents.deadlock.wait_die import WaitDie
 from ...agents.deadlock.wound_wait import WoundWait
+from ...core.parameters import is_of_accord
 from ...models.declarations import Theory
 from ..theory.deadlock import agreement_rounds, random_rounds
 from . import prediction
@@ -40,6 +41,8 @@ def end(recovery: Recovery, processes: int) -> End:
     >>> end(RandomBackOff(), 2), end(Agreement(messages=1, loss=0.25), 2)
     (End(rounds=2.0, fails=0.0), End(rounds=1.0, fails=0.25))
     """
+    if not is_of_accord(type(recovery).respond):
+        return End()
     if isinstance(recovery, RandomBackOff):
         return End(random_rounds(int(processes), recovery.p), 0.0)
     if isinstance(recovery, Agreement):

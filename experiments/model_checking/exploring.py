@@ -37,6 +37,7 @@ from ...models.exploration.system import Move, System
 from ...models.messages.judge import PROPERTIES
 from ...models.messages.simulation import START, TIMER, Choice, Coin
 from ...models.messages.trace import Promise, Schedule
+from ...models.seeds import seed_global_numbers
 from ..designs.own_levels import import_classes_and_rename_levels
 from .exploration import Answer, Exploration
 
@@ -433,12 +434,30 @@ def _replay_rounds(model: Generals, graph: RoundGraph, path: Sequence[Any], unti
 # Locks --------------------------------------------------------------------------------------------------
 
 
+def _search_lock(lock: Lock, threads: int, budget: Budget) -> LockSearch:
+    """Return the search of a lock. Raise InputError if the lock has a memory or chance that the search cannot see."""
+    if lock.__pydantic_private__:
+        raise InputError(
+            f"{lock} has the attribute {min(lock.__pydantic_private__)}, whose changes the explorer cannot follow",
+            "keep what a thread remembers in the detail of its State, and declare constants as ClassVar",
+        )
+    with seed_global_numbers(lock) as numbers:
+        lock_search = LockSearch(lock, threads, budget)
+        has_drawn = numbers.used
+    if has_drawn:
+        raise InputError(
+            f"{lock} draws random numbers, so the explorer would try only one of its choices",
+            "test it with a sweep of the model locks",
+        )
+    return lock_search
+
+
 def _explore_lock(lock: Lock, threads: int, properties: tuple[str, ...], budget: Budget) -> Exploration:
     if not 1 <= threads <= _MOST_THREADS:
         raise InputError(
             f"n={threads} must be from 1 to {_MOST_THREADS}", "use a small number of threads, such as n=2"
         )
-    lock_search = LockSearch(lock, threads, budget)
+    lock_search = _search_lock(lock, threads, budget)
     no_violation = "incomplete" if lock_search.stopped else "proved"
     answers = {}
     # one finds a state with two threads in the critical section, and the other a state from which none can enter
