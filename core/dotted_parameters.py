@@ -21,8 +21,14 @@ from .parameters import (
 from .permissions import is_existing_permitted_file
 from .settings_objects import replace_entries
 from .text_form import parse_text_form, text_to_value
+from .written_objects import Expression, find_default_expression, find_field_expression
 
-__all__ = ["get_default_or_none", "holds_user_settings", "merge_dotted_parameters"]
+__all__ = [
+    "find_expression_of_field",
+    "get_default_or_none",
+    "holds_user_settings",
+    "merge_dotted_parameters",
+]
 
 _STORED_LABEL = re.compile(r"given\(.*#[0-9a-f]{8}", re.DOTALL)  # as in given(table#1a2b3c4d)
 
@@ -51,7 +57,8 @@ def merge_dotted_parameters(
         if holds_user_settings(scenario_class, part, chosen):
             settings = text_to_value(chosen) if isinstance(chosen, str) else chosen
             model = getattr(scenario_class, "_mesa_class", object)
-            plain[part] = replace_entries(part, settings, changes, model)
+            expression = None if part in plain else find_expression_of_field(scenario_class, part)
+            plain[part] = replace_entries(part, settings, changes, model, expression)
             continue
         with allow_incomplete_parts():
             for parameter, value in changes.items():
@@ -66,6 +73,14 @@ def merge_dotted_parameters(
 def get_default_or_none(field: FieldInfo) -> Any:
     """Return the default of a field; None if it has no default."""
     return None if field.is_required() else field.get_default(call_default_factory=True)
+
+
+def find_expression_of_field(scenario_class: type[Parameters], name: str) -> Expression | None:
+    """Return the expression in the user's code that has created the default of a field; None if it is unknown."""
+    model = getattr(scenario_class, "_mesa_class", None)
+    if model is None:
+        return find_field_expression(scenario_class, name)
+    return find_default_expression(get_default_or_none(scenario_class.model_fields[name]), model)
 
 
 def holds_user_settings(scenario_class: type[Parameters], name: str, value: Any) -> bool:

@@ -22,7 +22,13 @@ from .fingerprints import take_fingerprint
 from .named_objects import named_in
 from .signatures import read_members
 
-__all__ = ["SharedEntryError", "copy_written_entries", "rebuild_settings"]
+__all__ = [
+    "SharedEntryError",
+    "construct_from_copies",
+    "copy_written_entries",
+    "only_stores_entries",
+    "rebuild_settings",
+]
 
 
 class SharedEntryError(Exception):
@@ -30,22 +36,21 @@ class SharedEntryError(Exception):
 
 
 def rebuild_settings(
-    settings: Any, entries: Mapping[str, Any], replaced: Mapping[str, Any], model: type
+    settings: Any, entries: Mapping[str, Any], wanted: Mapping[str, Any], model: type
 ) -> Any:
-    """Return an object of the same class in which some of its entries are replaced."""
-    wanted = {**entries, **replaced}
-    if _only_stores_entries(type(settings)):
+    """Return an object of the same class with the `wanted` arguments. The `entries` are those of the settings."""
+    if only_stores_entries(type(settings)):
         return _construct_settings(settings, wanted)
 
     before = _fingerprint_mutable_values(wanted)
     copies = copy_written_entries(settings, wanted, model)
-    rebuilt = _construct_settings(settings, wanted | copies)
+    rebuilt = _construct_settings(settings, {**wanted, **copies})
 
     shared = [key for key in before if take_fingerprint(wanted[key]) != before[key]]
     if shared:
         # The original entries undo a stored level, but not a line in a log, which the levels may share.
         with suppress(Exception):  # a default can be invalid until a factor replaces it
-            _construct_settings(settings, {**entries, **copy_written_entries(settings, entries, model)})
+            construct_from_copies(settings, entries, model)
         for key in shared:
             if take_fingerprint(wanted[key]) == before[key]:
                 raise SharedEntryError(key)
@@ -61,12 +66,17 @@ def rebuild_settings(
     return rebuilt
 
 
+def construct_from_copies(settings: Any, entries: Mapping[str, Any], model: type = object) -> Any:
+    """Return an object of the same class, which gets copies of the entries that it writes to."""
+    return _construct_settings(settings, {**entries, **copy_written_entries(settings, entries, model)})
+
+
 def copy_written_entries(settings: Any, entries: Mapping[str, Any], model: type) -> dict[str, Any]:
     """Return copies of the entries that the class of the settings changes in place when it receives them.
 
     The copies share the objects that the code of this class or of `model` names, unless the class changes these too.
     """
-    if _only_stores_entries(type(settings)) or all(map(is_immutable, entries.values())):
+    if only_stores_entries(type(settings)) or all(map(is_immutable, entries.values())):
         return {}
 
     # the trial shares what the methods name, so that a test such as `self.policy is LOW` takes the right branch
@@ -103,7 +113,7 @@ def _copy_values(values: Mapping[Any, Any], named: Mapping[int, Any]) -> dict[An
     return copies
 
 
-def _only_stores_entries(kind: type) -> bool:
+def only_stores_entries(kind: type) -> bool:
     """Return whether a class is a dataclass without code of the user, and so needs no trial."""
     return not issubclass(kind, BaseModel) and not _list_handwritten_methods(kind)
 
@@ -127,4 +137,4 @@ def _construct_settings(settings: Any, entries: Mapping[str, Any]) -> Any:
     """Return an object of the same class with these entries, which the class may change in place."""
     if isinstance(settings, BaseModel):
         return settings.model_validate(dict(entries), by_alias=False, by_name=True)
-    return dataclasses.replace(settings, **entries)
+    return type(settings)(**entries)

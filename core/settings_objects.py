@@ -6,10 +6,9 @@ A *path* such as "bank.rate" names an entry at any depth. A dotted factor replac
 import dataclasses
 import re
 from collections import ChainMap
-from collections.abc import Collection, Mapping
-from contextlib import suppress
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from copy import copy
-from functools import cached_property
 from numbers import Number
 from typing import Any
 
@@ -20,7 +19,10 @@ from .errors import InputError, SettingWarning, UnknownNameError, quote_value
 from .named_objects import search_with_cache
 from .parameters import Parameters
 from .settings_copies import SharedEntryError, copy_written_entries, rebuild_settings
+from .settings_recipes import list_init_variables, trace_settings
 from .signatures import read_annotations
+from .traced_arguments import TracedArguments, drop_omitted, read_attributes
+from .written_objects import Expression
 
 __all__ = [
     "find_annotation",
@@ -49,10 +51,17 @@ def is_settings_object(value: object) -> bool:
     return isinstance(value, Mapping | BaseModel) or dataclasses.is_dataclass(value) or is_named_tuple(value)
 
 
-def replace_entries(name: str, settings: Any, changes: Mapping[str, Any], model: type = object) -> Any:
+def replace_entries(
+    name: str,
+    settings: Any,
+    changes: Mapping[str, Any],
+    model: type = object,
+    expression: Expression | None = None,
+) -> Any:
     """Return a copy of the settings in which some paths have new values. Errors call the settings `name`.
 
-    Each object gets all its changes at once, so its own checks never see a half-changed state. If an inner object
+    Each object gets all its changes at once, so its own checks never see a half-changed state. The fields that it has
+    derived are derived again; the `expression` that has created the settings shows which these are. If an inner object
     must be copied, the objects in it that the code of `model` names keep their identity.
 
     >>> replace_entries("params", {1: 100, "bank": {"rate": 1, "fee": 3}}, {"bank.rate": 2})
@@ -64,10 +73,42 @@ def replace_entries(name: str, settings: Any, changes: Mapping[str, Any], model:
 
     entries = read_entries(settings)
     replaced, inner_changes = _group_changes(name, settings, changes)
+    traced = None if isinstance(settings, Mapping | tuple) else trace_settings(settings, entries, expression)
+    if (
+        replaced
+        and traced is not None
+        and any(map(traced.is_derived, inner_changes.keys() - replaced.keys()))
+    ):
+        # an inner object follows the outer fields before it gets its own changes
+        entries = read_entries(_rebuild_object(name, traced, replaced, model))
+
     for key, inner in inner_changes.items():
-        replaced[key] = replace_entries(f"{name}.{key}", replaced.get(key, entries[key]), inner, model)
+        inner_expression = (
+            None if expression is None or key in replaced else expression.find_entry(settings, key)
+        )
+        inner_settings = replaced.get(key, entries[key])
+        replaced[key] = replace_entries(f"{name}.{key}", inner_settings, inner, model, inner_expression)
+    if traced is not None:
+        return _rebuild_object(name, traced, replaced, model)
+    with _explain_refusal(name, settings, replaced):
+        return _copy_with_entries(settings, replaced)
+
+
+def _rebuild_object(name: str, traced: TracedArguments, replaced: Mapping[str, Any], model: type) -> Any:
+    """Return a new dataclass or pydantic model, for which some of the traced arguments are replaced."""
+    settings = traced.recipe.settings
+    arguments = traced.replace(replaced, prefix=f"{name}.")
+    with _explain_refusal(name, settings, replaced):
+        rebuilt = rebuild_settings(settings, drop_omitted(traced.known), arguments, model)
+    _check_other_entries_survive(name, traced, replaced)
+    return rebuilt
+
+
+@contextmanager
+def _explain_refusal(name: str, settings: Any, replaced: Mapping[Any, Any]) -> Iterator[None]:
+    """Turn an error of the user's class into an InputError."""
     try:
-        changed = _copy_with_entries(settings, replaced, model)
+        yield
     except SharedEntryError as error:
         raise InputError(
             f"{type(settings).__name__} writes to {name}.{error}, which accord cannot copy for each level",
@@ -81,8 +122,6 @@ def replace_entries(name: str, settings: Any, changes: Mapping[str, Any], model:
         raise InputError(
             f"{name} refuses {quote_value(replaced)} ({type(error).__name__}: {error})", "give other levels"
         ) from None
-    _check_other_entries_survive(name, settings, replaced)
-    return changed
 
 
 def _group_changes(
@@ -94,7 +133,11 @@ def _group_changes(
     inner_changes: dict[Any, dict[str, Any]] = {}
     for path, value in changes.items():
         key, rest = split_path(entries, path)
-        if key not in entries and not _accepts_new_keys(settings):
+        if (
+            key not in entries
+            and not _accepts_new_keys(settings)
+            and key not in list_init_variables(settings)
+        ):
             raise UnknownNameError(f"field of {name}", path, entries)
         if rest:
             inner_changes.setdefault(key, {})[rest] = value
@@ -163,15 +206,15 @@ def _convert_whole_number(settings: Any, key: Any, value: Any) -> Any:
     return int(value) if find_annotation(settings, str(key)) in (int, "int") else value
 
 
-def _check_other_entries_survive(name: str, settings: Any, replaced: Collection[Any]) -> None:
-    """Refuse an object that changes when it is built again from its fields, as one that converts a percentage does.
+def _check_other_entries_survive(name: str, traced: TracedArguments, replaced: Collection[Any]) -> None:
+    """Refuse an object that changes when it is built again, as one does whose percentage was converted.
 
     A change inside an inner object only gets a caution, because this object may be a harmless log or counter.
     """
-    if isinstance(settings, Mapping | tuple):
-        return
-    for key, old, new, is_in_place in search_with_cache(_list_changes_of_rebuild, [settings]):
-        if key in replaced:
+    replaces_lost_arguments = bool(traced.lost) and traced.lost.issubset(replaced)
+    for key, old, new, is_in_place in search_with_cache(_list_changes_of_rebuild, [traced]):
+        is_computed = key not in traced.recipe.entries and new is not None
+        if key in replaced or (is_computed and replaces_lost_arguments):
             continue
         start = f"a dotted factor builds {name} again from its fields"
         fix = f"give whole objects as the levels of {name}"
@@ -191,20 +234,19 @@ def _check_other_entries_survive(name: str, settings: Any, replaced: Collection[
 
 def _list_changes_of_rebuild(roots: list[Any]) -> list[tuple[str, Any, Any, bool]]:
     """Return each attribute that a rebuild alone changes, both its values, and whether it is changed in place."""
-    (settings,) = roots
+    (traced,) = roots
+    settings = traced.recipe.settings
+    arguments = drop_omitted(traced.known)
     try:
-        rebuilt = _copy_with_entries(settings, {})
+        rebuilt = rebuild_settings(settings, arguments, arguments, object)
     except Exception:  # a default can be invalid until a factor replaces it
         return []
 
     entries = read_entries(settings)
-    private = getattr(settings, "__pydantic_private__", None) or {}
-    attributes = {**getattr(settings, "__dict__", {}), **private, **entries}
+    attributes = read_attributes(settings) | entries
     written = copy_written_entries(settings, entries, object)
     changes = []
     for key, old in attributes.items():
-        if isinstance(getattr(type(settings), key, None), cached_property):
-            continue
         new = getattr(rebuilt, key, None)
         is_in_place = any(old is entries[entry] for entry in written)
         if _differ_visibly(old, new) or (is_in_place and _differ_in_attributes(old, new)):
@@ -258,7 +300,8 @@ def _accepts_new_keys(settings: Any) -> bool:
     return isinstance(settings, Mapping)
 
 
-def _copy_with_entries(settings: Any, replaced: dict[Any, Any], model: type = object) -> Any:
+def _copy_with_entries(settings: Any, replaced: dict[Any, Any]) -> Any:
+    """Return a copy of a mapping or a named tuple."""
     if isinstance(settings, Mapping):
         changed = copy(settings) if isinstance(settings, dict) else dict(settings)
         if getattr(settings, "__dict__", None) is settings:  # a common way to read keys as attributes
@@ -266,6 +309,4 @@ def _copy_with_entries(settings: Any, replaced: dict[Any, Any], model: type = ob
         for key, value in replaced.items():
             changed[key] = value
         return changed
-    if is_named_tuple(settings):
-        return settings._replace(**replaced)
-    return rebuild_settings(settings, read_entries(settings), replaced, model)
+    return settings._replace(**replaced)

@@ -13,7 +13,7 @@ from typing import Any
 import numpy as np
 
 from ...core.cautions import Caution
-from ...core.dotted_parameters import holds_user_settings
+from ...core.dotted_parameters import find_expression_of_field, holds_user_settings
 from ...core.errors import InputError, quote_value
 from ...core.misspelt_keys import reject_misspelt_keys
 from ...core.parameters import Parameters
@@ -190,15 +190,20 @@ def _build_columns(
             level = point.get(name) or Level(fields[name].get_default(call_default_factory=True))
             dotted = [factor for factor in point if parts.get(factor) == name]
             changes = {factor.partition(".")[2]: point[factor].value for factor in dotted}
-            column.append(_change_part(model, name, level, changes) if changes else level)
+            column.append(
+                _change_part(model, name, level, changes, is_default=name not in point) if changes else level
+            )
     return {name: join_levels(column) for name, column in columns.items()}
 
 
-def _change_part(model: type[AgreementModel], factor: str, level: Level, changes: dict[str, Any]) -> Level:
+def _change_part(
+    model: type[AgreementModel], factor: str, level: Level, changes: dict[str, Any], *, is_default: bool
+) -> Level:
     """Return a level whose part has the parameters that nested factors set."""
     part = build_part(model.Scenario.model_fields[factor], level.value)
     if holds_user_settings(model.Scenario, factor, part):
-        return level.refine_value(replace_entries(factor, part, changes, model), changes)
+        expression = find_expression_of_field(model.Scenario, factor) if is_default else None
+        return level.refine_value(replace_entries(factor, part, changes, model, expression), changes)
     if not isinstance(part, Parameters):
         raise InputError(
             f"{factor}={level_to_label(part)} has no {' or '.join(changes)}", "change the condition"

@@ -211,8 +211,8 @@ def test_an_object_that_changes_when_it_is_rebuilt_is_refused():
         def __post_init__(self):
             self.rate /= 100
 
-    with pytest.raises(InputError, match=r"would change loan\.rate from 0\.05 to 0\.0005; give whole"):
-        replace_entries("loan", Loan(), {"years": 2})
+    with pytest.raises(InputError, match=r"would change loan\.rate from 0\.5 to 0\.005; give whole"):
+        replace_entries("loan", Loan(rate=50), {"years": 2})
     assert replace_entries("loan", Loan(), {"rate": 7}).rate == 0.07
 
     prices = Prices()
