@@ -5,20 +5,42 @@ the present block does not follow from a seed of accord, the run records its che
 user's seed is fixed or derived, so a sweep compares the checksums of its replicates.
 """
 
+import random
 from collections.abc import Sequence
+from ctypes import c_uint32
 from hashlib import sha256
 from random import Random
 from typing import Any
 
 import numpy as np
 
-__all__ = ["STATE_COLUMNS", "hash_reseeded_states", "reaches_block"]
+__all__ = [
+    "GLOBAL_COLUMNS",
+    "MARKS_COLUMN",
+    "STATE_COLUMNS",
+    "hash_present_states",
+    "hash_reseeded_states",
+    "reaches_block",
+]
 
-STATE_COLUMNS = {"random": "state_of_random", "numpy.random": "state_of_numpy"}
+GLOBAL_COLUMNS = {"random": "state_of_random", "numpy.random": "state_of_numpy"}
 """The column with the checksum of each global generator."""
+MARKS_COLUMN = "state_of_generators"
+"""The column with the marks of the run's other generators, which `fixed_generators.py` explains."""
+STATE_COLUMNS = {**GLOBAL_COLUMNS, "others": MARKS_COLUMN}
+"""All columns about the states of generators."""
 
 _BLOCK_WORDS = 624  # of 32 bits
 _BLOCKS_OF_STAGES = 2, 18, 180  # most constructors draw few numbers
+
+
+def hash_present_states(seeds: Sequence[int]) -> dict[str, str]:
+    """Return `hash_reseeded_states` for the present states of the global generators."""
+    # The state of NumPy begins with its seed until the first draw. Reading all of it takes thirty times as long.
+    bits: Any = np.random.get_bit_generator()
+    is_unused = c_uint32.from_address(bits.ctypes.state_address).value in seeds
+    numpy_state = None if is_unused else np.random.get_state()  # noqa: NPY002
+    return hash_reseeded_states((random.getstate(), numpy_state), seeds)
 
 
 def hash_reseeded_states(states: tuple[Any, Any], seeds: Sequence[int]) -> dict[str, str]:
@@ -26,19 +48,21 @@ def hash_reseeded_states(states: tuple[Any, Any], seeds: Sequence[int]) -> dict[
     plain_state, numpy_state = states
     blocks = {}
 
-    plain_block = plain_state[1][:-1]
-    is_unused = plain_state == Random(seeds[0]).getstate()  # noqa: S311
-    if not is_unused and not reaches_block([*map(Random, seeds)], plain_block):
-        blocks["random"] = plain_block
+    if plain_state != Random(seeds[0]).getstate():  # noqa: S311
+        plain_block = plain_state[1][:-1]
+        if not reaches_block([*map(Random, seeds)], plain_block):
+            blocks["random"] = plain_block
 
-    numpy_block = numpy_state[1]
-    if int(numpy_block[0]) not in seeds:  # an unused generator of NumPy begins with its seed
+    if (
+        numpy_state is not None and int(numpy_state[1][0]) not in seeds
+    ):  # an unused state begins with its seed
+        numpy_block = numpy_state[1]
         generators = [_imitate_numpy(seed) for seed in seeds if seed < 2**32]
         if not reaches_block(generators, tuple(numpy_block.tolist())):
             blocks["numpy.random"] = numpy_block
 
     return {
-        STATE_COLUMNS[name]: sha256(np.array(block, dtype="<u4").tobytes()).hexdigest()[:16]
+        GLOBAL_COLUMNS[name]: sha256(np.array(block, dtype="<u4").tobytes()).hexdigest()[:16]
         for name, block in blocks.items()
     }
 

@@ -10,7 +10,7 @@ from abc import abstractmethod
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
-from functools import wraps
+from functools import cached_property, wraps
 from importlib import import_module
 from math import inf
 from typing import TYPE_CHECKING, Any, ClassVar, Self
@@ -26,9 +26,13 @@ from ..core.columns import Column, choose_unused_column_names
 from ..core.copies import copy_mutable_parameters
 from ..core.display import Displayed
 from ..core.errors import InputError, quote_value
+from ..core.fixed_generators import WatchedGenerator
+from ..core.generator_places import find_generators_of_model, find_generators_of_parts, find_older_generators
+from ..core.generator_states import MARKS_COLUMN
 from ..core.misspelt_keys import reject_misspelt_keys_of_run
 from ..core.parameters import get_public_name, has_own_code, is_of_accord
 from ..core.party_state import copy_states_of_parts, restart_copied_parts
+from ..core.run_generators import RunGenerators
 from ..core.user_line import warn_at_user_line
 from .declarations import (
     Assumptions,
@@ -225,7 +229,7 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
         # A `Seed` comes from a sweep, which warns once before its first run, or from a model that has warned already.
         self.issues_warnings = bool(parameters) or not isinstance(rng, Seed)
         if self.issues_warnings:
-            for caution in scenario.list_all_cautions():
+            for caution in self.select_cautions(scenario.list_all_cautions()):
                 warn_at_user_line(caution.to_warning())
 
         self.seed = Seed.of(rng, replicate)
@@ -253,15 +257,27 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
                 self._value_recording = ValueRecording()
         if find_language_model_parts(scenario):
             self._start_counting_answers()
+        runs_user_code = has_code or hasattr(self, "mesa_class")
+        older = (
+            find_older_generators(getattr(self, "mesa_class", type(self)), scenario) if runs_user_code else []
+        )
         with self._numbers:
             self.setup()
-            if has_code or hasattr(self, "mesa_class"):
-                self._note_reseeded_states()
+            if runs_user_code:
+                self._note_states_of_generators(older)
         self.__dict__.update(_is_fixed=True, _is_building=False)
 
-    def _note_reseeded_states(self) -> None:
-        found = self._numbers.hash_reseeded_states(self._model_seed)
-        self._reseeded_states = {**found, **self._reseeded_states}
+    def _note_states_of_generators(self, older: Iterable[WatchedGenerator] = ()) -> None:
+        """Note what the user's constructors have done to generators. A sweep finds fixed seeds by these notes."""
+        if found := self._numbers.hash_reseeded_states(self._model_seed):
+            self._reseeded_states = {**found, **self._reseeded_states}
+        mesa_model = self.__dict__.get("mesa_model")
+        held = (
+            find_generators_of_parts(self.scenario)
+            if mesa_model is None
+            else find_generators_of_model(mesa_model)
+        )
+        self._numbers.generators.fixed.begin_steps(older, held)
 
     @property
     def scenario(self) -> ScenarioT:
@@ -378,6 +394,11 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
         return []
 
     @classmethod
+    def select_cautions(cls, cautions: Iterable[Caution]) -> list[Caution]:
+        """Return the cautions of a scenario that are true for this model, whose own code may use a setting."""
+        return list(cautions)
+
+    @classmethod
     def _check_before_sweep(cls, scenario: Any) -> None:
         """Raise InputError for a mistake that the scenario cannot find without the model."""
 
@@ -445,8 +466,8 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
                     attributes["clock"] += 1
                     self.advance()
                     # agents can be created as late as this
-                    if self.clock == 1 and not hasattr(self, "mesa_class"):
-                        self._note_reseeded_states()
+                    if self.clock == 1 and self.has_own_code:
+                        self._note_states_of_generators()
             else:
                 attributes["clock"] += 1
                 self.advance()
@@ -525,6 +546,8 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
             record = replace(record, run={**record.run, **self._usage.counts})
         if self._reseeded_states:
             record = replace(record, run={**record.run, **self._reseeded_states})
+        if marks := self._numbers.generators.fixed.list_marks():
+            record = replace(record, run={**record.run, MARKS_COLUMN: " ".join(marks)})
         cautions = (*self.cautions_of_run(), *map(_describe_shared_value, sorted(self._uncopied)))
         if cautions:
             record = replace(record, cautions=cautions)
@@ -665,6 +688,10 @@ class _AnswerCountingNumbers(GlobalNumbers):
     def __exit__(self, *details: object) -> None:
         self._usage.__exit__()
         self._numbers.__exit__(*details)
+
+    @cached_property
+    def generators(self) -> RunGenerators:
+        return self._numbers.generators
 
     @property
     def used(self) -> bool:

@@ -28,7 +28,7 @@ from ..core.standard_attacks import (
 )
 from .declarations import TRAITOR_COUNTS, ToleranceCriterion
 from .limits import Sizes
-from .seeds import seed_global_numbers
+from .seeds import seed_numbers_for_checks
 from .shares import RIVALS, SHARE, convert_share_to_traitor_count, declare_traitor_share, has_traitor_share
 lazy from .networks.network import Network
 
@@ -177,7 +177,7 @@ class Scenario(Parameters):
             try:
                 merged = self.merge_dotted_parameters(parameters)
                 # a check of the scenario can call code of the user, which can draw global random numbers
-                with seed_global_numbers((*values, merged)):
+                with seed_numbers_for_checks((*values, merged)):
                     super().__init__(*values, **merged)
             except InputError as error:
                 has_conduct = "conduct" in type(self).model_fields

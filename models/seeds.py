@@ -6,7 +6,8 @@ sweep therefore uses the same random numbers at every setting, whatever the numb
 These common random numbers reduce the variance of differences between settings.
 
 The code of users, such as a rule or a model for Mesa, can also use the global generators of the modules `random` and
-`numpy.random`. Each run has its own numbers there, too, and so has the program that starts the run.
+`numpy.random`. Each run has its own numbers there, too, and so has the program that starts the run. Generators
+that this code creates without a seed get one from the run.
 """
 
 import random
@@ -24,10 +25,12 @@ from numpy.random.bit_generator import ISpawnableSeedSequence
 from numpy.typing import NDArray
 
 from ..core.errors import InputError, quote_value
-from ..core.generator_states import hash_reseeded_states
+from ..core.generator_hooks import start_listening, stop_listening
+from ..core.generator_states import hash_present_states, hash_reseeded_states
 from ..core.named_objects import remembering
 from ..core.notebook_errors import shorten_traceback
 from ..core.parameters import has_own_code
+from ..core.run_generators import RunGenerators
 
 __all__ = [
     "GENERATOR_LOCK",
@@ -42,6 +45,7 @@ __all__ = [
     "make_threads_take_turns",
     "read_seed_of_row",
     "seed_global_numbers",
+    "seed_numbers_for_checks",
 ]
 
 
@@ -211,11 +215,14 @@ class GlobalNumbers:
     """The global random numbers of one run.
 
     Inside a `with` block, the global generators return these numbers. After the block, they continue the earlier ones.
+    The generators that the block creates without a seed get their seeds from these numbers, too.
 
     Parameters
     ----------
     seed
         The seed of both generators; None for the numbers of the user's program, which accord does not seed.
+    model_seed
+        The seed of the model's own generators, if these are the numbers of a model.
 
     Attributes
     ----------
@@ -223,48 +230,57 @@ class GlobalNumbers:
         Whether the run is over. The generators then forget its numbers.
     """
 
-    def __init__(self, seed: int | None) -> None:
+    _model_seed: int | None = None
+
+    def __init__(self, seed: int | None, model_seed: int | None = None) -> None:
         self.over = False
         self._seed = seed
+        self._model_seed = model_seed
         self._states: tuple[Any, Any] | None = None
 
     @classmethod
     def create_independent_of_model(cls, model_seed: int, purpose: Purpose = Purpose.GLOBAL) -> Self:
         """Return numbers that are independent of those of a model's own generators, which have the given seed."""
-        return cls(int(Seed(model_seed).stream(purpose).integers(2**31, 2**32)))  # models get smaller seeds
+        return cls(_derive_global_seed(model_seed, purpose), model_seed)
+
+    @cached_property
+    def generators(self) -> RunGenerators:
+        """The generators that the code in the blocks has created."""
+        return RunGenerators(self._seed or 0, self._model_seed)
 
     def __enter__(self) -> Self:
         _enter_block(self)
         self._continue()
+        start_listening(self.generators)
         return self
 
     def __exit__(self, kind: object = None, error: object = None, *_: object) -> None:
+        stop_listening()
         _leave_block()
         if error is not None:  # all code of the user runs inside these blocks
             shorten_traceback(error)
 
     @property
     def used(self) -> bool:
-        """Whether somebody has drawn one of these numbers, or has set a generator."""
-        return any(self.drawn)
-
-    @property
-    def drawn(self) -> tuple[bool, bool]:
-        """The same for each generator: that of `random`, and that of `numpy.random`."""
+        """Whether somebody has drawn one of these numbers, has set a global generator, or has needed a seed."""
+        if self.generators.has_supplied_seeds:
+            return True
         now = _states() if _active is self else self._states
         if now is None:
-            return False, False
+            return False
         plain, (_, keys, *place) = now
         _, first_keys, *first_place = np.random.RandomState(self._seed).get_state()
         is_unused = place == first_place and np.array_equal(keys, first_keys)
-        return plain != random.Random(self._seed).getstate(), not is_unused
+        return plain != random.Random(self._seed).getstate() or not is_unused
 
     def hash_reseeded_states(self, model_seed: int) -> dict[str, str]:
         """Return a checksum, by column, for each generator that has neither its first seed nor that of the model."""
-        now = _states() if _active is self else self._states
-        if now is None or self._seed is None:
+        if self._seed is None:
             return {}
-        return hash_reseeded_states(now, (self._seed, model_seed))
+        seeds = self._seed, model_seed
+        if _active is self:
+            return hash_present_states(seeds)
+        return {} if self._states is None else hash_reseeded_states(self._states, seeds)
 
     def _continue(self) -> None:
         """Let the global generators return these numbers."""
@@ -282,6 +298,11 @@ class GlobalNumbers:
         _active = self
 
 
+@lru_cache(maxsize=10_000)  # a sweep has the same seeds at each setting
+def _derive_global_seed(model_seed: int, purpose: Purpose) -> int:
+    return int(Seed(model_seed).stream(purpose).integers(2**31, 2**32))  # models get smaller seeds
+
+
 class _NoNumbers(GlobalNumbers):
     """The global random numbers of a run that needs none. The generators continue."""
 
@@ -297,12 +318,27 @@ class _NoNumbers(GlobalNumbers):
 NO_NUMBERS = _NoNumbers(None)
 
 
+class _NumbersOfChecks(GlobalNumbers):
+    """Numbers that give no seeds to new generators. A part that keeps such a generator would be alike in all runs."""
+
+    def __enter__(self) -> Self:
+        _enter_block(self)
+        self._continue()
+        start_listening(None)
+        return self
+
+
 def seed_global_numbers(part: object, key: object = None) -> GlobalNumbers:
     """Return the global random numbers for a part of a scenario. Only a part of the user can need some.
 
     Equal keys give equal numbers.
     """
     return GlobalNumbers(crc32(str(key).encode())) if has_own_code(part) else NO_NUMBERS
+
+
+def seed_numbers_for_checks(settings: object) -> GlobalNumbers:
+    """Return the global random numbers with which a scenario creates and checks its parts."""
+    return _NumbersOfChecks(crc32(b"None")) if has_own_code(settings) else NO_NUMBERS
 
 
 def _states() -> tuple[Any, Any]:

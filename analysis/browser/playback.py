@@ -7,7 +7,7 @@ run stops in the middle of a step when it needs another move, and is repeated as
 """
 
 from collections.abc import Collection, Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager
 from dataclasses import replace
 from math import inf
 from sys import maxsize
@@ -34,7 +34,6 @@ from .bounds import require_watchable_step
 from .error_messages import message_of
 from .fingerprints import Fingerprints
 from .game import Script, Waiting, has_person
-from .kept_seeds import KeptSeeds
 from .own_runs import reserve_generators, runs_user_code
 from .site import SITE
 
@@ -123,7 +122,6 @@ class Playback:
         self._call_id: str = original._call_id if original else identify_call()
         with enter_call(self._call_id):
             self.scenario = address.scenario(kind) if scenario is None else scenario
-        self._seeds: KeptSeeds = original._seeds if original else KeptSeeds()
         self._fingerprints: Fingerprints = original._fingerprints if original else Fingerprints()
         self.has_diverged: bool = original is not None and original.has_diverged
         self._runs_user_code = runs_user_code(kind, self.scenario)
@@ -185,11 +183,6 @@ class Playback:
         return self._complete_step if self.failure else self.step
 
     @property
-    def unseeded_places(self) -> list[str]:
-        """The lines of the user's code that have created a random generator without a seed."""
-        return self._seeds.places
-
-    @property
     def canonical(self) -> Address:
         """The address of the run with only the settings that differ from their defaults, and without a step."""
         address = self.address
@@ -225,7 +218,8 @@ class Playback:
             while self.running and self.model.clock < step:
                 require_watchable_step(self.model)
                 with self._supply_answers():
-                    self.model.step()
+                    with self.model._numbers:  # as in `run`, where they also apply to a `step` of the user
+                        self.model.step()
                     self.is_between = False
                     self._note_step()
                 if monotonic() >= deadline:
@@ -284,7 +278,8 @@ class Playback:
         if not model.can_skip_steps:
             return False
         with self.lock, self._supply_answers():
-            was_delivered: bool = model.simulation.deliver(self.step + 1)
+            with model._numbers:
+                was_delivered: bool = model.simulation.deliver(self.step + 1)
             self.is_between = self.is_between or was_delivered
             self.trail.note_kinds(model)
         return was_delivered
@@ -304,9 +299,8 @@ class Playback:
     @contextmanager
     def _enter_run(self) -> Iterator[None]:
         """Provide what the model needs in its constructor and in each step."""
-        kept_seeds = self._seeds.supply() if self._runs_user_code else nullcontext()
         try:
-            with self._generator_lock, self._use_records(), kept_seeds:
+            with self._generator_lock, self._use_records():
                 yield
         except SystemExit as error:  # it would end the thread without a word
             raise InputError("your code calls exit", "set running = False to end a run") from error
@@ -356,7 +350,6 @@ class Playback:
         """Create the model anew, at step 0."""
         self.turn = None
         self._has_failed_start = True  # until the constructor returns
-        self._seeds = self._seeds.rewind()
         self._script = Script(self.address.moves)
         trace_options: dict[str, Any] = {}
         if issubclass(self.kind, MessageModel):

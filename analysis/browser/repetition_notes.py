@@ -17,11 +17,6 @@ def list_repetition_notes(playback: Playback, pinned: Playback | None) -> list[s
         notes.append(
             f"Each step back starts another run, and so do Film, Link and Python, because {OTHER_NUMBERS}."
         )
-    elif places := playback.unseeded_places:
-        notes.append(
-            f"Your code creates a random generator without a seed{places[0]}. Going back, Film and Data keep this run, "
-            "but Link, Python and each new start give other random numbers. Use the model's own generators instead."
-        )
     if pinned and pinned.has_diverged:
         notes.append(
             f"The pinned run turns into another run whenever it starts again, because {OTHER_NUMBERS}."

@@ -8,7 +8,7 @@ from typing import Any
 import numpy as np
 
 from ...core.cautions import Caution, CautionKind
-from ...core.generator_states import STATE_COLUMNS
+from ...core.generator_states import GLOBAL_COLUMNS, MARKS_COLUMN, STATE_COLUMNS
 from .design import Design
 
 __all__ = [
@@ -28,7 +28,7 @@ _PLAIN = f"some runs use the same random numbers, so {_CONSEQUENCE}"
 
 
 def list_seed_cautions(columns: _Columns, replicates: int, design: Design) -> list[Caution]:
-    """Return a caution if the replicates of a setting gave the same seed to Mesa, or to a global generator."""
+    """Return a caution if the replicates of a setting gave the same seed to Mesa, or to another generator."""
     if finding := _describe_shared_mesa_seed(columns, replicates):
         fix = "give your constructor the parameter rng=None, call super().__init__(rng=rng) and set no other seed"
         if "model_seed" in design.levels:
@@ -39,6 +39,9 @@ def list_seed_cautions(columns: _Columns, replicates: int, design: Design) -> li
         return [build_seed_caution(finding, f"{fix}; {listing}")]
     if finding := _describe_shared_global_seed(columns, replicates):
         fix = "remove the fixed seed from the constructor of your model or agent, because accord seeds each run itself"
+        return [build_seed_caution(finding, fix)]
+    if finding := _describe_shared_own_seed(columns, replicates):
+        fix = "draw from the model's rng or random instead, or create the generator during the run and without a seed"
         return [build_seed_caution(finding, fix)]
     return []
 
@@ -64,8 +67,10 @@ def build_seed_caution(finding: str, fix: str) -> Caution:
 
 def describe_shared_seeds(columns: _Columns, replicates: int) -> str:
     """Return how many replicates of a setting share a seed, according to the `SEED_COLUMNS`; empty if none do."""
-    return _describe_shared_mesa_seed(columns, replicates) or _describe_shared_global_seed(
-        columns, replicates
+    return (
+        _describe_shared_mesa_seed(columns, replicates)
+        or _describe_shared_global_seed(columns, replicates)
+        or _describe_shared_own_seed(columns, replicates)
     )
 
 
@@ -81,12 +86,30 @@ def _describe_shared_mesa_seed(columns: _Columns, replicates: int) -> str:
 
 
 def _describe_shared_global_seed(columns: _Columns, replicates: int) -> str:
-    for module, column in STATE_COLUMNS.items():
+    for module, column in GLOBAL_COLUMNS.items():
         for counts in _count_values_by_point(columns, column, replicates):
             # one seed leads to several states if the number of draws varies
             sharing = sum(count for count in counts.values() if count > 1)
             if 2 * sharing >= counts.total():
                 return f"{sharing} of {counts.total()} replicates of a setting share a seed in the module {module}"
+    return ""
+
+
+def _describe_shared_own_seed(columns: _Columns, replicates: int) -> str:
+    if MARKS_COLUMN not in columns:
+        return ""
+    run_counts = Counter(run // replicates for run in columns["run"])
+    marks_by_point: defaultdict[int, Counter[str]] = defaultdict(Counter)
+    for run, marks in zip(columns["run"], columns[MARKS_COLUMN], strict=False):
+        if isinstance(marks, str) and marks:
+            marks_by_point[run // replicates].update(dict.fromkeys(marks.split(), 1))
+
+    for point, counts in marks_by_point.items():
+        mark, count = counts.most_common(1)[0]
+        total = run_counts[point]
+        if count > 1 and 2 * count >= total:
+            place = mark.rpartition(":")[0]
+            return f"{count} of {total} replicates of a setting share a seed in a generator from {place}"
     return ""
 
 

@@ -303,7 +303,7 @@ def _draw_worths(
         later = [valuation.build(seed.stream(Purpose.INITIAL)) for seed in seeds[1:]]
         return _stack_worths([first, *later])
 
-    rng = np.random.default_rng()
+    rng = np.random.default_rng(0)  # each stream replaces its state
     drawn: list[Any] = []
     for stream in _start_streams(seeds, Purpose.INITIAL, 1):
         write(stream, rng)

@@ -65,8 +65,6 @@ def test_a_slow_film_shows_its_progress_until_it_is_stopped(user: Visitor) -> No
 
 def test_an_unseeded_run_stays_the_same_in_its_film_and_after_a_step_back(user: Visitor) -> None:
     user.open("/?model=walk&fault=unseeded&max_steps=6&step=6")
-    assert "random generator without a seed" in user.text
-    assert "mine.py, line 8" in user.text
     shown = read_line_of_page(user)
     assert read_line(read_film(save_with(user, "Film"))["views"][0]["options"][-1]) == shown
     user.press("Back")

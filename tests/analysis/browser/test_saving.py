@@ -61,13 +61,17 @@ def list_steps(filmed):
 
 
 @pytest.mark.parametrize("create", [random.Random, np.random.default_rng, np.random.RandomState])
-def test_an_unseeded_generator_has_one_seed_for_each_run(create):
+def test_an_unseeded_generator_gets_the_seed_that_it_has_in_a_single_run(create):
     playback, other = (play_walk(lambda: create().random) for _ in range(2))
     repetition = playback.repeat()
     repetition.go(5)
-    assert read_places(repetition) == read_places(playback) != read_places(other)
+    assert read_places(repetition) == read_places(playback) == read_places(other)
     assert not repetition.has_diverged
-    assert "test_saving.py" in playback.unseeded_places[0]
+
+    seed = playback.address.seed
+    same, different = (playback.kind(max_steps=5, rng=rng).run() for rng in (seed, seed + 1))
+    assert same.step_columns()["place"][1:].tolist() == read_places(playback)
+    assert different.step_columns()["place"][1:].tolist() != read_places(playback)
 
 
 def seed_later():
@@ -80,10 +84,9 @@ def seed_later():
     "make_noise",
     [seed_later, lambda: np.random.RandomState(3).random, lambda: np.random.default_rng(3).random],
 )
-def test_a_seeded_generator_keeps_its_numbers_and_gets_no_warning(make_noise):
+def test_a_seeded_generator_keeps_its_numbers(make_noise):
     playback, noise = play_walk(make_noise), make_noise()
     assert read_places(playback) == [noise() for _ in range(5)]
-    assert not playback.unseeded_places
 
 
 def test_a_generator_that_all_runs_share_is_noticed():

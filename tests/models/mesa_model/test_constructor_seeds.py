@@ -1,4 +1,4 @@
-"""A sweep warns if a constructor fixes a global seed, or replaces Mesa's generator with an unseeded one."""
+"""A sweep warns if a constructor fixes a global seed, or replaces Mesa's generator with one that has no seed."""
 
 import copy
 import random
@@ -11,7 +11,6 @@ import pytest
 from accord.agents import SettingWarning
 from accord.analysis.reports.report import write_report
 from accord.experiments import Result, Study
-from accord.models.mesa_model.unseeded import UnseededGenerators
 
 ACTIONS = {
     "numpy": lambda model, seed: np.random.seed(42),
@@ -113,20 +112,12 @@ def test_derived_seeds_give_no_warning():
     assert sweep_harvest(actions).counts == {"ok": 21}
 
 
-@pytest.mark.parametrize("action", ["unseeded-random", "system-random", "unseeded-rng", "legacy-rng"])
-def test_an_unseeded_generator_warns_once(action):
-    with pytest.warns(SettingWarning, match=f"replaces self.{action.partition('-')[2]} with") as caught:
-        sweep_harvest(action)
+@pytest.mark.parametrize("action", ["unseeded-random", "unseeded-rng", "legacy-rng"])
+def test_an_unseeded_generator_gives_no_warning(action):
+    assert sweep_harvest(action).counts == {"ok": 3}
+
+
+def test_a_generator_that_cannot_have_a_seed_warns_once():
+    with pytest.warns(SettingWarning, match=r"replaces self\.random with") as caught:
+        sweep_harvest("system-random")
     assert len(caught) == 1
-
-
-def test_the_class_random_is_changed_only_once():
-    with UnseededGenerators().watch():
-        methods = dict(vars(random.Random))
-    watcher = UnseededGenerators()
-    with watcher.watch():
-        assert vars(random.Random) == methods
-        inside = random.Random()
-    assert vars(random.Random) == methods
-    assert inside in watcher
-    assert random.Random() not in watcher
