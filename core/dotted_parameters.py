@@ -80,7 +80,7 @@ def find_expression_of_field(scenario_class: type[Parameters], name: str) -> Exp
     model = getattr(scenario_class, "_mesa_class", None)
     if model is None:
         return find_field_expression(scenario_class, name)
-    return find_default_expression(get_default_or_none(scenario_class.model_fields[name]), model)
+    return find_default_expression(model, name)
 
 
 def holds_user_settings(scenario_class: type[Parameters], name: str, value: Any) -> bool:

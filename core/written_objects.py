@@ -8,7 +8,6 @@ import inspect
 import linecache
 import sys
 from collections import Counter, defaultdict
-from collections.abc import Iterator
 from contextlib import suppress
 from functools import lru_cache
 from typing import Any, NamedTuple
@@ -94,16 +93,16 @@ class Expression(NamedTuple):
         return self.module.assigned.get(node.id, node) if isinstance(node, ast.Name) else node
 
 
-def find_default_expression(value: object, model: type) -> Expression | None:
-    """Return the expression of an object that is a default in a constructor of the model; otherwise None."""
+def find_default_expression(model: type, name: str) -> Expression | None:
+    """Return the default of a parameter in the first constructor of a model that has it; None if it is unknown."""
     for owner in model.__mro__:
         init = vars(owner).get("__init__")
-        if not inspect.isfunction(init):
+        if not inspect.isfunction(init) or name not in read_signature(init).parameters:
             continue
         init = inspect.unwrap(init)
-        for default, node in _pair_defaults(init):
-            if default is value:
-                return find_function_expression(init, node)
+        function = _find_function(init)
+        node = None if function is None else _read_defaults(function.args).get(name)
+        return None if node is None else find_function_expression(init, node)
     return None
 
 
@@ -150,15 +149,12 @@ def find_function_expression(function: Any, node: ast.expr) -> Expression:
     )
 
 
-def _pair_defaults(function: Any) -> Iterator[tuple[Any, ast.expr]]:
-    """Yield each default of a function with its syntax; nothing if the source code is unknown."""
-    defaults = [*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values()]
-    syntax = _find_function(function) if defaults else None
-    if syntax is None:
-        return
-    nodes = [*syntax.args.defaults, *filter(None, syntax.args.kw_defaults)]
-    if len(nodes) == len(defaults):
-        yield from zip(defaults, nodes, strict=True)
+def _read_defaults(parameters: ast.arguments) -> dict[str, ast.expr | None]:
+    positional = zip(
+        reversed([*parameters.posonlyargs, *parameters.args]), reversed(parameters.defaults), strict=False
+    )
+    named = zip(parameters.kwonlyargs, parameters.kw_defaults, strict=True)
+    return {parameter.arg: default for parameter, default in (*positional, *named)}
 
 
 def _find_function(function: Any) -> ast.FunctionDef | ast.Lambda | None:

@@ -1,5 +1,7 @@
 """A field that a settings object derives follows the swept field, and a given one stays."""
 
+import linecache
+import pickle
 import random
 from dataclasses import InitVar, dataclass, field
 from functools import cached_property
@@ -9,6 +11,7 @@ import networkx as nx
 import pydantic
 import pytest
 from accord import InputError, sweep
+from accord.core.pickling import Pickler
 from accord.core.settings_objects import replace_entries
 from accord.models.mesa_model import MesaModel
 from accord.models.scenario import Scenario
@@ -395,3 +398,17 @@ def test_the_lines_in_a_refusal_work(tmp_path):
     assert not (tmp_path / "refused").exists()
     assert list_budgets(Town, factors | {"settings.budget": None}) == [20, 140]
     assert list_budgets(Town, factors | {"settings.budget": 20.0}) == [20, 20]
+
+
+def test_a_worker_reads_the_cell_of_a_notebook(monkeypatch):
+    source = "class Cell(Town):\n    def __init__(self, settings=Settings()):\n        super().__init__(settings)\n"
+    monkeypatch.setitem(
+        linecache.cache, "<cell>", (len(source), None, source.splitlines(keepends=True), "<cell>")
+    )
+    variables = {"Town": Town, "Settings": Settings, "__name__": "__main__"}
+    exec(compile(source, "<cell>", "exec"), variables)
+    pickled = Pickler().dumps(MesaModel.of(variables["Cell"]))
+
+    del linecache.cache["<cell>"]
+    pickle.loads(pickled)
+    assert change_default(variables["Cell"], {"n": 70}).budget == 140
