@@ -14,6 +14,7 @@ from ...experiments.result import Result
 from ..runs.assumptions import read_stored_assumptions, serialise_assumptions
 from ..runs.fault_thresholds import describe_fault_threshold
 from ..runs.setting_columns import find_model_class
+from ..vocabulary.default_limit import write_default_limit_clause
 from .assumptions import describe_assumptions, write_assumptions
 from .call_settings import describe_call_settings
 from .traitor_conducts import describe_conducts, write_conducts
@@ -22,8 +23,10 @@ __all__ = ["describe_choices", "find_choices", "read_stored_choices", "serialise
 
 
 def find_choices(result: Result, *, brief: bool = False, shown_conducts: Sequence[str] = ()) -> list[str]:
-    """Return the line of a sweep, with the settings of a society's calls."""
+    """Return the line of a sweep, with the settings of a society's calls and a Mesa model's limit of steps."""
     sentences = [*_find_declared_choices(result, brief, shown_conducts), *describe_call_settings(result)]
+    if clause := write_default_limit_clause(result, result.runs):
+        sentences.append(f"{clause.capitalize()} (`max_steps`).")
     return [" ".join(sentences)] if sentences else []
 
 

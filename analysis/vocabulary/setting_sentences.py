@@ -16,6 +16,7 @@ from ..runs.setting_columns import find_model_class, get_field_name
 from .call_settings import write_call_clauses
 from .clauses import Clause
 from .compared_parts import list_decisive_conducts, state_decisive_parameter
+from .default_limit import write_default_limit_clause
 from .default_notes import describe_defaults
 from .factors import find_built_in_fields, find_declaring_model, name_factor
 from .fixed_values import FixedSetting, read_fixed_settings
@@ -196,6 +197,8 @@ def _list_assumed_clauses(
         if assumption.kind in (AssumptionKind.CHOICE, AssumptionKind.CONDUCT):
             yield assumption.explanation.remark
     yield from write_call_clauses(result)
+    if "max_steps" not in shown:
+        yield write_default_limit_clause(result, runs)
 
 
 def _state_equations(equations: Sequence[str]) -> str:
