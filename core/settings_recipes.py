@@ -25,10 +25,7 @@ def trace_settings(
 ) -> TracedArguments:
     """Return the arguments of an object with these entries. `expression` has created it, and can be unknown."""
     if only_stores_entries(type(settings)):
-        recipe = Recipe(
-            settings, entries, partial(construct_from_copies, settings), omissions={}, defaults={}
-        )
-        return TracedArguments(recipe, known=entries, doubtful={}, lost=frozenset())
+        return TracedArguments.of_plain_class(settings, entries, partial(construct_from_copies, settings))
 
     key = identify_call(), id(settings), expression is None  # the result keeps the object, and thus its id
     traced = _traced.get(key)

@@ -15,7 +15,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from functools import cached_property
 from types import MemberDescriptorType
-from typing import Any
+from typing import Any, Self
 
 import numpy as np
 
@@ -28,6 +28,8 @@ __all__ = ["OMITTED", "Recipe", "TracedArguments", "drop_omitted", "read_attribu
 OMITTED: Any = object()
 """The value of an argument that a call leaves out."""
 
+type _Constructor = Callable[[Mapping[str, Any]], Any]
+
 _PLAIN = bool, int, float, str, type(None)
 
 
@@ -37,7 +39,7 @@ class Recipe:
 
     settings: Any
     entries: Mapping[str, Any]  # the present values of the parameters
-    construct: Callable[[Mapping[str, Any]], Any]  # calls the class, and changes none of the arguments
+    construct: _Constructor  # calls the class, and changes none of the arguments
     omissions: Mapping[str, Any]  # for each parameter that a call can leave out, the argument that does so
     defaults: Mapping[str, Any]  # the declared defaults, without those of factories
     accepts_none: Collection[str] = ()  # parameters that can be None, although this is not their default
@@ -65,6 +67,26 @@ class TracedArguments:
     doubtful: Mapping[str, Any]  # other values that some of them can have had
     lost: frozenset[str]  # parameters whose arguments cannot be recovered, such as a converted percentage
 
+    @classmethod
+    def of_plain_class(cls, settings: Any, entries: Mapping[str, Any], construct: _Constructor) -> Self:
+        """Return the arguments of an object whose class only stores them."""
+        recipe = Recipe(settings, entries, construct, omissions={}, defaults={})
+        return cls(recipe, known=entries, doubtful={}, lost=frozenset())
+
+    def find_changed_attributes(self) -> dict[str, Any]:
+        """Return the values that the known arguments give instead of those of the object, unless they are random."""
+        settings = self.recipe.settings
+        with _restore_global_generators():
+            first = self.recipe.try_building(self.known)
+            second = self.recipe.try_building(self.known)
+        return {
+            key: value
+            for key, value in read_attributes(first).items()
+            if hasattr(settings, key)
+            and _have_same(key, first, second)
+            and not _have_same(key, first, settings)
+        }
+
     def is_derived(self, key: str) -> bool:
         """Return whether the class has, or may have, filled in a field."""
         is_open = self.recipe.leaves_open(key) and self.known.get(key) is not self.recipe.entries.get(key)
@@ -75,7 +97,7 @@ class TracedArguments:
 
         Raises InputError if this object depends on a doubtful argument.
         """
-        if self.doubtful.keys() - replaced.keys():
+        if replaced and self.doubtful.keys() - replaced.keys():
             self._check_doubts(replaced, prefix)
         return drop_omitted({**self.known, **replaced})
 
@@ -119,8 +141,10 @@ class TracedArguments:
         request = self.recipe.defaults.get(key, OMITTED) if argument is OMITTED else argument
         if type(request) in _PLAIN and self._derives(key, request, replaced):
             deriving = f'add "{factor}": {request!r}'
-        else:
-            deriving = f"give whole objects as the levels of {prefix.removesuffix('.') or 'scenario'}"
+        elif prefix:
+            deriving = f"give whole objects as the levels of {prefix.removesuffix('.')}"
+        else:  # the fields of a Mesa scenario have no prefix
+            deriving = "create the scenario in the signature of the constructor, with plain values"
         return InputError(finding, f"to keep it, {keeping}; to derive it, {deriving}", setting=factor)
 
 

@@ -15,8 +15,11 @@ from ...core.closures import read_closure_variables
 from ...core.errors import InputError
 from ...core.lazy_globals import resolve_global
 from ...core.signatures import read_signature
+from ...core.traced_arguments import TracedArguments
+from ...core.written_objects import find_function_expression
 from ..mesa_bridge.versions import MesaScenario
 from .default_scenario import list_changed_fields
+from .scenario_arguments import trace_scenario
 
 __all__ = ["Fallback", "find_fallback"]
 
@@ -45,6 +48,13 @@ class Fallback:
         code = compile(ast.Expression(self.expression), self.init.__code__.co_filename, "eval")
         scenario = eval(code, namespace)  # this is a part of the user's constructor
         return scenario if isinstance(scenario, MesaScenario) else None
+
+    def trace_scenario(self, arguments: Mapping[str, Any]) -> TracedArguments | None:
+        """Create the scenario as `create_scenario` does, and return its arguments."""
+        scenario = self.create_scenario(arguments)
+        if scenario is None or self.expression is None:
+            return None
+        return trace_scenario(scenario, find_function_expression(self.init, self.expression))
 
     def check_fields_are_given(self, given: Collection[str]) -> None:
         """Raise InputError unless the user has given all fields whose values accord cannot find out."""
