@@ -167,18 +167,24 @@ def _identify_state(generator: Any) -> object:
     """Return a small value that changes with each draw, and is the same in each process."""
     if isinstance(generator, Random):
         return hash(generator.getstate())
-    return _hash_numbers(generator.state["state"].values())
+    return _hash_numbers(_read_state(generator).values())
 
 
 def _identify_seed(generator: Any) -> object:
     """Return what identifies the seed of a generator, or else its present block of numbers."""
     if isinstance(generator, Random):
         return hash(generator.getstate()[1][:-1])
-    state = generator.state["state"]
+    state = _read_state(generator)
     sequence = generator.seed_seq
     if isinstance(sequence, np.random.SeedSequence):
         return _hash_numbers([sequence.pool, state.get("inc")])  # `inc` changes if the user assigns a state
     return _hash_numbers(value for name, value in state.items() if name != "pos")
+
+
+def _read_state(generator: Any) -> dict[str, Any]:
+    state: dict[str, Any] = generator.state
+    inner = state.get("state")  # a bit generator from another package can lack it
+    return inner if isinstance(inner, dict) else state
 
 
 def _hash_numbers(values: Iterable[Any]) -> bytes:

@@ -35,20 +35,40 @@ _BLOCKS_OF_STAGES = 2, 18, 180  # most constructors draw few numbers
 
 
 def hash_present_states(seeds: Sequence[int]) -> dict[str, str]:
-    """Return `hash_reseeded_states` for the present states of the global generators."""
-    # The state of NumPy begins with its seed until the first draw. Reading all of it takes thirty times as long.
+    """Return `hash_reseeded_states` for the present states of the global generators, which have got the first seed."""
+    # Most runs use neither generator, and reading both states would take a tenth of a short run.
+    plain_state = None if _is_random_unused(seeds[0]) else random.getstate()
+    numpy_state = None if _is_numpy_unused(seeds[0]) else np.random.get_state()  # noqa: NPY002
+    return hash_reseeded_states((plain_state, numpy_state), seeds)
+
+
+def _is_random_unused(seed: int) -> bool:
+    """Return whether the global generator of `random` is at the start of a seed's numbers. This uses up none."""
+    fresh = Random(seed)  # noqa: S311
+    for drawn in (1, 2):
+        if random.getrandbits(32) != fresh.getrandbits(32):
+            version, (*block, position), spare_normal = random.getstate()
+            random.setstate((version, (*block, position - drawn), spare_normal))
+            return False
+    random.seed(seed)
+    return True
+
+
+def _is_numpy_unused(seed: int) -> bool:
+    """Return whether the state of NumPy's global generator begins with a seed, as it does until the first draw."""
     bits: Any = np.random.get_bit_generator()
-    is_unused = c_uint32.from_address(bits.ctypes.state_address).value in seeds
-    numpy_state = None if is_unused else np.random.get_state()  # noqa: NPY002
-    return hash_reseeded_states((random.getstate(), numpy_state), seeds)
+    return c_uint32.from_address(bits.ctypes.state_address).value == seed
 
 
 def hash_reseeded_states(states: tuple[Any, Any], seeds: Sequence[int]) -> dict[str, str]:
-    """Return the checksums of the states of `random` and `numpy.random` that follow from none of the seeds."""
+    """Return the checksums of the states of `random` and `numpy.random` that follow from none of the seeds.
+
+    None stands for a state that is known to be unused.
+    """
     plain_state, numpy_state = states
     blocks = {}
 
-    if plain_state != Random(seeds[0]).getstate():  # noqa: S311
+    if plain_state is not None and plain_state != Random(seeds[0]).getstate():  # noqa: S311
         plain_block = plain_state[1][:-1]
         if not reaches_block([*map(Random, seeds)], plain_block):
             blocks["random"] = plain_block

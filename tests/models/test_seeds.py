@@ -95,3 +95,14 @@ def test_runs_and_the_program_have_global_numbers_of_their_own() -> None:
         with run:
             assert drawn() == expected[3]
     assert drawn() == program[2]
+
+
+@pytest.mark.parametrize("earlier", [0, 1, 311, 312])  # a block has 312 numbers
+def test_the_search_for_other_seeds_uses_up_no_numbers(earlier: int) -> None:
+    with GlobalNumbers(7):
+        expected = [drawn() for _ in range(earlier + 2)]
+    with GlobalNumbers(7) as numbers:
+        before = [drawn() for _ in range(earlier)]
+        assert not numbers.hash_reseeded_states(3)
+        assert numbers.used == bool(earlier)
+        assert [*before, drawn(), drawn()] == expected
