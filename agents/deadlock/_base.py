@@ -6,7 +6,7 @@ from typing import ClassVar, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from ...core.parameters import Parameters
+from ...core.parameters import Parameters, is_of_accord
 
 __all__ = ["Recovery", "Response"]
 
@@ -28,13 +28,24 @@ class Recovery(Parameters, ABC):
     Attributes
     ----------
     is_random : bool
-        True if the rule uses random numbers. Otherwise, a deadlock that it does not end in one round never ends.
+        True if the rule uses random numbers.
+    settles : bool, or None
+        True if a deadlock that the rule does not end in one round never ends, so that the run can stop there. By
+        default, this is assumed only of a built-in rule without random numbers.
     needs_agreement : bool
         True if two processes must carry out a common plan.
     """
 
     is_random: ClassVar[bool] = False
+    settles: ClassVar[bool | None] = None
     needs_agreement: ClassVar[bool] = False
+
+    @property
+    def _repeats_response(self) -> bool:
+        """Whether the rule is known to respond in the same way in each round."""
+        if self.settles is not None:
+            return self.settles
+        return not self.is_random and is_of_accord(type(self).respond)
 
     @abstractmethod
     def respond(self, ages: NDArray[np.int64], rng: np.random.Generator) -> Response:

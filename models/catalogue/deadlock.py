@@ -152,7 +152,8 @@ class Deadlock(AgreementModel[DeadlockScenario]):
         if is_deadlocked:
             # Some recoveries let two processes agree on a common plan, in which the youngest process gives up its
             # resource. If only one of the two carries out the plan, `alone` is this process, and the run fails.
-            backs_off, self.alone = self.scenario.recovery.respond(self.ages, self._recovery_rng)
+            chosen, self.alone = self.scenario.recovery.respond(self.ages, self._recovery_rng)
+            backs_off = np.array(chosen, dtype=bool)
 
         # A process finishes if the resource of the next process is free, and it has kept its own.
         is_next_free = np.roll(self.finished | backs_off, -1)
@@ -172,8 +173,8 @@ class Deadlock(AgreementModel[DeadlockScenario]):
             self._ending = "finished"
         elif self.alone is not None:
             self._ending = "inconsistent"
-        elif not self.finished.any() and not self.scenario.recovery.is_random:
-            # nothing has changed, so a recovery without chance would do the same again
+        elif not self.finished.any() and self.scenario.recovery._repeats_response:
+            # nothing has changed, so the recovery would do the same again
             self._ending = "repeats"
         self.running = self._ending == "open"
 

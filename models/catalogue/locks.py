@@ -24,7 +24,7 @@ import numpy as np
 from numpy.typing import NDArray
 from pydantic import Field
 
-from ...agents.locks import Lock, Phase, State, Thread, locks
+from ...agents.locks import Lock, Operation, Phase, State, Thread, locks
 from ...agents.party.base import Party
 from ...core.columns import Column, Duration
 from ..agreement import AgreementModel
@@ -162,7 +162,8 @@ class Locks(AgreementModel[LocksScenario]):
         self.memory = Memory()
         self._threads = [Thread(number, scenario.threads) for number in range(scenario.threads)]
         self.party_states = [State()] * scenario.threads
-        self._operations = [scenario.lock.operation(thread, State()) for thread in self._threads]
+        # the operation that each thread repeats while its state stays the same
+        self._operations: list[Operation | None] = [None] * scenario.threads
         self._order = self.seed.stream(Purpose.SCHEDULE)
         self.entries: list[int] = []
         self.counter, self._left = 0, 0
@@ -200,7 +201,10 @@ class Locks(AgreementModel[LocksScenario]):
     def _act(self, thread: int) -> Phase:
         """Perform a thread's next operation, and return its new phase."""
         old = self.party_states[thread]
-        found = self.memory.perform(thread, self._operations[thread])
+        operation = self._operations[thread]
+        if operation is None or self.has_own_code:  # a user's lock may choose another one each time
+            operation = self._operations[thread] = self.scenario.lock.operation(self._threads[thread], old)
+        found = self.memory.perform(thread, operation)
         new = self.scenario.lock.after(self._threads[thread], old, found)
         if new is not old:  # otherwise, the thread repeats its operation
             self._continue(thread, new)
@@ -209,8 +213,7 @@ class Locks(AgreementModel[LocksScenario]):
 
     def _continue(self, thread: int, state: State) -> None:
         self.party_states[thread] = state
-        if state.phase is not Phase.INSIDE:
-            self._operations[thread] = self.scenario.lock.operation(self._threads[thread], state)
+        self._operations[thread] = None
 
     def _enter(self, thread: int) -> None:
         self.entries.append(thread)
