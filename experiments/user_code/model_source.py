@@ -24,6 +24,7 @@ from types import ModuleType
 
 lazy from typer import get_app_dir
 
+from ...core.calls import identify_call
 from ...core.code_owners import is_local_file
 from ...core.notes import log_note_once
 from ...core.whole_files import store_copy
@@ -272,10 +273,15 @@ def _list_spec_paths(spec: ModuleSpec) -> list[str | None]:
 
 def _read_loaded_sources(files: set[Path]) -> dict[Path, str]:
     """Return the source code from which this process has loaded some of the user's files, by path."""
+    modules = _find_loaded_modules(frozenset(map(str, files)), identify_call(), len(sys.modules))
+    return {Path(str(module.__file__)): loaded_source(module) for module in modules}
+
+
+@lru_cache(maxsize=1)  # a sweep asks twice, and a process has thousands of modules
+def _find_loaded_modules(paths: frozenset[str], _call_id: str, _module_count: int) -> list[ModuleType]:
+    """Return the modules of some files. The last two arguments renew the search in each call and after an import."""
     modules = [module for module in list(sys.modules.values()) if type(module) is ModuleType]
-    paths = {*map(str, files)}
-    loaded_modules = [module for module in modules if vars(module).get("__file__") in paths]
-    return {Path(str(module.__file__)): loaded_source(module) for module in loaded_modules}
+    return [module for module in modules if vars(module).get("__file__") in paths]
 
 
 def _read_content(path: Path, loaded_text: str | None) -> bytes:
