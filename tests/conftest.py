@@ -129,6 +129,12 @@ def _time_for_robustness() -> None:
         import_module(f"accord.analysis.{name}")._SECONDS = PATIENCE
 
 
+@pytest.fixture(scope="session", autouse=True)
+def _new_workers_for_user_code() -> None:
+    """Let the start of workers not depend on the files that pytest has open. Tests of forks run scripts."""
+    vars(import_module("accord.experiments.executors.processes"))["can_fork_user_code"] = lambda: False
+
+
 @pytest.fixture
 def copied_workers(monkeypatch: pytest.MonkeyPatch) -> None:
     """Start workers as copies of this process, also for user models. Otherwise each would import Mesa for 3 seconds.
