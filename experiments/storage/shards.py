@@ -253,7 +253,7 @@ def has_rows(folder: Path, frame: str, number: int, layout: Layout) -> bool:
     if frame != "steps":
         if frame not in ("parties", "operations"):
             return False
-        model_columns = layout.columns.get(frame, {}).keys() - {"run", "step"}
+        model_columns = layout.columns.get(frame, {}).keys() - {"run", "step", "party"}
         is_in_other_shard = any(
             shard_file(frame, shard) in names for shard, names in shard_files(folder).items()
         )

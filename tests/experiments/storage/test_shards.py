@@ -6,6 +6,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
+from accord import sweep
 from accord.core.columns import Column
 from accord.experiments.designs.design import Design
 from accord.experiments.folders.journal import Journal
@@ -18,6 +19,7 @@ from accord.experiments.storage.shards import (
     write_shards,
 )
 from accord.models.records import Record
+from mesa.examples import ConwaysGameOfLife
 
 LAYOUT = Layout(
     Design({"size": (10, 20), "kind": ("a", None)}),
@@ -136,3 +138,8 @@ def test_steps_can_be_changed_whatever_the_number_of_their_shards(tmp_path: Path
         "run": [0, *np.repeat(kept, 2)[1:]],
         "x": [0.5, 8.0, 9.0, 8.0][: 2 * len(kept)],
     }
+
+
+def test_a_mesa_model_without_agent_reporters_has_no_rows_of_parties():
+    result = sweep(ConwaysGameOfLife, {"max_steps": 1, "width": 5}, replicates=2, record=["parties"])
+    assert result.parties.empty
