@@ -45,6 +45,10 @@ class Meter:
             if has_moved or (has_new_votes and stage is not Calm.LEDGERS):
                 del self._readings[stage]
 
+    def forget_calm(self) -> None:
+        """Let all rounds so far count."""
+        self._readings.clear()
+
     def note_calm(self, stage: Calm) -> None:
         """Note that the latest round is in a stage. The history must have the number of all messages so far."""
         history = self._history
@@ -66,3 +70,4 @@ class Meter:
         if history.clock in starts:
             kept[history.clock] = history.ledgers.copy(), history.audit
         history.calm_ledgers = kept
+        history.calm_messages = {reading.clock: reading.messages for reading in self._readings.values()}

@@ -42,6 +42,8 @@ class History:
     calm_ledgers
         The ledgers and their audit after each round that may become `waits_since`, by round. Only runs with code of the
         user have them.
+    calm_messages
+        The number of messages up to each of these rounds.
     is_tested
         Whether a learner has recorded a price, or has heard a false one.
     error_of_double
@@ -63,6 +65,7 @@ class History:
     messages: int = 0
     waits_since: int | None = field(default=None, compare=False)
     calm_ledgers: Mapping[int, tuple[NDArray[np.float64], Audit]] = field(default=frozendict(), compare=False)
+    calm_messages: Mapping[int, int] = field(default=frozendict(), compare=False)
     is_tested: bool = False
     error_of_double: str = ""
     has_late_entries: bool = field(default=False, compare=False)
@@ -87,6 +90,11 @@ class History:
             return self
         ledgers, audit = self.calm_ledgers[start]
         return replace(self, ledgers=ledgers, audit=audit, tallies=self.tallies[:start])
+
+    def copy_as_ended(self) -> History:
+        """Return the history that the results would describe if the final wait began with the latest round."""
+        messages = self.calm_messages[self.clock]
+        return replace(self, ending=Ending.OUT_OF_PATIENCE, waits_since=self.clock, messages=messages)
 
     def add_round(self, task: Task, ledgers: NDArray[np.float64], tally: Tally | None = None) -> None:
         """Store and audit the ledgers at the end of a round, whose tally may already be known."""

@@ -230,7 +230,11 @@ class Quotes:
         The latest prices, sorted by speaker and then by listener; NaN means silence.
     have_changed : bool
         Whether the latest round had other prices than the one before it. The rounds reset it.
+    sent_values : array or None
+        The values of the latest messages of a traitor with its own `step`, which replace `told`; None for others.
     """
+
+    sent_values: Values | None = None
 
     def __init__(
         self, task: Task, nodes: list[int], coalition: Coalition, ask_agent: AskAgent | None
@@ -252,6 +256,11 @@ class Quotes:
             self._is_constant = True
             self.told = np.concatenate([task.statements[node] for node in nodes])
         self._has_chosen = task.statements is not None
+
+    @property
+    def stated_prices(self) -> Values:
+        """The prices that the listeners got in the latest round."""
+        return self.told if self.sent_values is None else self.sent_values
 
     def revise_prices(self, insight: Insight) -> bool:
         """Choose the prices of this round, and return whether they are new."""

@@ -46,6 +46,7 @@ from .convergence import ROUNDING, estimate_duration_of_movements, has_converged
 from .cost import Calm, Meter
 from .dispatcher import Dispatcher
 from .history import Ending, History
+from .lie_turns import LieTurns
 from .lies import Quotes, list_price_changing_conducts
 from .post import Post
 from .task import NEVER, Task, round_up_to_rounds
@@ -58,6 +59,7 @@ class Rest:
 
     _recent_entries: tuple[Values, ...] = ()  # after each of the last three rounds
     _do_lies_follow_opinions = False  # whether some lies change, but only with the honest opinions
+    _lie_turns: LieTurns | None = None  # only for traitors of the user that may lie later
 
     def __init__(
         self, task: Task, history: History, post: Post | ArrayPost, lies: Collection[Quotes]
@@ -72,6 +74,8 @@ class Rest:
         parts: list[Mechanism | Conduct] = [task.mechanism, *singles]
         self._is_predictable = all(map(has_no_plan_for_later_rounds, parts))
         self._has_own_code = any(map(has_own_code, parts))
+        if not all(map(has_no_plan_for_later_rounds, singles)):
+            self._lie_turns = LieTurns(lies, task.tolerance)
 
         conducts = (coalition.conduct for coalition in free_coalitions)
         changing = [conduct for conduct in conducts if not _has_fixed_prices(conduct)]
@@ -128,6 +132,9 @@ class Rest:
             if self._do_lies_follow_opinions:  # the lies that have followed must arrive, too
                 self._delivered_at = max(self._delivered_at, self._post.changed_lies_until)
             self._ledgers_then = history.audit
+
+        if self._lie_turns and self._lie_turns.note_round_and_find_turn():
+            self._meter.forget_calm()
 
         if history.clock <= task.first_honest_round:
             return None

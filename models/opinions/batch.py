@@ -36,8 +36,11 @@ from .columns import HIGH, LOW, outcome, party_columns, sd, step_columns
 from .endings import Ending, Endings, Thresholds, forbids_trials
 from .engine import Lies, Opinions
 from .equal_weights import EqualWeights
+from .final_wait import FinalWait
 from .judge import Account
+from .lie_turns import LieTurns
 from .monitor import CONSERVED, Monitor
+from .patience import may_lie_later
 from .setup import Setting
 from .step_limits import USUAL_LIMIT, should_extend_run_with_traitors, should_extend_run_without_traitors
 from .stretch import Stretch
@@ -89,6 +92,8 @@ class Batch:
     """The first step at which a run can settle."""
     _awaits_lies = False
     """Whether a lie may still come, so that only the step limit ends a final wait."""
+    _lie_turns: LieTurns | None = None
+    """The turns of the lies, if the runs wait for a conduct of the user."""
 
     def __init__(
         self,
@@ -120,6 +125,8 @@ class Batch:
         )
         if patience > 1:
             self._waits = Waits(self._endings, len(settings), patience, joined=joined)
+        if self._waits and may_lie_later(conduct) and not self.opinions.honest.all():
+            self._lie_turns = LieTurns(self.opinions, tolerance)
         self._monitor = Monitor(self.opinions)
         self._rates: dict[int, float] = {}  # spectral rates, by the identity of the weight matrix
 
@@ -217,6 +224,9 @@ class Batch:
         places_at_limit = self._find_places_at_limit(steps - 1)
         if self._waits:
             self._waits.interrupt_waits(stretch)
+            if self._lie_turns:
+                has_turned = self._lie_turns.mark_turns(stretch, lies)
+                self._waits.restart_waits(stretch, self.clock, has_turned, self._read_rest)
             self._waits.begin_waits(stretch, self.clock, resting, self._read_rest)
             if places_at_limit or not self._awaits_lies:
                 ended = self._waits.end_waits(stretch, self.clock, places_at_limit)
@@ -295,6 +305,10 @@ class Batch:
         if not forbids_trials(self._rule):
             return None
         return Waits(self._endings, len(self._settings), patience=1, joined=self._joined)
+
+    def list_waits(self) -> Sequence[FinalWait[ResultsAtRest]]:
+        """Return the wait of each run; empty if the first quiet step ends a run."""
+        return self._waits.by_run if self._waits else ()
 
     def _remove_rests(self, endings: dict[int, Ending], steps: int) -> list[int]:
         """Remove the endings of runs that have settled, and return the places that are at rest in the last step."""

@@ -243,7 +243,11 @@ class Opinions:
         self._update_statistics()
 
     def _list_said_opinions(self) -> Values:
-        return self._replaced.opinions(self.quotes, self._past, self.faults.mark_true_quotes(self._replaced))
+        return self._replaced.opinions(self.quotes, self._past, self.mark_true_quotes())
+
+    def mark_true_quotes(self) -> Flags:
+        """Return whether each of the latest quotes comes from a traitor whose fault has not begun, (k,)."""
+        return self.faults.mark_true_quotes(self._replaced)
 
     def _compute_next_state(self, before: Values, said: Values, earlier: Values) -> Values:
         """Return the next state, given the present one, the replaced opinions, and the state one step earlier."""
@@ -259,7 +263,7 @@ class Opinions:
 
         assert self._contacts is not None
         extras = self._collect_flat_extras(earlier)
-        is_true = self.faults.mark_true_quotes(self._replaced)
+        is_true = self.mark_true_quotes()
         after = self._contacts.step(
             before.reshape(-1), self._generators, said, extras, is_compiled=self._is_compiled, is_true=is_true
         )
@@ -421,7 +425,7 @@ class Opinions:
 
         has_new_lie = self.restless
         if self.faults.is_any_pending:
-            is_new_lie = has_changed & ~self.faults.mark_true_quotes(self._replaced)
+            is_new_lie = has_changed & ~self.mark_true_quotes()
             has_new_lie = self._replaced.count_by_run(is_new_lie) > 0
         steps, runs = has_new_lie.nonzero()
         np.maximum.at(self.last_steps_with_new_lie, runs, clock + steps)
@@ -523,7 +527,7 @@ class Opinions:
         if self._rule.is_random() or not self._rule.takes_arrays:
             return None
         said = self._list_said_opinions().copy()
-        (true,) = np.nonzero(self.faults.mark_true_quotes(self._replaced))
+        (true,) = np.nonzero(self.mark_true_quotes())
         said[true] = self.now[self.speakers[true], self.runs[true]]
         return self._layout.by_run(self._compute_next_state(self._state, said, self._before) - self._state)
 

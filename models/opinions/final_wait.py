@@ -1,7 +1,8 @@
 """The final wait: a run at rest goes on for `patience` quiet steps, because the user's code may still act.
 
 The step in which the run comes to rest is the first of these steps. If the run ends with the wait, its results describe
-this step. If something moves, the wait was an ordinary part of the run.
+this step. If something moves, the wait was an ordinary part of the run. If only a lie takes a turn, the wait starts
+again, but the run has been at rest all along.
 
 The step limit can cut a wait short. The run then counts as at rest, unless it has moved again after an earlier rest.
 """
@@ -19,6 +20,8 @@ class FinalWait[State]:
     ----------
     start : int
         The step at which the present wait began; 0 if the run is not waiting.
+    rested : int
+        The step since which the run has been at rest, which is earlier than `start` if the wait has started again.
     counted : State or None
         The state after that step once the wait has ended the run, and None before.
 
@@ -29,6 +32,8 @@ class FinalWait[State]:
     >>> [wait.try_to_end(step, is_at_limit=False) for step in (7, 8, 9)], wait.counted
     ([False, False, True], 'the opinions of step 7')
     """
+
+    rested = 0
 
     def __init__(self, patience: int) -> None:
         self._patience = patience
@@ -41,9 +46,14 @@ class FinalWait[State]:
 
     def begin(self, step: int, state: State, *, lasts_until_limit: bool = False) -> None:
         """Begin to wait. With `lasts_until_limit`, only the step limit ends the wait."""
-        self.start = step
+        self.start = self.rested = step
         self._state = state
         self._lasts_until_limit = lasts_until_limit
+
+    def restart(self, step: int, state: State) -> None:
+        """Let the steps so far count, and wait from this one on, although nothing has moved."""
+        self.start = step
+        self._state = state
 
     def interrupt(self) -> None:
         """Stop waiting, because something has moved."""
@@ -52,12 +62,12 @@ class FinalWait[State]:
         self._has_moved_again = self._could_have_ended
 
     def count_steps(self, step: int) -> int:
-        """Return the number of quiet steps of the present wait, including this one."""
-        return step - self.start + 1
+        """Return the number of quiet steps of the present rest, including this one."""
+        return step - self.rested + 1
 
     def is_long_enough(self, step: int) -> bool:
         """Return whether the present wait has `patience` steps, including this one."""
-        return self.count_steps(step) >= self._patience
+        return step - self.start + 1 >= self._patience
 
     def try_to_end(self, step: int, *, is_at_limit: bool) -> bool:
         """Return whether the wait ends the run with this step. Do not ask while something is known to be under way."""
@@ -66,9 +76,17 @@ class FinalWait[State]:
 
         self._could_have_ended = True
         if is_at_limit:
-            is_over = self.is_long_enough(step) or not self._has_moved_again
+            is_over = self.count_steps(step) >= self._patience or not self._has_moved_again
         else:
             is_over = self.is_long_enough(step) and not self._lasts_until_limit
         if is_over:
-            self.counted = self._state
+            self.end()
         return is_over
+
+    def end(self) -> None:
+        """Let the results describe the start of the present wait."""
+        self.counted = self._state
+
+    def resume(self) -> None:
+        """Take back `end`."""
+        self.counted = None

@@ -225,10 +225,12 @@ class SteppedRun(Batch):
         settings: Sequence[Setting],
         rule: Rule,
         conduct: Conduct,
+        *,
+        may_be_disturbed: bool = False,
         **options: Any,
     ) -> None:
         engine = _Engine(stage, settings, rule, conduct)
-        super().__init__(settings, rule, conduct, engine=engine, **options)
+        super().__init__(settings, rule, conduct, engine=engine, may_be_disturbed=may_be_disturbed, **options)
         self._stage = stage
 
         # a traitor with a clock, memory or chance can wait for its moment, so the run waits for its first lie
@@ -243,7 +245,7 @@ class SteppedRun(Batch):
         self._thresholds = self.compute_thresholds(0)
         honest = np.flatnonzero(self.opinions.honest[:, 0]).tolist()
         self._select_honest = itemgetter(honest[0], *honest)  # with one index, it would return no tuple
-        self._goes_ahead = self.opinions.can_go_ahead
+        self._goes_ahead = self.opinions.can_go_ahead and not may_be_disturbed
         self._is_reported = Detail.TRAJECTORIES in self._record
         self._reports = [stage.read_reporters()]
 
@@ -261,9 +263,7 @@ class SteppedRun(Batch):
             self._check_agents_after_run()
 
     def _stop_awaiting_lies(self) -> None:
-        """Let the run end at its next rest. The steps before the first lie are no part of the final wait."""
-        if self._awaits_lies and self._waits:
-            self._waits.by_run[0].interrupt()
+        """Let the run end at its next rest."""
         self._awaits_lies = False
         self.earliest = 0
 

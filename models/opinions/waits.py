@@ -6,10 +6,12 @@ meeting. Its wait can therefore take longer than `patience`.
 """
 
 from collections.abc import Callable, Collection
+from dataclasses import replace
 from typing import Any, NamedTuple
 
 import numpy as np
 
+from ...core.array_types import Flags
 from .endings import Endings
 from .final_wait import FinalWait
 from .judge import Account
@@ -53,6 +55,18 @@ class Waits:
         loud = [place for place in waiting if not is_quiet[place]]
         for place in waiting if loud and self._joined else loud:
             waiting[place].interrupt()
+
+    def restart_waits(
+        self, stretch: Stretch, step: int, has_turned: Flags, read_rest: Callable[[int], ResultsAtRest]
+    ) -> None:
+        """Start the waits again at the places whose lies have taken a turn. The time to consensus stays the same."""
+        if not has_turned.any():
+            return
+        for place, wait in self._find_waits(stretch).items():
+            if has_turned[place] or self._joined:
+                account, outcome = read_rest(int(stretch.runs[place]))
+                account = replace(account, rested=account.rested or wait.rested, awaits_lie=False)
+                wait.restart(step, ResultsAtRest(account, outcome))
 
     def begin_waits(
         self, stretch: Stretch, step: int, resting: list[int], read_rest: Callable[[int], ResultsAtRest]

@@ -140,10 +140,11 @@ class Late(Conduct):
 
 @pytest.mark.parametrize("model", [Averaging, Vectors])
 @pytest.mark.parametrize(("rule", "validity"), [("median", "held"), ("linear", "violated")])
-def test_a_late_lie_counts_if_it_moves_a_party(model, rule, validity):
+def test_a_late_lie_delays_agreement_only_if_it_moves_a_party(model, rule, validity):
     run = model(network="complete(n=5)", rule=rule, traitors=1, conduct=Late(), rng=1).run()
     assert (run.verdict.validity, run.verdict.termination) == (validity, "held")
-    assert (run.counted_steps > 60) == (validity == "violated")
+    assert run.counted_steps > 60
+    assert (run.verdict["agreement"].step > 60) == (validity == "violated")
 
 
 @pytest.mark.parametrize("rule", ["linear", "pairwise-gossip"])
