@@ -178,7 +178,7 @@ def incentives(
         check_population(kind.Scenario(**settings), choices)
         players = Players(stages, choices, progress)
         PayoffTable(players, replicates).check_size(players.menu)
-        warn_of_menu(players.scenarios)
+        warn_of_menu(kind, players.scenarios)
         solving = Solving(Search(players, budget, replicates, checks), conducts)
         if folder is not None:
             claim(folder, {"question": "incentives"}, overwrite=overwrite)

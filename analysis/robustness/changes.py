@@ -58,7 +58,10 @@ def change_levels(
 def has_effect(original: Original, parameter: str, levels: Mapping[str, Any]) -> bool:
     """Return False if the model knows that a parameter is idle, as is a lie that no traitor gets to tell."""
     sentences = original.build_scenario(levels).idle_settings()
-    return not any(isinstance(sentence, Caution) and sentence.subject == parameter for sentence in sentences)
+    cautions = original.model.select_cautions(
+        sentence for sentence in sentences if isinstance(sentence, Caution)
+    )
+    return not any(caution.subject == parameter for caution in cautions)
 
 
 def defines_control(original: Original, setting: Setting, parameter: str) -> bool:

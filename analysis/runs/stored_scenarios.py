@@ -129,7 +129,7 @@ def list_setting_cautions(runs: pd.DataFrame) -> list[Caution]:
     if model_class is None:
         return []
     # a setting without effect in one scenario can matter in another, so the scenarios are judged together
-    collector = SettingCautions()
+    collector = SettingCautions(model_class)
     for scenario in sample_scenarios(model_class, runs):
         collector.add(scenario)
     levels = {factor: runs[factor].unique() for factor in list_settings(model_class, runs.columns)}

@@ -80,7 +80,7 @@ def check_points(
             return False
         return True
 
-    checked = CheckedPoints(settings=ResolvedSettings(design.levels))
+    checked = CheckedPoints(cautions=SettingCautions(model), settings=ResolvedSettings(design.levels))
     is_built_in = is_of_accord(model)
     previous: Scenario | None = None
     for point in range(size):

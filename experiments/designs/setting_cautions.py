@@ -14,6 +14,7 @@ from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError, quote_value
 from ...core.parameters import get_public_name, has_own_code
 from ...core.standard_attacks import LATER_ATTACKS
+from ...models.agreement import AgreementModel
 from ...models.declarations import TRAITOR_COUNTS
 from ...models.networks.topologies import Topology, find_innermost_topology
 from ...models.parties.hooks import ignored_hooks
@@ -28,9 +29,10 @@ __all__ = ["SettingCautions", "is_about_network_sizes"]
 
 
 class SettingCautions:
-    """The cautions about settings, which are collected from the scenarios of a sweep."""
+    """The cautions about settings, which are collected from the scenarios of a sweep of a model."""
 
-    def __init__(self) -> None:
+    def __init__(self, model: type[AgreementModel] = AgreementModel) -> None:
+        self._model = model
         self._point_count = 0
 
         # The cautions so far, by their topic, and the points at which each of them arose.
@@ -62,10 +64,9 @@ class SettingCautions:
         """Add the scenario of the next point."""
         point = self._point_count
         hook_cautions = self._note_called_hooks(scenario)
+        true_cautions = self._model.select_cautions(scenario._list_idle_cautions())
         # A later point may call a hook that this one ignores, so `_list_idle_cautions` judges the hooks at the end.
-        idle_cautions = [
-            caution for caution in scenario._list_idle_cautions() if caution not in hook_cautions
-        ]
+        idle_cautions = [caution for caution in true_cautions if caution not in hook_cautions]
         self._add_cautions(self._idle_cautions, idle_cautions, point)
         self._add_cautions(self._decisive_cautions, scenario.cautions(), point)
         self._note_standard_attack(scenario, point)

@@ -30,7 +30,6 @@ from ...agents.party.stage import Stage, find_parts_with_agents
 from ...agents.traitor import Traitor
 from ...core.cautions import Caution, CautionKind
 from ...core.parameters import has_own_code
-from ..agreement import AgreementModel
 from ..deals.quotes import average_quotes
 from ..declarations import Feature, Theory
 from ..mesa_bridge.batches import guard_batch_simulation
@@ -40,6 +39,7 @@ from ..opinions.assumptions import OpinionAssumptions
 from ..opinions.batch import Batch
 from ..opinions.columns import OUTCOMES, PARTY_OUTCOMES, STEP_OUTCOMES
 from ..opinions.equal_weights import EqualWeights
+from ..opinions.final_wait import FinalWait
 from ..opinions.finality import has_own_steps
 from ..opinions.harm import Harm, measure_harm
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
@@ -51,6 +51,7 @@ from ..opinions.scenario import SETTLES_ADVICE, AveragingScenario
 from ..opinions.setup import Setting, draw_initial_settings
 from ..opinions.shared_networks import generate_settings_for_batch
 from ..opinions.stepped import SteppedRun, initialise_agents_and_read_opinions
+from ..opinions.waiting_models import WaitingModel
 from ..placements import Placement
 from ..placements._search import draw_candidates, find_worst_placement
 from ..records import Detail, Record
@@ -63,7 +64,7 @@ __all__ = ["Averaging"]
 _MAX_OPINIONS_PER_BATCH = 600_000
 
 
-class Averaging(AgreementModel[AveragingScenario]):
+class Averaging(WaitingModel[AveragingScenario]):
     """Distributed averaging, resilient consensus and opinion dynamics on any network, with traitors.
 
     Attributes
@@ -171,6 +172,13 @@ class Averaging(AgreementModel[AveragingScenario]):
                 self.running = self._simulation.running
         return super().run()
 
+    def _list_waits(self) -> Sequence[FinalWait[Any]]:
+        return self._simulation.list_waits()
+
+    @property
+    def _has_ended_itself(self) -> bool:
+        return not self._simulation.running
+
     @property
     def counted_steps(self) -> int:
         """The steps so far, without the final wait."""
@@ -196,6 +204,7 @@ class Averaging(AgreementModel[AveragingScenario]):
             self.record,
             self.stage,
             may_be_disturbed=has_own_steps(type(self)),
+            patience=self._patience,
         )
 
     @property
@@ -401,8 +410,9 @@ def _build_batch(
     stage: Stage[Averaging] | None = None,
     *,
     may_be_disturbed: bool = False,
+    patience: int | None = None,
 ) -> Batch:
-    """Return one simulation of several runs, at its start."""
+    """Return one simulation of several runs, at its start. By default, they wait only for the scenario's parts."""
     conserves = None if settings[0].network.directed else scenario.weights.conserves_average
     rule = scenario.rule.facing(scenario.traitors)
     if not rule.is_linear and rule.conserves_average is not None:
@@ -418,7 +428,7 @@ def _build_batch(
         conserves=conserves,
         record=record,
         may_be_disturbed=may_be_disturbed,
-        patience=scenario.patience if scenario.waits_at_rest else 1,
+        patience=patience or (scenario.patience if scenario.waits_at_rest else 1),
     )
 
 

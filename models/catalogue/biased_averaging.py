@@ -12,7 +12,6 @@ the bias.
 """
 
 from collections.abc import Collection
-from functools import cached_property
 from typing import Annotated, Any, ClassVar, Literal
 
 import numpy as np
@@ -25,7 +24,6 @@ from ...agents.regulation.controllers.average_estimator import AverageEstimator
 from ...core.columns import Column
 from ...core.errors import InputError
 from ...core.fields import Number
-from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, Theory
 from ..limits import PLACED, Sizes
 from ..networks.built import build_undirected_network
@@ -35,10 +33,11 @@ from ..networks.spectrum import spectrum
 from ..networks.topologies import Topology, topologies
 from ..openings import Opening, openings
 from ..opinions.columns import sd, sd_column
-from ..opinions.final_wait import LEEWAY, FinalWait
+from ..opinions.final_wait import LEEWAY
 from ..opinions.patience import declare_patience_field, list_idle_patience, may_act_later
 from ..opinions.reductions import disagreement
 from ..opinions.rounding import advise_on_rounding
+from ..opinions.waiting_models import SingleWaitModel
 from ..parties.scenario import PartyScenario
 from ..parties.tables import Parties, declare_parties_field
 from ..placements import Placement, placements
@@ -149,7 +148,7 @@ class BiasedAveragingScenario(PartyScenario):
         return controller
 
 
-class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
+class BiasedAveraging(SingleWaitModel[BiasedAveragingScenario, Values]):
     """Distributed averaging with a bias, and controllers that remove its effect.
 
     Attributes
@@ -310,14 +309,13 @@ class BiasedAveraging(AgreementModel[BiasedAveragingScenario]):
         was_valid, is_valid = (abs(mean - first_mean) <= tolerance for _, mean in self._steps[-2:])
         return move <= LEEWAY * _REST * tolerance and was_valid == is_valid
 
-    @cached_property
-    def _wait(self) -> FinalWait[Values]:
-        return FinalWait(self.scenario.patience if self.scenario.waits_at_rest else 1)
+    def _end_at_rest(self) -> None:
+        self._end = "settled"
+        self.running = False
 
     @property
-    def counted_steps(self) -> int:
-        """The steps so far, without the final wait."""
-        return self.clock if self._wait.counted is None else self._wait.start
+    def _has_ended_itself(self) -> bool:
+        return self._end != "running"
 
     @property
     def _counted_opinions(self) -> Values:

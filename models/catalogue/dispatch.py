@@ -17,7 +17,6 @@ situation.
 """
 
 from collections.abc import Collection, Mapping
-from functools import cached_property
 from itertools import groupby
 from math import ceil, inf
 from typing import Any, ClassVar, NamedTuple
@@ -47,8 +46,9 @@ from ..dispatch.supply import Supply
 from ..dispatch.units import Units
 from ..networks.built import build, build_undirected_network
 from ..networks.network import Network
-from ..opinions.final_wait import LEEWAY, FinalWait
+from ..opinions.final_wait import LEEWAY
 from ..opinions.neighbour_table import NeighbourTable
+from ..opinions.waiting_models import SingleWaitModel
 from ..records import has_traitors
 from ..seeds import Purpose
 from ..verdict import Judgement, Property
@@ -92,7 +92,7 @@ class _Suspects(NamedTuple):
     silent: set[int]
 
 
-class Dispatch(DealingModel[DispatchScenario]):
+class Dispatch(SingleWaitModel[DispatchScenario, _Suspects], DealingModel[DispatchScenario]):
     """Economic dispatch by consensus on prices.
 
     Attributes
@@ -337,14 +337,16 @@ class Dispatch(DealingModel[DispatchScenario]):
         if self._at_rest or is_at_limit:
             self._sign_schedule()
 
-    @cached_property
-    def _wait(self) -> FinalWait[_Suspects]:
-        return FinalWait(self.scenario.patience if self.scenario.waits_at_rest else 1)
+    def _end_at_rest(self) -> None:
+        self._at_rest = True
+        self.deals = self.deals.copy()
+        self.caught = self.caught.copy()
+        self._delivers = self._delivers.copy()
+        self._sign_schedule()
 
     @property
-    def counted_steps(self) -> int:
-        """The steps so far, without the final wait."""
-        return self.clock if self._wait.counted is None else self._wait.start
+    def _has_ended_itself(self) -> bool:
+        return bool(self.deals)
 
     def _build_shortcut(self) -> FewUnits | None:
         """Return a faster form of the remaining rounds; None if there is none."""

@@ -12,7 +12,6 @@ neighbours are traitors.
 """
 
 from collections.abc import Collection, Hashable
-from functools import cached_property
 from typing import Annotated, Any, ClassVar, NamedTuple
 
 import numpy as np
@@ -28,7 +27,6 @@ from ...agents.optimisation.algorithms import Algorithm, State, algorithms
 from ...agents.optimisation.losses import Loss, losses
 from ...core.columns import Column
 from ...core.errors import InputError
-from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, ResultRules, Theory
 from ..limits import HEARD, PRODUCTS, Sizes
 from ..mesa_bridge.held_values import Reading
@@ -38,9 +36,10 @@ from ..networks.schemes import Scheme, schemes
 from ..networks.topologies import Topology, topologies
 from ..openings import Opening, openings
 from ..opinions.changing_lies import has_recurring_lies
-from ..opinions.final_wait import LEEWAY, FinalWait
+from ..opinions.final_wait import LEEWAY
 from ..opinions.patience import declare_patience_field, list_idle_patience, may_act_later, may_lie_later
 from ..opinions.reductions import disagreement
+from ..opinions.waiting_models import SingleWaitModel
 from ..optimisation.data_sets import DataSet, data_sets
 from ..optimisation.exchange import Exchange
 from ..optimisation.judge import PROPERTIES, Account, judge
@@ -237,7 +236,7 @@ class _Progress(NamedTuple):
     lied: bool
 
 
-class Optimisation(AgreementModel[OptimisationScenario]):
+class Optimisation(SingleWaitModel[OptimisationScenario, _Progress]):
     """Distributed optimisation of the sum of private losses, with traitors.
 
     Attributes
@@ -409,14 +408,13 @@ class Optimisation(AgreementModel[OptimisationScenario]):
             return False
         return wait.try_to_end(self.clock, is_at_limit=self.clock >= scenario.max_steps)
 
-    @cached_property
-    def _wait(self) -> FinalWait[_Progress]:
-        return FinalWait(self.scenario.patience if self.scenario.waits_at_rest else 1)
+    def _end_at_rest(self) -> None:
+        self._end = "settled"
+        self.running = False
 
     @property
-    def counted_steps(self) -> int:
-        """The steps so far, without the final wait."""
-        return self.clock if self._wait.counted is None else self._wait.start
+    def _has_ended_itself(self) -> bool:
+        return self._end != "running"
 
     @property
     def _counted(self) -> _Progress:

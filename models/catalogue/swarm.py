@@ -13,7 +13,6 @@ are traitors.
 """
 
 from collections.abc import Collection
-from functools import cached_property
 from typing import Annotated, Any, ClassVar, NamedTuple
 
 import numpy as np
@@ -27,13 +26,13 @@ from ...agents.swarm.behaviours import Behaviour, Scene, behaviours
 from ...agents.traitor import Traitor
 from ...core.columns import Column
 from ...core.errors import InputError
-from ..agreement import AgreementModel
 from ..declarations import Assumptions, Feature, ResultRules, Theory
 from ..limits import PARTIES, SEEN, Sizes
 from ..networks.built import check_enough_honest_parties
-from ..opinions.final_wait import LEEWAY, FinalWait
+from ..opinions.final_wait import LEEWAY
 from ..opinions.patience import declare_patience_field, list_idle_patience, may_act_later, may_lie_later
 from ..opinions.reductions import disagreement
+from ..opinions.waiting_models import SingleWaitModel
 from ..parties.hooks import conduct_calls, ignored_hooks
 from ..records import list_entry_names, rows_to_step_columns
 from ..scenario import Scenario
@@ -149,7 +148,7 @@ class _Progress(NamedTuple):
     last_step_apart: int
 
 
-class Swarm(AgreementModel[SwarmScenario]):
+class Swarm(SingleWaitModel[SwarmScenario, _Progress]):
     """Robots in the plane that meet, take a formation, fly together or cover an area.
 
     Attributes
@@ -179,6 +178,8 @@ class Swarm(AgreementModel[SwarmScenario]):
     _draws_values = True
     _common: Values | None = None
     """The goal vectors of all robots after the latest step, so that a picture need not ask the behaviour again."""
+    _waiting_positions: Values | None = None
+    """A copy of the positions after the latest step of a wait."""
     theory: ClassVar[Collection[str]] = (Theory.FLOCKS,)
     properties: ClassVar[tuple[Property, ...]] = PROPERTIES
     outcomes: ClassVar[dict[str, Column]] = {
@@ -253,6 +254,9 @@ class Swarm(AgreementModel[SwarmScenario]):
         scenario = self.scenario
         if self.clock == 1:
             self._update_scene()  # the user can have changed the positions
+        elif self._wait.start and self._has_user_moved_robots():
+            self._wait.interrupt()
+            self._update_scene()
 
         scene = self.scene
         wanted = scenario.behaviour.velocities(scene)
@@ -274,6 +278,13 @@ class Swarm(AgreementModel[SwarmScenario]):
         self._at_rest = self._ends_at_rest(float(np.abs(moves).max()))
         self.running = not self._at_rest
 
+    def _has_user_moved_robots(self) -> bool:
+        """Return whether the positions have changed since the latest step of a wait."""
+        if self._waiting_positions is None:
+            return False
+        move = np.abs(self.positions - self._waiting_positions).max()
+        return bool(move > LEEWAY * _REST_SHARE * self.scenario.tolerance)
+
     def _ends_at_rest(self, move: float) -> bool:
         """Note the greatest move of a robot in this step, and return whether the run ends at rest."""
         wait = self._wait
@@ -282,16 +293,17 @@ class Swarm(AgreementModel[SwarmScenario]):
             wait.interrupt()
         if not wait.start and move <= resting_move:
             wait.begin(self.clock, self._counted)
+        if wait.start:
+            self._waiting_positions = self.positions.copy()
         return wait.try_to_end(self.clock, is_at_limit=self.clock >= self.scenario.max_steps)
 
-    @cached_property
-    def _wait(self) -> FinalWait[_Progress]:
-        return FinalWait(self.scenario.patience if self.scenario.waits_at_rest else 1)
+    def _end_at_rest(self) -> None:
+        self._at_rest = True
+        self.running = False
 
     @property
-    def counted_steps(self) -> int:
-        """The steps so far, without the final wait."""
-        return self.clock if self._wait.counted is None else self._wait.start
+    def _has_ended_itself(self) -> bool:
+        return self._at_rest or self.clock >= self.scenario.max_steps
 
     @property
     def _counted(self) -> _Progress:

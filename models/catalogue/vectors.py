@@ -9,7 +9,7 @@ when all coordinates of the honest opinions have settled, when one of them has d
 **Sensing.** A party hears the opinions that its neighbours quote. It does not know which neighbours are traitors.
 """
 
-from collections.abc import Collection, Hashable
+from collections.abc import Collection, Hashable, Sequence
 from dataclasses import replace
 from typing import Annotated, Any, ClassVar
 
@@ -20,7 +20,6 @@ from pydantic import Field
 from ...agents.opinions.rules import Coordinates, Rule, rules
 from ...core.columns import Column
 from ...core.errors import InputError
-from ..agreement import AgreementModel
 from ..deals.quotes import average_quotes
 from ..declarations import Feature
 from ..limits import PLACED, Sizes
@@ -29,6 +28,7 @@ from ..openings.attribute import Attribute
 from ..opinions.assumptions import OpinionAssumptions
 from ..opinions.batch import Batch
 from ..opinions.columns import measure_message_size
+from ..opinions.final_wait import FinalWait
 from ..opinions.finality import has_own_steps
 from ..opinions.harm import Harm, measure_harm
 from ..opinions.headlines import HEADLINES, choose_headlines, choose_lead
@@ -37,6 +37,7 @@ from ..opinions.result_rules import OpinionRules
 from ..opinions.scenario import AveragingScenario
 from ..opinions.setup import Setting, draw_initial_settings
 from ..opinions.sizes import estimate_run_sizes
+from ..opinions.waiting_models import WaitingModel
 from ..placements import Placement
 from ..placements._search import draw_candidates, find_worst_placement
 from ..records import PARTY_POSITION, TRAITOR_NODES
@@ -95,7 +96,7 @@ class _VectorRules(OpinionRules):
         return parties.drop(columns=["coordinate", "opinion"]).join(opinions, on=keys)
 
 
-class Vectors(AgreementModel[VectorsScenario]):
+class Vectors(WaitingModel[VectorsScenario]):
     """Consensus on vectors, with traitors.
 
     Attributes
@@ -205,7 +206,7 @@ class Vectors(AgreementModel[VectorsScenario]):
             record=self.record,
             joined=True,
             may_be_disturbed=has_own_steps(type(self)),
-            patience=scenario.patience if scenario.waits_at_rest else 1,
+            patience=self._patience,
         )
 
     def _locate_traitors(self, placement: Placement) -> Hashable:
@@ -255,6 +256,13 @@ class Vectors(AgreementModel[VectorsScenario]):
             engine = self._batch.opinions
             self.network = engine.present.network  # with the links of the current step
         self.running = bool(self._batch.running)
+
+    def _list_waits(self) -> Sequence[FinalWait[Any]]:
+        return self._batch.list_waits()
+
+    @property
+    def _has_ended_itself(self) -> bool:
+        return not self._batch.running
 
     @property
     def counted_steps(self) -> int:

@@ -27,12 +27,13 @@ from ...agents.opinions.rules import Contact, Rule
 from ...agents.party.parts import Agents
 from ...core.array_types import Indices, Values
 from ...core.parameters import is_of_accord
+from ..agreement import AgreementModel
 from ..networks.changing import Outlook, foresee_links
 from ..networks.laplacian import strengths
 from ..networks.network import Network
 from .engine import Opinions
 
-__all__ = ["Finality", "has_own_steps"]
+__all__ = ["Finality", "has_own_method", "has_own_steps"]
 
 
 _SAME_CLUSTER = 1e-3  # opinions that differ by at most this share of the tolerance belong to one cluster
@@ -47,8 +48,14 @@ def _can_become_final(rule: Rule, traitors: int) -> bool:
 
 def has_own_steps(model: type) -> bool:
     """Return whether a user's subclass of a model defines its steps, in which it may change opinions at any time."""
-    own_classes = takewhile(lambda base: not is_of_accord(base), model.__mro__)
-    return any("step" in vars(base) or "advance" in vars(base) for base in own_classes)
+    return has_own_method(model, "step") or has_own_method(model, "advance")
+
+
+def has_own_method(model: type, name: str) -> bool:
+    """Return whether a class of the user overrides a method of a model, even behind a mixin of accord."""
+    subclasses = takewhile(lambda base: base is not AgreementModel, model.__mro__)
+    own_classes = [base for base in subclasses if not is_of_accord(base)]
+    return any(name in vars(base) for base in own_classes)
 
 
 def _is_known_to_repeat(rule: Rule) -> bool:

@@ -51,7 +51,7 @@ def list_idle_patience(scenario: Parameters, *, waits: bool) -> list[str]:
     caution = Caution.idle(
         "patience",
         "patience has no effect",
-        reason="a run waits only for your own agents and parts, and not for a class with settles = True",
+        reason="a run waits only for your own agents, parts and steps, and not for a class with settles = True",
         fix="remove it",
         plain="the waiting time at the end of a run has no effect on parties that are known to stay at rest",
     )
