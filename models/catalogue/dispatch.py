@@ -17,6 +17,7 @@ situation.
 """
 
 from collections.abc import Collection, Mapping
+from functools import cached_property
 from itertools import groupby
 from math import ceil, inf
 from typing import Any, ClassVar, NamedTuple
@@ -45,7 +46,6 @@ from ..dispatch.scenario import DispatchScenario
 from ..dispatch.supply import Supply
 from ..dispatch.units import Units
 from ..networks.built import build, build_undirected_network
-from ..networks.network import Network
 from ..opinions.final_wait import LEEWAY
 from ..opinions.neighbour_table import NeighbourTable
 from ..opinions.waiting_models import SingleWaitModel
@@ -202,19 +202,19 @@ class Dispatch(SingleWaitModel[DispatchScenario, _Suspects], DealingModel[Dispat
     def setup(self) -> None:
         """Place the units, let the traitors claim their costs, and start from equal shares of the demand."""
         scenario = self.scenario
-        units: Units = build(scenario.case, np.random.default_rng(0))
+        units: Units = build(scenario.case, self.seed.stream(Purpose.DATA))
         unordered = build_undirected_network(scenario.topology, self.seed.stream(Purpose.NETWORK))
         network = scenario.seat(unordered, units)  # node k is now unit k
         self.course = situations(events_of(scenario.events), units, network)
-        if scenario.network.is_random:
-            scenario.check_course(self.course)
+        if scenario.is_checked_in_runs:
+            scenario.check_course(self.course, self._matrices)
         self.place(network)
 
         self.deals = []
         self._luck = self.seed.stream(Purpose.CONDUCT)
         self._delivery_draws = self._luck.random(len(self.liars))  # decide which liars deliver
         self._rule: Rule = scenario.rule.facing(scenario.traitors)  # set up for this number of traitors
-        self._feedback = scenario.gentle(self.course)  # change of a price for each MW of missing power
+        self._feedback = scenario.gentle(self.course, self._matrices)  # change of a price per missing MW
         self._leader = scenario.find_leader(network)  # None if all units estimate the mismatch together
         self._supply = Supply(units)  # turns prices into powers
 
@@ -224,7 +224,7 @@ class Dispatch(SingleWaitModel[DispatchScenario, _Suspects], DealingModel[Dispat
         self._spoke_earlier: set[int] = set()
         self._cost_claims = self._collect_cost_claims(units)
         self._use_units(units)
-        self._use_network(network)
+        self._use_network(self.course[0])
 
         self._plan_rounds()
         self._record_start()
@@ -257,13 +257,17 @@ class Dispatch(SingleWaitModel[DispatchScenario, _Suspects], DealingModel[Dispat
         self.claimed = self._apply_cost_claims(units)
         self.best: Optimum = optimum(units)
 
-    def _use_network(self, network: Network) -> None:
+    @cached_property
+    def _matrices(self) -> dict[int, csr_array]:
+        """The weights for averaging, by the start of each situation."""
+        return self.scenario.weigh_networks(self.course)
+
+    def _use_network(self, situation: Situation) -> None:
         """Use the network of a situation."""
-        scenario = self.scenario
-        self.network = network
+        self.network = network = situation.network
         credible_prices = self.course[0].units.believed  # the lowest and the highest one
         self._quotes = Quotes(network, self.liars, self.conduct, credible_prices, self._luck)
-        self._matrix: csr_array = scenario.weights.matrix(network)  # the weights for averaging, (n, n)
+        self._matrix: csr_array = self._matrices[situation.start]  # the weights for averaging, (n, n)
 
         # `_quotes.neighbours` is a table with a column of neighbours for each unit. `_quotes.silent` marks its entries
         # without a quote. Arrange the weights in the same way, and give these entries no weight.
@@ -274,11 +278,11 @@ class Dispatch(SingleWaitModel[DispatchScenario, _Suspects], DealingModel[Dispat
     def _choose_default_limit(self) -> int:
         """Return the step limit for the final situation. Large cases on a ring need many rounds."""
         scenario = self.scenario
-        _, units, network = self.course[-1]
+        start, units, _ = self.course[-1]
         expected = inf  # the expected number of rounds; infinite if it is unknown
         # There is an estimate only for linear averaging without a leader. It is too slow for more than `LARGEST` units.
         if scenario.rule.is_linear and scenario.leader is None and units.n <= LARGEST:
-            weights = scenario.weights.matrix(network).toarray()
+            weights = self._matrices[start].toarray()
             expected = expected_rounds(self._apply_cost_claims(units), weights, self._feedback, scenario.rest)
 
         # Allow twice the expected number of rounds, unless this is unknown or too long.
@@ -385,7 +389,7 @@ class Dispatch(SingleWaitModel[DispatchScenario, _Suspects], DealingModel[Dispat
             lies = self._quotes.lies
             self._exposed_earlier |= lies.exposed
             self._spoke_earlier |= set(lies.speakers.tolist()) - set(lies.silent)
-            self._use_network(situation.network)
+            self._use_network(situation)
         return change
 
     def _sign_schedule(self) -> None:

@@ -27,6 +27,7 @@ from ...agents.optimisation.algorithms import Algorithm, State, algorithms
 from ...agents.optimisation.losses import Loss, losses
 from ...core.columns import Column
 from ...core.errors import InputError
+from ...core.parameters import has_own_code
 from ..declarations import Assumptions, Feature, ResultRules, Theory
 from ..limits import HEARD, PRODUCTS, Sizes
 from ..mesa_bridge.held_values import Reading
@@ -155,13 +156,15 @@ class OptimisationScenario(PartyScenario):
                 f"does not have",
                 f"use one of {', '.join(self.choices('rule'))}",
             )
-        if self.network.is_random:
+        # A trial would advance the state and the random numbers of a user's part, so each run checks such a part.
+        if self.network.is_random or has_own_code(self.weights):
             return self
         rng = np.random.default_rng(0)
         network, matrix = self.build(rng)
         self.placement.check_fit(network, self.traitors)
-        self.initial.opinions(network, rng)
-        if self.data.has_same_features:
+        if not has_own_code(self.initial):
+            self.initial.opinions(network, rng)
+        if self.data.has_same_features and not has_own_code(self.data):
             self.step_size(matrix, self.private_losses(network, rng))
         return self
 

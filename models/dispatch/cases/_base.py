@@ -18,10 +18,10 @@ Quadratic = Annotated[
 
 
 class Case(Parameters, ABC):
-    """Base of all cases."""
+    """Base of all cases. A case with `is_random` is drawn anew in each run, always with the same number of units."""
 
     is_random: ClassVar[bool] = False
 
     @abstractmethod
     def build(self, rng: np.random.Generator | None = None) -> Units:
-        """Return the units; `rng` is not used."""
+        """Return the units. Only a case with `is_random` may use `rng`."""

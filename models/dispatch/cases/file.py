@@ -61,7 +61,7 @@ class File(Case):
 
     @model_validator(mode="after")
     def _can_be_read(self) -> Self:
-        self.build()
+        File.build(self)  # that of a subclass may need a generator, or count its calls
         return self
 
     def build(self, rng: np.random.Generator | None = None) -> Units:

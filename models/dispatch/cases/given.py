@@ -32,7 +32,7 @@ class Given(Case):
 
     @model_validator(mode="after")
     def _can_be_met(self) -> Self:
-        self.build()
+        Given.build(self)  # that of a subclass may need a generator, or count its calls
         return self
 
     def build(self, rng: np.random.Generator | None = None) -> Units:
