@@ -7,6 +7,7 @@ import ast
 import inspect
 import linecache
 import sys
+import warnings
 from collections import Counter, defaultdict
 from contextlib import suppress
 from functools import lru_cache
@@ -182,7 +183,8 @@ def _read_module(file: str, variables: dict[str, Any]) -> _Module:
 @lru_cache(maxsize=16)
 def _parse_module(source: str) -> _Module:
     try:
-        tree = ast.parse(source)
+        with warnings.catch_warnings(action="ignore"):  # Python has issued them when it compiled the file
+            tree = ast.parse(source)
     except SyntaxError:  # the file can have changed since its import
         return _Module({}, {})
 
