@@ -58,11 +58,11 @@ def test_a_folder_records_the_arguments_of_the_runs():
 
 
 def test_a_level_whose_field_can_be_given_or_derived_is_refused():
-    level = Harvest(plots=[5], scale=2)
+    level = Harvest()
     with pytest.raises(InputError, match=r'whether budget=20 was given.*add "budget": 20'):
         list_seen(Farm, scenario=level, n=70)
-    assert list_seen(Farm, scenario=level, n=70, budget=20) == ["20 1 3"]
-    assert list_seen(Farm, scenario=level, rate=900) == ["20 1 9"]
+    assert list_seen(Farm, scenario=level, n=70, budget=20, plots=None) == ["20 70 3"]
+    assert list_seen(Farm, scenario=level, rate=900) == ["20 10 9"]
 
 
 def test_a_level_whose_percentage_is_lost_is_refused():
