@@ -15,10 +15,12 @@ from ..core.errors import InputError, UnknownNameError, quote_value
 
 __all__ = [
     "CALLS_COLUMN",
+    "COUNTERS_COLUMN",
     "EVENTS_COLUMN",
     "HONEST_MEAN_PREFIX",
     "OBSERVERS_COLUMN",
     "PARTY_POSITION",
+    "SOURCES_COLUMN",
     "TRAITOR_NODES",
     "Detail",
     "Record",
@@ -34,12 +36,16 @@ __all__ = [
 
 CALLS_COLUMN = "_calls_of_accord"
 """The hidden column with the settings of a society's calls of `spread` and `bargain`, if it has made any."""
+COUNTERS_COLUMN = "_counters_of_accord"
+"""The hidden column with the columns of each `Counter` that a Mesa model has reported in a row, as JSON."""
 EVENTS_COLUMN = "_events_of_accord"
-"""The hidden column that has 1 if a Mesa model has collected data in an event."""
+"""The hidden column with the time at which a run ended, if it has collected data in events. Older folders have 1."""
 HONEST_MEAN_PREFIX = "_honest_of_accord_"
 """The beginning of the hidden columns that frames show as `honest_NAME`."""
 OBSERVERS_COLUMN = "_observers_of_accord"
 """The hidden column with the number of agents without a node that a society has created, if there were any."""
+SOURCES_COLUMN = "_sources_of_accord"
+"""The hidden column with the model reporters of each source of data, as JSON, if a Mesa model has several sources."""
 
 _NAME_WITHOUT_QUOTING = re.compile(r"[^\s'\";\\]+")  # no blank, quotation mark, semicolon or backslash
 

@@ -5,6 +5,8 @@ then be at time 1.25, and row 5 of another at time 4. Such runs must be compared
 next collection of its run.
 """
 
+from itertools import chain
+
 import pandas as pd
 
 from ...core.errors import InputError
@@ -21,11 +23,18 @@ def list_collections(result: Result, steps: pd.DataFrame, name: str) -> pd.DataF
     """Return the run and the step of each collection of a reporter, whose values are in `steps`.
 
     The means of agents have rows only for their collections, whereas a model reporter has a row for each step. If it
-    has no value there but another reporter has one, it has returned None, and the step counts as a collection.
+    has no value there but another reporter has one, it has returned None, and the step counts as a collection. This
+    holds only within one source of data, such as a DataCollector, because each source has its own times.
     """
-    reporters = list_model_reporters(result)
-    if name not in reporters or not steps[name].hasnans:
+    if not steps[name].hasnans:
         return steps[["run", "step"]]
+    reporters = list_model_reporters(result)
+    sources = result._list_sources()
+    if name not in reporters:
+        return (steps.dropna(subset=name) if sources else steps)[["run", "step"]]
+    if sources:
+        same_source = {name, *chain.from_iterable(source for source in sources if name in source)}
+        reporters = [reporter for reporter in reporters if reporter in same_source]
     reports = result.steps_with(reporters)
     return reports.loc[reports[reporters].notna().any(axis=1), ["run", "step"]]
 
@@ -40,6 +49,8 @@ def find_event_clock(result: Result) -> str | None:
 
     # older folders do not record this, so only their times can show it
     times = _read_times(result, clock)
+    if clock in result.columns.get("steps", ()):  # an event can end a run before its last step is complete
+        times = times[times["run"].duplicated(keep="last")]
     has_fractions = (times["time"] % 1 > 0).any()
     # After a warm-up in the constructor, the time is ahead of the steps. Without events, this lead is constant.
     lead = times["time"] - times["step"]
@@ -68,17 +79,19 @@ def index_by_time(result: Result, steps: pd.DataFrame, name: str, clock: str) ->
         )
 
     values = steps[["run", "step"]].assign(value=steps[name].astype(float))
-    if name in list_model_reporters(result):
+    if name in list_model_reporters(result) or name not in result.columns.get("steps", ()):
         values = values.merge(list_collections(result, steps, name))
-    elif name in result.columns.get("steps", ()):  # the honest means of a society have a row for each step
+    else:  # the honest means of a society have a row for each step
         values = values.dropna()
     values = values.merge(times)
     collections = values.assign(step=values["time"], collected_at=values["time"]).drop(columns="time")
 
     end_times = times.groupby("run")["time"].max()
-    if clock == find_clock_column(result):  # the frame of parties ends with the last collection
+    if clock == find_clock_column(result):  # a frame can end with the last collection
         step_counts = result.runs.set_index("run")["steps"].astype(float)
-        end_times = end_times.clip(lower=step_counts.reindex(end_times.index))
+        for bound in (step_counts, result._find_end_times()):
+            if bound is not None:
+                end_times = end_times.clip(lower=bound.reindex(end_times.index))
     return _add_end_rows(result, collections, name, end_times)
 
 

@@ -4,6 +4,7 @@ A selection of runs refers to the object from which it was made. It takes its ro
 in memory, and otherwise reads only its own rows from the folder.
 """
 
+import json
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
 from copy import copy
@@ -23,12 +24,13 @@ from ...core.frame_types import AnySeries
 from ...models.agreement import AgreementModel
 from ...models.deals.base import DealingScenario
 from ...models.deals.party_gains import GAINS_COLUMN
-from ...models.records import CALLS_COLUMN, EVENTS_COLUMN, Detail
+from ...models.records import CALLS_COLUMN, COUNTERS_COLUMN, EVENTS_COLUMN, SOURCES_COLUMN, Detail
 from ...models.shares import SHARE
 from ..folders.file_names import FRAMES
 from ..folders.layout import Layout
 from ..frames.bounds import declare_shares
 from ..frames.column_owners import note_inherited_columns
+from ..frames.counters import fill_in_zero_counts
 from ..frames.gain_changes import add_gain_changes, describe_changes, find_baselines, has_gain_changes
 from ..frames.honest_means import append_honest_means, list_stored_names
 from ..frames.mesa_tables import unpack_tables
@@ -59,6 +61,10 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
     """The settings of `spread` and `bargain`, by the number of each run that has any. Reading the runs sets them."""
     _has_events_column = False
     """Whether a run has collected data in an event. Reading the runs sets it."""
+    _end_times: AnySeries | None = None
+    """The time at which each such run has ended, by its number."""
+    _sources: Collection[str] = ()
+    """The distinct texts in which runs have recorded their sources of data. Reading the runs sets them."""
 
     def __init__(self, folder: Path | str) -> None:
         super().__init__(folder)
@@ -125,7 +131,7 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
             runs = append_honest_means(self._append_gain_changes(runs, hidden), hidden)
             self._note_populations(runs, hidden)
             self._note_call_logs(runs, hidden)
-            self._has_events_column = EVENTS_COLUMN in hidden
+            self._note_collections(runs, hidden)
             report_stray_shard_files(self.folder)
             report_lost_runs(self.folder, self.manifest, len(runs))
             if not self.is_temporary:  # summaries need these too, and a later sweep can renumber the runs
@@ -186,6 +192,23 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
         runs = self.runs  # reading the runs notes them
         logs = self._find_whole()._call_logs
         return [] if logs is None else [*logs[logs.index.isin(runs["run"])].unique()]
+
+    def _note_collections(self, runs: pd.DataFrame, hidden: pd.DataFrame) -> None:
+        self._has_events_column = EVENTS_COLUMN in hidden
+        if self._has_events_column:
+            self._end_times = hidden[EVENTS_COLUMN].set_axis(runs["run"].to_numpy()).astype(float)
+        if SOURCES_COLUMN in hidden:
+            self._sources = [*hidden[SOURCES_COLUMN].dropna().unique()]
+
+    def _find_end_times(self) -> AnySeries | None:
+        """Return the time at which each run with data from events has ended; None without such runs."""
+        _ = self.runs  # reading the runs notes them
+        return self._find_whole()._end_times
+
+    def _list_sources(self) -> list[list[str]]:
+        """Return the model reporters of each source of a Mesa model's data; nothing if it has only one source."""
+        _ = self.runs  # reading the runs notes them
+        return [reporters for text in self._find_whole()._sources for reporters in json.loads(text)]
 
     def _has_collected_in_events(self) -> bool:
         """Return whether a run of the folder has collected data in an event of its Mesa model."""
@@ -333,10 +356,11 @@ class StoredFrames(OpenFolder, ReturnsFrameCopies):
         self, frame: str, kept: NDArray[np.int64] | None = None, columns: Collection[str] | None = None
     ) -> tuple[pd.DataFrame, pd.DataFrame]:
         """Read a frame from the folder. Return its visible columns and its hidden columns."""
-        names = None if columns is None else list_stored_names(columns)
+        names = None if columns is None else [*list_stored_names(columns), COUNTERS_COLUMN]
         stored = read_frame(self._require_folder(), frame, self._layout, kept, names, keeps_hidden=True)
         hidden_names = [name for name in stored.columns if is_hidden_column(name)]
         hidden = stored[hidden_names]
+        fill_in_zero_counts(stored, hidden)
         if len(hidden_names) > _MAX_DELETED_COLUMNS:
             return convert_truth_columns(stored.drop(columns=hidden_names)), hidden
         for name in hidden_names:

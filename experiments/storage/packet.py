@@ -32,9 +32,11 @@ from ...models.deals.party_gains import GAINS_COLUMN, NODE_GAINS_COLUMN
 from ...models.mesa_model.values import Listed, complete_text
 from ...models.records import (
     CALLS_COLUMN,
+    COUNTERS_COLUMN,
     EVENTS_COLUMN,
     HONEST_MEAN_PREFIX,
     OBSERVERS_COLUMN,
+    SOURCES_COLUMN,
     Record,
     RunColumns,
 )
@@ -62,6 +64,10 @@ type _Access = Access
 CAUTIONS_COLUMN = "_cautions_of_accord"
 """The stored column with the cautions of each run, as JSON. It exists only if there are some, and no frame shows it."""
 
+_HIDDEN_COLUMNS = {
+    CALLS_COLUMN, CAUTIONS_COLUMN, COUNTERS_COLUMN, EVENTS_COLUMN, GAINS_COLUMN, NODE_GAINS_COLUMN, OBSERVERS_COLUMN,
+    SOURCES_COLUMN,
+}  # fmt: skip
 _JSON_SCALAR_TYPES = {bool, int, float, type(None)}  # these need no conversion
 # `str` writes these completely, whereas it abridges a large array. `Listed` is a list that a Mesa model has reported.
 _UNABRIDGED_TYPES = (str, int, float, Listed)
@@ -215,8 +221,7 @@ class Unpacked:
 
 def is_hidden_column(name: str) -> bool:
     """Return whether a stored column is one that no frame shows under this name."""
-    names = (CALLS_COLUMN, CAUTIONS_COLUMN, EVENTS_COLUMN, GAINS_COLUMN, NODE_GAINS_COLUMN, OBSERVERS_COLUMN)
-    return name in names or name.startswith(HONEST_MEAN_PREFIX)
+    return name in _HIDDEN_COLUMNS or name.startswith(HONEST_MEAN_PREFIX)
 
 
 def unpack(payload: bytes) -> Unpacked:
@@ -271,19 +276,8 @@ def _build_row(record: Record | None) -> Mapping[str, Any]:
 
 
 def _collect_steps(records: Sequence[tuple[int, Record]]) -> list[tuple[int, Mapping[str, Any]]]:
-    """Return each run's number with its columns of the frame "steps", including the hidden ones.
-
-    All runs need the same columns, so a hidden column that a run lacks is filled with NaN.
-    """
-    hidden_names = dict.fromkeys(name for _, record in records for name in record.hidden_steps)
-    steps = []
-    for run, record in records:
-        columns = record.steps
-        if hidden_names and columns:
-            missing = np.full(len(columns["step"]), np.nan)
-            columns = {**columns, **{name: record.hidden_steps.get(name, missing) for name in hidden_names}}
-        steps.append((run, columns))
-    return steps
+    """Return each run's number with its columns of the frame "steps", including the hidden ones."""
+    return [(run, {**record.steps, **record.hidden_steps} if record.steps else {}) for run, record in records]
 
 
 def _columns(rows: Sequence[Mapping[str, Any]]) -> dict[str, list[Any]]:
@@ -333,9 +327,8 @@ def _append_frame(
 
     descriptions = []
     list_columns = []
-    arrays_by_column = zip(*(columns.values() for columns in tables), strict=True)
-    for name, arrays in zip(tables[0], arrays_by_column, strict=True):
-        values = _concatenate_runs(name, arrays)
+    for name in dict.fromkeys(chain.from_iterable(tables)):
+        values = _concatenate_runs(name, _list_values_of_runs(name, tables, lengths))
         words = None
         if values.dtype.kind not in "biuf":  # neither booleans, signed or unsigned integers, nor floats
             cells = values.tolist()
@@ -353,14 +346,9 @@ def _append_frame(
 
 
 def _count_rows(tables: Sequence[Mapping[str, Any]]) -> list[int]:
-    """Return the number of rows in each run's table. All tables must have the same columns, each of one length."""
-    names = list(tables[0])
+    """Return the number of rows in each run's table. All columns of a table must have one length."""
     lengths: list[int] = []
     for columns in tables:
-        if list(columns) != names:
-            raise ValueError(
-                f"the runs have different columns, {names} and {list(columns)}; record the same columns in all runs"
-            )
         sizes = set(map(len, columns.values()))
         if len(sizes) > 1:
             size_by_name = {name: len(values) for name, values in columns.items()}
@@ -369,6 +357,19 @@ def _count_rows(tables: Sequence[Mapping[str, Any]]) -> list[int]:
             )
         lengths.append(sizes.pop())
     return lengths
+
+
+def _list_values_of_runs(name: str, tables: Sequence[Mapping[str, Any]], lengths: Sequence[int]) -> list[Any]:
+    """Return one column of each run's table. A run that lacks the column gets missing values."""
+    present = [columns[name] for columns in tables if name in columns]
+    if len(present) == len(tables):
+        return present
+    has_only_numbers = all(np.asarray(values).dtype.kind in "biuf" for values in present)
+    missing = np.nan if has_only_numbers else None
+    return [
+        columns[name] if name in columns else np.full(length, missing)
+        for columns, length in zip(tables, lengths, strict=True)
+    ]
 
 
 def _concatenate_runs(name: str, values_of_runs: Sequence[Any]) -> NDArray[Any]:

@@ -107,10 +107,12 @@ def test_invalid_values_are_rejected(row: Any, steps: Any, complaint: str) -> No
         packed(row, steps=steps)
 
 
-def test_runs_must_record_the_same_columns() -> None:
-    records = [Record({}, steps={"a": np.arange(1)}), Record({}, steps={"b": np.arange(1)})]
-    with pytest.raises(ValueError, match="different columns"):
-        Packet.of([Outcome(i, RunStatus.OK, 0.0, record) for i, record in enumerate(records)])
+def test_a_run_has_missing_values_in_the_columns_of_other_runs() -> None:
+    records = [Record({}, steps={"a": np.array([3, 4])}), Record({}, steps={"b": np.array(["x"])})]
+    packet = Packet.of([Outcome(i, RunStatus.OK, 0.0, record) for i, record in enumerate(records)])
+    steps = unpack(packet.payload).series["steps"]
+    np.testing.assert_array_equal(steps["a"].values, [3, 4, np.nan])
+    assert (steps["b"].values.tolist(), steps["b"].words) == ([-1, -1, 0], ["x"])
 
 
 def test_invalid_text_and_long_floats_do_not_damage_a_folder() -> None:
