@@ -192,21 +192,22 @@ def _format_section(title: str, lines: Collection[str]) -> Iterator[str]:
 def _list_reporters(model: type[MesaModel]) -> Iterator[str]:
     """Yield the lines that list the reporters of a Mesa model. They are known only after a model was created."""
     try:
-        collector = getattr(model(rng=0).mesa_model, "datacollector", None)
+        sources = model(rng=0).read_reports().sources
     except Exception as error:  # the constructor is code of the user
         yield ""
         yield f"The reporters are not known, because the model has no default settings: {error}"
         return
 
-    sections = [
-        ("Model reporters (columns of the frames runs and steps)", getattr(collector, "model_reporters", ())),
-        ("Agent reporters (columns of the frame parties)", getattr(collector, "agent_reporters", ())),
-    ]
-    for agent_class, reporters in getattr(collector, "agenttype_reporters", {}).items():
-        sections.append((f"Reporters of {agent_class.__name__} (columns of the frame parties)", reporters))
+    model_columns = [column for data in sources for column in data.model_values]
+    yield from _format_section("Model reporters (columns of the frames runs and steps)", model_columns)
 
-    for title, names in sections:
-        yield from _format_section(title, names)
+    columns_by_type: dict[type | None, list[str]] = {None: []}
+    for data in sources:
+        for group in data.agent_groups:
+            columns_by_type.setdefault(group.agent_type, []).extend(group.reporters)
+    for agent_type, columns in columns_by_type.items():
+        title = "Agent reporters" if agent_type is None else f"Reporters of {agent_type.__name__}"
+        yield from _format_section(f"{title} (columns of the frame parties)", columns)
 
 
 def _list_parameters(entry: Any) -> Iterator[str]:

@@ -1,6 +1,7 @@
 """Panels for runs without a diagram of their own: the network or the space, and values over time."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
 from numbers import Real
 from typing import Any
 
@@ -13,7 +14,9 @@ lazy import mesa
 from ...core.errors import InputError
 from ...experiments.user_code.model_types import has_network
 from ...models.mesa_bridge.held_values import ValueRecording
-from ...models.mesa_bridge.versions import collection_times, counts_time_in_steps
+from ...models.mesa_bridge.versions import counts_time_in_steps
+from ...models.mesa_model.reports import Reports
+from ...models.mesa_model.values import values_to_column
 from ...models.networks.network import Network
 from ..labels import axis_label, heading
 from ..runs.comparing import repeat_model
@@ -34,7 +37,7 @@ __all__ = [
     "draw_space",
     "draw_values",
     "held_so_far",
-    "read_reporters",
+    "read_curves",
 ]
 
 MAX_NODES = 500  # largest network that is drawn
@@ -191,7 +194,7 @@ def draw_values(trail: Trail, ax: Axes, model: AgreementModel) -> None:
         counts = np.array(trail.counts)[:, _find_filled_bins(trail)]
         shares = counts / np.maximum(counts.sum(axis=1, keepdims=True), 1)
         share_by_value = {f"{value:g}": share for value, share in zip(trail.hull, shares.T, strict=True)}
-        _draw_curves(ax, trail.steps, share_by_value)
+        _draw_curves(ax, {name: (trail.steps, shares) for name, shares in share_by_value.items()})
         ax.lines[-1].set_color(ORANGE)  # red would mean a traitor
         ax.legend(title=value_label)
         value_label = "Share of parties"
@@ -260,70 +263,67 @@ def draw_columns(ax: Axes, model: AgreementModel) -> None:
     recorded = dict(model.step_columns())
     steps = recorded.pop("step")
     titles = {name: column.title for name, column in model.step_outcomes.items()}
-    _draw_curves(ax, steps, {titles.get(name) or heading(name): values for name, values in recorded.items()})
+    _draw_curves(
+        ax, {titles.get(name) or heading(name): (steps, values) for name, values in recorded.items()}
+    )
     units = {model.step_outcomes[name].unit for name in recorded if name in model.step_outcomes}
     shared_unit = units.pop() if len(units) == 1 else "1"  # "1" is the unit of plain numbers
     ax.set(xlabel=model.step_noun.capitalize(), ylabel=axis_label("Value", shared_unit))
 
 
-def draw_reporters(ax: Axes, model: mesa.Model, noted_times: Sequence[float] = ()) -> None:
+def draw_reporters(reports: Reports, ax: Axes, model: mesa.Model) -> None:
     """Draw the model reporters of a Mesa model, at the steps or times of their collection.
 
-    `noted_times` are these times if accord has run the model. If nobody knows them, the axis counts the collections.
+    If nobody knows these times, the axis counts the collections.
     """
-    recorded = read_reporters(model)
-    times = _find_collection_times(model, recorded, noted_times)
-    if times is None:
-        _draw_curves(ax, None, recorded)
+    curves = read_curves(reports)
+    if not all(_are_times_known(times, values) for times, values in curves.values()):
+        _draw_curves(ax, {name: (range(len(values)), values) for name, (_, values) in curves.items()})
         ax.set_xlabel("Collection, counted from 0")
         return
 
     # Of several collections at one time, the last counts, as in the results of a sweep.
-    last_index_by_time = {time: index for index, time in enumerate(times)}
-    indices = [*last_index_by_time.values()]
-    _draw_curves(ax, [*last_index_by_time], {name: values[indices] for name, values in recorded.items()})
-    are_steps = counts_time_in_steps(model) and all(time % 1 == 0 for time in times)
+    for name, (times, values) in curves.items():
+        last_index_by_time = {time: index for index, time in enumerate(times)}
+        curves[name] = [*last_index_by_time], values[[*last_index_by_time.values()]]
+    _draw_curves(ax, curves)
+    are_steps = counts_time_in_steps(model) and all(
+        time % 1 == 0 for times, _ in curves.values() for time in times
+    )
     if not are_steps:
         ax.set_xlabel("Time")
 
 
-def _find_collection_times(
-    model: mesa.Model, recorded: dict[str, Any], noted_times: Sequence[float]
-) -> Sequence[float] | None:
-    """Return the time of each value of the reporters; None if it is not known."""
-    collector = getattr(model, "datacollector", None)
-    for times in (collection_times(collector), noted_times):
-        has_time_for_each = all(len(values) == len(times) for values in recorded.values())
-        if has_time_for_each and all(map(_is_number, times)):
-            # A model with a loop of its own, which never calls `step`, collects all its data at the time 0.
-            has_standing_clock = len(times) > 1 and not any(times)
-            return None if has_standing_clock else times
-    return None
+def _are_times_known(times: Sequence[float], values: Sequence[Any]) -> bool:
+    # A model with a loop of its own, which never calls `step`, collects all its data at the time 0.
+    has_standing_clock = len(times) > 1 and not any(times)
+    return len(times) == len(values) and all(map(_is_number, times)) and not has_standing_clock
 
 
-def read_reporters(model: mesa.Model) -> dict[str, Any]:
-    """Return the values of the model reporters that have collected numbers. None becomes NaN."""
-    recorded = getattr(getattr(model, "datacollector", None), "model_vars", {})
-    numeric = {}
-    for name, values in recorded.items():
-        present = [value for value in values if value is not None]
-        # only single numbers have a curve; lists of different lengths would not even form an array
-        if present and all(map(_is_number, present)):
-            numeric[name] = np.array([np.nan if value is None else value for value in values])
-    return numeric
+def read_curves(reports: Reports) -> dict[str, tuple[Sequence[float], Any]]:
+    """Return the times and the values of the model reporters that have collected numbers. None becomes NaN."""
+    curves = {}
+    for data in reports.sources:
+        for name, values in data.model_values.items():
+            present = [value for value in values if value is not None]
+            if present and all(map(_is_number, present)):  # only single numbers have a curve
+                curves[name] = data.times, values_to_column(values)
+    return curves
 
 
 def _is_number(value: Any) -> bool:
-    return isinstance(value, Real | np.bool_) or (isinstance(value, np.ndarray) and value.ndim == 0)
+    return isinstance(value, Real | Decimal | np.bool_) or (isinstance(value, np.ndarray) and value.ndim == 0)
 
 
-def _draw_curves(ax: Axes, steps: Any, recorded: dict[str, Any]) -> None:
-    """Draw a curve for each numeric array. If `steps` is None, the values belong to the steps 0, 1, 2 and so on."""
+def _draw_curves(ax: Axes, recorded: Mapping[str, tuple[Any, Any]]) -> None:
+    """Draw a curve for each pair of steps and values, if the values are a numeric array."""
     # "biuf" are NumPy's codes for booleans, signed and unsigned integers, and floats
-    numeric = {name: values for name, values in recorded.items() if values.dtype.kind in "biuf"}
-    curves = {name: values for name, values in numeric.items() if len(values)}
-    for index, (name, values) in enumerate(curves.items()):
-        x = np.arange(len(values)) if steps is None else steps
+    curves = {
+        name: (x, values)
+        for name, (x, values) in recorded.items()
+        if values.dtype.kind in "biuf" and len(values)
+    }
+    for index, (name, (x, values)) in enumerate(curves.items()):
         dashes = ("-", "--", ":")[(index // _COLOUR_COUNT) % 3]  # the dashes change when the colours repeat
         marker = "o" if len(values) == 1 else ""  # a line through one point is invisible
         ax.plot(x, values, color=colour_of(index), linestyle=dashes, label=name, marker=marker)

@@ -1,7 +1,7 @@
 """One run: a picture with the one or two panels that tell most about its model."""
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from logging import getLogger
@@ -17,6 +17,7 @@ from ...core.side_effects import SideEffectError
 from ...experiments.user_code.model_types import has_network
 from ...models.agreement import AgreementModel
 from ...models.declarations import Feature, features
+from ...models.mesa_model.reports import Reports, read_reports
 from ...models.networks.network import Network
 from ...models.society.society import Society
 from ...models.society.traitor_reports import list_conducts_that_acted
@@ -40,7 +41,7 @@ from .panels import (
     draw_space,
     draw_values,
     held_so_far,
-    read_reporters,
+    read_curves,
 )
 from .rendering import draw_plot
 from .sequences.chart import SequenceChart
@@ -228,8 +229,8 @@ def _build_content(model: mesa.Model) -> _Content:
         run = getattr(model, "mesa_model", model)
         if isinstance(run, AgreementModel):
             return _Content(_choose_panels(run), plots=[])
-        noted_times = model.list_report_times() if has_mesa_model(model) else ()
-        return _Content(_choose_mesa_panels(run, noted_times), plots=[])
+        reports = model.read_reports() if has_mesa_model(model) else read_reports(model)
+        return _Content(_choose_mesa_panels(run, reports), plots=[])
 
     assert isinstance(model, AgreementModel)  # other models have no plots
     panels: list[Paint] = [partial(_draw_diagram, _rename_steps(plot, model.step_noun)) for plot in plots]
@@ -279,14 +280,13 @@ def _is_complete(network: Network) -> bool:
     return all(len(neighbours) == network.n - 1 for neighbours in neighbour_sets)
 
 
-def _choose_mesa_panels(model: mesa.Model, noted_times: Sequence[float]) -> list[Paint]:
-    """Return the panels for a model that was written for Mesa. `draw_reporters` explains `noted_times`."""
-    collector = getattr(model, "datacollector", None)
-    has_reporters = bool(getattr(collector, "model_vars", {}))
+def _choose_mesa_panels(model: mesa.Model, reports: Reports) -> list[Paint]:
+    """Return the panels for a model that was written for Mesa."""
+    has_reporters = any(data.model_values for data in reports.sources)
     has_agents_in_space = space_of(model) is not None and len(agents_in(model)) > 0
     panels: list[Paint] = [draw_space] if has_agents_in_space else []
-    if isinstance(model, Society) and not has_agents_in_space and not read_reporters(model):
+    if isinstance(model, Society) and not has_agents_in_space and not read_curves(reports):
         return [draw_society]
     if has_reporters or not has_agents_in_space:  # a picture needs at least one panel
-        panels.append(partial(draw_reporters, noted_times=noted_times))
+        panels.append(partial(draw_reporters, reports))
     return panels

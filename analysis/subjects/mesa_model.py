@@ -9,6 +9,7 @@ from numpy.typing import NDArray
 lazy import mesa
 
 from ...models.mesa_bridge.default_grid import find_own_space
+from ...models.mesa_model.collector import find_agent_collector
 from ...models.society.society import Society
 lazy from ...models.society.run import SocietyRun
 
@@ -107,4 +108,4 @@ def traits(model: mesa.Model, agents: Sequence[mesa.Agent]) -> list[Any]:
 
 
 def _get_agent_reporters(model: mesa.Model) -> Any:
-    return getattr(getattr(model, "datacollector", None), "agent_reporters", {})
+    return getattr(find_agent_collector(model), "agent_reporters", {})

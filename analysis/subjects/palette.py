@@ -16,7 +16,7 @@ import numpy as np
 lazy import mesa
 
 from ...models.mesa_bridge.versions import agent_records
-from ...models.mesa_model.snapshots import agents_then
+from ...models.mesa_model.collector import find_agent_collector
 from ...models.mesa_model.values import make_storable
 from ...models.society.society import Society
 from .mesa_model import agents_in, space_of, trait_name, traits
@@ -93,14 +93,14 @@ class Palette:
         else:
             return self
 
-        records, _ = agent_records(getattr(model, "datacollector", None))
+        records, _ = agent_records(find_agent_collector(model))
         if len(records) <= self.collections:
             return self.add_values(_read_values(model, agents))
 
         hidden = {agent.unique_id for agent in model.agents} - {agent.unique_id for agent in agents}
         palette = replace(self, collections=len(records))
         for rows in islice(records.values(), self.collections, None):
-            values = [value for _, owner, value, *_ in agents_then(rows) if owner not in hidden]
+            values = [value for _, owner, value, *_ in rows if owner not in hidden]
             palette = palette.add_values(values)
         return palette
 

@@ -26,9 +26,11 @@ def missing_data(kind: type[mesa.Model]) -> str:
     """Return a sentence about data that the results will not contain; empty if the code of the model shows none."""
     # Examine the methods of the model's classes below `mesa.Model`, and all global functions that they name.
     model_classes = takewhile(lambda base: base is not mesa.Model, kind.__mro__)
-    unexamined = [member for model_class in model_classes for member in read_members(model_class).values()]
+    unexamined: list[Any] = [
+        member for model_class in model_classes for member in read_members(model_class).values()
+    ]
     seen = set()
-    mentions_collector = False
+    has_data = bool(getattr(kind, "reporters_from_outside", None))
     while unexamined:
         function = inspect.unwrap(unexamined.pop())
         if not inspect.isfunction(function) or function in seen:
@@ -36,12 +38,19 @@ def missing_data(kind: type[mesa.Model]) -> str:
         seen.add(function)
 
         names = function.__code__.co_names  # the global names and the attributes that the function uses
-        if "datacollector" in names or "DataCollector" in names:
-            mentions_collector = True
-        if "DataCollector" in names and _makes_tables(function):
+        if any(name.lower().endswith(("datacollector", "recorder")) for name in names):
+            has_data = True
+        if "TableDataSet" in names or ("DataCollector" in names and _makes_tables(function)):
             return NO_TABLES
-        unexamined += [resolve_global(function.__globals__, name) for name in names]
-    return "" if mentions_collector else _NO_DATA.format(kind.__name__)
+        named = [resolve_global(function.__globals__, name) for name in names]
+        unexamined += named
+        unexamined += [vars(helper).get("__init__") for helper in named if _is_helper_class(helper)]
+    return "" if has_data else _NO_DATA.format(kind.__name__)
+
+
+def _is_helper_class(value: object) -> bool:
+    """Return whether a value is a class whose instances can keep a collector for the model."""
+    return isinstance(value, type) and not issubclass(value, mesa.Model | mesa.Agent)
 
 
 def _makes_tables(function: Any) -> bool:

@@ -9,7 +9,9 @@ import sys
 from array import array
 from collections import deque
 from collections.abc import ItemsView, KeysView, Mapping, Sequence, Set, ValuesView
+from decimal import Decimal
 from enum import Enum
+from fractions import Fraction
 from itertools import chain
 from math import isfinite
 from numbers import Real
@@ -143,6 +145,8 @@ def _copy_as_builtins(value: Any) -> Any:
         return value.encode("utf-8", "backslashreplace").decode() if type(value) is str else value
     if isinstance(value, Enum):
         return _spell_member(value)
+    if isinstance(value, Decimal | Fraction):
+        return float(value)
     if isinstance(value, np.ndarray | np.generic):
         return _copy_array(np.asanyarray(value))
     if isinstance(value, list | tuple | deque | array | KeysView | ValuesView | ItemsView):

@@ -24,6 +24,7 @@ MOVED = {
     "opinions.padding": "opinions.neighbour_table",
     # up to 0.15.0
     "dissemination.forgery.authors": "old_pickles.doubles",
+    "mesa_model.snapshots": "old_pickles.snapshots",
 }
 """Today's module for each former one. Both paths omit the leading ``accord.models``."""
 

@@ -59,6 +59,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
     has = (Feature.DEALS,)
     reported_assumptions = DealingAssumptions(counts_final_links=True)
     _compares_gains = True
+    _reports_end = True  # the gains
     mesa_model: SocietyState
     _initial_parties: Parties  # as the user's constructor has left them
     _network: Network
@@ -350,7 +351,8 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         """Return the agent reporters and accord's own columns. At the last step, each node has a row."""
         columns = super().party_columns() or {"step": np.arange(0), "party": np.arange(0)}
         n = self._network.n
-        last_step = self._collected.steps()["step"][-1]
+        moments = self._collected.moments
+        last_step = moments.first_number + len(moments.times) - 1
 
         absent = np.setdiff1d(np.arange(n), columns["party"][columns["step"] == last_step]).tolist()
         if absent:

@@ -70,16 +70,16 @@ class EachHalfStep(Climb):
         self.simulator.schedule_event_relative(self.move, self.interval)
 
 
-@pytest.mark.parametrize(("interval", "times"), [(0.5, [0, 0.5, 1, 1.5, 2]), (0.75, [0, 0.75, 1, 1.5, 2])])
+@pytest.mark.parametrize(("interval", "times"), [(0.5, [0, 0.5, 1, 1.5, 2]), (0.75, [0, 0.75, 1.5])])
 def test_data_between_two_steps_has_moments_of_its_own(interval: float, times: list[float]) -> None:
     class Moving(EachHalfStep):
         def __init__(self, simulator: devs.DEVSimulator) -> None:
             super().__init__(simulator, interval)
 
     result = of(Moving, steps=2)
-    assert [*result.steps["step"]] == [0, 1, 2, 3, 4]
+    assert [*result.steps["step"]] == [*range(len(times))]
     assert [*result.steps["time"]] == times
-    assert result.steps["height"].dropna().tolist() == [*range(int(2 / interval) + 1)]
+    assert result.steps["height"].tolist() == [*range(int(2 / interval) + 1)]
     assert result.runs["steps"].tolist() == [2]
 
 
@@ -174,26 +174,6 @@ def test_reporters_keep_their_names() -> None:
     assert {*result.runs["time"], *result.steps["time"], *result.parties["time"]} == {7}
     assert [*result.steps["step_reported"]] == [0, 1] == [*result.parties["party_reported"].unique()]
     assert [*result.steps["mesa_time"]] == [0, 1] == [*result.parties["mesa_time"].unique()]
-
-
-def test_several_data_collectors_need_a_name() -> None:
-    class Divided(Climb):
-        def step(self) -> None:
-            super().step()
-            self.others = mesa.DataCollector({"odd": "height"})
-
-    error = sweep(Divided, {"max_steps": 1}).runs["error"][0]
-    assert (
-        "several DataCollectors: notes, others; assign the one that accord reads to self.datacollector"
-        in error
-    )
-
-    class Decided(Divided):
-        def step(self) -> None:
-            super().step()
-            self.datacollector = self.notes
-
-    assert of(Decided, steps=1).runs["height"].tolist() == [1]
 
 
 def test_the_browser_gets_one_value_for_each_step() -> None:

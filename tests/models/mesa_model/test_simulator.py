@@ -95,7 +95,7 @@ def test_a_model_gets_the_simulator_that_it_needs(kind: Any, ticks: int) -> None
     result = sweep(kind, {"max_steps": 3}, replicates=2)
     assert result.counts == {"ok": 2}  # a simulator cannot be used twice
     assert [*result.runs["ticks"]] == [ticks, ticks]
-    assert [*result.steps["time"][: ticks + 1]] == [3 * each / ticks for each in range(ticks + 1)]
+    assert [*result.steps["time"]] == [3 * each / ticks for each in range(1, ticks + 1)] * 2
 
 
 def test_a_simulator_that_the_constructor_does_not_set_up_is_set_up() -> None:
