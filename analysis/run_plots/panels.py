@@ -202,14 +202,16 @@ def draw_values(trail: Trail, ax: Axes, model: AgreementModel) -> None:
         _draw_histograms(trail, ax)
     ax.set(xlabel=model.step_noun.capitalize(), ylabel=value_label)
     if model._value_recording is not None:
-        _state_gaps_of_recording(trail, ax, model)
+        _state_gaps_of_recording(model._value_recording, trail, ax, model)
 
 
-def _state_gaps_of_recording(trail: Trail, ax: Axes, model: AgreementModel) -> None:
+def _state_gaps_of_recording(
+    recording: ValueRecording, trail: Trail, ax: Axes, model: AgreementModel
+) -> None:
     """Say which steps and parties the run has left out, so that its recording stays small."""
     ax.set_xlabel(_label_steps(trail, model))
     values = held(model)
-    if values is not None and len(sample := ValueRecording.sample(values)) < len(values):
+    if values is not None and len(sample := recording.sample(values)) < len(values):
         ax.set_title(f"{ax.get_title()}\nA sample of {len(sample):,} of the {len(values):,} parties".lstrip())
 
 

@@ -39,6 +39,8 @@ _MAX_STEPS = (
     320  # twice as many as a picture shows, so that a final wait does not thin out the steps before it
 )
 _MAX_PARTIES = 5_000  # of more parties, a recording keeps a sample
+# A step of a user's own model can be one array operation. Keeping a sampled value takes as long as 25 of its entries.
+_SMALL_SAMPLE_SIZE = 500
 _MAX_QUOTES = 10_000  # of more quotes, it keeps the means
 
 _are_wanted: ContextVar[bool] = ContextVar("are_pictures_wanted", default=True)
@@ -113,6 +115,10 @@ class ValueRecording:
         Why the values of a step are missing; empty if none are.
     """
 
+    _has_small_sample = False
+    _shape: tuple[int] | None = None  # of the values from which a small sample was last taken
+    _parties: Indices  # this sample
+
     def __init__(self) -> None:
         self.every = 1
         self.first_vectors: Values | None = None
@@ -122,6 +128,15 @@ class ValueRecording:
     def record_model(self, model: AgreementModel) -> None:
         """Add the parties' present values, or else their initial vectors."""
         try:
+            # Reading a plain array in the general way would take a sixth of a step with one array operation.
+            array: Any = model.__dict__.get("opinions")
+            is_plain = type(array) is np.ndarray and array.shape == self._shape
+            if is_plain and not len(getattr(model, "traitors", ())):
+                self._keep_reading(model.clock, (array[self._parties], None))
+                return
+
+            if model.clock == 0:
+                self._has_small_sample = not model._has_engine()
             reading = model._read_values()
             if reading is not None:
                 self.note(model.clock, reading)
@@ -134,13 +149,12 @@ class ValueRecording:
 
     def note(self, step: int, reading: Reading) -> None:
         """Keep the values of a step, which must be a multiple of `every`."""
-        if len(self._readings) >= _MAX_STEPS:
-            self.every *= 2
-            self._readings = {at: kept for at, kept in self._readings.items() if at % self.every == 0}
-
         values, quotes = reading
         if len(values) > _MAX_PARTIES:
-            values, quotes = _sample_reading(reading)
+            if self._has_small_sample:
+                self._shape = (len(values),)
+                self._parties, _ = _choose_parties(len(values), _SMALL_SAMPLE_SIZE)
+            values, quotes = self._sample_reading(reading)
         elif not isinstance(values, list):
             values = values.copy()
 
@@ -150,30 +164,37 @@ class ValueRecording:
                 values, quotes = _average_reading((values, quotes)), None
             else:
                 quotes = traitors, speakers, quoted.copy()
-        self._readings[step] = values, quotes
+        self._keep_reading(step, (values, quotes))
+
+    def _keep_reading(self, step: int, reading: Reading) -> None:
+        if len(self._readings) >= _MAX_STEPS:
+            self.every *= 2
+            self._readings = {at: kept for at, kept in self._readings.items() if at % self.every == 0}
+        self._readings[step] = reading
 
     def list_values(self) -> list[tuple[int, Values]]:
         """Return each recorded step with its values."""
         return [(step, _average_reading(reading)) for step, reading in self._readings.items()]
 
-    @staticmethod
-    def sample(values: Values) -> Values:
+    def sample(self, values: Values) -> Values:
         """Return the values of the parties that a recording keeps. They are the same parties in each step."""
-        return values if len(values) <= _MAX_PARTIES else _average_reading(_sample_reading((values, None)))
+        if len(values) <= _MAX_PARTIES:
+            return values
+        return _average_reading(self._sample_reading((values, None)))
 
+    def _sample_reading(self, reading: Reading) -> Reading:
+        """Return the reading of the parties in the sample, with their places in it as their ids."""
+        values, quotes = reading
+        size = _SMALL_SAMPLE_SIZE if self._has_small_sample else _MAX_PARTIES
+        sample, places = _choose_parties(len(values), size)
+        chosen = np.asarray(values)[sample]
+        if quotes is None:
+            return chosen, None
 
-def _sample_reading(reading: Reading) -> Reading:
-    """Return the reading of the parties in the sample, with their places in it as their ids."""
-    values, quotes = reading
-    sample, places = _choose_parties(len(values))
-    chosen = np.take(values, sample)
-    if quotes is None:
-        return chosen, None
-
-    traitors, speakers, quoted = quotes
-    traitor_places, speaker_places = places[traitors], places[speakers]
-    is_chosen = speaker_places >= 0
-    return chosen, (traitor_places[traitor_places >= 0], speaker_places[is_chosen], quoted[is_chosen])
+        traitors, speakers, quoted = quotes
+        traitor_places, speaker_places = places[traitors], places[speakers]
+        is_chosen = speaker_places >= 0
+        return chosen, (traitor_places[traitor_places >= 0], speaker_places[is_chosen], quoted[is_chosen])
 
 
 def _average_reading(reading: Reading) -> Values:
@@ -193,12 +214,12 @@ def _average_reading(reading: Reading) -> Values:
 
 
 @lru_cache(maxsize=1)
-def _choose_parties(n: int) -> tuple[Indices, Indices]:
+def _choose_parties(n: int, size: int) -> tuple[Indices, Indices]:
     """Return a sample of the parties, and the place of each party in it, or -1.
 
     The sample is random, because evenly spaced parties could all be on one side of a pattern.
     """
-    sample = np.sort(np.random.default_rng(0).choice(n, _MAX_PARTIES, replace=False))
+    sample = np.sort(np.random.default_rng(0).choice(n, size, replace=False))
     places = np.full(n, -1)
-    places[sample] = np.arange(_MAX_PARTIES)
+    places[sample] = np.arange(size)
     return sample, places

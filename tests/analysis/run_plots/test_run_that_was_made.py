@@ -237,6 +237,24 @@ def test_a_large_run_keeps_a_sample_and_the_means_of_quotes(limit, monkeypatch):
     )
 
 
+def test_a_large_model_of_the_user_keeps_the_same_few_parties_in_each_step():
+    class Crowd(Counter):
+        def setup(self):
+            self.opinions = np.arange(100_000.0)
+
+        def advance(self):
+            self.opinions += 1
+
+    model = Crowd(max_steps=3, rng=1).run()
+    recorded = model._value_recording.list_values()
+    parties = recorded[0][1]
+    assert len(set(parties)) == 500
+    assert [(step, values.tolist()) for step, values in recorded] == [
+        (step, (parties + step).tolist()) for step in range(3)
+    ]
+    assert "A sample of 500 of the 100,000 parties" in draw(model).axes[-1].get_title()
+
+
 @pytest.mark.parametrize("case", ["generals", "servers"])
 def test_the_latest_events_are_those_of_a_trace(case):
     recorded, traced = read_trace(run(case)), read_trace(run(case, traced=True))
