@@ -81,7 +81,10 @@ class _Random(Puppet):
         return recipients[0] != self.seat.node and recipients[0] in self.role.coalition
 
     def speak(self, memory: Any, effect: Send) -> Step:
-        alphabet = effect.message.list_substitutes(self.role.alphabet)
+        if self.role.list_substitutes is None:
+            alphabet = effect.message.list_substitutes(self.role.alphabet)
+        else:
+            alphabet = self.role.list_substitutes(effect.message)
         return memory, tuple(Flip(self.own(to), alphabet) for to in effect.to if alphabet)
 
     def fell(self, memory: Any, key: int, value: Message) -> Step:

@@ -54,6 +54,8 @@ class Role:
         True if the faulty machine of another conduct wraps the machine with this role.
     stage
         The acting agents of the run, if it has some.
+    list_substitutes
+        Function that returns the messages that can replace a given one, if the alphabet lacks some of them.
     """
 
     seat: Seat
@@ -64,6 +66,7 @@ class Role:
     address: Callable[[int, Message], Sequence[Effect]] = _send_directly
     within: bool = False
     stage: Any = None
+    list_substitutes: Callable[[Message], tuple[Message, ...]] | None = None
 
     @property
     def victims(self) -> tuple[int, ...]:

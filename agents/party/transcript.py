@@ -50,6 +50,10 @@ class Transcript:
         self._lines[node, step] += list_lines(effects)
         self._latest_steps[node] = step
 
+    def get_latest_step(self, node: int) -> int:
+        """Return the number of an agent's latest step."""
+        return self._latest_steps.get(node, 0)
+
     def list_steps_backwards(
         self, node: int, recipient: int, last: int | None = None
     ) -> Iterator[tuple[int, list[Said]]]:

@@ -18,6 +18,7 @@ from ...agents.party.machine import Stepping
 from ...agents.party.parts import Agents
 from ...agents.party.rehearsals.fitting import Fitting
 from ...agents.party.rehearsals.search import Rehearsals
+from ...agents.party.rehearsals.substitutes import list_substitutes
 from ...agents.party.stage import Stage
 from ...agents.party.transcript import Transcript
 from ...core.array_types import Indices
@@ -169,6 +170,7 @@ class MessageSetup:
         role = self._role(node, coalition)
         if self._rehearsals is None:
             return self._build_puppet(conduct, role)
+        role = replace(role, list_substitutes=partial(list_substitutes, self._rehearsals, role))
         return Fitting(role.inside(partial(self._build_puppet, conduct)), self._rehearsals)
 
     @cached_property

@@ -9,6 +9,7 @@ from ...messages.faulty_machine import FaultyState, Puppet, Role
 from ...messages.machine import Effect, Message, Send, Step
 from ..acting import Said
 from .matching import fit_data_to_lie
+from .rehearsal import Variant
 from .search import Occasion, Rehearsals
 
 __all__ = ["Fitting"]
@@ -50,7 +51,8 @@ class Fitting(Puppet):
         occasion = self._find_occasion(message, self.seat.node, recipient)
         if occasion is None or occasion.step:
             return []
-        return self._rehearsals.list_reports_of_others(message, occasion, self.role.coalition)
+        origins = self._rehearsals.trace_forgeable_messages(message, Variant(), occasion, self.role.coalition)
+        return [report for report, origin in origins.items() if origin.author != self.seat.node]
 
     def _fit_message(self, message: Any, envelope: Message, hop: int) -> Any:
         """Return a message, or a packet with a message, whose data fits its value."""

@@ -47,7 +47,7 @@ def fit_data_to_lie(
     if keeps_topic and not _is_exact(reference, occasion):
         mirrored = _match_mirror_image(rehearsals, lie, occasion)
         if mirrored is not None:
-            return _forge_message(mirrored, lie, mirrored.message.data, coalition)
+            return _forge_message(rehearsals, mirrored, lie, mirrored.message.data, occasion, coalition)
 
     place = _locate_lie(reference, occasion)
     match = _match_message(rehearsals, lie, place, occasion)
@@ -65,12 +65,15 @@ def fit_data_to_lie(
         data = _keep_unrelated_parts(lie.data, reference.message.data, data)
     if data is None:
         return replace(lie, data=None)
-    return _forge_message(match, lie, data, coalition)
+    return _forge_message(rehearsals, match, lie, data, occasion, coalition)
 
 
-def _forge_message(match: Match, lie: Said, data: Any, coalition: tuple[int, ...]) -> Said:
+def _forge_message(
+    rehearsals: Rehearsals, match: Match, lie: Said, data: Any, occasion: Occasion, coalition: tuple[int, ...]
+) -> Said:
     """Return a lie with the rehearsed value, because 1 and 1.0 can have different checksums."""
-    return Said(match.message.value, lie.topic, match.rehearsal.spoil_signatures(data, coalition, lie.data))
+    data = rehearsals.spoil_signatures(match.rehearsal, data, occasion, coalition, lie.data)
+    return Said(match.message.value, lie.topic, data)
 
 
 def _is_data_independent_of_value(rehearsals: Rehearsals, lie: Said, occasion: Occasion) -> bool:

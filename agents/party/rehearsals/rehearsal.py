@@ -10,6 +10,7 @@ from ..acting import Mail, Said
 from ..base import Party
 from ..stage import Stage
 from ..transcript import Line, Transcript
+from .authors import Authors
 from .doubles import Doubles
 from .signatures import Impostor, Secrets, list_pieces
 
@@ -134,28 +135,16 @@ class Unanimous(Rehearsal):
     def __init__(self, stage: Stage[Any], value: Value, variant: Variant, pace: float) -> None:
         super().__init__(stage, [value] * stage.size, pace)
         self.variant = variant
+        self.authors = Authors()
 
     def _play_step(self, node: int, step: int) -> list[Line]:
         lines = self._step_agent(self._doubles.agents[node], node, step)
         arrival = max(step, self.variant.lag) + 1
         for recipients, message in lines:
+            self.authors.note_message(node, step, message)
             for recipient in recipients:
                 self._inboxes[recipient, arrival].append(_address_mail(node, message))
         return lines
-
-    def list_forwarded_messages(self, node: int, recipient: int) -> list[Said]:
-        """Return the messages with data that a party has passed on unchanged, and had not sent before it heard them."""
-        heard: set[Said] = set()
-        own: set[Said] = set()
-        forwarded = []
-        for step, lines in enumerate(self.scripts[node]):
-            heard.update(Said(*mail[1:]) for mail in self._inboxes.get((node, step), ()))
-            for recipients, message in lines:
-                if message not in heard:
-                    own.add(message)
-                elif message not in own and message.data is not None and recipient in recipients:
-                    forwarded.append(message)
-        return [*dict.fromkeys(forwarded)]
 
 
 class Mirrored(Rehearsal):

@@ -9,6 +9,7 @@ from ...messages.machine import Value
 from ..acting import Said
 from ..stage import Stage
 from ..transcript import Transcript
+from .authors import Origin
 from .rehearsal import Mirrored, Rehearsal, Script, Unanimous, Variant
 from .signatures import list_pieces
 
@@ -90,26 +91,50 @@ class Rehearsals:
                 return matches
         return []
 
-    def list_reports_of_others(
-        self, wanted: Said, occasion: Occasion, coalition: tuple[int, ...]
-    ) -> list[Said]:
-        """Return what the author would forward with the wanted value and topic, unless it needs an honest signature.
+    def trace_forgeable_messages(
+        self, wanted: Said, variant: Variant, occasion: Occasion, coalition: tuple[int, ...]
+    ) -> dict[Said, Origin]:
+        """Return what the author would state or forward with a value and topic, and needs no honest signature for."""
+        rehearsal = self._get_rehearsal(wanted.value, variant, occasion)
+        origins = rehearsal.authors.trace_messages(occasion.author, wanted, occasion.step + self._window)
+        return {
+            message: origin
+            for message, origin in origins.items()
+            if self.spoil_signatures(rehearsal, message.data, occasion, coalition) == message.data
+        }
 
-        A piece of data that parties also send for another value is a name, and not a signature.
-        """
-        rehearsal = self._get_rehearsal(wanted.value, Variant(), occasion)
-        forwarded = rehearsal.list_forwarded_messages(occasion.author, occasion.recipient)
-        reports = [said for said in forwarded if (said.value, said.topic) == (wanted.value, wanted.topic)]
-        if not reports:
-            return []
+    def find_first_step(self, message: Said, variant: Variant, occasion: Occasion) -> int | None:
+        """Return the step in which a message is first sent in the rehearsal of its value; None if it never is."""
+        authors = self._get_rehearsal(message.value, variant, occasion).authors
+        return authors.find_first_step(message, occasion.step + self._window)
 
-        other = self._get_rehearsal(int(not wanted.value), Variant(), occasion)
-        lines = [line for script in other.scripts for step in script for line in step]
-        pieces = {piece for line in lines for piece in list_pieces(line.message.data)}
-        names = tuple(piece for piece in pieces if not isinstance(piece, Signature | Joint))
-        return [
-            said for said in reports if rehearsal.spoil_signatures(said.data, coalition, names) == said.data
-        ]
+    def forwards_data(self, variant: Variant, occasion: Occasion) -> bool:
+        """Return whether the code passes on messages with data, until about the step of an occasion."""
+        rehearsals = (self._get_rehearsal(value, variant, occasion) for value in (0, 1))
+        last_step = occasion.step + self._window
+        return any(rehearsal.authors.forwarding_begins <= last_step for rehearsal in rehearsals)
+
+    def spoil_signatures(
+        self,
+        rehearsal: Rehearsal,
+        data: Any,
+        occasion: Occasion,
+        coalition: tuple[int, ...],
+        true_data: Any = None,
+    ) -> Any:
+        """Return rehearsed data with wrong signatures in place of those that a coalition cannot make or copy."""
+        variant = Variant(forgets=rehearsal.variant.forgets)
+        names = [piece for piece in list_pieces(data) if self._is_name(piece, variant, occasion)]
+        return rehearsal.spoil_signatures(data, coalition, (true_data, *names))
+
+    def _is_name(self, piece: Any, variant: Variant, occasion: Occasion) -> bool:
+        """Return whether a piece of data comes from the same party whatever the value, unlike a signature."""
+        if isinstance(piece, Signature | Joint):
+            return False
+        rehearsals = (self._get_rehearsal(value, variant, occasion) for value in (0, 1))
+        last_step = occasion.step + self._window
+        one, other = (rehearsal.authors.find_author_of_piece(piece, last_step) for rehearsal in rehearsals)
+        return one is not None and one == other
 
     def _list_sources(
         self, wanted: Said, variant: Variant, occasion: Occasion

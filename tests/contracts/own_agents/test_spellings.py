@@ -544,3 +544,97 @@ def test_a_forging_general_speaks_in_all_names_that_need_no_signature(poll):
     model = accord.models.Generals(protocol=POLLS[poll], conduct="forging", **settings, rng=1).run()
     decisions = [model.party(node).decision for node in range(6)]
     assert decisions == ([0] * 6 if "signed" in poll else [0, 0, 0, 1, 1, 1])
+
+
+NAMES = ["node", "unique_id", "text"]
+SEVEN = {"network": "complete(n=7)", "traitors": 2, "placement": "last", "conduct": "random"}
+
+
+def list_reports(kind, seed, **settings):
+    """Return the values that each honest party has believed, in the order of their arrival."""
+    model = accord.models.Generals(protocol=kind, **SEVEN | settings, initial="bits(p=0)", rng=seed).run()
+    return [[*model.party(node).reports.values()] for node in range(5)]
+
+
+@pytest.mark.parametrize("network", ["complete(n=7)", "ring(n=7)"])
+@pytest.mark.parametrize("seed", range(3))
+def test_a_random_general_draws_among_all_names(seed, network):
+    by_topic = list_reports(POLLS["topic"], seed, network=network)
+    assert [list_reports(POLLS[name], seed, network=network) for name in NAMES] == [by_topic] * 3
+
+
+def test_a_random_general_forges_no_signature():
+    for poll in "signed", "signed at home":
+        model = accord.models.Generals(protocol=POLLS[poll], **SEVEN, initial="bits(p=0)", rng=1).run()
+        for node in range(5):
+            lies = [data for (_, data), value in model.party(node).reports.items() if value]
+            assert {data.signer if poll == "signed" else data[0] for data in lies} <= {5, 6}
+
+
+class Logging(Poll):
+    """Notes all that it hears, with the node of each name."""
+
+    def __init__(self, model):
+        super().__init__(model)
+        self.log = []
+
+    def step(self):
+        nodes = {self.spell(node): node for node in range(5)}
+        for sender, value, topic, data in self.inbox:
+            name, *rest = data or [None]
+            self.log.append((sender, value, topic, nodes.get(name, name), rest))
+        self.flood()
+
+    def flood(self):
+        super().step()
+
+    def address(self):
+        return self.topics[0], (self.spell(self.node),)
+
+
+class Confirming(Logging):
+    topics = ("report", "done")
+
+    def flood(self):
+        super().flood()
+        if self.age == 2:
+            self.say(self.opinion, "done")
+
+    def checks(self, value, data):
+        return data is not None
+
+
+class Sealed(Logging):
+    def address(self):
+        return "", (self.spell(self.node), digest(self.opinion))
+
+    def checks(self, value, data):
+        return data[1] == digest(value)
+
+
+class Hopping(Logging):
+    topics = ("own", "passed")
+
+    def flood(self):
+        self.age += 1
+        if self.age == 1:
+            self.say(self.opinion, "own", (self.spell(self.node), 0))
+        for _, value, _, (name, hops) in [mail for mail in self.inbox if mail.data]:
+            if name not in self.reports:
+                self.reports[name] = value
+                self.say(value, "passed", (name, hops + 1))
+        if self.age == 4:
+            self.decide(int(2 * sum(self.reports.values()) > len(self.reports)))
+
+
+@pytest.mark.parametrize("conduct", ["random", "corrupting", "forging"])
+@pytest.mark.parametrize("kind", [Confirming, Sealed, Hopping])
+def test_a_name_survives_a_change_of_topic_or_checksum(kind, conduct):
+    def list_logs(spell):
+        settings = {"network": "complete(n=5)", "traitors": 1, "placement": "last", "conduct": conduct}
+        model = accord.models.Generals(
+            protocol=vary(kind, spell=staticmethod(spell)), **settings, rng=1
+        ).run()
+        return [model.party(node).log for node in range(4)]
+
+    assert list_logs(lambda node: node + 11) == list_logs(lambda node: f"w{node}") == list_logs(int)
