@@ -13,7 +13,6 @@ from accord.analysis.theory.exchange import efficient_rate
 from accord.analysis.theory.wealth import coin_distribution, coin_gini, mean_wealth_beside_defaulters
 from accord.core.errors import InputError
 from accord.models import Exchange
-from accord.models.catalogue import exchange as module
 from accord.models.deals.inequality import gini
 from accord.models.seeds import Seed
 from hypothesis import given, settings
@@ -142,7 +141,7 @@ def test_waves_are_one_encounter_after_the_other(
 ) -> None:
     parameters = {"exchange": rule, "traitors": 9, "conduct": conduct, "network": network, "max_steps": 6}
     together = run(**parameters, record=["steps", "trajectories"])
-    monkeypatch.setattr(module, "waves", singly)
+    monkeypatch.setattr("accord.models.exchange.encounters.waves", singly)
     alone = run(**parameters, record=["steps", "trajectories"])
     assert (together.units == alone.units).all()
     assert together.deals == alone.deals
