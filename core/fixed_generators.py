@@ -115,7 +115,9 @@ class FixedGenerators:
                 continue
             # No hook sees `RandomState.seed`, so only an unchanged state shows that it still has its old seed.
             is_legacy = isinstance(generator, np.random.MT19937)
-            if not is_legacy or _identify_state(generator) == watched.start:
+            if _may_be_unseeded(generator):  # runs share its numbers only if each has a copy
+                watched.seed = watched.start
+            elif not is_legacy or _identify_state(generator) == watched.start:
                 watched.seed = _SEED_FROM_BEFORE
             self._watched[generator] = watched
         for place, generator in held:
@@ -157,10 +159,21 @@ class FixedGenerators:
         return not self._in_steps or is_user_code(str(caller.f_globals.get("__name__")))
 
     def _has_seed_of_run(self, generator: Any) -> bool:
-        entropy = getattr(getattr(generator, "seed_seq", None), "entropy", None)
-        if not isinstance(entropy, int):
+        entropy = _read_entropy(generator)
+        if entropy is None:
             return False
         return entropy == self._model_seed or (entropy >= 2**32 and entropy % 2**32 == self._seed)
+
+
+def _may_be_unseeded(generator: Any) -> bool:
+    """Return whether a generator of NumPy has a seed as large as those of the operating system, which have 128 bits."""
+    entropy = _read_entropy(generator)
+    return entropy is not None and entropy >= 2**64
+
+
+def _read_entropy(generator: Any) -> int | None:
+    entropy = getattr(getattr(generator, "seed_seq", None), "entropy", None)
+    return entropy if isinstance(entropy, int) else None
 
 
 def _identify_state(generator: Any) -> object:

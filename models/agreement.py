@@ -535,7 +535,7 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
         """Return the record of the run."""
         verdict = self.verdict
         outcome = self.outcome()
-        step_columns = self.step_columns() if Detail.STEPS in self.record else {}
+        step_columns = self._build_recorded_steps() if Detail.STEPS in self.record else {}
         party_columns = self.party_columns() if self.record & {Detail.PARTIES, Detail.TRAJECTORIES} else {}
         labels = self.verdict.labels if self.has_names else None
         record = self.compose_record(
@@ -554,6 +554,10 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
 
         frames = {frame: self.frame_columns(frame) for frame in self.frame_outcomes if frame in self.record}
         return replace(record, frames=frames) if frames else record
+
+    def _build_recorded_steps(self) -> dict[str, NDArray[Any]]:
+        """Return the columns of the frame `steps`."""
+        return self.step_columns()
 
     @classmethod
     def compose_record(

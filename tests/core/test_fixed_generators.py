@@ -15,10 +15,11 @@ from pydantic import PrivateAttr
 
 KINDS = {"plain": Random, "default": default_rng, "legacy": RandomState}
 PLAIN, DEFAULT, LEGACY = Random(1), default_rng(2), RandomState(3)  # noqa: S311
+UNSEEDED = default_rng()
 
 
 def get_global(kind):
-    return {"plain": PLAIN, "default": DEFAULT, "legacy": LEGACY}[kind]
+    return {"plain": PLAIN, "default": DEFAULT, "legacy": LEGACY, "unseeded": UNSEEDED}[kind]
 
 
 def create(kind, seed):
@@ -117,6 +118,10 @@ def test_seeds_that_follow_from_the_run_give_no_warning():
     origins = ["same", "derived", "none"]
     assert not sweep_economy(kind=[*KINDS, "philox"], place=["model", "agents", "step"], origin=origins)
     assert not sweep_economy(kind=["plain", "legacy"], place="reseeded-global", origin=origins)
+
+
+def test_runs_that_continue_an_unseeded_global_generator_are_independent():
+    assert not sweep_economy(kind="unseeded", place="global")
 
 
 def test_a_landscape_gives_no_warning():

@@ -140,7 +140,7 @@ def test_a_value_without_a_checksum_is_named_as_unchecked(script: Script, caplog
     ("name", "cells", "workers"),
     [
         ("Mover.seen", ("", "self.opinion = len(self.seen); self.seen.add(self.opinion)", "seen = set()"), 1),
-        ("rng", ("rng = np.random.default_rng(1)", "self.opinion = rng.random()"), 1),
+        ("rng", ("rng = np.random.default_rng()", "self.opinion = rng.random()"), 1),
         pytest.param(
             "Mover.seen",
             ("", "self.opinion = self.seen[len(self.seen)] = len(self.seen)", "seen = {}"),
@@ -156,6 +156,15 @@ def test_a_state_that_carries_over_warns(script: Script, name: str, cells: Any, 
     with pytest.warns(SettingWarning) as warned:
         swept(module, workers=workers, replicates=4)
     assert f"the runs change {name}" in str(warned[-1].message)
+
+
+def test_a_global_generator_with_a_fixed_seed_also_warns_of_this_seed(script: Script) -> None:
+    with pytest.warns(SettingWarning) as warned:
+        swept(script("rng = np.random.default_rng(1)", "self.opinion = rng.random()"))
+    assert sorted(str(warning.message).split(";")[0].split(",")[0] for warning in warned) == [
+        "2 of 2 replicates of a setting share a seed in a generator from rng",
+        "the runs change rng",
+    ]
 
 
 @pytest.mark.filterwarnings("ignore:the runs change env.time")
