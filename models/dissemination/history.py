@@ -92,9 +92,10 @@ class History:
         return replace(self, ledgers=ledgers, audit=audit, tallies=self.tallies[:start])
 
     def copy_as_ended(self) -> History:
-        """Return the history that the results would describe if the final wait began with the latest round."""
-        messages = self.calm_messages[self.clock]
-        return replace(self, ending=Ending.OUT_OF_PATIENCE, waits_since=self.clock, messages=messages)
+        """Return the history that the results would describe if the final wait began as late as it can so far."""
+        start = max(self.calm_ledgers)
+        messages = self.calm_messages[start]
+        return replace(self, ending=Ending.OUT_OF_PATIENCE, waits_since=start, messages=messages)
 
     def add_round(self, task: Task, ledgers: NDArray[np.float64], tally: Tally | None = None) -> None:
         """Store and audit the ledgers at the end of a round, whose tally may already be known."""

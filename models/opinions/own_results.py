@@ -3,6 +3,9 @@
 accord keeps the state that its own results need. It cannot know which state the user's `outcome` reads, so it calls
 this method after each step at which a wait begins, while the model looks as if the run had ended. If this wait does end
 the run, the stored values replace the method. The same goes for the other methods that return results.
+
+A user's step can also fill in a value once the run is over. accord therefore calls `outcome` again just before the wait
+can end. A value that has stayed the same until then is no product of the wait, so its final state counts.
 """
 
 from abc import abstractmethod
@@ -25,7 +28,7 @@ __all__ = ["OwnResultsModel"]
 
 _RESULT_METHODS = "judge", "outcome", "step_columns", "party_columns", "frame_columns"
 
-type _Results = dict[tuple[str, ...], Any]
+type _Results = Mapping[tuple[str, ...], Any]
 """The result of each call that succeeded, by the name of the method and its arguments."""
 
 
@@ -51,6 +54,7 @@ class OwnResultsModel[ScenarioT: Scenario = Scenario](AgreementModel[ScenarioT],
     """A model whose final wait counts in no result of a user's subclass."""
 
     _own_results: Mapping[int, _Results] = frozendict()  # by the step after which a wait may have begun
+    _late_results: _Results = frozendict()  # just before the present wait can end
 
     @abstractmethod
     def _list_wait_starts(self) -> Collection[int]:
@@ -58,7 +62,7 @@ class OwnResultsModel[ScenarioT: Scenario = Scenario](AgreementModel[ScenarioT],
 
     @abstractmethod
     def _pretend_end_at_rest(self) -> AbstractContextManager[None]:
-        """Let the model look, within a block, as if a wait that began with this step had ended the run."""
+        """Let the model look, within a block, as if its latest wait had ended the run."""
 
     def _note_end_of_step(self) -> None:
         if self.running:
@@ -66,10 +70,18 @@ class OwnResultsModel[ScenarioT: Scenario = Scenario](AgreementModel[ScenarioT],
             kept = {start: results for start, results in self._own_results.items() if start in starts}
             if self.clock in starts:
                 kept[self.clock] = self._compute_own_results()
+                self._late_results = {}
+            elif self._is_wait_nearly_over(starts):
+                self._late_results = self._compute_own_results()
             self._own_results = kept
         elif self.counted_steps < self.clock and self.counted_steps in self._own_results:
             for name in self._list_own_result_methods():
                 vars(self)[name] = partial(_read_own_result, self, name)
+
+    def _is_wait_nearly_over(self, starts: Collection[int]) -> bool:
+        """Return whether the next step is the first that can end a wait."""
+        scenario: Any = self.scenario
+        return any(self.clock + 1 in (start + scenario.patience - 1, scenario.max_steps) for start in starts)
 
     def _list_own_result_methods(self) -> list[str]:
         return [name for name in _RESULT_METHODS if has_own_method(type(self), name)]
@@ -83,7 +95,7 @@ class OwnResultsModel[ScenarioT: Scenario = Scenario](AgreementModel[ScenarioT],
         if "frame_columns" in names:
             calls += [("frame_columns", frame) for frame in self.frame_outcomes]
 
-        results: _Results = {}
+        results: dict[tuple[str, ...], Any] = {}
         numbers = GlobalNumbers.create_independent_of_model(self._model_seed, Purpose.JUDGEMENT)
         with self._pretend_end_at_rest(), numbers:
             for name, *arguments in calls:
@@ -102,10 +114,21 @@ def _read_own_result(model: OwnResultsModel[Any], name: str, /, *arguments: str)
     """Return what a method of the user returned at the start of the final wait."""
     results = model._own_results[model.counted_steps]
     if (name, *arguments) in results:
-        return deepcopy(results[name, *arguments], {id(model): model})
+        result = deepcopy(results[name, *arguments], {id(model): model})
+        return _add_final_values(model, result) if name == "outcome" else result
 
     getattr(type(model), name)(model, *arguments)  # an error that has nothing to do with the wait shows here
     raise InputError(
         f"{type(model).__name__}.{name}() failed after step {model.counted_steps}, at which the final wait began",
         "let it work after every step, and return values that can be copied",
     )
+
+
+def _add_final_values(model: OwnResultsModel[Any], outcome: dict[str, Any]) -> dict[str, Any]:
+    """Return the outcome at the start of the wait, with the final state of the values that the wait left unchanged."""
+    late = model._late_results.get(("outcome",))
+    if late is None:
+        return outcome
+    changed = {name for name in late if repr(late[name]) != repr(outcome.get(name))}
+    final = type(model).outcome(model)
+    return outcome | {name: value for name, value in final.items() if name not in changed}

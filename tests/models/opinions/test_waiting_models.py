@@ -150,6 +150,26 @@ def test_own_results_are_those_of_the_last_wait():
     assert (model.count, model.outcome()["count"]) == (150, 51)
 
 
+class Concluding(Counting):
+    """Fills in a value when its run is over."""
+
+    conclusion = 0.0
+
+    def step(self):
+        super().step()
+        if not self.running:
+            self.conclusion = 7.5
+
+    def outcome(self):
+        return super().outcome() | {"conclusion": self.conclusion}
+
+
+@pytest.mark.parametrize("limit", [{}, {"max_steps": 40}])
+def test_a_value_that_only_the_last_step_sets_counts(limit):
+    outcome = derive(Concluding, Averaging)(**TRIO, **limit).run().outcome()
+    assert (outcome["conclusion"], outcome["count"], outcome["clock"]) == (7.5, 2, 2)
+
+
 def test_a_pickle_keeps_the_own_results():
     model = Counted(**TRIO)
     model.run_for(10)
@@ -175,10 +195,11 @@ class Late(accord.Traitor):
 def test_own_results_of_price_ledger_omit_the_wait_for_a_traitor():
     settings = {"network": "complete(n=9)", "mechanism": "trimmed-averaging", "traitors": 1, "conduct": Late}
     plain = PriceLedger(**settings, rng=1).run()
-    model = derive(Counting, PriceLedger)(**settings, rng=1).run()
+    model = derive(Concluding, PriceLedger)(**settings, rng=1).run()
     steps = plain.counted_steps
     assert model.count == plain.clock > steps
-    assert model.outcome() == plain.outcome() | {"count": steps, "clock": steps, "ended": "held"}
+    own = {"count": steps, "clock": steps, "ended": "held", "conclusion": 7.5}
+    assert model.outcome() == plain.outcome() | own
 
 
 class Tallied(Counted):
