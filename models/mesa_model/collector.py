@@ -4,7 +4,7 @@ Such a *source* of data is an attribute of the model, or lies in one: in a dict,
 The *main* source is the attribute `datacollector`, or else the only attribute that is a DataCollector.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from functools import lru_cache
 from types import FunctionType, MethodType, ModuleType
 from typing import Any, NamedTuple
@@ -18,7 +18,6 @@ from .dict_columns import spell_key
 __all__ = ["Source", "find_agent_collector", "find_sources"]
 
 _USUAL_NAME = "datacollector"
-_SOURCE_TYPES = (mesa.DataCollector, BaseDataRecorder)
 _CONTAINER_TYPES = (dict, list, tuple)
 # Another model has its own time, so its data do not belong to the steps of this one.
 _FOREIGN_TYPES = (mesa.Model, mesa.Agent, type, ModuleType, FunctionType, MethodType, np.ndarray)
@@ -36,7 +35,7 @@ class Source(NamedTuple):
     @property
     def is_recorder(self) -> bool:
         """Whether it is a DataRecorder."""
-        return isinstance(self.store, BaseDataRecorder)
+        return not hasattr(self.store, "model_vars")
 
 
 def find_sources(model: mesa.Model) -> list[Source]:
@@ -44,9 +43,10 @@ def find_sources(model: mesa.Model) -> list[Source]:
     direct: list[Source] = []
     nested: list[Source] = []
     for attribute, value in vars(model).items():
-        if isinstance(value, _SOURCE_TYPES):
+        kind = type(value)
+        if _is_source(kind):
             direct.append(Source(value, attribute, attribute))
-        elif _can_hold_sources(type(value)):
+        elif _can_hold_sources(kind):
             nested += _find_nested_sources(attribute, value)
 
     main = _choose_main_source(model, direct)
@@ -73,6 +73,11 @@ def _choose_main_source(model: mesa.Model, direct: list[Source]) -> list[Source]
 
 
 @lru_cache(maxsize=1000)
+def _is_source(kind: type) -> bool:
+    return issubclass(kind, (mesa.DataCollector, BaseDataRecorder))
+
+
+@lru_cache(maxsize=1000)
 def _can_hold_sources(kind: type) -> bool:
     """Return whether the instances of a class are containers or helper objects."""
     if issubclass(kind, _CONTAINER_TYPES):
@@ -85,14 +90,9 @@ def _find_nested_sources(attribute: str, holder: Any) -> Iterator[Source]:
     is_container = isinstance(holder, _CONTAINER_TYPES)
     members = holder if is_container else vars(holder)
     values = members.values() if isinstance(members, dict) else members
-    if not _has_source(values):
+    if not any(map(_is_source, {*map(type, values)})):  # a list of all agents is long, but has few types
         return
     for key, value in members.items() if isinstance(members, dict) else enumerate(members):
-        if isinstance(value, _SOURCE_TYPES):
+        if _is_source(type(value)):
             path = f"{attribute}[{key!r}]" if is_container else f"{attribute}.{key}"
             yield Source(value, f"{attribute}_{spell_key(key) or type(key).__name__}", path)
-
-
-def _has_source(values: Iterable[Any]) -> bool:
-    # a list of all agents is long, but has few types
-    return any(issubclass(kind, _SOURCE_TYPES) for kind in {*map(type, values)})
