@@ -205,7 +205,8 @@ def _note_collection(notes: SourceNotes, model: mesa.Model, record: Collection[s
         notes.has_events = not is_in_step(model) and not has_replaced_step(model)
 
     keeps_all = Detail.TRAJECTORIES in record
-    if keeps_all or Detail.PARTIES in record:
+    has_agents = notes.store.agent_reporters or notes.store.agenttype_reporters
+    if has_agents and (keeps_all or Detail.PARTIES in record):
         notes.copy_agent_tuples(time, keeps_all=keeps_all)
         if hasattr(model, "_note_present_traitors"):  # it is a society
             model._note_present_traitors()

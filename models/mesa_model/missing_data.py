@@ -8,6 +8,7 @@ from typing import Any
 
 import mesa
 
+from ...core.code_owners import is_user_code
 from ...core.lazy_globals import resolve_global
 from ...core.signatures import read_members
 from .constructor import nodes
@@ -24,7 +25,7 @@ NO_TABLES = (
 @cache
 def missing_data(kind: type[mesa.Model]) -> str:
     """Return a sentence about data that the results will not contain; empty if the code of the model shows none."""
-    # Examine the methods of the model's classes below `mesa.Model`, and all global functions that they name.
+    # Examine the methods of the model's classes below `mesa.Model`, and all functions and helpers that they name.
     model_classes = takewhile(lambda base: base is not mesa.Model, kind.__mro__)
     unexamined: list[Any] = [
         member for model_class in model_classes for member in read_members(model_class).values()
@@ -48,9 +49,10 @@ def missing_data(kind: type[mesa.Model]) -> str:
     return "" if has_data else _NO_DATA.format(kind.__name__)
 
 
-def _is_helper_class(value: object) -> bool:
-    """Return whether a value is a class whose instances can keep a collector for the model."""
-    return isinstance(value, type) and not issubclass(value, mesa.Model | mesa.Agent)
+def _is_helper_class(value: Any) -> bool:
+    """Return whether a value is a class of the user whose instances can keep a collector for the model."""
+    is_class = issubclass(type(value), type)  # `isinstance` would load a lazy object
+    return is_class and not issubclass(value, mesa.Model | mesa.Agent) and is_user_code(value.__module__)
 
 
 def _makes_tables(function: Any) -> bool:

@@ -302,7 +302,10 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
 
     def recorded(self) -> Record:
         """Return the record of the run, with the number of observers and the honest mean of each agent reporter."""
-        record = super().recorded()
+        with self._collected.keep_readings():
+            return self._add_hidden_columns(super().recorded())
+
+    def _add_hidden_columns(self, record: Record) -> Record:
         gains = self.gains()
         is_honest_control = len(self.traitors) > 0 and not len(self.liars)
         if is_honest_control and gains.any():  # its partner can have other traitors

@@ -68,7 +68,7 @@ def disagreement(playback: Playback) -> Chart:
         has_integers = column.dtype.lower().startswith("int")
         y_axis = span(measured.tolist(), whole=has_integers)
 
-    steps = model.list_report_steps() if has_mesa_model(model) else None
+    steps = model.list_report_steps("disagreement") if has_mesa_model(model) else None
     series = [curve("Measured", measured.tolist(), BLUE, steps=steps)]
     if theory is not None:
         name = f"{'Bound' if theory.is_bound else 'Rate'} {theory.initial:.3g} · {theory.rate:.4g}^k"

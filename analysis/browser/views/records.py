@@ -40,13 +40,13 @@ def records(playback: Playback) -> Chart:
     """Quantities that the model records in each step, except the disagreement. Click a point to go to its step."""
     model = playback.model
     recorded = model.step_columns()
-    steps = model.list_report_steps() if has_mesa_model(model) else None
     panels = []
     for columns in _group_columns(model).values():
         curves = []
         all_values: list[float] = []
         for column, colour in zip(columns, cycle(_COLOURS)):
             values = recorded[column].astype(float).tolist()
+            steps = model.list_report_steps(column) if has_mesa_model(model) else None
             curves.append(curve(_name_curve(model, column), values, colour, steps=steps, most=_MAX_POINTS))
             all_values += values
         are_integers = all(np.issubdtype(recorded[column].dtype, np.integer) for column in columns)

@@ -87,3 +87,23 @@ def test_a_run_without_any_event_has_only_its_start():
         result = accord.sweep(Quiet, max_steps=5)
     assert result.counts == {"ok": 1}
     assert result.steps["step"].tolist() == [0]
+
+
+class Fair(accord.Society):
+    def __init__(self, *arguments, **settings):
+        super().__init__(*arguments, **settings)
+        self.datacollector = mesa.DataCollector(agent_reporters={"seen": lambda agent: agent.model.time})
+        self.schedule_event(self.count, at=0.5)
+
+    def count(self):
+        self.datacollector.collect(self)
+
+    def step(self):
+        self.at[0].gain += 2
+
+
+@pytest.mark.filterwarnings("ignore:Fair stopped collecting data")
+def test_the_final_gains_of_a_society_have_their_own_row():
+    parties = accord.sweep(Fair, network="ring(n=3)", max_steps=3, record=("steps", "parties")).parties
+    first = parties.query("party == 0")
+    assert first[["step", "seen", "gain"]].fillna(-1).to_numpy().tolist() == [[1, 0.5, -1], [2, -1, 6]]

@@ -61,6 +61,11 @@ def test_curves_join_the_collections_of_their_own_source():
     }
 
 
+def test_the_browser_gets_the_steps_of_each_reporter():
+    model = MesaModel.of(Farm)(max_steps=3, rng=1).run()
+    assert (model.list_report_steps("days"), model.list_report_steps("debt")) == ([1, 2, 3], [2])
+
+
 def test_a_caution_names_its_collector():
     with pytest.warns(SettingWarning, match=r"Farm never collected .* add self\.accounts\.collect\(self\)"):
         accord.sweep(Farm, audit=9, max_steps=2)
