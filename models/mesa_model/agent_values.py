@@ -97,8 +97,9 @@ def gather_agent_values(
     groups_by_step: dict[int, list[tuple[Sequence[str], _Rows]]] = {}
     for group, time_of_step in selections:
         for step, time in time_of_step.items():
-            if time in group.rows_by_time:
-                groups_by_step.setdefault(step, []).append((group.reporters, group.rows_by_time[time]))
+            rows = group.rows_by_time.get(time)
+            if rows is not None:
+                groups_by_step.setdefault(step, []).append((group.reporters, rows))
 
     names = [name for group, _ in selections for name in group.reporters] if only is None else [only]
     gathered = AgentValues(values={name: [] for name in names})

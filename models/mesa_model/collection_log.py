@@ -113,9 +113,9 @@ class SourceNotes:
             return
         rows = [data] if isinstance(data, dict) else data
         self.copies.get(time, {}).pop(name, None)  # the later snapshot of a time counts
-        if not isinstance(rows, list) or not all(isinstance(row, dict) for row in rows):
+        if not isinstance(rows, list) or not {*map(type, rows)} <= {dict}:
             return
-        if not {type(value) for row in rows for value in row.values()} <= SCALARS:
+        if not {*map(type, chain.from_iterable(map(dict.values, rows)))} <= SCALARS:
             copies = [{key: _copy_value(value) for key, value in row.items()} for row in rows]
             self.copies.setdefault(time, {})[name] = copies
 

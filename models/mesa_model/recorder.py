@@ -60,10 +60,7 @@ def _read_present_data(dataset: Any) -> Any:
 def _read_rows(recorder: Any, name: str, present: Any, notes: SourceNotes) -> dict[float, _Rows]:
     """Return the rows of a dataset at each time. A dataset of the model has one row for each of its snapshots."""
     now = recorder.model.time
-    frame = recorder.get_table_dataframe(name)
-    stored: dict[float, list[Mapping[str, Any]]] = {}
-    for row in frame.to_dict("records"):
-        stored.setdefault(float(row.pop("time")), []).append(row)
+    stored = _read_stored_rows(recorder, name)
     # the file of a recorder can also have the later times of another run
     rows_by_time: dict[float, _Rows] = {
         time: notes.copies.get(time, {}).get(name, stored[time]) for time in sorted(stored) if time <= now
@@ -78,7 +75,7 @@ def _read_rows(recorder: Any, name: str, present: Any, notes: SourceNotes) -> di
         rows_by_time[now] = present
     elif isinstance(present, np.ndarray) and stored:
         agent_ids = recorder.registry.datasets[name].agent_ids.tolist()
-        fields = frame.columns.drop("time")
+        fields = [*next(iter(stored.values()))[0]]
         rows_by_time[now] = [
             dict(zip(fields, (agent_id, *values), strict=True))
             for agent_id, values in zip(agent_ids, present.tolist(), strict=True)
@@ -86,15 +83,40 @@ def _read_rows(recorder: Any, name: str, present: Any, notes: SourceNotes) -> di
     return rows_by_time
 
 
+def _read_stored_rows(recorder: Any, name: str) -> Mapping[float, _Rows]:
+    if isinstance(recorder, data_collection.DataRecorder):  # its DataFrame would take longer than most runs
+        snapshots = dict(recorder.storage[name].blocks)
+        if all(isinstance(data, dict | list) for data in snapshots.values()):
+            return {time: [data] if isinstance(data, dict) else data for time, data in snapshots.items()}
+
+    rows_by_time: dict[float, list[Mapping[str, Any]]] = {}
+    for row in recorder.get_table_dataframe(name).to_dict("records"):
+        rows_by_time.setdefault(float(row.pop("time")), []).append(row)
+    return rows_by_time
+
+
 def _build_agent_group(
     rows_by_time: Mapping[float, _Rows], fields: Sequence[str], id_field: str
 ) -> AgentGroup:
     reporters = [field for field in fields if field != id_field]
-    tuples_by_time = {
-        time: [(time, row[id_field], *map(row.get, reporters)) for row in rows]
-        for time, rows in rows_by_time.items()
-    }
-    return AgentGroup(reporters, tuples_by_time)
+    return AgentGroup(reporters, _AgentRows(rows_by_time, [id_field, *reporters]))
+
+
+class _AgentRows(Mapping[float, Sequence[Sequence[Any]]]):
+    """The rows of a dataset in the form of a DataCollector. They are converted on demand, as few are usually read."""
+
+    def __init__(self, rows_by_time: Mapping[float, _Rows], fields: Sequence[str]) -> None:
+        self._rows_by_time = rows_by_time
+        self._fields = fields
+
+    def __getitem__(self, time: float) -> list[tuple[Any, ...]]:
+        return [(time, *map(row.get, self._fields)) for row in self._rows_by_time[time]]
+
+    def __iter__(self) -> Iterator[float]:
+        return iter(self._rows_by_time)
+
+    def __len__(self) -> int:
+        return len(self._rows_by_time)
 
 
 def _build_table(fields: Sequence[str], rows: _Rows) -> dict[str, list[Any]]:
