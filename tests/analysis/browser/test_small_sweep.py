@@ -157,7 +157,7 @@ def test_the_map_of_a_mesa_model_shows_its_reporters() -> None:
     sweep = SmallSweep(Playback(kind, Address("wealth", {"max_steps": "3"})), {"n": "5,9"}, 1)
     assert sweep.results == ["steps"]
     list(sweep.compute())
-    assert sweep.results == ["Gini", "Wealth", "steps"]
+    assert sweep.results == ["Gini", "Wealth", "wealth", "steps"]
     assert sweep.title("Gini") == "Gini"
     ginis = accord.sweep(BoltzmannWealth, {"n": [5, 9], "max_steps": 3}, seed=0).runs["Gini"]
     assert [each["value"][1] for each in sweep.option("Gini")["series"][0]["data"]] == pytest.approx(

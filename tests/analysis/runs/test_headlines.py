@@ -26,7 +26,11 @@ class Mine(Market):
 
 def test_a_model_of_the_user_has_its_own_or_its_numbers() -> None:
     assert find_headlines(accord.sweep(Mine, {"periods": 1})).names == ("revenue", "trades")
-    assert find_headlines(accord.sweep(BoltzmannWealth, {"n": 5, "max_steps": 2})).names == ("Gini", "Wealth")
+    assert find_headlines(accord.sweep(BoltzmannWealth, {"n": 5, "max_steps": 2})).names == (
+        "Gini",
+        "Wealth",
+        "wealth",
+    )
 
 
 def test_a_result_without_values_is_left_out() -> None:
