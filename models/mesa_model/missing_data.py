@@ -8,7 +8,7 @@ from typing import Any
 
 import mesa
 
-from ...core.code_owners import is_user_code
+from ...core.code_owners import is_own_definition, is_user_code
 from ...core.lazy_globals import resolve_global
 from ...core.signatures import read_members
 from .constructor import nodes
@@ -34,7 +34,7 @@ def missing_data(kind: type[mesa.Model]) -> str:
     has_data = bool(getattr(kind, "reporters_from_outside", None))
     while unexamined:
         function = inspect.unwrap(unexamined.pop())
-        if not inspect.isfunction(function) or function in seen:
+        if not inspect.isfunction(function) or function in seen or not is_own_definition(function):
             continue
         seen.add(function)
 

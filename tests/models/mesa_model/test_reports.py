@@ -137,3 +137,11 @@ def test_a_value_holds_while_only_another_source_collects():
     result = accord.sweep(observed(Orders, reporters={"half": lambda model: model.time / 2}), max_steps=4)
     values = statistic_values(result, ["orders@2", "orders@4", "half@3"])
     assert values.iloc[0].tolist() == [1, 2, 1.5]
+
+
+def test_the_code_of_accord_causes_no_note_on_tables():
+    class Rumour(accord.Society):
+        def step(self):
+            self.spread(50, witnesses=self.at[:1])
+
+    assert MesaModel.of(Rumour).note_on(["steps"]) == ""
