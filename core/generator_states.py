@@ -32,6 +32,7 @@ STATE_COLUMNS = {**GLOBAL_COLUMNS, "others": MARKS_COLUMN}
 
 _BLOCK_WORDS = 624  # of 32 bits
 _BLOCKS_OF_STAGES = 2, 18, 180  # most constructors draw few numbers
+_LEGACY_GENERATOR = np.random.RandomState(0)  # to seed it again takes a tenth of the time of a new one
 
 
 def hash_present_states(seeds: Sequence[int]) -> dict[str, str]:
@@ -73,9 +74,8 @@ def hash_reseeded_states(states: tuple[Any, Any], seeds: Sequence[int]) -> dict[
         if not reaches_block([*map(Random, seeds)], plain_block):
             blocks["random"] = plain_block
 
-    if (
-        numpy_state is not None and int(numpy_state[1][0]) not in seeds
-    ):  # an unused state begins with its seed
+    # an unused state begins with its seed
+    if numpy_state is not None and int(numpy_state[1][0]) not in seeds:
         numpy_block = numpy_state[1]
         generators = [_imitate_numpy(seed) for seed in seeds if seed < 2**32]
         if not reaches_block(generators, tuple(numpy_block.tolist())):
@@ -99,7 +99,8 @@ def reaches_block(generators: Sequence[Random], block: tuple[int, ...]) -> bool:
 
 def _imitate_numpy(seed: int) -> Random:
     """Return a generator in the state that follows `numpy.random.seed(seed)`."""
-    state: Any = np.random.RandomState(seed).get_state()
+    _LEGACY_GENERATOR.seed(seed)
+    state: Any = _LEGACY_GENERATOR.get_state()
     return _start_after_block(state[1].tolist())
 
 
