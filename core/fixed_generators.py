@@ -149,9 +149,8 @@ class FixedGenerators:
         return marks
 
     def _can_matter(self, caller: FrameType, generator: Any) -> bool:
-        if (
-            isinstance(generator, Random) and type(generator) is not Random
-        ):  # the run may be unable to copy it
+        is_subclass = isinstance(generator, Random) and type(generator) is not Random
+        if is_subclass:  # the run may be unable to copy it
             return False
         if find_package(caller) in _IGNORED_PACKAGES:
             return False

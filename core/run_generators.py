@@ -17,9 +17,8 @@ from .generator_hooks import find_package
 __all__ = ["RunGenerators"]
 
 _ACCORD = __name__.partition(".")[0]
-_COPYING_MODULE = (
-    "numpy.random._pickle"  # a copy begins without a seed, and then gets the state of the original
-)
+# A copy begins without a seed, and then gets the state of the original.
+_COPYING_MODULE = "numpy.random._pickle"
 
 
 class RunGenerators:

@@ -18,6 +18,7 @@ from .dict_columns import spell_key
 __all__ = ["Source", "find_agent_collector", "find_sources"]
 
 _USUAL_NAME = "datacollector"
+_SOURCE_TYPES = (mesa.DataCollector, BaseDataRecorder)
 _CONTAINER_TYPES = (dict, list, tuple)
 # Another model has its own time, so its data do not belong to the steps of this one.
 _FOREIGN_TYPES = (mesa.Model, mesa.Agent, type, ModuleType, FunctionType, MethodType, np.ndarray)
@@ -43,7 +44,7 @@ def find_sources(model: mesa.Model) -> list[Source]:
     direct: list[Source] = []
     nested: list[Source] = []
     for attribute, value in vars(model).items():
-        kind = type(value)
+        kind: type = type(value)
         if _is_source(kind):
             direct.append(Source(value, attribute, attribute))
         elif _can_hold_sources(kind):
@@ -74,7 +75,7 @@ def _choose_main_source(model: mesa.Model, direct: list[Source]) -> list[Source]
 
 @lru_cache(maxsize=1000)
 def _is_source(kind: type) -> bool:
-    return issubclass(kind, (mesa.DataCollector, BaseDataRecorder))
+    return issubclass(kind, _SOURCE_TYPES)
 
 
 @lru_cache(maxsize=1000)
@@ -93,6 +94,6 @@ def _find_nested_sources(attribute: str, holder: Any) -> Iterator[Source]:
     if not any(map(_is_source, {*map(type, values)})):  # a list of all agents is long, but has few types
         return
     for key, value in members.items() if isinstance(members, dict) else enumerate(members):
-        if _is_source(type(value)):
+        if isinstance(value, _SOURCE_TYPES):
             path = f"{attribute}[{key!r}]" if is_container else f"{attribute}.{key}"
             yield Source(value, f"{attribute}_{spell_key(key) or type(key).__name__}", path)
