@@ -4,15 +4,17 @@ accord keeps the state that its own results need. It cannot know which state the
 this method after each step at which a wait begins, while the model looks as if the run had ended. If this wait does end
 the run, the stored values replace the method. The same goes for the other methods that return results.
 
-A user's step can also fill in a value once the run is over. accord therefore calls `outcome` again just before the wait
-can end. A value that has stayed the same until then is no product of the wait, so its final state counts.
+A class that asks whether it is `running` can fill in a value once the run is over. accord then calls `outcome` again
+just before the wait can end. A value that is still the same is no product of the wait, so its final state counts.
 """
 
 from abc import abstractmethod
-from collections.abc import Callable, Collection, Mapping
-from contextlib import AbstractContextManager
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import AbstractContextManager, contextmanager
 from copy import deepcopy
 from functools import partial
+from inspect import isfunction, unwrap
+from itertools import takewhile
 from typing import Any
 
 from ...core.debugging import interrupt_on_quit
@@ -71,7 +73,7 @@ class OwnResultsModel[ScenarioT: Scenario = Scenario](AgreementModel[ScenarioT],
             if self.clock in starts:
                 kept[self.clock] = self._compute_own_results()
                 self._late_results = {}
-            elif self._is_wait_nearly_over(starts):
+            elif self._is_wait_nearly_over(starts) and _asks_for_end(type(self)):
                 self._late_results = self._compute_own_results()
             self._own_results = kept
         elif self.counted_steps < self.clock and self.counted_steps in self._own_results:
@@ -86,6 +88,15 @@ class OwnResultsModel[ScenarioT: Scenario = Scenario](AgreementModel[ScenarioT],
     def _list_own_result_methods(self) -> list[str]:
         return [name for name in _RESULT_METHODS if has_own_method(type(self), name)]
 
+    @contextmanager
+    def _restore_generators(self) -> Iterator[None]:
+        """Keep the draws in a block from changing the numbers of later steps."""
+        plain_state = self.random.getstate()
+        numpy_state = self.rng.bit_generator.state
+        yield
+        self.random.setstate(plain_state)
+        self.rng.bit_generator.state = numpy_state
+
     def _compute_own_results(self) -> _Results:
         """Call the user's methods that return results, as `recorded` would at the end of the run."""
         names = self._list_own_result_methods()
@@ -97,7 +108,7 @@ class OwnResultsModel[ScenarioT: Scenario = Scenario](AgreementModel[ScenarioT],
 
         results: dict[tuple[str, ...], Any] = {}
         numbers = GlobalNumbers.create_independent_of_model(self._model_seed, Purpose.JUDGEMENT)
-        with self._pretend_end_at_rest(), numbers:
+        with self._pretend_end_at_rest(), numbers, self._restore_generators():
             for name, *arguments in calls:
                 try:
                     with interrupt_on_quit():
@@ -108,6 +119,13 @@ class OwnResultsModel[ScenarioT: Scenario = Scenario](AgreementModel[ScenarioT],
                     continue
         self._verdict = None
         return results
+
+
+def _asks_for_end(kind: type) -> bool:
+    """Return whether a method of the user's classes names the attribute `running`."""
+    own_classes = takewhile(lambda base: not is_of_accord(base), kind.__mro__)
+    members = (member for base in own_classes for member in vars(base).values())
+    return any("running" in unwrap(member).__code__.co_names for member in members if isfunction(member))
 
 
 def _read_own_result(model: OwnResultsModel[Any], name: str, /, *arguments: str) -> Any:

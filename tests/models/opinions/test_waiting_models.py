@@ -170,6 +170,24 @@ def test_a_value_that_only_the_last_step_sets_counts(limit):
     assert (outcome["conclusion"], outcome["count"], outcome["clock"]) == (7.5, 2, 2)
 
 
+def test_a_chance_event_in_the_last_step_of_the_wait_does_not_count():
+    def outcome(self):
+        return Averaging.outcome(self) | {"late": self.count > 100}
+
+    model = derive(Counting, Averaging, outcome=outcome)(**TRIO).run()
+    assert (model.count, model.outcome()["late"]) == (101, False)
+
+
+def test_the_draws_of_an_outcome_leave_the_steps_alone():
+    def outcome(self):
+        return Averaging.outcome(self) | {"drawn": self.random.random() + self.rng.random()}
+
+    drawing, plain = (
+        derive(Counting, Averaging, **own)(**TRIO, rng=1).run() for own in ({"outcome": outcome}, {})
+    )
+    assert (drawing.random.random(), drawing.rng.random()) == (plain.random.random(), plain.rng.random())
+
+
 def test_a_pickle_keeps_the_own_results():
     model = Counted(**TRIO)
     model.run_for(10)
