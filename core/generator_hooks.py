@@ -9,8 +9,9 @@ import os
 import random
 import sys
 import threading
-from functools import cache, wraps
-from types import FrameType
+from collections.abc import Callable
+from functools import cache, update_wrapper, wraps
+from types import FrameType, MethodType
 from typing import Any, Protocol
 
 import numpy as np
@@ -110,7 +111,26 @@ def _hook_into_random() -> None:
 
     for hook in (seed, setstate):
         setattr(random.Random, hook.__name__, hook)
-    random.seed = global_generator.seed  # the module has bound the original method
+    # the module has bound the original method
+    random.seed = MethodType(_EqualFunction(seed, set_seed), global_generator)
+
+
+class _EqualFunction:
+    """Calls a hook, and equals the function that it replaces. numba finds its own `random.seed` by this equality."""
+
+    def __init__(self, hook: Callable[..., None], original: Callable[..., None]) -> None:
+        self._hook = hook
+        self._original = original
+        update_wrapper(self, original)
+
+    def __call__(self, *values: Any, **named: Any) -> None:
+        self._hook(*values, **named)
+
+    def __eq__(self, other: object) -> bool:
+        return other is self or other is self._original
+
+    def __hash__(self) -> int:
+        return hash(self._original)
 
 
 def _hook_into_numpy() -> None:

@@ -1,7 +1,8 @@
 """Find generators in the variables of the user's code, because the hooks see only those that a run creates."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
+from itertools import islice
 from random import Random
 from types import FunctionType
 from typing import Any
@@ -13,9 +14,15 @@ from .calls import identify_call
 from .code_owners import extends_framework, is_own_definition
 from .fixed_generators import WatchedGenerator
 
-__all__ = ["find_generators_of_model", "find_generators_of_parts", "find_older_generators"]
+__all__ = [
+    "find_generators_of_model",
+    "find_generators_of_parts",
+    "find_older_generators",
+    "list_first_members",
+]
 
 _GENERATOR_TYPES = {Random, np.random.Generator, np.random.RandomState}
+_MAX_MEMBERS = 8  # a list can have thousands of agents
 
 type _Found = list[tuple[str, Any]]  # the name of each variable, and its `Random` or bit generator
 
@@ -37,7 +44,8 @@ def find_generators_of_model(model: Any) -> _Found:
     return [
         (name, value.bit_generator)
         for holder in (model, *agents)
-        for name, value in getattr(holder, "__dict__", {}).items()
+        for name, attribute in getattr(holder, "__dict__", {}).items()
+        for value in list_first_members(attribute)
         if type(value) is np.random.Generator and value is not model.rng
     ]
 
@@ -72,7 +80,22 @@ def _walk_namespaces(kind: type) -> Iterator[Mapping[str, Any]]:
 
 
 def _list_generators(variables: Mapping[str, Any]) -> _Found:
-    return [(name, _unwrap(value)) for name, value in [*variables.items()] if type(value) in _GENERATOR_TYPES]
+    return [
+        (name, _unwrap(value))
+        for name, variable in [*variables.items()]
+        for value in list_first_members(variable)
+        if type(value) in _GENERATOR_TYPES
+    ]
+
+
+def list_first_members(value: Any) -> Sequence[Any]:
+    """Return the first values in a list, a tuple, a dict or the defaults of a function; otherwise the value itself."""
+    kind = type(value)
+    if kind is FunctionType:
+        return value.__defaults__ or ()
+    if kind is dict:
+        return [*islice(value.values(), _MAX_MEMBERS)]
+    return [*value[:_MAX_MEMBERS]] if kind is list or kind is tuple else (value,)
 
 
 def _unwrap(generator: Any) -> Any:

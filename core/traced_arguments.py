@@ -164,9 +164,8 @@ def trace_arguments(recipe: Recipe, written: WrittenArguments | None) -> TracedA
         known, wrong = dict(search.arguments), search.wrong
 
         search.adopt_each({key: recipe.omissions[key] for key in unshown if key in recipe.omissions})
-        search.adopt(
-            {key: OMITTED for key in unshown if recipe.leaves_open(key)}
-        )  # it can test them together
+        # these can be tested together
+        search.adopt({key: OMITTED for key in unshown if recipe.leaves_open(key)})
         search.adopt_each({key: None for key in unshown if key in recipe.accepts_none})
         found = {key: value for key, value in search.arguments.items() if value is not known[key]}
 
@@ -270,9 +269,8 @@ def _are_same(first: Any, second: Any) -> bool:
     if first is second:
         return True
     with suppress(Exception):  # an array has no truth value, and the user's `__eq__` can raise any error
-        is_equal = (
-            first.equals(second) if hasattr(first, "equals") else first == second
-        )  # pandas has this method
+        # the objects of pandas have `equals`
+        is_equal = first.equals(second) if hasattr(first, "equals") else first == second
         if is_equal is True or is_equal is np.True_:
             return True
     return take_fingerprint(first) == take_fingerprint(second)

@@ -258,9 +258,8 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
         if find_language_model_parts(scenario):
             self._start_counting_answers()
         runs_user_code = has_code or hasattr(self, "mesa_class")
-        older = (
-            find_older_generators(getattr(self, "mesa_class", type(self)), scenario) if runs_user_code else []
-        )
+        user_class = getattr(self, "mesa_class", type(self))
+        older = find_older_generators(user_class, scenario) if runs_user_code else []
         with self._numbers:
             self.setup()
             if runs_user_code:
@@ -269,15 +268,16 @@ class AgreementModel[ScenarioT: Scenario = Scenario](Displayed, MesaBridge):
 
     def _note_states_of_generators(self, older: Iterable[WatchedGenerator] = ()) -> None:
         """Note what the user's constructors have done to generators. A sweep finds fixed seeds by these notes."""
+        self._note_reseeded_states()
+        if "mesa_model" in self.__dict__:
+            held = find_generators_of_model(self.__dict__["mesa_model"])
+        else:
+            held = find_generators_of_parts(self.scenario)
+        self._numbers.generators.fixed.begin_steps(older, held)
+
+    def _note_reseeded_states(self) -> None:
         if found := self._numbers.hash_reseeded_states(self._model_seed):
             self._reseeded_states = {**found, **self._reseeded_states}
-        mesa_model = self.__dict__.get("mesa_model")
-        held = (
-            find_generators_of_parts(self.scenario)
-            if mesa_model is None
-            else find_generators_of_model(mesa_model)
-        )
-        self._numbers.generators.fixed.begin_steps(older, held)
 
     @property
     def scenario(self) -> ScenarioT:

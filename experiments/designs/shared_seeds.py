@@ -38,7 +38,7 @@ def list_seed_cautions(columns: _Columns, replicates: int, design: Design) -> li
         )
         return [build_seed_caution(finding, f"{fix}; {listing}")]
     if finding := _describe_shared_global_seed(columns, replicates):
-        fix = "remove the fixed seed from the constructor of your model or agent, because accord seeds each run itself"
+        fix = "remove the fixed seed from your model or agent, because accord seeds each run itself"
         return [build_seed_caution(finding, fix)]
     if finding := _describe_shared_own_seed(columns, replicates):
         fix = "draw from the model's rng or random instead, or create the generator during the run and without a seed"

@@ -30,6 +30,7 @@ from typing import Any
 import numpy as np
 
 from ...core.code_owners import is_user_code
+from ...core.generator_places import list_first_members
 from ...core.pickling import CACHED, Pickler, is_importable
 from ...core.signatures import nested_code
 from ..user_code.own_modules import FINDER
@@ -117,7 +118,8 @@ class ModuleState:
                 key for key, value in members.items() if _contains_named_object(value, named, key)
             )
         variables = {name: _hash_environment_variable(name) for name in search.variables()}
-        has_generators = any(issubclass(type(value), _GENERATORS) for value in members.values())
+        values = (value for member in members.values() for value in list_first_members(member))
+        has_generators = any(issubclass(type(value), _GENERATORS) for value in values)
         return cls(tuple(modules), checksums, pickles, holders, variables, search.caches, has_generators)
 
     def adopt(self) -> tuple[str, ...]:

@@ -40,9 +40,8 @@ class Journal:
     def __init__(self, path: Path) -> None:
         self.path = path
         self.size = sum(_HEAD.size + len(payload) for payload in read_journal(path))
-        flags = (
-            os.O_WRONLY | os.O_CREAT | os.O_APPEND | getattr(os, "O_BINARY", 0)
-        )  # only Windows has O_BINARY
+        # only Windows has O_BINARY
+        flags = os.O_WRONLY | os.O_CREAT | os.O_APPEND | getattr(os, "O_BINARY", 0)
         self._file = retry_while_in_use(os.open, path, flags, 0o644)  # a file descriptor; -1 after `close`
         os.ftruncate(self._file, self.size)  # removes an incomplete entry at the end
 

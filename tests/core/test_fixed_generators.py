@@ -1,11 +1,14 @@
 """A sweep warns if the steps draw from a generator with a fixed seed, and only then."""
 
 import copy
+import random
 import warnings
 from random import Random
+from types import MethodType
 
 import accord
 import mesa
+import numpy as np
 import pytest
 from accord.agents import SettingWarning
 from accord.agents.opinions.rules import Rule
@@ -40,6 +43,8 @@ class Economy(mesa.Model):
         if place in ("model", "landscape"):
             self.shocks = create(kind, self.chosen)
             self.shocks.random()
+        elif place == "list":
+            self.streams = create(kind, self.chosen).spawn(2)
         elif place == "agents":
             for _ in range(20):
                 Trader(self, create(kind, self.chosen))
@@ -59,6 +64,12 @@ class Economy(mesa.Model):
         match self.place:
             case "model":
                 return [self.shocks]
+            case "list":
+                return self.streams
+            case "module":
+                module = random if self.kind == "plain" else np.random
+                module.seed(self.chosen)
+                return [module]
             case "agents":
                 return self.agents.get("luck")
             case "step":
@@ -103,6 +114,8 @@ def sweep_economy(**settings):
     ("kind", "place"),
     [
         *((kind, place) for kind in KINDS for place in ("model", "agents", "step", "global")),
+        ("default", "list"),
+        ("philox", "list"),
         ("philox", "model"),
         ("philox", "agents"),
         ("plain", "reseeded-global"),
@@ -112,6 +125,19 @@ def sweep_economy(**settings):
 def test_a_fixed_seed_in_the_steps_warns_once(kind, place):
     (warning,) = sweep_economy(kind=kind, place=place)
     assert warning.startswith("4 of 4 replicates of a setting share a seed in a generator from")
+
+
+@pytest.mark.parametrize("kind", ["plain", "legacy"])
+def test_a_step_that_seeds_a_global_generator_warns(kind):
+    (warning,) = sweep_economy(kind=kind, place="module")
+    assert warning.startswith("4 of 4 replicates of a setting share a seed in the module")
+    assert not sweep_economy(kind=kind, place="module", origin=["same", "derived", "none"])
+
+
+def test_the_global_seed_function_equals_the_original_as_numba_needs():
+    MesaModel.of(Economy)(max_steps=1, rng=1).run()
+    original = MethodType(Random.seed.__wrapped__, random.seed.__self__)
+    assert {original: "compiled"}[random.seed] == "compiled"
 
 
 def test_seeds_that_follow_from_the_run_give_no_warning():
