@@ -12,8 +12,16 @@ from typing import Any
 
 import mesa
 
-from ..mesa_bridge.clock import check_next_step_is_due, refuse_own_time
-from ..mesa_bridge.versions import find_next_event_time, has_replaced_step, is_running, observe_time
+from ...core.errors import InputError
+from ..mesa_bridge.clock import check_next_step_is_due, has_own_step, refuse_own_time
+from ..mesa_bridge.versions import (
+    find_next_event_time,
+    find_next_step_time,
+    has_events_at_next_step,
+    has_replaced_step,
+    is_running,
+    observe_time,
+)
 
 __all__ = ["Runner"]
 
@@ -26,9 +34,10 @@ class Runner:
     model
         The user's model, after its constructor.
     reporters
-        Functions of the model, which the runner calls at the start and after each step.
+        Functions of the model, which the runner calls at the start, at the end, and after each step.
     stop_conditions
-        Functions of the model, which the runner calls after the events of each time. Any of them can end the run.
+        Functions of the model, which the runner calls after each step. Any of them can end the run. If the model has
+        only events, these take the place of its steps, also for the reporters.
 
     Attributes
     ----------
@@ -45,7 +54,7 @@ class Runner:
         self._model = model
         self._stop_conditions = stop_conditions
         self._has_met_condition = False
-        self._due_time = 0.0  # the time to which Mesa is asked to advance
+        self._due_time: float | None = None  # the time to which the runner has asked Mesa to advance
         self.collector: mesa.DataCollector | None = None
         if reporters:
             # Mesa passes the model to a `partial`, but not to every other callable.
@@ -64,32 +73,56 @@ class Runner:
         with observe_time(self._model, self._check_time):
             yield
 
-    def make_step(self) -> None:
+    def make_step(self, *, is_last: bool) -> None:
         """Advance the model by one unit of time, or until the run ends."""
         model = self._model
         end = model.time + 1
+        is_observed = self.collector is not None or bool(self._stop_conditions)
+        follows_events = is_observed and not has_own_step(model)
         if has_replaced_step(model):  # Mesa's time would never call the replacement
-            self._due_time = end
-            model.step()
-            self._check_stop_conditions()
+            self._call_replaced_step(end)
         else:
-            self._run_events_until(end)
+            self._run_events_until(end, observes=follows_events)
 
-        if self.collector is not None:
-            self.collector.collect(model)
-
-    def _run_events_until(self, end: float) -> None:
-        while True:
-            self._due_time = min(find_next_event_time(self._model), end)
-            self._model.run_until(self._due_time)
+        if is_observed:
             self._check_stop_conditions()
+            if not follows_events or is_last or not self.is_running:
+                self._collect_reports()
+
+    def _call_replaced_step(self, end: float) -> None:
+        self._due_time = None
+        self._model.step()
+        if self._model.time != end:
+            raise InputError(
+                f"{type(self._model).__name__} assigns self.step, so Mesa's time does not advance by one in a step",
+                "define the method step in the class, and call your function from there",
+            )
+
+    def _run_events_until(self, end: float, *, observes: bool) -> None:
+        model = self._model
+        while True:
+            event_time = find_next_event_time(model)
+            must_observe = observes and event_time <= end and not self._is_empty_step(event_time)
+            self._due_time = min(event_time, end)
+            model.run_until(self._due_time)
+            if must_observe:
+                self._check_stop_conditions()
+                self._collect_reports()
             if self._due_time == end or not self.is_running:
                 return
 
+    def _is_empty_step(self, event_time: float) -> bool:
+        """Return whether the next time has only a step of a model that does not define it."""
+        return event_time == find_next_step_time(self._model) and not has_events_at_next_step(self._model)
+
     def _check_stop_conditions(self) -> None:
-        if self._stop_conditions:
+        if not self._has_met_condition:
             self._has_met_condition = any(condition(self._model) for condition in self._stop_conditions)
 
+    def _collect_reports(self) -> None:
+        if self.collector is not None:
+            self.collector.collect(self._model)
+
     def _check_time(self, signal: object) -> None:
-        if self._model.time != self._due_time:
+        if self._due_time is not None and self._model.time != self._due_time:
             refuse_own_time(self._model)

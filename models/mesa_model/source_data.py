@@ -83,7 +83,6 @@ def _read_table(table: Any, notes: SourceNotes) -> Table:
         columns[column] = []
         for row, value in enumerate(values):
             added, copy = notes.cells.get((table, column, row), (None, None))
-            columns[column].append(
-                copy if added is value else make_storable(value)
-            )  # a model can edit its tables
+            # a model can edit its tables
+            columns[column].append(copy if added is value else make_storable(value))
     return columns

@@ -135,8 +135,8 @@ class Orders(mesa.Model):
 @pytest.mark.filterwarnings("ignore:Orders stopped collecting data")
 def test_a_value_holds_while_only_another_source_collects():
     result = accord.sweep(observed(Orders, reporters={"half": lambda model: model.time / 2}), max_steps=4)
-    values = statistic_values(result, ["orders@2", "orders@4", "half@3"])
-    assert values.iloc[0].tolist() == [1, 2, 1.5]
+    values = statistic_values(result, ["orders@2", "orders@4", "half@3", "half@4"])
+    assert values.iloc[0].tolist() == [1, 2, 1.25, 2]
 
 
 def test_the_code_of_accord_causes_no_note_on_tables():

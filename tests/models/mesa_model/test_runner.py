@@ -89,8 +89,7 @@ class Queue(Walk):
         self.move()
         self.running = self.served < 25
 
-    def step(self):
-        pass
+    step = mesa.Model.step
 
 
 class LastOrders(Walk):
@@ -120,6 +119,7 @@ class WrappedStep(Walk):
     """Puts another function around the step that Mesa has wrapped."""
 
     def prepare(self):
+        self.schedule_event(self.move, at=1.5)
         self.inner_step = self.step
         self.step = self.step_and_move
 
@@ -208,6 +208,36 @@ def test_a_stop_condition_ends_a_run_at_an_event(kind):
 
     stopping = observed(kind, reporters={"moves": count_moves}, stop=lambda model: count_moves(model) >= 7)
     assert accord.sweep(stopping, replicates=3, seed=2).runs["moves"].tolist() == [7, 7, 7]
+
+
+def test_a_model_with_steps_meets_its_stop_condition_only_after_a_step():
+    stopping = observed(Shock, stop=lambda model: model.time > 3)
+    assert accord.sweep(stopping).replay(0).mesa_model.time == 4
+
+
+class Day(mesa.Model):
+    def __init__(self, rng=None):
+        super().__init__(rng=rng)
+        self.calls = 0
+        for time in (60, 90.5, 700):
+            self.schedule_event(self.call, at=time)
+
+    def call(self):
+        self.calls += 1
+
+
+def test_a_model_with_only_events_is_observed_at_its_events_and_at_its_end():
+    steps = accord.sweep(observed(Day, reporters={"calls": lambda model: model.calls}), max_steps=900).steps
+    assert dict(zip(steps["time"], steps["calls"], strict=True)) == {0: 0, 60: 1, 90.5: 2, 700: 3, 900: 3}
+
+
+def test_a_step_that_bypasses_the_time_is_refused():
+    class Timeless(Walk):
+        def prepare(self):
+            self.step = self.move
+
+    with pytest.raises(accord.InputError, match=r"Timeless assigns self\.step"):
+        MesaModel.of(Timeless)(rng=1).run()
 
 
 @pytest.mark.parametrize("name", ["averaging", "price-ledger", "market", "negotiation", "generals", "chain"])
