@@ -13,6 +13,7 @@ from random import Random
 from typing import Any
 
 import numpy as np
+from numpy.typing import NDArray
 
 __all__ = [
     "GLOBAL_COLUMNS",
@@ -77,8 +78,7 @@ def hash_reseeded_states(states: tuple[Any, Any], seeds: Sequence[int]) -> dict[
     # an unused state begins with its seed
     if numpy_state is not None and int(numpy_state[1][0]) not in seeds:
         numpy_block = numpy_state[1]
-        generators = [_imitate_numpy(seed) for seed in seeds if seed < 2**32]
-        if not reaches_block(generators, tuple(numpy_block.tolist())):
+        if not any(_reaches_numpy_block(seed, numpy_block) for seed in seeds if seed < 2**32):
             blocks["numpy.random"] = numpy_block
 
     return {
@@ -97,11 +97,14 @@ def reaches_block(generators: Sequence[Random], block: tuple[int, ...]) -> bool:
     return False
 
 
-def _imitate_numpy(seed: int) -> Random:
-    """Return a generator in the state that follows `numpy.random.seed(seed)`."""
+def _reaches_numpy_block(seed: int, block: NDArray[np.uint32]) -> bool:
+    """Return whether the given block of numbers soon follows `numpy.random.seed(seed)`."""
+    _LEGACY_GENERATOR.set_state(("MT19937", block, _BLOCK_WORDS, 0, 0.0))
+    following = _LEGACY_GENERATOR.bytes(16)
     _LEGACY_GENERATOR.seed(seed)
-    state: Any = _LEGACY_GENERATOR.get_state()
-    return _start_after_block(state[1].tolist())
+    return any(
+        following in _LEGACY_GENERATOR.bytes(4 * _BLOCK_WORDS * blocks) for blocks in _BLOCKS_OF_STAGES
+    )
 
 
 def _start_after_block(block: Sequence[int]) -> Random:
