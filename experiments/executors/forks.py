@@ -6,6 +6,7 @@ those of SciPy's solver HiGHS are ended first. The libraries for graphics proces
 has loaded one of them is not forked either.
 """
 
+import gc
 import os
 import signal
 import sys
@@ -98,4 +99,5 @@ def _live(work: Callable[[], None], source: int, sink: int) -> None:
     os.dup2(sink, 1)
     for descriptor in (null, source, sink):
         os.close(descriptor)
+    gc.freeze()  # a search for garbage among the parent's objects would copy all their memory
     work()

@@ -192,7 +192,7 @@ def define_town(tmp_path):
             f"    def __init__(self, size=1, *, settings={default}, rng=None):\n"
             "        super().__init__(settings, rng)\n"
         )
-        variables = dict(globals())
+        variables = globals() | {"__name__": "written_town", "__file__": str(path)}
         exec(compile(path.read_text(), path, "exec"), variables)
         return variables["Written"]
 
