@@ -9,6 +9,7 @@ from typing import Any
 
 import numpy as np
 from pydantic import BaseModel
+lazy import mesa
 
 from .calls import identify_call
 from .code_owners import extends_framework, is_own_definition
@@ -38,16 +39,15 @@ def find_older_generators(model_class: type, scenario: object) -> list[WatchedGe
     return [WatchedGenerator.before_run(generator, name) for name, generator in found]
 
 
-def find_generators_of_model(model: Any) -> _Found:
+def find_generators_of_model(model: mesa.Model) -> _Found:
     """Return each `Generator` of NumPy that a Mesa model or its first agent of a class has, except for Mesa's own."""
     agents = [next(iter(members), None) for members in model.agents_by_type.values()]
-    return [
-        (name, value.bit_generator)
-        for holder in (model, *agents)
-        for name, attribute in getattr(holder, "__dict__", {}).items()
-        for value in list_first_members(attribute)
-        if type(value) is np.random.Generator and value is not model.rng
-    ]
+    found = []
+    for holder in (model, *agents):
+        for name, value in _walk_values(getattr(holder, "__dict__", {})):
+            if type(value) is np.random.Generator and value is not model.rng:
+                found.append((name, value.bit_generator))
+    return found
 
 
 def find_generators_of_parts(scenario: object) -> _Found:
@@ -80,12 +80,15 @@ def _walk_namespaces(kind: type) -> Iterator[Mapping[str, Any]]:
 
 
 def _list_generators(variables: Mapping[str, Any]) -> _Found:
-    return [
-        (name, _unwrap(value))
-        for name, variable in [*variables.items()]
-        for value in list_first_members(variable)
-        if type(value) in _GENERATOR_TYPES
-    ]
+    values = _walk_values(variables)
+    return [(name, _unwrap(value)) for name, value in values if type(value) in _GENERATOR_TYPES]
+
+
+def _walk_values(variables: Mapping[str, Any]) -> Iterator[tuple[str, Any]]:
+    """Yield the name of each variable with its value, or with each of its first members."""
+    for name, variable in [*variables.items()]:
+        for value in list_first_members(variable):
+            yield name, value
 
 
 def list_first_members(value: Any) -> Sequence[Any]:

@@ -7,6 +7,7 @@ from functools import partial
 from typing import Any
 
 from pydantic import BaseModel
+from pydantic.fields import FieldInfo
 
 from .calls import identify_call
 from .settings_copies import construct_from_copies, only_stores_entries
@@ -44,7 +45,9 @@ def list_init_variables(settings: Any) -> list[str]:
     if not dataclasses.is_dataclass(settings):
         return []
     others = settings.__dataclass_fields__.keys() - {field.name for field in dataclasses.fields(settings)}
-    return [name for name in read_signature(type(settings)).parameters if name in others] if others else []
+    if not others:
+        return []
+    return [name for name in read_signature(type(settings)).parameters if name in others]
 
 
 def _read_dataclass_recipe(settings: Any, entries: Mapping[str, Any]) -> Recipe:
@@ -78,30 +81,34 @@ def _read_dataclass_recipe(settings: Any, entries: Mapping[str, Any]) -> Recipe:
 
 def _read_pydantic_recipe(settings: Any, entries: Mapping[str, Any]) -> Recipe:
     fields = type(settings).__pydantic_fields__
-    defaults = {
-        name: field.default
-        for name, field in fields.items()
-        if not (field.is_required() or field.default_factory)
-    }
+    defaults = {name: field.default for name, field in fields.items() if _has_fixed_default(field)}
     init_variables = list_init_variables(settings)
-    is_model = isinstance(settings, BaseModel)
+    # a validator can supply even a required field
+    omissions = dict.fromkeys([*entries, *init_variables], OMITTED)
+
+    accepts_none = [
+        name
+        for name in entries.keys() & fields
+        if _admits_none(fields[name].annotation, defaults.get(name, OMITTED))
+    ]
+    given = settings.model_fields_set if isinstance(settings, BaseModel) else entries
+    unset = [name for name in entries if name not in given]
+    computed = [name for name, field in fields.items() if field.default_factory_takes_validated_data]
     return Recipe(
         settings,
         entries,
         partial(construct_from_copies, settings),
-        omissions=dict.fromkeys(
-            [*entries, *init_variables], OMITTED
-        ),  # a validator can supply even a required field
+        omissions=omissions,
         defaults=defaults,
-        accepts_none=[
-            name
-            for name in entries.keys() & fields
-            if _admits_none(fields[name].annotation, defaults.get(name, OMITTED))
-        ],
-        unset=[name for name in entries if is_model and name not in settings.model_fields_set],
-        computed=[name for name, field in fields.items() if field.default_factory_takes_validated_data],
+        accepts_none=accepts_none,
+        unset=unset,
+        computed=computed,
         unstored=init_variables,
     )
+
+
+def _has_fixed_default(field: FieldInfo) -> bool:
+    return not field.is_required() and field.default_factory is None
 
 
 def _choose_omission(value: Any, default: Any) -> Any:

@@ -79,13 +79,14 @@ class TracedArguments:
         with _restore_global_generators():
             first = self.recipe.try_building(self.known)
             second = self.recipe.try_building(self.known)
-        return {
-            key: value
-            for key, value in read_attributes(first).items()
-            if hasattr(settings, key)
-            and _have_same(key, first, second)
-            and not _have_same(key, first, settings)
-        }
+        changed = {}
+        for key, value in read_attributes(first).items():
+            if not hasattr(settings, key):
+                continue
+            is_repeatable = _have_same(key, first, second)
+            if is_repeatable and not _have_same(key, first, settings):
+                changed[key] = value
+        return changed
 
     def is_derived(self, key: str) -> bool:
         """Return whether the class has, or may have, filled in a field."""
@@ -169,11 +170,18 @@ def trace_arguments(recipe: Recipe, written: WrittenArguments | None) -> TracedA
         search.adopt_each({key: None for key in unshown if key in recipe.accepts_none})
         found = {key: value for key, value in search.arguments.items() if value is not known[key]}
 
-        # A present value that gives another object is no explanation, so the one that was found takes its place.
-        known |= {key: value for key, value in found.items() if key in wrong}
-        doubtful = {key: value for key, value in found.items() if key not in wrong or recipe.leaves_open(key)}
+        doubtful = {}
+        for key, value in found.items():
+            if (
+                key in wrong
+            ):  # the present value gives another object, so the one that was found takes its place
+                known[key] = value
+            if key not in wrong or recipe.leaves_open(key):
+                doubtful[key] = value
+
         lost = {*recipe.unstored}.difference(shown) | (search.wrong & recipe.entries.keys())
-        uncertain = {key for key in recipe.entries if key not in found and known[key] is recipe.entries[key]}
+        unexplained = recipe.entries.keys() - found
+        uncertain = {key for key in unexplained if known[key] is recipe.entries[key]}
         given = shown.keys() - recipe.unset if written is None else written.constants.keys()
         for key in sorted(uncertain - given):
             if search.is_filled_unrepeatably(key, has_lost_arguments=bool(lost - {key})):

@@ -101,7 +101,8 @@ def gather_agent_values(
             if rows is not None:
                 groups_by_step.setdefault(step, []).append((group.reporters, rows))
 
-    names = [name for group, _ in selections for name in group.reporters] if only is None else [only]
+    reporters = [name for group, _ in selections for name in group.reporters]
+    names = reporters if only is None else [only]
     gathered = AgentValues(values={name: [] for name in names})
     for step in sorted(groups_by_step):
         gathered._add_rows(step, groups_by_step[step])

@@ -86,11 +86,11 @@ class SourceNotes:
         rows_by_type = {None: rows_by_time.get(time, ()), **typed_rows_by_time.get(time, {})}
         if not keeps_all and len(self.copies) > 1 and time not in self.copies:
             self.copies.popitem()
-        self.copies[time] = {
-            agent_type: [(*row[:2], *map(_copy_tuple, row[2:])) for row in rows]
-            for agent_type, rows in rows_by_type.items()
-            if any(issubclass(kind, tuple) for kind in {*map(type, chain.from_iterable(rows))})
-        }
+        copies = {}
+        for agent_type, rows in rows_by_type.items():
+            if _have_tuples(rows):
+                copies[agent_type] = [(*row[:2], *map(_copy_tuple, row[2:])) for row in rows]
+        self.copies[time] = copies
 
     def copy_table_row(self, table: Any) -> None:
         """Copy the values in the last row of a table that can change."""
@@ -210,6 +210,11 @@ def _note_collection(notes: SourceNotes, model: mesa.Model, record: Collection[s
         notes.copy_agent_tuples(time, keeps_all=keeps_all)
         if hasattr(model, "_note_present_traitors"):  # it is a society
             model._note_present_traitors()
+
+
+def _have_tuples(rows: Iterable[Sequence[Any]]) -> bool:
+    kinds = {*map(type, chain.from_iterable(rows))}
+    return any(issubclass(kind, tuple) for kind in kinds)
 
 
 def _copy_tuple(value: Any) -> Any:

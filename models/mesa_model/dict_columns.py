@@ -62,10 +62,9 @@ def split_dicts(name: str, values: Sequence[Any], taken: Collection[str]) -> Key
     columns = choose_unused_column_names([f"{name}_{spelling}" for spelling in spellings], taken, "_reported")
     is_counter = all(map(_is_counter, dicts))
     default = 0 if is_counter else None
-    values_by_column = {
-        column: [None if value is None else value.get(key, default) for value in values]
-        for key, column in zip(keys, columns.values(), strict=True)
-    }
+    values_by_column = {}
+    for key, column in zip(keys, columns.values(), strict=True):
+        values_by_column[column] = [None if value is None else value.get(key, default) for value in values]
     return KeyColumns(values_by_column, is_counter)
 
 
@@ -81,8 +80,8 @@ def spell_key(key: Any) -> str | None:
     ['low_income', 'A_plus', 'A_minus', 'minus_1', '0_5', '2_b', 'int', None]
     """
     if isinstance(key, tuple):
-        parts = [spelling for part in key if (spelling := spell_key(part)) is not None]
-        return "_".join(parts) if len(parts) == len(key) else None
+        parts = [*map(spell_key, key)]
+        return None if None in parts else "_".join(map(str, parts))
     if isinstance(key, Enum):
         text = str(key.name)
     elif isinstance(key, type):

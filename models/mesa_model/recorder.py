@@ -6,6 +6,7 @@ the run. accord reads the present state in the same way, but does not add it to 
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
+from itertools import chain
 from typing import Any
 
 import numpy as np
@@ -34,9 +35,8 @@ def read_recorder(source: Source, notes: SourceNotes) -> Iterator[SourceData]:
             continue
 
         rows_by_time = _read_rows(source.store, name, present, notes)
-        fields = [
-            *dict.fromkeys(field for rows in rows_by_time.values() for row in rows[:1] for field in row)
-        ]
+        first_rows = [rows[0] for rows in rows_by_time.values() if rows]
+        fields = [*dict.fromkeys(chain.from_iterable(first_rows))]
         if isinstance(dataset, data_collection.AgentDataSet):
             yield SourceData(place, agent_groups=[_build_agent_group(rows_by_time, fields, "unique_id")])
         elif isinstance(dataset, data_collection.NumpyAgentDataSet):

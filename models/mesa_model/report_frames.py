@@ -37,12 +37,12 @@ def build_steps(reports: Reports, moments: Moments) -> Columns:
 
 def build_model_columns(reports: Reports, row_of_time: Mapping[float, int], row_count: int) -> Columns:
     """Return a column for each model reporter with data."""
-    return {
-        column: values_to_column(_place_values(values, data.times, row_of_time, row_count))
-        for data in reports.sources
-        for column, values in data.model_values.items()
-        if values
-    }
+    columns = {}
+    for data in reports.sources:
+        for column, values in data.model_values.items():
+            if values:
+                columns[column] = values_to_column(_place_values(values, data.times, row_of_time, row_count))
+    return columns
 
 
 def build_parties(reports: Reports, moments: Moments, *, every: bool) -> Columns:
