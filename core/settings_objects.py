@@ -101,6 +101,7 @@ def _rebuild_object(name: str, traced: TracedArguments, replaced: Mapping[str, A
     with _explain_refusal(name, settings, replaced):
         rebuilt = rebuild_settings(settings, drop_omitted(traced.known), arguments, model)
     _check_other_entries_survive(name, traced, replaced)
+    traced.check_effects(rebuilt, replaced, prefix=f"{name}.")
     return rebuilt
 
 

@@ -102,6 +102,28 @@ class TracedArguments:
             self._check_doubts(replaced, prefix)
         return drop_omitted({**self.known, **replaced})
 
+    def check_effects(self, built: Any, replaced: Mapping[str, Any], prefix: str) -> None:
+        """Raise InputError if the class has overwritten a number in `built`, and would do so for others, too."""
+        for key, level in replaced.items():
+            value = getattr(built, key, level)
+            are_numbers = {type(level), type(value)} <= {int, float}
+            if are_numbers and value != level and self._ignores_number(key, value, replaced):
+                raise InputError(
+                    f"{prefix}{key}={level} has no effect, because {type(built).__name__} replaces it by {value}",
+                    f"vary the fields from which it follows, or let the class fill in {key} only if it is None",
+                    setting=f"{prefix}{key}",
+                )
+
+    def _ignores_number(self, key: str, value: float, replaced: Mapping[str, Any]) -> bool:
+        """Return whether numbers below and above the value of a field give the same object as its level."""
+        lower = self._build({**replaced, key: value - abs(value) // 2 - 1})
+        higher = self._build({**replaced, key: value + abs(value) + 1})
+        built = self._build(replaced)  # last, to undo what the others have written to shared objects
+        if lower is None or higher is None:
+            return False
+        names = read_attributes(built)
+        return all(_have_same(name, built, lower) and _have_same(name, built, higher) for name in names)
+
     def _check_doubts(self, replaced: Mapping[str, Any], prefix: str) -> None:
         derived = self._build({**self.doubtful, **replaced})
         kept = self._build(replaced)

@@ -47,13 +47,23 @@ def list_cautions(factors, model=Town, **options):
 
 
 @pytest.mark.parametrize(
+    ("factors", "options"),
+    [
+        ({"config.shops": [1, 7], "config.people": [20, 30]}, {}),
+        ({"config.shops": 3}, {"control": {"config.shops": 0}}),
+        ({"config.shops": "1..99", "config.tax": "0.0..1.0"}, SAMPLE),
+        ({"model_seed": [1, 2]}, {"nested": {"model_seed > 1": {"config.shops": [1, 7]}}}),
+    ],
+)
+def test_levels_that_the_class_overwrites_are_refused(factors, options):
+    with pytest.raises(InputError, match=r"config\.shops=\d+ has no effect"):
+        list_cautions(factors, **options)
+
+
+@pytest.mark.parametrize(
     ("factors", "options", "subject"),
     [
-        ({"config.shops": [1, 7], "config.people": [20, 30]}, {}, "config.shops"),
         ({"config.people": [20, 150, 400]}, {}, "config.people"),
-        ({"config.shops": 3}, {"control": {"config.shops": 0}}, "config.shops"),
-        ({"config.shops": "1..99", "config.tax": "0.0..1.0"}, SAMPLE, "config.shops"),
-        ({"model_seed": [1, 2]}, {"nested": {"model_seed > 1": {"config.shops": [1, 7]}}}, "config.shops"),
         ({"config": [{"shops": 1}, {"shops": 7}]}, {}, "config"),
         (
             {"params": {"bank": {}}, "params.bank": [{"rate": 1}, {"rate": 2}], "params.bank.rate": 7},

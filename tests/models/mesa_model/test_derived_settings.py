@@ -288,6 +288,31 @@ def test_a_doubt_that_does_not_matter_is_no_reason_to_refuse():
     assert replace_entries("loan", Loan(), {"fee": 8}) == Loan(fee=8)
 
 
+@dataclass
+class Overwriting:
+    n: int = 10
+    budget: float = 0.0
+
+    def __post_init__(self):
+        self.budget = 3.0 * self.n
+
+
+@dataclass
+class Capped:
+    budget: float = 30.0
+
+    def __post_init__(self):
+        self.budget = min(self.budget, 30.0)
+
+
+def test_a_field_that_its_class_overwrites_is_no_factor(define_town):
+    with pytest.raises(
+        InputError, match=r"settings\.budget=70 has no effect, because Overwriting replaces it by 30"
+    ):
+        change_default(define_town("Overwriting()"), {"budget": 70})
+    assert change_default(define_town("Capped()"), {"budget": 70}).budget == 30
+
+
 def test_derived_fields_follow_each_other(define_town):
     assert change_default(define_town("Settings()"), {"n": 70}) == Settings(70, 140, 141)
     assert change_default(define_town("Settings()"), {"budget": 5}) == Settings(10, 5, 6)
