@@ -42,6 +42,7 @@ _CALL_AUCTION = "models.market.institutions.call_auction:CallAuction"
 _GENERALS = "models.messages.generals_scenario:GeneralsScenario"
 _MARKET = "models.market.scenario:MarketScenario"
 _NEGOTIATION = "models.bargaining.scenario:NegotiationScenario"
+_SERVERS = "models.stores.ledgers.scenario:ServersScenario"
 _SETTLEMENT = "models.settlement.scenario:SettlementScenario"
 _TRADING = "models.deals.trading:TradingScenario"
 
@@ -52,7 +53,6 @@ _UP_TO_REVISION_1: list[tuple[str, str, Any, Callable[[Mapping[str, Any]], bool]
     # a market asks for the price range only if a table has neither `low` nor `high`
     ("models.market.valuations.file:File", "low", 0.0, lambda _: True),
     ("models.market.valuations.frame:Frame", "low", 0.0, lambda _: True),
-    (_MARKET, "trader", "zero-intelligence", conditions.has_auction_values),
     (_MARKET, "periods", 5, conditions.has_auction_values),
     # None is no longer a pricing rule
     (_CALL_AUCTION, "price_rule", "competitive", lambda stored: stored.get("price_rule", "") is None),
@@ -81,7 +81,7 @@ _UP_TO_REVISION_1: list[tuple[str, str, Any, Callable[[Mapping[str, Any]], bool]
 FORMER_DEFAULTS = [
     # the default of `f` changed when `warmup` was added
     FormerDefault(
-        "models.stores.ledgers.scenario:ServersScenario",
+        _SERVERS,
         "f",
         "traitors",
         last_revision=0,
@@ -141,6 +141,9 @@ FORMER_DEFAULTS = [
             "models.dispatch.scenario:DispatchScenario",
         )
     ),
+    # the protocol follows the conduct, and the trader follows the institution
+    FormerDefault(_SERVERS, "protocol", "raft", last_revision=6),
+    FormerDefault(_MARKET, "trader", "zero-intelligence", last_revision=6),
 ]
 """The table of former defaults, with the oldest rows first."""
 

@@ -140,6 +140,9 @@ class Scenario(Parameters):
     An entry such as "conduct=slander" also names the caution's value.
     """
 
+    _leader_of_default: ClassVar[Mapping[str, str]] = {}
+    """The defaults that all runs of a comparison must share, each with the parameter that it follows."""
+
     def __init_subclass__(cls, **keywords: Any) -> None:
         super().__init_subclass__(**keywords)
         if is_of_accord(cls):
@@ -227,6 +230,20 @@ class Scenario(Parameters):
         """Return the default of a parameter. That of `max_steps` covers the planned steps."""
         default = super().default_of(field)
         return self.cover_planned_steps(default) if field == "max_steps" and default else default
+
+    @classmethod
+    def _has_own_default(cls, field: str) -> bool:
+        """Return whether a user's subclass declares a parameter again."""
+        if is_of_accord(cls):
+            return False
+        return any(field in read_annotations(base) for base in cls.__mro__ if not is_of_accord(base))
+
+    def _collect_held_defaults(self, changes: Collection[str]) -> dict[str, Any]:
+        """Return the defaults that a variant must state, because they would follow the changed parameters."""
+        changed = {path.partition(".")[0] for path in changes}
+        chosen = changed | self.model_fields_set
+        followers = [name for name, leader in self._leader_of_default.items() if leader in changed]
+        return {name: vars(self)[name] for name in followers if name not in chosen}
 
     def cover_planned_steps(self, usual_limit: int) -> int:
         """Return the usual step limit, or the planned steps if they are more."""
@@ -400,11 +417,11 @@ class Scenario(Parameters):
         """
         return {}
 
-    def _may_depend_on_default(self) -> bool:
-        """Return whether a sweep passes this point to `_check_comparable_with`."""
-        return True
+    def _list_decisive_defaults(self) -> list[str]:
+        """Return the parameters for which a sweep passes this point to `_check_comparable_with`."""
+        return [name for name in self._leader_of_default if name not in self.model_fields_set]
 
-    def _check_comparable_with(self, other: Self) -> None:
+    def _check_comparable_with(self, other: Self, name: str) -> None:
         """Raise InputError if a default differs at another point of a sweep, and would decide their comparison."""
 
     def list_all_cautions(self) -> list[Caution]:

@@ -89,7 +89,9 @@ def explain_traitor_limit(playback: Playback) -> str:
 def _seat_traitors(model: AgreementModel, scenario: Scenario, traitors: list[int]) -> dict[str, Any]:
     """Return all settings of the run with these traitors."""
     assert has_network(model)
-    settings: dict[str, Any] = scenario.as_given_for(["traitors"])
+    settings: dict[str, Any] = scenario.as_given_for(["traitors"]) | scenario._collect_held_defaults(
+        ["conduct"]
+    )
     settings["traitors"] = len(traitors)
     settings.pop("placement", None)
 

@@ -136,7 +136,7 @@ def _apply_edits(scenario: Scenario, edits: Mapping[str, str]) -> Scenario:
         raise UnknownNameError.of_parameter(get_name_for_errors(type(scenario)), unknown, fields)
 
     # The arguments begin as those that create the present scenario.
-    arguments = scenario.as_given_for(edits)
+    arguments = scenario.as_given_for(edits) | scenario._collect_held_defaults(edits)
     for path, text in edits.items():
         field, _, parameter = path.partition(".")
         value = arguments.get(field, getattr(scenario, field))

@@ -27,6 +27,8 @@ def list_held_settings(playback: Playback, varied: Mapping[str, str]) -> dict[st
     written without this parameter. The number and the share of traitors replace each other.
     """
     held = dict(drop_scene_limit(playback).settings) | drop_named_nodes(playback.scenario, varied)
+    for name in playback.scenario._collect_held_defaults(varied):
+        held[name] = format_parameter(playback.scenario, name)
     varies_conduct = any(path.partition(".")[0] == "conduct" for path in varied)
     if "conduct" not in held and not varies_conduct and not RIVALS.keys().isdisjoint(varied):
         with suppress(InputError):  # the plan reports invalid levels

@@ -25,6 +25,7 @@ from ...experiments.designs.doubtful_ranges import describe_range_of_two_values
 from ...experiments.designs.level_forms import levels_to_labels
 from ...experiments.designs.levels import expand_levels
 from ...experiments.designs.own_levels import import_classes_and_rename_levels
+from ...experiments.designs.shared_defaults import build_with_plain_default, list_followers_of_conduct
 from ...models.agreement import AgreementModel
 from ...models.messages.scenario import MessageScenario
 from ...models.networks.built import build
@@ -152,6 +153,10 @@ class Strategies:
         }
         first_settings = settings | _select_first_levels(choices)
         scenario, candidates = _find_candidates(model, first_settings, named_conducts, conduct_ranges)
+        if shared := _choose_shared_defaults(model, first_settings, candidates):
+            settings |= shared
+            first_settings |= shared
+            scenario, candidates = _find_candidates(model, first_settings, named_conducts, conduct_ranges)
         assert hasattr(scenario, "traitors")
         # with a share and a number, the model refuses any strategy that would change the number
         if has_share:
@@ -250,6 +255,18 @@ class Strategies:
 def _select_first_levels(choices: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
     """Return the first level of each factor. `choices` has the form of `Strategies.levels`."""
     return {factor: next(iter(levels.values())) for factor, levels in choices.items()}
+
+
+def _choose_shared_defaults(
+    model: type[AgreementModel], settings: Mapping[str, Any], candidates: Mapping[str, ConductSpace]
+) -> dict[str, Any]:
+    """Return the defaults that would follow the conduct. All strategies meet those for the worst kind of fault."""
+    worst = max((space.default for space in candidates.values()), key=lambda conduct: conduct.faults)
+    levels = {**settings, "conduct": worst}
+    return {
+        name: getattr(build_with_plain_default(model.Scenario, levels, name), name)
+        for name in list_followers_of_conduct(model.Scenario, settings)
+    }
 
 
 def _combine_conduct_levels(model: type[AgreementModel], levels: Mapping[str, Sequence[Any]]) -> list[Any]:

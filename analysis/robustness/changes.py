@@ -39,7 +39,7 @@ def change_levels(
 
     With `keeps_details`, a factor such as `network.n` also applies to a new `network`, as it would in the sweep.
     """
-    levels = dict(setting.levels)
+    levels = {**setting.levels, **setting.scenario._collect_held_defaults([parameter])}
     if not keeps_details:
         levels = {factor: level for factor, level in levels.items() if not factor.startswith(f"{parameter}.")}
     if isinstance(levels.get(parameter), Several) and isinstance(setting.scenario, PartyScenario):

@@ -34,8 +34,9 @@ def plan_variants(plan: Plan, manifest: Manifest, factors: Sequence[str]) -> Pla
     placeholders: list[_Variant] = []
     variants: list[_Variant] = []
     links: Variants = {"of": [], "unchanged": []}
+    held = plan.scenario(0)._collect_held_defaults(factors)  # all points share them
     for point in points:
-        levels = plan.design.point(point)
+        levels = plan.design.point(point) | held
         scenario = plan.points.scenarios.get(point) or plan.scenario(point)
         defaults = {factor: getattr(scenario, factor) for factor in factors}
         variants_of_point = _list_variants(scenario, factors, _is_attacked(levels))
@@ -56,6 +57,7 @@ def plan_variants(plan: Plan, manifest: Manifest, factors: Sequence[str]) -> Pla
             variants.append(variant)
 
     design = _build_design(plan.design, [*points, *links["of"]], [*placeholders, *variants])
+    design = replace(design, levels={**design.levels, **{name: (value,) for name, value in held.items()}})
     larger = Plan.of(plan.model, design, plan.replicates, plan.seed, plan.record)
     return _describe_origin(replace(larger, listed_seeds=plan.listed_seeds), plan, manifest, factors, links)
 

@@ -82,7 +82,7 @@ def check_points(
 
     checked = CheckedPoints(cautions=SettingCautions(model), settings=ResolvedSettings(design.levels))
     is_built_in = is_of_accord(model)
-    previous: Scenario | None = None
+    first_with_default: dict[str, Scenario] = {}
     for point in range(size):
         try:
             if point == _PROBED_POINTS and size > 50 * _PROBED_POINTS:
@@ -93,10 +93,8 @@ def check_points(
                 raise SomePointsError.of(error) from None
             raise
 
-        if scenario._may_depend_on_default():
-            if previous is not None:
-                scenario._check_comparable_with(previous)
-            previous = scenario
+        for name in scenario._list_decisive_defaults():
+            scenario._check_comparable_with(first_with_default.setdefault(name, scenario), name)
 
         if point < MAX_KEPT_SCENARIOS and is_built_in and not has_own_code(scenario):
             checked.scenarios[point] = scenario

@@ -4,6 +4,7 @@ from collections.abc import Collection
 from importlib import import_module
 from typing import Any
 
+from ...core.catalogue import find_field_catalogue
 from ...core.former_defaults import REVISION, find_former_settings, list_former_defaults
 from ...core.parameters import is_of_accord
 from ...models.agreement import AgreementModel
@@ -44,12 +45,14 @@ class FormerValues:
     def _find_former_defaults(self) -> _ByPoint:
         """Return the values that today's defaults would not give. A parameter can be left without points."""
         former = {name: self._read_values(name) for name in self._list_changed_defaults()}
-        if list_former_defaults(self._owner, self._revision):
+        if rows := list_former_defaults(self._owner, self._revision):
+            parts = self._read_stored_parts({row.parameter for row in rows})
             for point in range(len(self._design)):
                 typed = self._design.point(point)
                 tabled = find_former_settings(self._owner, self._revision, typed, self._declared)
                 for name, value in tabled.items():
-                    former.setdefault(name, {})[point] = self._state_defaults(name, value)
+                    stored = parts[name][point] if name in parts else self._state_defaults(name, value)
+                    former.setdefault(name, {})[point] = stored
         if self._revision <= 1 and "trade" in str(self._design.levels.get("domain")):
             # only these folders need the modules of negotiations
             price_ranges = import_module(".price_ranges", __package__)
@@ -67,6 +70,11 @@ class FormerValues:
             self._drop_refused_values(former)
             self._drop_needless_values(former)
         return former
+
+    def _read_stored_parts(self, names: set[str]) -> _ByPoint:
+        """Return the stored values of those parameters that are parts. A user's class can differ from the table."""
+        stored = names & {*self._settings["shared"], *self._settings["by_point"]}
+        return {name: self._read_values(name) for name in stored if find_field_catalogue(self._owner, name)}
 
     def _list_changed_defaults(self) -> list[str]:
         """Return the untyped parameters whose declared default has changed, or has a part whose defaults have."""

@@ -33,6 +33,7 @@ from ..designs.parts import Needed, Part
 from ..designs.plan_context import FolderHistory, Origin
 from ..designs.plan_inputs import PlanInputs
 from ..designs.seats import add_traitor_seats_to_controls
+from ..designs.shared_defaults import add_shared_defaults
 from ..designs.typed_levels import describe_typed_levels
 from ..folders.layout import Layout
 from ..frames.columns import schema
@@ -167,7 +168,8 @@ class Plan:
         plan._check_columns()
         with defer_restoring_generators():
             seated = add_traitor_seats_to_controls(design, plan.scenario)
-        return plan.with_checked_design(seated)
+            shared = add_shared_defaults(model_class.Scenario, seated)
+        return plan.with_checked_design(shared)
 
     def with_checked_design(self, design: Design) -> Self:
         """Return the plan with exactly this design, after validation of every point."""

@@ -3,18 +3,30 @@
 from typing import Final
 
 from ...agents.language.speaker import find_language_model_parts
+from ...agents.market.traders import Trader
 from ...agents.market.traders.equilibrium import Equilibrium
+from ...agents.market.traders.truthful import Truthful
+from ...agents.market.traders.zero_intelligence import ZeroIntelligence
 from ...core.by_party import walk_named_parts
 from ...core.errors import InputError
+from .institutions.call_auction import CallAuction
+from .institutions.second_price import SecondPrice
 from .valuations import Valuation
 from .valuations.common_values import CommonValues
 from .valuations.private_values import PrivateValues
 lazy from .scenario import MarketScenario
 
-__all__ = ["count_default_shouts", "implies_equilibrium_bids", "repeats_first_period"]
+__all__ = [
+    "count_default_shouts",
+    "derive_default_trader",
+    "needs_trader",
+    "refuse_missing_trader",
+    "repeats_first_period",
+]
 
 _SHOUTS_PER_UNIT: Final = 50
 _FIXED_SHOUTS: Final = 200
+_CHOOSE_TRADER: Final = "choose a trader, such as trader=truthful, shaded or zero-intelligence"
 
 
 def count_default_shouts(scenario: MarketScenario) -> int:
@@ -29,18 +41,34 @@ def count_default_shouts(scenario: MarketScenario) -> int:
     return _SHOUTS_PER_UNIT * scenario.valuation.count_units()
 
 
-def implies_equilibrium_bids(scenario: MarketScenario) -> bool:
-    """Return whether the default strategy is `equilibrium`. Raise InputError if an auction has no default strategy."""
-    if not _has_auction_values(scenario.valuation):
-        return False
-    if _is_equilibrium_known(scenario, disturbed=scenario.disturbed):
-        return True
-    if "trader" not in scenario.model_fields_set and _needs_trader(scenario):
-        changes = [("trader", "truthful")]
-        if scenario.disturbed == "network":
-            changes.append(("network", "None"))
-        raise InputError(_ask_for_trader(scenario), changes=changes)
-    return False
+def derive_default_trader(scenario: MarketScenario) -> Trader | None:
+    """Return the default strategy; None if the user must choose one."""
+    valuation, institution = scenario.valuation, scenario.institution
+    has_auction_values = _is_made_from(valuation, PrivateValues, CommonValues)
+    if has_auction_values and _is_equilibrium_known(scenario, disturbed=scenario.disturbed):
+        return Equilibrium()
+    if not needs_trader(scenario):
+        return ZeroIntelligence()
+    # a bidder who bids its signal of a common value suffers the winner's curse
+    if isinstance(institution, CallAuction | SecondPrice) and not _is_made_from(valuation, CommonValues):
+        return Truthful()
+    # random quotes find the deals only if traders can try again
+    return ZeroIntelligence() if institution.counts_shouts and not has_auction_values else None
+
+
+def refuse_missing_trader(scenario: MarketScenario) -> InputError:
+    """Return the error for a market without a default strategy."""
+    changes = [("trader", "truthful")]
+    if not _is_made_from(scenario.valuation, PrivateValues, CommonValues):
+        return InputError(
+            f"institution={scenario.institution} has no default trader, because each trader quotes only once, so "
+            "its strategy decides the results",
+            _CHOOSE_TRADER,
+            changes=changes,
+        )
+    if scenario.disturbed == "network":
+        changes.append(("network", "None"))
+    return InputError(_ask_for_trader(scenario), changes=changes)
 
 
 def repeats_first_period(scenario: MarketScenario) -> bool:
@@ -48,10 +76,10 @@ def repeats_first_period(scenario: MarketScenario) -> bool:
     return isinstance(scenario.trader, Equilibrium) and not scenario.valuation.redraws
 
 
-def _has_auction_values(valuation: Valuation) -> bool:
-    """Return whether a valuation is `private-values` or `common-values`, or is made from one of them."""
+def _is_made_from(valuation: Valuation, *kinds: type[Valuation]) -> bool:
+    """Return whether a valuation or one of its parts belongs to one of these classes."""
     parts = [valuation, *(part for _, part in walk_named_parts(valuation))]
-    return any(isinstance(part, PrivateValues | CommonValues) for part in parts)
+    return any(isinstance(part, kinds) for part in parts)
 
 
 def _is_equilibrium_known(scenario: MarketScenario, *, disturbed: str) -> bool:
@@ -62,10 +90,13 @@ def _is_equilibrium_known(scenario: MarketScenario, *, disturbed: str) -> bool:
     return True
 
 
-def _needs_trader(scenario: MarketScenario) -> bool:
+def needs_trader(scenario: MarketScenario) -> bool:
     """Return whether `sellers`, `mix` and `traders` leave somebody with the strategy `trader`."""
-    schedules = scenario.valuation.build_example()
     named = scenario.traders.by_name
+    if not (named or scenario.mix.shares):
+        return True  # a random valuation costs time
+
+    schedules = scenario.valuation.build_example()
     if len(named) == schedules.n:
         return False
 
@@ -82,7 +113,7 @@ def _needs_trader(scenario: MarketScenario) -> bool:
 def _ask_for_trader(scenario: MarketScenario) -> str:
     valuation, institution = scenario.valuation, scenario.institution
     finding = f"valuation={valuation} implies equilibrium bids, but none are known"
-    fix = "choose a trader, such as trader=truthful, shaded or zero-intelligence"
+    fix = _CHOOSE_TRADER
     if not isinstance(valuation, PrivateValues | CommonValues):
         return f"{finding} for shifted or changing values; {fix}"
     if _is_equilibrium_known(scenario, disturbed=""):

@@ -125,7 +125,8 @@ def _strategies(scenario: MarketScenario, schedules: Schedules) -> Iterator[Caut
             fix="omit sellers, use mix_side=buyers, or name fewer traders",
             plain="where other strategies replace it for all sellers, the sellers' stated strategy has no effect",
         )
-    if scenario.trader == traders.choose(scenario.default_of("trader")):
+    default = scenario.default_of("trader")
+    if default is not None and scenario.trader == traders.choose(default):
         return
     if scenario.trader not in (buyers + sellers if scenario.sellers is None else buyers):
         yield Caution.idle(

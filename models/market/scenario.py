@@ -13,7 +13,6 @@ from ...agents.conducts import Conduct, conducts
 from ...agents.conducts.crash import Crash
 from ...agents.market.traders import Trader
 from ...agents.market.traders import traders as strategies
-from ...agents.market.traders.equilibrium import Equilibrium
 from ...agents.reputation.rules import Reputation, reputations
 from ...agents.reputation.rules.none import NoMemory
 from ...core.by_party import PerParty
@@ -33,7 +32,13 @@ from ..parties.joining import Join, WithParties
 from ..parties.tables import Parties, declare_parties_field
 from ..scenario import Grain
 from .checks import check_scenario
-from .defaults import count_default_shouts, implies_equilibrium_bids, repeats_first_period
+from .defaults import (
+    count_default_shouts,
+    derive_default_trader,
+    needs_trader,
+    refuse_missing_trader,
+    repeats_first_period,
+)
 from .idle_conducts import count_listeners, hinders, idle_defences, largest_ring
 from .idle_settings import idle_settings
 from .institutions import Institution, institutions
@@ -70,8 +75,9 @@ class MarketScenario(TradingScenario, ValuationScenario):
     trader: Annotated[Trader, *strategies.choice] = strategies.option(
         "zero-intelligence",
         "strategy of the buyers, and of the sellers unless `sellers` is given; attribute(name=...) "
-        "gives each trader its own; with private-values and common-values, the default is equilibrium, and an auction "
-        "without a known equilibrium has no default",
+        "gives each trader its own; the default is equilibrium for private-values and common-values if one is known, "
+        "and otherwise truthful in call-auction, uniform-price and second-price, except with common-values; the other "
+        "institutions with one quote then have no default",
         "Strategy",
     )
     sellers: Annotated[Trader | None, *strategies.choice_or_none] = Field(
@@ -181,6 +187,7 @@ class MarketScenario(TradingScenario, ValuationScenario):
         *("escrow", "reputation", "forfeit", "gang", "conduct=slander"),
         *("prey", "rename", "careful", "defenceless", "drain"),
     )
+    _leader_of_default: ClassVar[Mapping[str, str]] = {"trader": "institution"}
 
     @classmethod
     def accepts(cls, parameter: str, entry: str) -> bool:
@@ -390,10 +397,21 @@ class MarketScenario(TradingScenario, ValuationScenario):
             *self._generate_table_cautions(),
         ]
 
-    def _check_comparable_with(self, other: Self) -> None:
-        """Ask for `periods` if equilibrium bids shorten only one of the two markets."""
-        is_chosen = "periods" in self.model_fields_set | other.model_fields_set
-        if not is_chosen and self.periods != other.periods:
+    def _list_decisive_defaults(self) -> list[str]:
+        names = ["trader", "periods"] if needs_trader(self) else ["periods"]
+        return [name for name in names if name not in self.model_fields_set]
+
+    def _check_comparable_with(self, other: Self, name: str) -> None:
+        """Ask for `trader` if the two markets get different ones, and for `periods` if only one is shortened."""
+        if name == "trader" and self.trader != other.trader:
+            raise InputError(
+                f"the default trader is {other.trader} in some settings, and {self.trader} in others, so they could "
+                "not be compared",
+                "set trader, as in trader=truthful",
+                setting="trader",
+                changes=[("trader", "truthful")],
+            )
+        if name == "periods" and self.periods != other.periods:
             fewer, more = sorted([self.periods, other.periods])
             raise InputError(
                 f"the default of periods is {fewer} where equilibrium bids would repeat, and {more} in the other "
@@ -485,8 +503,11 @@ class MarketScenario(TradingScenario, ValuationScenario):
 
     def _derive_defaults(self) -> None:
         """Set the strategy, the periods and the shouts, unless the user has chosen them."""
-        if not self._has_own_default("trader") and implies_equilibrium_bids(self):
-            self._set_default("trader", Equilibrium())
+        if not self._has_own_default("trader"):
+            trader = derive_default_trader(self)
+            if trader is None and "trader" not in self.model_fields_set:
+                raise refuse_missing_trader(self)
+            self._set_default("trader", trader)
         if not self._has_own_default("periods") and repeats_first_period(self):
             self._set_default("periods", 1)
 
@@ -504,8 +525,15 @@ class MarketScenario(TradingScenario, ValuationScenario):
         return self
 
     def __setstate__(self, state: dict[Any, Any]) -> None:
-        """Restore a pickle. Up to version 0.14.0, a call auction on a given network set its prices in pairs."""
+        """Restore a pickle. One from before revision 7 keeps random traders who quote once, as if they were given.
+
+        Up to version 0.14.0, a call auction on a given network set its prices in pairs.
+        """
         super().__setstate__(state)
+        is_recorded = "trader" in (self.__pydantic_private__ or {}).get("_defaults", ())
+        if not (is_recorded or self.institution.counts_shouts or self._has_own_default("trader")):
+            self.model_fields_set.add("trader")
+
         auction = self.institution
         if isinstance(auction, CallAuction) and vars(auction).get("price_rule", "") is None:
             is_in_pairs = self.network is not None and not self._has_implied_network

@@ -184,15 +184,19 @@ class MessageScenario(PartyScenario):
         """Whether accord, and not the user, chose to relay messages."""
         return bool(self.__dict__.get("relay")) and "relay" not in self.model_fields_set
 
-    def _may_depend_on_default(self) -> bool:
+    def _list_decisive_defaults(self) -> list[str]:
+        names = super()._list_decisive_defaults()
+        return [*names, "relay"] if self._has_decisive_relay() else names
+
+    def _has_decisive_relay(self) -> bool:
         """Return whether accord has chosen `relay`, on a network where this matters."""
         if "relay" not in self.__dict__ or "relay" in self.model_fields_set:
             return False
         return self._may_lack_links() if isinstance(self.protocol, Agents) else bool(self.relay)
 
-    def _check_comparable_with(self, other: Self) -> None:
+    def _check_comparable_with(self, other: Self, name: str) -> None:
         """Ask for `relay` if only one of the two protocols gets it by default."""
-        if self.relay != other.relay:
+        if name == "relay" and self.relay != other.relay:
             raise InputError(
                 "by default, a class of agents reaches only its neighbours, but the other protocols relay messages "
                 "where links are missing, so they could not be compared",

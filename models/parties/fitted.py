@@ -4,8 +4,7 @@ from abc import abstractmethod
 from collections.abc import Sequence
 from typing import ClassVar
 
-from ...core.parameters import Parameters, is_of_accord
-from ...core.signatures import read_annotations
+from ...core.parameters import Parameters
 from ..networks.built import count_nodes_and_edges
 from ..scenario import Scenario
 from .scenario import PartyScenario
@@ -32,13 +31,6 @@ class FittedScenario(PartyScenario):
     def _can_fit_default(self) -> bool:
         """Whether neither the user nor a class of the user has chosen the parameter `fitted`."""
         return not self._has_own_default(self.fitted) and self.fitted not in self.model_fields_set
-
-    @classmethod
-    def _has_own_default(cls, field: str) -> bool:
-        """Return whether a user's subclass declares a parameter again."""
-        if is_of_accord(cls):
-            return False
-        return any(field in read_annotations(base) for base in cls.__mro__ if not is_of_accord(base))
 
     def _size_network(self) -> None:
         super()._size_network()

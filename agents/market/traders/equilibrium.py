@@ -91,7 +91,7 @@ def _identify_game(institution: object, valuation: object) -> tuple[Format, Beli
             f"trader=equilibrium knows no equilibrium of institution={institution}",
             "use first-price, second-price, all-pay, uniform-price, english(step=1) or dutch(step=1), or choose "
             "another trader",
-            changes=[("institution", "first-price")],
+            changes=[("institution", "first-price"), ("trader", "truthful")],
         )
 
     if not isinstance(valuation, _Distribution):
@@ -106,7 +106,7 @@ def _identify_game(institution: object, valuation: object) -> tuple[Format, Beli
         raise InputError(
             f"trader=equilibrium knows no equilibrium of institution={institution} with valuation={valuation}",
             f"use institution={' or '.join(beliefs.formats)}",
-            changes=[("institution", beliefs.formats[0])],
+            changes=[("institution", beliefs.formats[0]), ("trader", "truthful")],
         )
 
     reserve = getattr(institution, "reserve_price", None)

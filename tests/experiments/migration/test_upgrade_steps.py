@@ -107,7 +107,7 @@ STEPS = {
     "call-auction": (
         "market",
         {"institution": "call-auction", "network": "ring(n=22)"},
-        {"institution.price_rule": "pairs"},
+        {"institution.price_rule": "pairs", "trader": "zero-intelligence"},
     ),
     "range": ("negotiation", {"domain": "trade(value=8, cost=3)"}, {"domain.low": 0, "domain.high": 100}),
     "one-end": ("negotiation", {"domain": "trade(value=9500, cost=9000, high=10000)"}, {"domain.low": 0}),
@@ -135,7 +135,11 @@ STEPS = {
         {"domain": "trade(value=80, cost=30)", "deadline": 2500},
         {"max_steps": 1000},
     ),
-    "election": ("servers", {"protocol.patience": [8, 12]}, {"protocol.initial_election": True}),
+    "election": (
+        "servers",
+        {"protocol.patience": [8, 12]},
+        {"protocol": "raft", "protocol.initial_election": True},
+    ),
     "silent-servers": (
         "servers",
         {"traitors": [0, 2]},
@@ -211,6 +215,36 @@ def test_three_pairs_restore_the_ledgers_of_0_15(tmp_path):
     pd.testing.assert_frame_equal(read_results(restored), read_results(stored.runs))
     assert stored.factors["pairs"] == (3,)
     assert stored.replay(15).run().outcome()["messages"] == stored.runs["messages"][15]
+
+
+RAFT = {"protocol": "raft"}
+RANDOM_TRADERS = {"trader": "zero-intelligence"}
+STEPS_FROM_0_15 = {
+    "forgers": ("servers", {"traitors": [0, 1], "commands": 3}, RAFT),
+    "both-kinds": ("servers", {"traitors": 1, "conduct": ["crash", "stale"], "protocol.patience": 9}, RAFT),
+    "crashes": ("servers", {"traitors": [0, 1], "conduct": "crash", "commands": 3}, {}),
+    "call": ("market", {"institution": "call-auction", "traitors": [0, 3]}, RANDOM_TRADERS),
+    "formats": (
+        "market",
+        {"institution": ["continuous-double-auction", "dutch"], "periods": 1},
+        RANDOM_TRADERS,
+    ),
+    "equilibrium": ("market", AUCTION, {}),
+}
+
+
+def test_the_protocol_and_the_trader_restore_the_runs_of_0_15(tmp_path):
+    run_in_release("0.15.0", PROGRAM, tmp_path, STEPS_FROM_0_15)
+    for name, (model, factors, step) in STEPS_FROM_0_15.items():
+        stored = accord.Result.open(tmp_path / name)
+        restored = accord.sweep(model, factors | step, **COMMON).runs
+        pd.testing.assert_frame_equal(read_results(restored), read_results(stored.runs))
+        assert stored.factors.keys() - factors.keys() == step.keys()
+
+        last = stored.runs.iloc[-1]
+        outcome = stored.replay(last["run"]).run().outcome()
+        result = "messages" if model == "servers" else "honest_gain"
+        assert outcome[result] == last[result]
 
 
 def test_each_step_in_the_table_of_the_changelog_is_tried():

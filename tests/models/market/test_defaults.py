@@ -36,8 +36,8 @@ def test_each_unit_gets_50_shouts_unless_they_are_requests(settings, shouts):
 
 def test_a_copy_derives_its_defaults_again():
     assert Market.Scenario(shouts=None).but(valuation="uniform(buyers=1, sellers=2)").shouts == 150
-    copy = Market.Scenario(**AUCTION).but(valuation="smith")
-    assert (str(copy.trader), copy.periods) == ("zero-intelligence", 5)
+    copy = Market.Scenario(**AUCTION).but(valuation="smith", institution="second-price")
+    assert (str(copy.trader), copy.periods) == ("truthful", 5)
 
 
 def test_a_subclass_keeps_its_own_defaults():
@@ -74,6 +74,7 @@ def test_auctions_have_equilibrium_bids_for_one_period(changes, trader, periods)
         ({"valuation": "private-values(units=2)"}, "or use institution=uniform-price$"),
         ({"valuation": "common-values", "institution": "dutch(reserve=50)"}, "or zero-intelligence$"),
         ({"valuation": "shift(private-values, demand=5)"}, "shifted or changing values"),
+        ({"valuation": "common-values", "institution": "call-auction"}, "or use institution="),
         ({"tax": 1}, "the parameter tax"),
         ({"network": "star(n=5)", "mix": {"zip": 0.5}}, "the parameter network"),
     ],
@@ -82,6 +83,54 @@ def test_an_auction_without_a_known_equilibrium_needs_a_trader(changes, told):
     with pytest.raises(InputError, match=told):
         Market.Scenario(**AUCTION | changes)
     Market.Scenario(**AUCTION | changes, trader="truthful")
+
+
+@pytest.mark.parametrize(
+    ("settings", "trader"),
+    [
+        ({"institution": "continuous-double-auction"}, "zero-intelligence"),
+        ({"institution": "call-auction(k=0.2)"}, "truthful"),
+        ({"institution": "uniform-price"}, "truthful"),
+        ({"institution": "second-price", "mix": {"zip": 0.3}}, "truthful"),
+        ({"institution": "second-price", "valuation": "private-values"}, "equilibrium"),
+        ({"institution": "second-price", "valuation": "private-values", "tax": 1}, "truthful"),
+        ({"institution": "call-auction", "valuation": "private-values"}, "truthful"),
+    ],
+)
+def test_the_trader_follows_the_institution(settings, trader):
+    assert str(Market.Scenario(**settings).trader) == trader
+
+
+@pytest.mark.parametrize("institution", ["first-price", "all-pay", "dutch", "english", "posted-prices"])
+def test_other_institutions_with_one_quote_ask_for_a_trader(institution):
+    for settings in ({}, {"sellers": "truthful"}, {"mix": {"zip": 0.7}}):
+        with pytest.raises(InputError, match=r"has no default trader.*trader=truthful"):
+            Market.Scenario(institution=institution, **settings)
+    Market.Scenario(institution=institution, mix={"zip": 0.7, "shaded": 0.3})
+    # addresses and run files must then state each trader
+    assert Market.Scenario(institution=institution, trader="zero-intelligence").default_of("trader") is None
+
+
+def test_a_default_call_auction_is_efficient():
+    assert sweep("market", institution=["call-auction", "uniform-price"]).runs["efficiency"].eq(1).all()
+
+
+def test_a_sweep_asks_for_the_trader_if_its_institutions_have_different_ones():
+    institutions = ["continuous-double-auction", "call-auction"]
+    everybody = {"zip": 0.7, "shaded": 0.3}
+    for factors in ({}, {"mix": [{"zip": 0.7}, everybody]}):
+        with pytest.raises(InputError, match="set trader, as in trader=truthful"):
+            sweep("market", institution=institutions, **factors)
+    for factors in ({"trader": "shaded"}, {"mix": [everybody]}):
+        assert len(sweep("market", institution=institutions, periods=1, replicates=1, **factors).runs) == 2
+
+
+def test_only_an_old_pickle_keeps_its_trader_in_copies():
+    scenario = Market.Scenario(institution="call-auction")
+    assert "trader" not in pickle.loads(pickle.dumps(scenario)).model_fields_set
+    vars(scenario)["trader"] = Market.Scenario().trader
+    del scenario._defaults["trader"]
+    assert str(pickle.loads(pickle.dumps(scenario)).but(periods=2).trader) == "zero-intelligence"
 
 
 def test_theory_knows_the_default_bidders():
@@ -113,7 +162,7 @@ def test_an_old_pickle_keeps_its_pricing_rule(network, rule):
         ),
         (
             {"institution": "call-auction(k=0.2)", "network": "complete(n=22)"},
-            {"institution.price_rule": "pairs"},
+            {"institution.price_rule": "pairs", "trader": "zero-intelligence"},
             13.44,
         ),
     ],
