@@ -67,6 +67,9 @@ def replace_entries(
     >>> replace_entries("params", {1: 100, "bank": {"rate": 1, "fee": 3}}, {"bank.rate": 2})
     {1: 100, 'bank': {'rate': 2, 'fee': 3}}
     """
+    if isinstance(settings, type) and hasattr(settings, "as_part"):  # one of accord's classes of agents
+        settings.as_part(settings).but(**changes)  # refuses unknown parameters
+        return {"name": settings, **changes}
     if isinstance(settings, Parameters):
         return settings.but(**changes)
     _check_has_entries(name, settings, factor=f"{name}.{min(changes)}")

@@ -10,7 +10,7 @@ gains.
 **In price-ledger.** This is the default conduct of `price-ledger`, with a `factor` of 1.5. A lying server tells all its
 neighbours `factor` times the true price, without an upper limit, and forwards nothing. The deal itself is honest.
 **In a society.** In `hear` and `spread`, the traitor multiplies a positive number by `factor`, and divides a negative
-one. It cannot lie about words or truth values.
+one. In `hear`, it also negates a truth value, and replaces a word that `Says` declares with the next one.
 **Effect.** If the price depends on the claims, a small lie is profitable as long as the traitor still trades. The price
 changes in its favour, but it loses some deals that would have been profitable. No party can distinguish the lie from
 the truth. With the payments of Vickrey, Clarke and Groves, the truth is the best claim, and the traitor cannot gain

@@ -18,6 +18,7 @@ from numpy.typing import NDArray
 from ...core.errors import InputError, quote_value
 from ...experiments.designs.design import paired
 from ...experiments.designs.level_forms import level_to_label
+from ...experiments.executors.idle_conducts import allow_idle_conducts
 from ...experiments.frames.gain_changes import list_changes, select_possible_changes
 from ...experiments.plans.plan import Plan
 from ...experiments.result import Result
@@ -134,16 +135,17 @@ def run_searches(
             points += [point | levels_without_traitors for point in points]
 
         columns = {factor: [point[factor] for point in points] for factor in plan.design.levels}
-        result = sweep(
-            plan.model,
-            paired(columns),
-            replicates=replicates,
-            seed=round_seed(plan.seed, round_number),
-            out=None if folder is None else folder / "rounds" / f"{round_number:03}",
-            record=needed_record([response]),
-            progress=False,
-            **options,
-        )
+        with allow_idle_conducts():
+            result = sweep(
+                plan.model,
+                paired(columns),
+                replicates=replicates,
+                seed=round_seed(plan.seed, round_number),
+                out=None if folder is None else folder / "rounds" / f"{round_number:03}",
+                record=needed_record([response]),
+                progress=False,
+                **options,
+            )
         if not levels_without_traitors and set(changes).intersection(list_changes(result.runs)):
             raise InputError(
                 f"the response {quote_value(response)} needs runs without traitors, which the search can add only if "

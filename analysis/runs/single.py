@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from ...experiments.executors.idle_conducts import allow_idle_conducts
 from ...experiments.result import Result
 from ...experiments.sweeps import sweep
 from ...models.agreement import AgreementModel
@@ -35,14 +36,15 @@ def convert_to_result(given: Any) -> Result | None:
     sweep_seed = [seed.number] if isinstance(seed, ListedSeed) else seed.number
 
     # A sweep always starts at replicate 0. To repeat replicate 2, it runs 0, 1 and 2, and only the last run is kept.
-    result = sweep(
-        type(given),
-        settings,
-        replicates=seed.replicate + 1,
-        seed=sweep_seed,
-        record=("steps", "parties"),
-        progress=False,
-    )
+    with allow_idle_conducts():
+        result = sweep(
+            type(given),
+            settings,
+            replicates=seed.replicate + 1,
+            seed=sweep_seed,
+            record=("steps", "parties"),
+            progress=False,
+        )
     if not given.running:
         repeated = result._read_outcomes(seed.replicate)
         results = read_results(given)

@@ -56,7 +56,6 @@ class Trader(accord.Negotiator):
 class Bazaar(accord.Society):
     """In each step, two traders bargain, the notaries record the price, and all traders learn from it."""
 
-    lies_in_talk = True
     says = accord.Says(opinion=(0, 100), seen=(0, 100), claim=(0, 100))
 
     def __init__(self, servers=7, network="complete(n=20)", conduct="stubborn(value=80)", **settings):

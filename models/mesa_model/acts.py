@@ -1,7 +1,7 @@
 """Acts: the calls in which the traitors of a `Society` could deviate. A run without any has tested no conduct."""
 
 from collections import Counter
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from functools import partial
 from inspect import getattr_static, isfunction
 from typing import Any
@@ -11,18 +11,34 @@ import mesa
 from ...agents.conducts import Conduct, conducts
 from ...agents.conducts.forging import Forging
 from ...agents.conducts.replaying import Replaying
+from ...agents.party.dealing import HOOKS
 from ...agents.party.parts import Agents
 from ...agents.traitor import Traitor
 from ...core.cautions import Caution
 from ...core.parameters import get_public_name
 from ..dissemination.lies import can_server_follow_conduct
 from ..mesa_bridge.versions import count_steps_begun
-from .cautions import get_caution_counts
-from .talk import can_fall_silent, is_misreport, is_silent_in_step, quotes_lies, read_lies_in_talk
+from .talk import can_fall_silent, is_misreport, is_silent_in_step, names_word
 
-__all__ = ["Acts", "can_act", "can_affect_price_spreading", "count_acts", "count_offers", "keeps_silent"]
+__all__ = [
+    "DEALS",
+    "SPREAD_PRICES",
+    "Acts",
+    "can_act",
+    "can_affect_price_spreading",
+    "count_acts",
+    "find_acts",
+    "keeps_silent",
+    "reports_nothing_to_lie_about",
+]
+
+# what traitors are asked about in `bargain` and `clear`, and in `spread`
+DEALS = "values and costs in deals"
+SPREAD_PRICES = "prices in spread"
 
 _NEVER_ACTED = "a conduct of the traitors never came into play, and had no effect"
+_COULD_NOT_LIE = "a conduct of the traitors could lie about nothing that they were asked, and had no effect"
+_MAX_NAMED_SUBJECTS = 3
 
 
 class Acts:
@@ -45,38 +61,21 @@ class Acts:
         self.actors: set[int] = set()
         self.former_conducts: list[str] = []
         self._calls: Counter[type] = Counter()  # by the class of the conduct or of the traitor
-        self._has_talked = False
-        self._offering: Conduct | None = None  # a conduct whose quotes have become offers
+        self._could_lie = False
+        # until a traitor could lie: what traitors were asked about, and their single conducts by name
+        self._subjects: set[str] = set()
+        self._asked: dict[str, Conduct] = {}
 
     def __setstate__(self, state: dict[str, Any]) -> None:
-        vars(self).update({"actors": set(), "former_conducts": [], **state})  # old pickles lack these
+        vars(self).update(vars(Acts()) | state)  # old pickles lack some attributes
 
-    def note_talk(self, society: object) -> None:
-        """Take note of a call of `hear` or `spread`."""
-        if not self._has_talked:
-            self._has_talked = True
-            self._warn_of_quoted_offers(society)
-
-    def note_offers(self, society: object, conduct: Conduct) -> None:
-        """Take note of a conduct in `bargain`."""
-        if self._offering is None:
-            self._offering = next(filter(quotes_lies, conduct.singles), None)
-            self._warn_of_quoted_offers(society)
-
-    def _warn_of_quoted_offers(self, society: object) -> None:
-        if self._has_talked and self._offering is not None and read_lies_in_talk(society) is None:
-            name = get_public_name(type(self._offering))
-            get_caution_counts(society).tell(
-                "lies_in_talk",
-                Caution(
-                    f"conduct={name} also changes a traitor's offers in bargain",
-                    subject="conduct",
-                    value=name,
-                    fix="to let it lie only in talk, set lies_in_talk = True in your Society, or False to keep these "
-                    "results",
-                    plain="the traitors lie in their offers as well as in what they tell their neighbours",
-                ),
-            )
+    def note_question(self, agent: mesa.Agent, subject: str, *, can_lie: bool = False) -> None:
+        """Take note that an agent with a conduct is asked about something. A call of the conduct may follow."""
+        self._could_lie = self._could_lie or can_lie or bool(self._calls)
+        if not self._could_lie:
+            self._subjects.add(subject)
+            conduct = conducts.choose(getattr(agent, "conduct", None) or "honest")
+            self._asked |= {_name_conduct(part): part for part in conduct.singles if part.lies}
 
     def count(self, agent: mesa.Agent, method: str) -> None:
         """Count a call of a method of an agent's conduct, if it has one."""
@@ -111,7 +110,34 @@ class Acts:
         self.stop_watching_methods(agent)
         return getattr(type(agent), method)(agent, *args, **kwargs)
 
-    def describe_idle(self, part: Conduct, *, lies_in_talk: bool = False) -> Caution | None:
+    def list_idle_cautions(self, parts: Iterable[Conduct]) -> list[Caution]:
+        """Return the cautions about the single conducts that could not lie, and about idle ones among `parts`."""
+        could_lie = self._could_lie or bool(self._calls) or any(map(_may_act_unasked, self._asked.values()))
+        unable = {} if could_lie else self._asked
+        others = (self.describe_idle(part) for part in parts if _name_conduct(part) not in unable)
+        return [*map(self._describe_unable, unable.values()), *filter(None, others)]
+
+    def _describe_unable(self, part: Conduct) -> Caution:
+        name = _name_conduct(part)
+        subjects = sorted(self._subjects)
+        named = ", ".join(subjects[:_MAX_NAMED_SUBJECTS])
+        if len(subjects) > _MAX_NAMED_SUBJECTS:
+            named += ", ..."
+
+        fix = "choose another conduct, or honest if your own code plays the traitors"
+        attributes = [subject for subject in subjects if subject not in (DEALS, SPREAD_PRICES)]
+        if attributes and (part.quotes or _has_method(part, "misreport")):
+            fix = f"declare its lies with says = accord.Says({attributes[0]}=[...]), or {fix}"
+        return Caution.idle(
+            "conduct",
+            f"conduct={name} did not act",
+            value=name,
+            reason=f"it cannot lie about what the traitors were asked ({named})",
+            fix=fix,
+            plain=_COULD_NOT_LIE,
+        )
+
+    def describe_idle(self, part: Conduct) -> Caution | None:
         """Return the caution about a single conduct that was never called; otherwise None."""
         kinds = part.classes if isinstance(part, Agents) else [type(part)]
         if not part.lies or any(self._calls[kind] for kind in kinds):
@@ -128,16 +154,15 @@ class Acts:
 
         name = get_public_name(type(part))
         if can_act(part, self.occasions):
-            deed = "spoke" if lies_in_talk and quotes_lies(part) else "spoke or traded"
             return Caution.idle(
                 "conduct",
                 f"conduct={name} did not act",
                 value=name,
-                reason=f"no such traitor {deed}",
+                reason="no such traitor spoke or traded",
                 fix="check that your model gives traitors a turn",
                 plain=_NEVER_ACTED,
             )
-        calls = _name_needed_calls(part, lies_in_talk)
+        calls = _name_needed_calls(part)
         return Caution.idle(
             "conduct",
             f"conduct={name} did not act",
@@ -148,16 +173,26 @@ class Acts:
         )
 
 
-def _name_needed_calls(part: Conduct, lies_in_talk: bool) -> str:
+def reports_nothing_to_lie_about(caution: Caution) -> bool:
+    """Return whether a caution says that the traitors of a run were asked, and could lie about nothing."""
+    return caution.plain == _COULD_NOT_LIE
+
+
+def _name_conduct(part: Conduct) -> str:
+    return part.classes[0].__name__ if isinstance(part, Agents) else get_public_name(type(part))
+
+
+def _may_act_unasked(part: Conduct) -> bool:
+    """Return whether a conduct is a class of traitors without an answer to any call, so it acts in other ways."""
+    return isinstance(part, Agents) and not any(map(part.classes[0].defines, ("quote", *HOOKS)))
+
+
+def _name_needed_calls(part: Conduct) -> str:
     """Return the calls in which a single conduct can act."""
     if is_misreport(part):
-        return "bargain, clear, spread, or hear for a number that allows lies"
-    if lies_in_talk and quotes_lies(part):
-        return "spread, or of hear for an attribute that allows lies (with lies_in_talk, it trades honestly)"
-    if isinstance(part, Forging):
-        return "spread, or of hear for a number that allows lies"
-    if part.quotes:
-        return "spread, bargain, or hear for an attribute that allows lies"
+        return "bargain, clear, spread, or hear for an attribute that allows lies"
+    if part.quotes or isinstance(part, Forging):
+        return "spread, or of hear for an attribute that allows lies"
     return "bargain or clear"
 
 
@@ -171,7 +206,9 @@ def can_act(conduct: Conduct, occasions: Collection[str]) -> bool:
 
 def can_affect_price_spreading(single: Conduct) -> bool:
     """Return whether a single conduct acts in `spread`, which has no other deal to replay."""
-    return single.lies and can_server_follow_conduct(type(single)) and not isinstance(single, Replaying)
+    if isinstance(single, Replaying) or names_word(single):
+        return False
+    return single.lies and can_server_follow_conduct(type(single))
 
 
 def _has_method(part: Conduct, method: str) -> bool:
@@ -185,27 +222,20 @@ def _has_method(part: Conduct, method: str) -> bool:
     return part.defines(method)
 
 
+def find_acts(agent: mesa.Agent) -> Acts | None:
+    """Return the acts of an agent's model; None if this is no society."""
+    acts: Acts | None = getattr(agent.model, "_acts_of_accord", None)
+    return acts
+
+
 def count_acts(agent: mesa.Agent, *methods: str) -> None:
     """Count calls of an agent's conduct, if its model is a society."""
-    acts: Acts | None = getattr(agent.model, "_acts_of_accord", None)
+    acts = find_acts(agent)
     if acts is not None:
         acts.occasions.update(methods)
         if getattr(agent, "conduct", None):
             for method in methods:
                 acts.count(agent, method)
-
-
-def count_offers(agent: mesa.Agent, conduct: Conduct) -> None:
-    """Count the calls that `bargain` makes of an agent's conduct, if its model is a society."""
-    acts: Acts | None = getattr(agent.model, "_acts_of_accord", None)
-    if acts is None:
-        return
-    if read_lies_in_talk(agent.model):
-        count_acts(agent, "claim")
-        return
-    count_acts(agent, "claim", "quote")
-    if conduct.lies:
-        acts.note_offers(agent.model, conduct)
 
 
 def keeps_silent(agent: mesa.Agent) -> bool:

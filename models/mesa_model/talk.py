@@ -1,12 +1,10 @@
 """The conducts of a `Society` in talk and in trade.
 
 `misreport` lies in both. A silent or crashed agent neither speaks nor trades, whatever the other parts of its conduct
-are. Quotes are lies in `hear` and `spread`. They also become offers, unless the switch `lies_in_talk` is on.
+are. Quotes are lies only in talk, and never become offers.
 """
 
-from functools import reduce
 from numbers import Real
-from operator import add
 from typing import ClassVar
 
 import numpy as np
@@ -17,18 +15,18 @@ from ...agents.conducts._crashes import is_plain_silence_or_crash
 from ...agents.conducts.crash import Crash
 from ...agents.conducts.forging import Forging
 from ...agents.conducts.misreport import Misreport
+from ...agents.conducts.stubborn import Stubborn
 from ...agents.party.parts import Agents
 from ...core.errors import InputError, quote_value
 
 __all__ = [
     "Overstating",
     "can_fall_silent",
-    "drop_forging",
-    "drop_quotes",
+    "drop_talk",
     "is_misreport",
     "is_silent_in_step",
+    "names_word",
     "quotes_lies",
-    "read_lies_in_talk",
     "validate_switch",
 ]
 
@@ -38,12 +36,6 @@ def validate_switch(name: str, value: object) -> bool:
     if not isinstance(value, (bool, np.bool_, Real)) or value not in (True, False):
         raise InputError(f"{name}={quote_value(value)} is not a truth value", "give True or False")
     return bool(value)
-
-
-def read_lies_in_talk(model: object) -> bool | None:
-    """Return the switch of a model; None if the user has not set it."""
-    value = getattr(model, "lies_in_talk", None)
-    return None if value is None else validate_switch("lies_in_talk", value)
 
 
 def can_fall_silent(single: Conduct) -> bool:
@@ -63,6 +55,11 @@ def is_silent_in_step(conduct: Conduct, step: int) -> bool:
 def quotes_lies(single: Conduct) -> bool:
     """Return whether a single conduct quotes false numbers. A class of traitors speaks for itself instead."""
     return single.lies and single.quotes and not (can_fall_silent(single) or isinstance(single, Agents))
+
+
+def names_word(single: Conduct) -> bool:
+    """Return whether a single conduct states a word, so that it cannot lie about a price."""
+    return isinstance(single, Stubborn) and isinstance(single.value, str)
 
 
 def is_misreport(single: Conduct) -> bool:
@@ -90,22 +87,14 @@ class _WithoutQuotes(Joined):
         return False
 
 
-def drop_quotes(conduct: Conduct) -> Conduct | None:
+def drop_talk(conduct: Conduct) -> Conduct | None:
     """Return the conduct with which an agent trades as long as it is not silent; None if it trades honestly."""
-    if not conduct.quotes:
+    kept = tuple(single for single in conduct.singles if not _only_talks(single))
+    if len(kept) == len(conduct.singles) and not conduct.quotes:
         return conduct
-    kept = tuple(single for single in conduct.singles if not _only_quotes(single))
     return _WithoutQuotes(parts=kept) if kept else None
 
 
-def drop_forging(conduct: Conduct) -> Conduct | None:
-    """Return a conduct without `forging`, which acts only in talk; None if nothing remains."""
-    kept = [single for single in conduct.singles if not isinstance(single, Forging)]
-    if len(kept) == len(conduct.singles):
-        return conduct
-    return reduce(add, kept) if kept else None
-
-
-def _only_quotes(single: Conduct) -> bool:
+def _only_talks(single: Conduct) -> bool:
     acts_in_deals = single.defines("claim") or single.defines("honours") or isinstance(single, Agents)
-    return single.quotes and not acts_in_deals
+    return isinstance(single, Forging) or (single.quotes and not acts_in_deals)

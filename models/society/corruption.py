@@ -3,6 +3,8 @@
 from collections.abc import Mapping
 from typing import Any
 
+import mesa
+
 from ...agents.conducts import Conduct, conducts
 from ...agents.conducts.attribute import Attribute
 from ...agents.conducts.named import Named
@@ -21,7 +23,7 @@ from .says import find_says_declaration
 from .scenario import check_conduct_fits_society, read_node_roles
 from .state import Member, SocietyState
 
-__all__ = ["apply_conducts_of_constructors", "assign_conduct", "assign_copied_trait"]
+__all__ = ["apply_conducts_of_constructors", "assign_conduct", "assign_copied_trait", "find_or_create_moves"]
 
 
 def assign_conduct(society: SocietyState, agent: Member, choice: Any) -> None:
@@ -44,14 +46,22 @@ def assign_conduct(society: SocietyState, agent: Member, choice: Any) -> None:
     if changes_class:
         keywords = _give_class_of_conduct(society, agent, new)
 
-    if society._moves_of_accord is None:
-        society._moves_of_accord = Moves(other.node for other in society.at if other.is_traitor)
     _replace_conduct(society, agent, _keep_text(choice, new))
-    society._moves_of_accord.note_assignment(agent.node, new, count_steps_begun(society))
-    agent.is_traitor = is_traitor
+    find_or_create_moves(society, agent).note_assignment(agent.unique_id, new, count_steps_begun(society))
+    vars(agent)["is_traitor"] = is_traitor
 
     if changes_class and new_part is not None:
         _start_traitor(society, agent, new_part, keywords)
+
+
+def find_or_create_moves(society: SocietyState, agent: Member) -> Moves:
+    """Return the moves of the agents on nodes, or of those without one, to whichever an agent belongs."""
+    if not society._is_agent_on_a_node(agent):
+        society._observer_moves_of_accord = society._observer_moves_of_accord or Moves(())
+        return society._observer_moves_of_accord
+    if society._moves_of_accord is None:
+        society._moves_of_accord = Moves(other.node for other in society.at if other.is_traitor)
+    return society._moves_of_accord
 
 
 def apply_conducts_of_constructors(society: SocietyState, initial: Mapping[int, Conduct]) -> None:
@@ -74,8 +84,8 @@ def assign_copied_trait(society: SocietyState, agent: Member, name: str, value: 
 def _replace_conduct(society: SocietyState, agent: Member, conduct: Conduct | str | None) -> None:
     """Change only the attribute. The old conduct keeps the credit for its acts."""
     acts = society._acts_of_accord
-    if agent.node in acts.actors and conduct is not agent.conduct:
-        acts.actors.remove(agent.node)
+    if agent.unique_id in acts.actors and conduct is not agent.conduct:
+        acts.actors.remove(agent.unique_id)
         if agent.conduct:
             acts.former_conducts = shorten_conducts(
                 [*acts.former_conducts, str(conducts.choose(agent.conduct))]
@@ -88,6 +98,10 @@ def _choose_conduct_of_agent(society: SocietyState, agent: Member, choice: Any) 
     if choice is None:
         return None
     conduct: Conduct | None = adapt_conduct_to_deals(conducts.choose(choice))
+    if isinstance(conduct, Named | Attribute) and not society._is_agent_on_a_node(agent):
+        raise InputError(
+            f"conduct={conduct} depends on the node, but this agent has none", "give one conduct"
+        )
     if isinstance(conduct, Named):
         conduct = _look_up_named_conduct(society, agent, conduct)
     elif isinstance(conduct, Attribute):
@@ -135,11 +149,22 @@ def _find_class_part(conduct: Conduct | None) -> Agents | None:
     return parts[0] if parts else None
 
 
+def _get_honest_class(society: SocietyState, agent: Member) -> type[mesa.Agent]:
+    is_member = society._is_agent_on_a_node(agent)
+    return society._kinds_of_accord[agent.node] if is_member else agent._kind_of_accord
+
+
 def _give_class_of_conduct(society: SocietyState, agent: Member, conduct: Conduct | None) -> dict[str, Any]:
     """Give an agent the class that it would have had from the start, and return the keywords of its ``__init__``."""
-    kind = society._kinds_of_accord[agent.node]
+    kind = _get_honest_class(society, agent)
     labels = society.initial_network.node_labels
-    agent_class, keywords = choose_class_and_keywords(kind, conduct, agent.node, labels)
+    part = _find_class_part(conduct)
+    if part is not None and not society._is_agent_on_a_node(agent):
+        if not part._has_one_class_for_all():
+            raise InputError(f"conduct={part} depends on the node, but this agent has none", "give one class")
+        vars(agent).setdefault("node", agent.unique_id)  # as for all of accord's classes
+
+    agent_class, keywords = choose_class_and_keywords(kind, conduct, agent.unique_id, labels)
     if agent_class is not kind:
         check_traitor_fits_node(agent_class, kind, dict.fromkeys(society._kinds_of_accord))
 
@@ -151,7 +176,7 @@ def _give_class_of_conduct(society: SocietyState, agent: Member, conduct: Conduc
 
 
 def _start_traitor(society: SocietyState, agent: Member, part: Agents, keywords: dict[str, Any]) -> None:
-    kind = society._kinds_of_accord[agent.node]
+    kind = _get_honest_class(society, agent)
     classes: list[Any] = part.classes
     for traitor_class in classes:
         if traitor_class not in society._classes:

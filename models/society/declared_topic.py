@@ -4,6 +4,7 @@ Conducts compute with numbers. A value therefore becomes an array with a number 
 silence, and the result of the conduct becomes the nearest possible statement.
 """
 
+from collections.abc import Iterable
 from functools import partial
 from math import isnan, nan
 from typing import Any
@@ -16,7 +17,9 @@ from ...agents.conducts.random import Random
 from ...agents.conducts.stubborn import Stubborn
 from ...agents.party.own_traitors import ask_traitor_for_quote
 from ...core.errors import InputError, quote_value
+from ..mesa_model.talk import names_word
 from .honest_values import HonestValues
+from .observers import ObserversWith
 from .says import Choices, Says, check_conduct_values_fit_says, encode_named
 from .state import Member, SocietyState
 from .topic import Topic
@@ -31,11 +34,29 @@ class DeclaredTopic(Topic):
         super().__init__(name, society)
         self._says = says
         self._space = says.spaces[name]
-        self._opening = [self._encode_value(getattr(agent, name, None)) for agent in society.at]
+        self._opening = {agent.node: self._encode_value(getattr(agent, name, None)) for agent in society.at}
         self._honest: dict[int, HonestValues] = {}  # by the place in a vector
 
-    def has_multiples(self, truth: Any) -> bool:
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        vars(self).update(state)
+        if isinstance(state["_opening"], list):  # in old pickles
+            self._opening = dict(enumerate(state["_opening"]))
+
+    def forget_speaker(self, speaker: Member) -> None:
+        super().forget_speaker(speaker)
+        self._opening.pop(speaker.unique_id, None)
+
+    def _has_multiples(self, truth: Any) -> bool:
         return not isinstance(self._space, Choices) or self._space.are_amounts
+
+    def _find_other_value(self, truth: Any) -> Any:
+        space = self._space
+        if not isinstance(space, Choices) or len(space.values) == 1:
+            return None
+        return self._decode_value([*map(space.find_next_number, self._encode_value(truth))], truth)
+
+    def _can_quote_lie(self, single: Conduct) -> bool:
+        return super()._can_quote_lie(single) and self._is_suited(single)
 
     def _ask_traitor(self, listener: Member, speaker: Member, truth: Any) -> Any:
         numbers = []
@@ -47,11 +68,12 @@ class DeclaredTopic(Topic):
         return self._decode_value(numbers, truth)
 
     def _lie(self, conduct: Conduct, listener: Member, speaker: Member, truth: Any) -> Any:
-        check_conduct_values_fit_says(conduct, self._says)
+        for part in filter(names_word, conduct.singles):  # a number can still be a lie in `spread`
+            check_conduct_values_fit_says(part, self._says)
         numbers = self._encode_value(truth)
-        opening = self._opening[speaker.node]
+        opening = self._opening.setdefault(speaker.unique_id, numbers)
         if len(opening) != len(numbers) or all(map(isnan, opening)):
-            opening = self._opening[speaker.node] = numbers
+            opening = self._opening[speaker.unique_id] = numbers
         heard = self._encode_value(getattr(listener, self._name, None))
         if len(heard) != len(numbers):
             heard = numbers
@@ -66,7 +88,7 @@ class DeclaredTopic(Topic):
         said = self._decode_value(numbers, truth)
         is_single = truth is not None and not self._is_vector(truth)  # None may later become a vector
         if is_single and self._is_constant(conduct):
-            self.constant[speaker.node] = speaker.conduct, said
+            self.constant[speaker.unique_id] = speaker.conduct, said
         return said
 
     def _is_suited(self, part: Conduct) -> bool:
@@ -82,12 +104,19 @@ class DeclaredTopic(Topic):
         if place not in self._honest:
             encode = partial(self._encode_place, place)
             assignments = self._society._assignments_of_accord
-            self._honest[place] = HonestValues(self._name, self._society.at, assignments, encode)
+            self._honest[place] = HonestValues(self._name, self._select_holders(), assignments, encode)
 
         quote = partial(self._quote_number, part, listener, speaker, known, self._honest[place])
         if isinstance(space, Choices) and type(part) in (Random, Equivocating):
             return space.select_number(quote((0.0, 1.0)))  # rounding would favour the inner choices
         return quote(space.ends)
+
+    def _select_holders(self) -> Iterable[Member]:
+        """Return the agents on the nodes, or the observers if only they have the attribute."""
+        members = self._society.at
+        if any(hasattr(agent, self._name) for agent in members):
+            return members
+        return ObserversWith(self._society, self._name)
 
     def _is_vector(self, value: Any) -> bool:
         return isinstance(value, list | tuple | np.ndarray) and self._space.encode(value) is None

@@ -9,14 +9,14 @@ import numpy as np
 
 from ...agents.conducts import Conduct
 from ...core.cautions import Caution
-from ...core.errors import InputError, quote_value
 from ..mesa_model.cautions import get_caution_counts
 from ..mesa_model.values import is_finite
 from .honest_values import HonestValues
+from .observers import ObserversWith
 from .state import Member, SocietyState
 from .topic import Topic
 
-__all__ = ["GuessedTopic"]
+__all__ = ["GuessedTopic", "have_numbers", "select_holders"]
 
 _TRUTH_VALUES = (bool, np.bool_)
 _ROUNDING = 1e-9  # share of the ends of the range
@@ -34,37 +34,34 @@ class _Range:
         return self.ends[index]
 
 
-def _select_holders(name: str, society: SocietyState) -> list[Member]:
-    """Return the agents of the classes that have an attribute; all agents if no class has it."""
+def select_holders(name: str, society: SocietyState) -> list[Member]:
+    """Return the agents on the nodes whose classes have an attribute."""
     kinds = society._kinds_of_accord
     having = {kinds[agent.node] for agent in society.at if hasattr(agent, name)}
-    return [agent for agent in society.at if kinds[agent.node] in having] or society.at
+    return [agent for agent in society.at if kinds[agent.node] in having]
+
+
+def have_numbers(agents: Iterable[Member], name: str) -> bool:
+    """Return whether there are agents, and an attribute is a finite number for all of them."""
+    values = [getattr(agent, name, None) for agent in agents]
+    return bool(values) and all(map(is_finite, values))
 
 
 class GuessedTopic(Topic):
-    """A numeric attribute. Its present values become the initial values, by which conducts measure their lies.
+    """An attribute that is a finite number for all its holders, which are `agents`.
 
-    Raises
-    ------
-    InputError
-        If the attribute is not a finite number for all agents of the classes that have it.
+    Their present values become the initial values, by which conducts measure their lies.
     """
 
-    def __init__(self, name: str, society: SocietyState) -> None:
-        super().__init__(name, society)
-        agents = _select_holders(name, society)
-        values: list[Any] = [getattr(agent, name, None) for agent in agents]
-        for agent, value in zip(agents, values, strict=True):
-            if not (is_finite(value) or isinstance(value, _TRUTH_VALUES)):
-                found = f"{name}={quote_value(value)}" if hasattr(agent, name) else f"no {name}"
-                raise InputError(
-                    f"agent {agent.label} has {found}, but hear needs numbers",
-                    f"give each agent one, or declare "
-                    f"says = accord.Says({name}=[...]) with a list of choices or an interval (low, high)",
-                )
+    _observers: ObserversWith | None = None  # the holders, if they have no nodes
 
-        self._opening = {agent.node: value for agent, value in zip(agents, values, strict=True)}
-        honest = [self._opening[agent.node] for agent in agents if not agent.is_traitor] or values
+    def __init__(self, name: str, society: SocietyState, agents: Iterable[Member]) -> None:
+        super().__init__(name, society)
+        if isinstance(agents, ObserversWith):
+            self._observers = agents
+        self._opening = {agent.unique_id: getattr(agent, name) for agent in agents}
+        values = [*self._opening.values()]
+        honest = [self._opening[agent.unique_id] for agent in agents if not agent.is_traitor] or values
         self._honest = HonestValues(name, agents, society._assignments_of_accord)
         self._range = _Range(float(min(honest)), float(max(honest)))
         self._is_whole = all(isinstance(value, (int, Integral)) for value in values)
@@ -82,12 +79,18 @@ class GuessedTopic(Topic):
             return
         low, high = self._range.ends
         margin = _ROUNDING * max(abs(low), abs(high))
-        moves = self._society._moves_of_accord
+        society = self._society
+        if self._observers is None:
+            agents = filter(society._is_agent_on_a_node, agents)
+            moves = society._moves_of_accord
+        else:
+            agents = self._observers
+            moves = society._observer_moves_of_accord
         former = () if moves is None else moves.ever  # the range did not cover their values
         honest = (
             agent
             for agent in agents
-            if not (agent._conduct_of_accord or agent.is_traitor or agent.node in former)
+            if not (agent._conduct_of_accord or agent.is_traitor or agent.unique_id in former)
         )
         values: Iterable[Any] = (getattr(agent, self._name, None) for agent in honest)
         if any(is_finite(value) and not low - margin <= value <= high + margin for value in values):
@@ -103,8 +106,15 @@ class GuessedTopic(Topic):
                 ),
             )
 
-    def has_multiples(self, truth: Any) -> bool:
+    def forget_speaker(self, speaker: Member) -> None:
+        super().forget_speaker(speaker)
+        self._opening.pop(speaker.unique_id, None)
+
+    def _has_multiples(self, truth: Any) -> bool:
         return not self._is_truth_value(truth)
+
+    def _find_other_value(self, truth: Any) -> bool:
+        return not truth
 
     def _is_truth_value(self, truth: Any) -> bool:
         stands_for_truth = self._has_truth_values and isinstance(truth, Integral) and truth in (0, 1)
@@ -118,10 +128,14 @@ class GuessedTopic(Topic):
         return bool(number >= 0.5)
 
     def _lie(self, conduct: Conduct, listener: Member, speaker: Member, truth: Any) -> Any:
+        if not (truth is None or hasattr(truth, "__float__")):  # such as a word among the numbers
+            return truth
         is_truth_value = self._is_truth_value(truth)
         believed = _Range(0.0, 1.0) if is_truth_value else self._range
         was_used = self._range.is_used
-        opening = self._opening.setdefault(speaker.node, truth)  # its class may have got the attribute later
+        opening = self._opening.setdefault(
+            speaker.unique_id, truth
+        )  # its class may have got the attribute later
         known = truth, opening, getattr(listener, self._name, truth)
         number = self._quote_number(conduct, listener, speaker, known, self._honest, believed)
         if self._range.is_used and not was_used:
@@ -136,5 +150,5 @@ class GuessedTopic(Topic):
         elif self._is_whole and number.is_integer():
             said = int(number)
         if self._is_constant(conduct):
-            self.constant[speaker.node] = speaker.conduct, said
+            self.constant[speaker.unique_id] = speaker.conduct, said
         return said

@@ -8,7 +8,7 @@ Properties, mutable values and writes to `__dict__` change a value without an as
 reads all agents.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sized
 from contextlib import contextmanager
 from enum import Enum
 from inspect import getattr_static
@@ -105,7 +105,7 @@ class HonestValues:
     def __init__(
         self,
         name: str,
-        agents: list[Any],
+        agents: Iterable[Any],
         assignments: Assignments,
         encode: Callable[[Any], float] | None = None,
     ) -> None:
@@ -114,7 +114,8 @@ class HonestValues:
         self.changed: set[int] = set()
         self._agents = agents
         self._assignments = assignments
-        self._may_watch = len(agents) >= _MIN_AGENTS
+        # agents without a node have no fixed number, and could come and go unnoticed
+        self._may_watch = isinstance(agents, Sized) and len(agents) >= _MIN_AGENTS
         self._checks_left = _CHECKED_LIES
         self._step: object | None = None
         self._lies = 0  # in this step

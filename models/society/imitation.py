@@ -5,7 +5,7 @@ from bisect import bisect
 from collections import UserDict, UserList, deque
 from collections.abc import Callable, Iterable, MutableSet, Sequence
 from copy import copy
-from itertools import accumulate
+from itertools import accumulate, product
 from math import exp
 from typing import Any, Literal, get_args
 
@@ -32,10 +32,12 @@ def imitate_neighbours[MemberT: Member](
     strength: float,
     draw: Callable[[], float],
     assign: Callable[[MemberT, str, Any], None] = setattr,
+    hear: Callable[[MemberT, MemberT, str], Any] | None = None,
 ) -> None:
     """Let agents copy traits, as `Society.imitate` describes.
 
-    `draw` returns a uniform random number, and `assign` sets a copied trait.
+    `draw` returns a uniform random number, and `assign` sets a copied trait. `hear` returns what a learner is told,
+    or None for silence. Without it, the learners read the traits themselves.
     """
     if rule not in _RULES:
         raise UnknownNameError("rule", rule, _RULES)
@@ -58,11 +60,18 @@ def imitate_neighbours[MemberT: Member](
             payoffs[agent] = float(value)
         return payoffs[agent]
 
-    changes = []
+    pairs = []
     for agent in agents:
         luck = draw(), draw()
         if agent.neighbours and (other := _role_model(agent, payoff, rule, strength, luck)) is not agent:
-            changes += [(agent, name, _copy_trait(getattr(other, name))) for name in traits]
+            pairs.append((agent, other))
+
+    changes = []
+    for (agent, other), name in product(pairs, traits):
+        value = getattr(other, name) if hear is None else hear(agent, other, name)
+        is_silence = hear is not None and value is None
+        if not is_silence:
+            changes.append((agent, name, _copy_trait(value)))
     for agent, name, value in changes:
         assign(agent, name, value)
 

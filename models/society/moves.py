@@ -46,13 +46,17 @@ class Moves:
         self.collected: dict[float, NDArray[np.intp]] = {}
         self.first_assigned: dict[str, tuple[Conduct, int]] = {}
 
+    def note_traitor(self, node: int) -> None:
+        """Count an agent as a traitor."""
+        self.present.add(node)
+        self.ever.add(node)
+
     def note_assignment(self, node: int, conduct: Conduct | None, step: int) -> None:
         """Count an agent as a traitor, or as cured if its new conduct is None."""
         if conduct is None:
             self.present.discard(node)
             return
-        self.present.add(node)
-        self.ever.add(node)
+        self.note_traitor(node)
         for single in conduct.singles:
             self.first_assigned.setdefault(get_public_name(type(single)), (single, step))
 

@@ -6,7 +6,6 @@ the user's class. A placement by class has to wait until this constructor has na
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from functools import partial
 from inspect import Parameter
 from numbers import Real
 from typing import Annotated, Any, ClassVar
@@ -28,7 +27,6 @@ from ..declarations import Feature
 from ..mesa_model.constructor import inspect_constructor
 from ..mesa_model.missing_data import NO_TABLES
 from ..mesa_model.model import MesaModel
-from ..mesa_model.talk import read_lies_in_talk
 from ..mesa_model.values import values_to_column
 from ..networks.built import build
 from ..networks.network import Network
@@ -327,6 +325,8 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
             return record
 
         traitors = {*self.counted_traitors.tolist()}
+        if self.mesa_model._observer_moves_of_accord is not None:
+            traitors |= self.mesa_model._observer_moves_of_accord.ever
         means = self._collected.means(without=traitors) if traitors else all_means
         curves = self._collected.means_by_moment(names, without=traitors) if record.steps else {}
         return replace(
@@ -369,7 +369,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         gains[is_last] = self._read_agent_gains(columns["party"][is_last].tolist())
         own = {
             "label": np.array([*self._network.node_labels, ""], dtype=object)[seat],
-            "traitor": mark_traitor_rows(self, columns["step"], seat, added_count=len(absent)),
+            "traitor": mark_traitor_rows(self, columns["step"], columns["party"], added_count=len(absent)),
             "gain": gains,
         }
         if self.node_roles and "role" not in columns:
@@ -400,10 +400,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
     def cautions_of_run(self) -> tuple[str, ...]:
         sentences = [*super().cautions_of_run(), *self._list_placement_cautions()]
         society = self.mesa_model
-        describe = partial(
-            society._acts_of_accord.describe_idle, lies_in_talk=bool(read_lies_in_talk(society))
-        )
-        sentences += filter(None, map(describe, list_conducts_with_a_chance(self)))
+        sentences += society._acts_of_accord.list_idle_cautions(list_conducts_with_a_chance(self))
 
         if society._channel_of_accord != PERFECT and not society._has_used_channel:
             sentences.append(

@@ -21,8 +21,6 @@ def find_or_create_run(
     if run is not None:
         return cast(SocietyRun, run)
 
-    if "lies_in_talk" in settings:
-        raise InputError("lies_in_talk is not a parameter of Society", "set it as an attribute of your class")
     for name in settings:
         if name.partition(".")[0] not in (*SETTINGS, SHARE, "channel"):
             raise UnknownNameError("parameter of Society", name, (*SETTINGS, SHARE, "channel"))

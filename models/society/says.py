@@ -3,7 +3,7 @@
 from bisect import bisect_left
 from collections.abc import Sequence
 from enum import Enum
-from math import floor
+from math import floor, isnan
 from numbers import Real
 from typing import Any
 
@@ -34,6 +34,7 @@ class Says:
     A conduct names a choice itself, as in ``stubborn(value="no")``. A number becomes the nearest one that can be said.
     If the value suits only some attributes, the traitor tells the truth about the others. For conducts such as
     `extreme`, numbers are ordered by size, and other choices from the first (low) to the last (high).
+    In place of a word or a truth value, `misreport` states the next choice, and the first one in place of the last.
 
     Parameters
     ----------
@@ -109,6 +110,13 @@ class Choices:
         below = max(above - 1, 0)
         middle = (float(self._numbers[below]) + float(self._numbers[above])) / 2
         return self.values[below if number < middle else above]
+
+    def find_next_number(self, number: float) -> float:
+        """Return the number of the choice after the nearest one. The first follows the last, and silence stays."""
+        if isnan(number):
+            return number
+        place = self.values.index(self.decode(number))
+        return float(self._numbers[(place + 1) % len(self.values)])
 
     def select_number(self, share: float) -> float:
         """Return the number of a choice. Each one has an equal part of the shares from 0 to 1."""

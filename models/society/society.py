@@ -7,7 +7,7 @@ from functools import cached_property, partial
 from itertools import repeat
 from math import floor
 from numbers import Integral
-from typing import Any
+from typing import Any, cast
 
 import mesa
 from mesa.agent import AgentSet
@@ -29,22 +29,24 @@ from ..networks.network import Network
 from ..seeds import Purpose
 from .agents_by_type import AgentsByType, list_under_class
 from .channel import PERFECT, Losses, check_channel
+from .conduct_attribute import read_conduct
 from .copying import AgentsFirst
 from .corruption import assign_conduct, assign_copied_trait
 from .declared_topic import DeclaredTopic
-from .guessed_topic import GuessedTopic
+from .guessed_topic import GuessedTopic, have_numbers, select_holders
 from .honest_values import Assignments
 from .imitation import ImitationRule, imitate_neighbours
 from .members import create_member_agents
+from .observers import ObserversWith, admit_observer, dismiss_observer, is_observer
 from .reporters import warn_of_missed_reports
 from .run import SocietyRun
 from .run_lookup import find_or_create_run
 from .says import find_says_declaration
 from .spread_result import SpreadResult
 from .spreading import spread_price
-from .state import Member, Neighbours, SocietyState
+from .state import Member, Neighbours, SocietyState, is_born_traitor
 from .topic import Topic
-from .undeclared_topics import OpaqueTopic, has_opaque_values, state_omitted_attribute
+from .undeclared_topics import OpaqueTopic, state_omitted_attribute
 lazy from ..mesa_bridge.network_space import NetworkSpace
 
 __all__ = ["Society"]
@@ -73,15 +75,16 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
     - `label` and `data`, the name of the node and a dict with its attributes;
     - `neighbours`, a list of agents (a loop over it sees the entries at its start, even if it calls `rewire`);
     - `is_traitor`, which says whether it is a traitor now;
-    - `conduct`, which is None while it is honest, and acts in `hear`, `spread`, `accord.bargain` and `accord.clear`;
+    - `conduct`, which is None while it is honest, and through which passes whatever others learn from it;
     - `gain`, which starts at 0 and is changed only by your code.
 
     To corrupt or cure an agent, assign `conduct`. It takes the same values as the parameter, and None or "honest" for a
     cure. `is_traitor` follows at once. `traitor_nodes`, the gains and their changes count an agent as a traitor if it
     ever was one, and the column `acting_conducts` lists the conducts that acted in such a run.
 
-    These agents cannot be removed. Any others that you create are observers without a node, so you must set attributes
-    such as `gain` yourself. If an observer has one of accord's classes, its `node` merely repeats its `unique_id`.
+    These agents cannot be removed. Any others that you create are observers without a node. They have `conduct` and
+    `is_traitor`, and lie like all others, but you must set attributes such as `gain` yourself. If an observer
+    has one of accord's classes, its `node` merely repeats its `unique_id`.
 
     Parameters
     ----------
@@ -126,10 +129,6 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         link, use `rewire`.
     says : Says
         Set this attribute to declare what traitors can say in `hear`.
-    lies_in_talk : bool
-        Set this attribute to True to let conducts that quote opinions, such as `stubborn`, trade honestly. Otherwise,
-        their quotes also set their demands in `accord.bargain`, and `accord.clear` refuses them. accord warns of these
-        demands if your agents also talk, unless you set the attribute to False.
 
     Raises
     ------
@@ -257,10 +256,11 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
 
     def _assign_conduct(self, agent: MemberT, choice: Any) -> None:
         """Corrupt or cure an agent. The descriptor `conduct` calls this method."""
-        if self._is_creating_agents or not self._is_agent_on_a_node(agent):  # a copy of a member has no node
-            agent._conduct_of_accord = choice
-        else:
+        is_complete_member = self._is_agent_on_a_node(agent) and not self._is_creating_agents
+        if is_complete_member or is_observer(self, agent):
             assign_conduct(self, agent, choice)
+        else:  # such as a copy of an agent
+            agent._conduct_of_accord = choice
 
     @property
     def agents_by_type(self) -> dict[type[mesa.Agent], AgentSet]:
@@ -281,6 +281,7 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
             agent.unique_id = self._last_id
             if isinstance(agent, Party):  # its default `node` can be that of a member
                 vars(agent).setdefault("node", self._last_id)
+            admit_observer(self, agent)
 
     def deregister_agent(self, agent: mesa.Agent) -> None:
         """Remove an observer. Mesa calls this method for ``agent.remove()``."""
@@ -289,7 +290,10 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
                 f"agent {agent.label} cannot be removed, because each node needs an agent",
                 "reset its attributes, or cut its links with rewire",
             )
-        super().deregister_agent(agent)
+        with dismiss_observer(self, agent):
+            super().deregister_agent(agent)
+        for topic in self._topics.values():
+            topic.forget_speaker(cast(Member, agent))
 
     def links(self) -> list[tuple[MemberT, MemberT]]:
         """Return the two agents of each present link, with the lower node first. Loops are left out."""
@@ -362,15 +366,15 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         """Return the attribute `name` of the speaker, as its conduct states it to the listener; None for silence.
 
         The two agents need no link. Conducts that quote opinions lie here, such as `stubborn` and `extreme`, and so
-        does `misreport`. `bluff` acts only in deals. A speaker without a node tells the truth.
+        does `misreport`. `bluff` acts only in deals. What a conduct cannot lie about is told truthfully.
 
         The first call for an attribute fixes the initial values. With `accord.Says`, you declare what can be said.
         Without it, traitors lie about all numbers, and measure their lies by the range of the initial honest values. If
         all these values are integers, so is a lie without a fraction, and a lie about a truth value is a truth value.
 
-        Strings, bytes and tuples, such as a Merkle root, need no declaration. Nor does a `Ledger`, of which the
-        listener gets a copy. Only a `Traitor` with a method ``quote(listener, about=None)`` can lie about such
-        undeclared values, or about attributes that `says` omits.
+        Other values, such as a word or a Merkle root, need no declaration. Of a `Ledger`, the listener gets a copy.
+        Only a `Traitor` with a method ``quote(listener, about=None)`` can lie about such undeclared values, or about
+        attributes that `says` omits.
 
         The result is also None if the `channel` loses the statement, be it true or false. For partitions, the first
         step has the time 0.
@@ -378,20 +382,21 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         Raises
         ------
         InputError
-            If the channel delays or repeats messages, or if a value does not suit `says`. Without `says`, a numeric
-            attribute must be finite at the first call, for all agents of the classes that have it, and a conduct such
-            as `stubborn` cannot speak about any other attribute.
+            If the channel delays or repeats messages, or if a value does not suit `says`. Without `says`, a conduct
+            can lie about a number only if all agents of the classes with this attribute had one at the first call.
         """
         try:
             if speaker._conduct_of_accord is None and name in self._direct_topics:
                 return getattr(speaker, name)
             topic = self._direct_topics.get(name)
             if topic is not None:
-                known = topic.constant.get(speaker.node)  # a call of the topic would slow down the usual case
+                known = topic.constant.get(
+                    speaker.unique_id
+                )  # a call of the topic would slow down the usual case
                 if known is not None and known[0] is speaker._conduct_of_accord:
                     return known[1]
         except AttributeError:
-            # an observer lacks these attributes, but a test would slow down every call
+            # some observers lack these attributes, but a test would slow down every call
             if self._is_agent_on_a_node(speaker):
                 raise
         return self._transmit_statement(listener, speaker, name)
@@ -403,11 +408,12 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
             self._losses_of_accord = losses
             self._has_used_channel = True
 
-        self._acts_of_accord.note_talk(self)
+        if read_conduct(speaker) or is_born_traitor(speaker):
+            self._acts_of_accord.note_question(speaker, name, can_lie=is_born_traitor(speaker))
         if self._is_agent_on_a_node(speaker):
             said = self._ask_member(listener, speaker, name)
         else:
-            said = self._ask_observer(speaker, name)
+            said = self._ask_observer(listener, speaker, name)
         if isinstance(said, Ledger):  # or else the listener could change the speaker's entries
             said = copy(said)
         if losses is not None:
@@ -421,33 +427,53 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         return said
 
     def _ask_member(self, listener: MemberT, speaker: MemberT, name: str) -> Any:
-        topic = self._topics.get(name) or self._create_topic_if_lies_apply(name, speaker)
+        topic = self._topics.get(name)
+        if topic is None and not hasattr(speaker, name):
+            raise InputError(
+                f"agent {speaker.label} has no {name}", "give it this attribute before it is asked"
+            )
+        topic = topic or self._create_topic_if_lies_apply(name, name)
         if topic is None:
             return state_omitted_attribute(self, listener, speaker, name)
         return topic.make_statement(listener, speaker)
 
-    def _ask_observer(self, speaker: MemberT, name: str) -> Any:
-        """Return the true value. Like any first call of `hear`, this one fixes the initial values, if there are any."""
+    def _ask_observer(self, listener: MemberT, speaker: MemberT, name: str) -> Any:
+        """Return a statement. Like any first call of `hear`, this one fixes the initial values, if there are any."""
         if name not in self._topics and name not in self._topics_of_observers:
             self._topics_of_observers.add(name)
-            with suppress(InputError):  # the agents on the nodes need not have this attribute
-                self._create_topic_if_lies_apply(name, speaker)
-        return getattr(speaker, name)
+            # the agents on the nodes need not have this attribute yet
+            if find_says_declaration(self) or have_numbers(select_holders(name, self), name):
+                with suppress(InputError):
+                    self._create_topic_if_lies_apply(name, name)
+        if not (read_conduct(speaker) or is_born_traitor(speaker)):
+            return getattr(speaker, name)
 
-    def _create_topic_if_lies_apply(self, name: str, speaker: MemberT) -> Topic | None:
-        """Return a new topic; None if `says` omits this attribute."""
+        # the observers' own range must not become that of the agents on the nodes
+        key = f"{name} of observers"
+        topic = self._topics.get(key) or self._topics.get(name)
+        topic = topic or self._create_topic_if_lies_apply(name, key, ObserversWith(self, name))
+        if topic is None:
+            return state_omitted_attribute(self, listener, speaker, name)
+        return topic.make_statement(listener, speaker)
+
+    def _create_topic_if_lies_apply(
+        self, name: str, key: str, observers: ObserversWith | None = None
+    ) -> Topic | None:
+        """Return a new topic of the members or of some observers, and store it; None if `says` omits the attribute."""
         says = find_says_declaration(self)
         if says is not None and name not in says.spaces:
             return None
-        if says is None and has_opaque_values(self, name):
-            self._topics[name] = OpaqueTopic(name, self)
-            return self._topics[name]
 
-        topic = GuessedTopic(name, self) if says is None else DeclaredTopic(name, self, says)
-        self._topics[name] = topic
-        self._acts_of_accord.occasions.add("quote")
-        if topic.has_multiples(getattr(speaker, name)):
-            self._acts_of_accord.occasions.add("misreport")
+        topic: Topic
+        if says is not None:
+            topic = DeclaredTopic(name, self, says)
+        elif have_numbers(holders := observers or select_holders(name, self), name):
+            topic = GuessedTopic(name, self, holders)
+        else:
+            topic = OpaqueTopic(name, self)
+        self._topics[key] = topic
+        if not isinstance(topic, OpaqueTopic):
+            self._acts_of_accord.occasions.update(("quote", "misreport"))
         return topic
 
     def spread(
@@ -524,9 +550,12 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
     ) -> None:
         """Let agents copy attributes from successful neighbours, all at the same time.
 
+        A learner copies what `hear` returns for each trait, and keeps its own value if that is None. Payoffs are read
+        directly, and so are all traits if "conduct" is among them. A copied conduct acts, but it changes neither
+        `is_traitor` nor the agents whose gains count as honest.
+
         Each agent draws two numbers from `random` under every rule, and gets its own copies of containers. If payoffs
-        are sums over links, they favour hubs. This method does not reset `gain`. A copied conduct acts, but it
-        changes neither `is_traitor` nor the agents whose gains count as honest.
+        are sums over links, they favour hubs. This method does not reset `gain`.
 
         Parameters
         ----------
@@ -547,7 +576,8 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         Raises
         ------
         InputError
-            If an argument is invalid, a payoff is not a finite number, or "proportional" meets a negative one.
+            If an argument is invalid, a payoff is not a finite number, or "proportional" meets a negative one. Also
+            wherever `hear` raises it.
         """
         names = [traits] if isinstance(traits, str) else [*traits]
         if self._classes and "conduct" in names:
@@ -557,4 +587,5 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
             )
         learners = self.at if agents is None else agents
         assign = partial(assign_copied_trait, self)
-        imitate_neighbours(learners, names, by, rule, strength, self.random.random, assign)
+        hear = None if "conduct" in names else self.hear
+        imitate_neighbours(learners, names, by, rule, strength, self.random.random, assign, hear)

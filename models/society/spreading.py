@@ -25,7 +25,7 @@ from ..dissemination.lies import Question, check_lie_parameters, freeze_first_ro
 from ..dissemination.playing import simulate_dissemination
 from ..dissemination.task import Task, is_perfect
 from ..dissemination.thresholds import format_mechanism_threshold
-from ..mesa_model.acts import can_affect_price_spreading, keeps_silent
+from ..mesa_model.acts import SPREAD_PRICES, can_affect_price_spreading, keeps_silent
 from ..mesa_model.call_settings import (
     HEAD_START,
     LIES_USE_CHANNEL,
@@ -117,7 +117,6 @@ def spread_price[MemberT: Member](
     task = freeze_first_round_lies(task, partial(_ask_traitors, society.at))
     _record_use_of_conducts(society, task)
     _record_settings(society, task, (low, high), head_start, lies_use_channel)
-    society._acts_of_accord.note_talk(society)
 
     history, source = _play_task(society, task)
     if history.error_of_double:
@@ -313,6 +312,7 @@ def _collect_price_conducts_by_node(society: SocietyState) -> dict[int, Conduct]
             keys.append(key)
             selections.append(_select_price_conducts(conduct, agent, own_class))
         parts = selections[keys.index(key)]
+        society._acts_of_accord.note_question(agent, SPREAD_PRICES, can_lie=parts is not None)
         if parts is not None:
             by_node[agent.node] = parts
     return by_node

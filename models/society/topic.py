@@ -9,19 +9,19 @@ from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct, Joined, conducts
 from ...agents.conducts.colluding import Colluding
+from ...agents.conducts.misreport import Misreport
 from ...agents.conducts.plausible import Plausible
 from ...agents.party.own_traitors import ask_traitor_for_quote, exclude_conduct_played_by_agent
-from ...core.cautions import Caution
 from ...core.parameters import is_of_accord
 from ..deals import quotes
 from ..deals.interleaving import interleave_classes
 from ..dissemination.lies import list_price_changing_conducts
 from ..mesa_bridge.versions import count_steps_begun
 from ..mesa_model.acts import keeps_silent
-from ..mesa_model.cautions import get_caution_counts
 from ..mesa_model.talk import Overstating, is_misreport, quotes_lies
+from .conduct_attribute import read_conduct
 from .honest_values import HonestValues
-from .state import Member, SocietyState
+from .state import Member, SocietyState, is_born_traitor
 
 __all__ = ["Topic"]
 
@@ -32,7 +32,7 @@ class Topic(ABC):
     Attributes
     ----------
     constant : dict
-        Maps the node of each speaker that always says the same to its conduct and its statement.
+        Maps the `unique_id` of each speaker that always says the same to its conduct and its statement.
     checks_honest : bool
         Whether `make_statement` must also be called for honest speakers.
     """
@@ -50,49 +50,66 @@ class Topic(ABC):
     def make_statement(self, listener: Member, speaker: Member) -> Any:
         """Return what the speaker tells the listener; None for silence."""
         truth = getattr(speaker, self._name)
-        choice = speaker._conduct_of_accord
-        if not choice:
+        society = self._society
+        choice = read_conduct(speaker)
+        if not (choice or is_born_traitor(speaker)):
             return truth
-        known = self.constant.get(speaker.node)
+        known = self.constant.get(speaker.unique_id)
         if known is not None and known[0] is choice:
             return known[1]
 
         if keeps_silent(speaker):
             return None
+        if society._has_own_quote(speaker):
+            return self._ask_traitor(listener, speaker, truth)
 
-        society = self._society
-        conduct = conducts.choose(choice)
+        conduct = conducts.choose(choice or "honest")
         if society._classes:
-            if society._has_own_quote(speaker):
-                return self._ask_traitor(listener, speaker, truth)
             conduct = exclude_conduct_played_by_agent(conduct, speaker)
         if conduct is not self._latest_without_misreport:
-            conduct = self._resolve_misreport(conduct, speaker, truth)
+            parts = list_price_changing_conducts(conduct)
+            if not any(map(is_misreport, parts)):
+                self._latest_without_misreport = conduct
+            elif self._has_multiples(truth):
+                conduct = self._overstate(parts, speaker)
+            elif not any(map(self._can_quote_lie, parts)):  # or else one lie could undo the other
+                return self._contradict(parts, speaker, truth)
+
         if not (conduct.lies and conduct.quotes):
             return truth
         return self._lie(conduct, listener, speaker, truth)
 
-    def _resolve_misreport(self, conduct: Conduct, speaker: Member, truth: Any) -> Conduct:
-        """Return a conduct in which `misreport` quotes its lie. If it must tell the truth, warn instead."""
-        parts = list_price_changing_conducts(conduct)
-        if not any(map(is_misreport, parts)):
-            self._latest_without_misreport = conduct
-            return conduct
+    def forget_speaker(self, speaker: Member) -> None:
+        """Drop what is known of an agent that has left."""
+        self.constant.pop(speaker.unique_id, None)
 
-        if not self.has_multiples(truth):
-            if not any(map(quotes_lies, parts)):
-                cautions = get_caution_counts(self._society)
-                cautions.tell(f"misreport of {self._name}", _describe_true_misreport(self._name))
-            return conduct
-
+    def _overstate(self, parts: list[Conduct], speaker: Member) -> Conduct:
+        """Return a conduct in which `misreport` quotes its lie."""
         self._society._acts_of_accord.count(speaker, "misreport")
         return Joined(
             parts=tuple(Overstating(misreport=part) if is_misreport(part) else part for part in parts)
         )
 
-    def has_multiples(self, truth: Any) -> bool:
+    def _contradict(self, parts: list[Conduct], speaker: Member, truth: Any) -> Any:
+        """Return what `misreport` states about a value that is no amount. With the factor 1, this is the truth."""
+        other = self._find_other_value(truth)
+        if other is None:
+            return truth
+        self._society._acts_of_accord.count(speaker, "misreport")
+        is_lie = any(isinstance(part, Misreport) and part.factor != 1 for part in parts)
+        return other if is_lie else truth
+
+    def _find_other_value(self, truth: Any) -> Any:
+        """Return another word or truth value that can be said; None if there is none."""
+        return None
+
+    def _can_quote_lie(self, single: Conduct) -> bool:
+        """Return whether a single conduct can quote a false value of this attribute."""
+        return quotes_lies(single)
+
+    @abstractmethod
+    def _has_multiples(self, truth: Any) -> bool:
         """Return whether `misreport` can multiply a value of this attribute."""
-        return False
 
     def check_range(self, agents: Iterable[Member]) -> None:  # noqa: B027  # a declared range needs no check
         """Warn if lies use a guessed range, and an honest one of these agents has left it."""
@@ -127,7 +144,7 @@ class Topic(ABC):
             conduct,
             self._society._luck,
             count_steps_begun(self._society),
-            speakers=np.array([speaker.node]),
+            speakers=np.array([speaker.unique_id]),
             own=numbers[:1],
             opening=numbers[1:2],
             listener=numbers[2:],
@@ -139,7 +156,7 @@ class Topic(ABC):
 
     def _find_turn(self, listener: Member, speaker: Member) -> float:
         """Return the listener's place from 0 to 1 among the speaker's neighbours, or else among all agents."""
-        neighbours: list[Member] = speaker.neighbours
+        neighbours: list[Member] = speaker.neighbours if self._society._is_agent_on_a_node(speaker) else []
         if listener in neighbours:
             place = neighbours.index(listener)
             if self._society._has_several_classes:
@@ -163,14 +180,3 @@ class Topic(ABC):
         )
         self._audiences[speaker.node] = neighbours, places
         return places
-
-
-def _describe_true_misreport(topic: str) -> Caution:
-    return Caution(
-        f"conduct=misreport tells the truth in hear about {topic}",
-        subject="conduct",
-        value="misreport",
-        reason="it can only multiply amounts",
-        fix=f"use stubborn(value=...) with a choice from says = accord.Says({topic}=[...])",
-        plain="traitors that misreport amounts told the truth about a topic that is not an amount",
-    )

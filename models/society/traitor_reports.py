@@ -8,7 +8,8 @@ from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct, conducts
 from ..mesa_bridge.versions import count_steps_begun
-from .moves import shorten_conducts
+from .conduct_attribute import read_conduct
+from .moves import Moves, shorten_conducts
 from .state import SocietyState
 lazy from .run import SocietyRun
 
@@ -16,27 +17,36 @@ __all__ = ["list_conducts_that_acted", "list_conducts_with_a_chance", "mark_trai
 
 
 def mark_traitor_rows(
-    run: SocietyRun, steps: NDArray[Any], seats: NDArray[Any], added_count: int
+    run: SocietyRun, steps: NDArray[Any], ids: NDArray[Any], added_count: int
 ) -> NDArray[np.bool_]:
     """Mark the rows of the agents that were traitors when they were collected. The last rows were added now."""
-    is_traitor = np.isin(seats, run.traitors)
-    if run._moves is None:
+    is_traitor = _mark_collected_traitors(run, steps, ids, run.traitors, run._moves)
+    of_observers = run.mesa_model._observer_moves_of_accord
+    is_traitor |= _mark_collected_traitors(run, steps, ids, np.arange(0), of_observers)
+    first_added = len(ids) - added_count
+    is_traitor[first_added:] = np.isin(ids[first_added:], run.present_traitors)
+    return is_traitor
+
+
+def _mark_collected_traitors(
+    run: SocietyRun, steps: NDArray[Any], ids: NDArray[Any], initial: NDArray[np.intp], moves: Moves | None
+) -> NDArray[np.bool_]:
+    is_traitor = np.isin(ids, initial)
+    if moves is None:
         return is_traitor
 
     moments = run._collected.find_moments()
     rows_by_step = pd.Series(steps).groupby(steps).indices
-    for time, traitors in run._moves.collected.items():
+    for time, traitors in moves.collected.items():
         rows = rows_by_step.get(moments.get(time), [])
-        is_traitor[rows] = np.isin(seats[rows], traitors)
-    first_added = len(seats) - added_count
-    is_traitor[first_added:] = np.isin(seats[first_added:], run.present_traitors)
+        is_traitor[rows] = np.isin(ids[rows], traitors)
     return is_traitor
 
 
 def list_conducts_that_acted(society: SocietyState) -> list[str]:
     """Return the texts of the conducts that have acted so far."""
     acts = society._acts_of_accord
-    choices = [agent.conduct for agent in society.at if agent.node in acts.actors]
+    choices = [read_conduct(agent) for agent in society.agents if agent.unique_id in acts.actors]
     present = {id(choice): choice for choice in choices if choice}
     return shorten_conducts([*acts.former_conducts, *map(str, map(conducts.choose, present.values()))])
 

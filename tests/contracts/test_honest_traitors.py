@@ -388,12 +388,10 @@ class Town(Society):
             agent.value += entries[agent] / 100
 
 
-@pytest.mark.parametrize("lies_in_talk", [True, False])
 @pytest.mark.parametrize("conduct", ["honest", CRASH, f"{CRASH} + bluff(share=0)"])
-def test_a_society_treats_a_traitor_as_honest_until_its_crash(conduct: str, lies_in_talk: bool) -> None:
+def test_a_society_treats_a_traitor_as_honest_until_its_crash(conduct: str) -> None:
     def list_values(**faults: Any) -> list[float]:
         town = Town(network=CUT_NETWORK, rng=1, **faults)
-        town.lies_in_talk = lies_in_talk
         for node, agent in enumerate(town.at):
             agent.value = node**2
         for _ in range(3):

@@ -26,8 +26,6 @@ class Liar(accord.Traitor):
 class Town(accord.Society):
     """Node k earns 10^k in each step. In step 2, the liar moves to node 3. Each lie takes 2 from node 0."""
 
-    lies_in_talk = True
-
     def __init__(self, successor="same", collects_first=False, **settings):
         super().__init__(lambda node, data: Poor if node < 2 else mesa.Agent, **settings)
         self.successor, self.collects_first, self.day = successor, collects_first, 0

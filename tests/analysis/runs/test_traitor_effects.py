@@ -24,8 +24,6 @@ NO_TRAITORS = {"traitors": 0}
 class Toll(accord.Society):
     """In each step, the agents pay node 0 the toll that they hear from it. Two of them also adopt this toll."""
 
-    lies_in_talk = True
-
     def __init__(self, pays=True, reporter="", network="complete(n=6)", **settings):
         super().__init__(mesa.Agent, network=network, **settings)
         self.pays = pays

@@ -32,8 +32,6 @@ class Shopper(mesa.Agent):
 class Shop(Society):
     """Each shopper gains 10 times its node, and pays the price that it hears to the clerk at node 0."""
 
-    lies_in_talk = True
-
     def __init__(self, oddity="", reporter="", **settings):
         clerks = 1 + settings.get("traitors", 0) if oddity == "classes" else 1
         super().__init__(lambda node, _: Clerk if node < clerks else Shopper, **settings)

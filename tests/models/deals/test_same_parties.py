@@ -21,8 +21,6 @@ TOWN = {"network": "complete(n=4)", "conduct": "stubborn(value=55)", "max_steps"
 class Town(Society):
     """Three agents pay the price that they hear from a fourth one."""
 
-    lies_in_talk = True
-
     def __init__(self, incomes=(150, 60, 60), without_traitors="", **settings):
         super().__init__(mesa.Agent, **settings)
         self.incomes = incomes

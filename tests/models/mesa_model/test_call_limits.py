@@ -98,5 +98,4 @@ def test_an_agent_without_links_guesses_the_midpoint():
 
 def test_a_later_crash_does_not_hide_the_next_part_of_a_conduct():
     society = build_society("path(n=2)", {0: "crash(at=9) + stubborn(value=70)"})
-    society.lies_in_talk = True
     assert list_entries(society, "signed-quorum") == [30, 70]

@@ -1,12 +1,12 @@
-"""Conducts in talk and in trade, the switch `lies_in_talk`, and the warning in a society that has not chosen."""
+"""Conducts in talk and in trade."""
 
 from enum import IntEnum
 
 import accord
+import mesa
 import pytest
 from accord import InputError, Says
 from accord.agents.conducts import Conduct, conducts
-from accord.core.errors import SettingWarning
 from accord.models.mesa_model.acts import can_act
 
 pytestmark = pytest.mark.quick
@@ -31,10 +31,9 @@ class Absconding(Conduct):
         return luck < 0
 
 
-def build_town(conduct, lies_in_talk=True, says=None, news=3):
+def build_town(conduct, says=None, news=3):
     """Return a path of three agents, with a traitor in the middle."""
     town = accord.Society(network="path(n=3)", traitors=1, placement="given([1])", conduct=conduct, rng=1)
-    town.lies_in_talk = lies_in_talk
     town.says = says
     town.agents.set("news", news)
     return town
@@ -81,10 +80,9 @@ def test_each_part_of_a_conduct_follows_its_row(conduct, said, cleared, trades_l
     town = build_town(conduct, says=says)
     assert [hear(town), hear(town), spread(town)] == [said] * 3
     assert clear(town) == cleared
-    assert bargain(town) == bargain(build_town(trades_like, lies_in_talk=False))
+    assert bargain(town) == bargain(build_town(trades_like))
 
 
-@pytest.mark.parametrize("switch", [True, False, None])
 @pytest.mark.parametrize(
     ("conduct", "said", "bargained", "cleared"),
     [
@@ -95,8 +93,8 @@ def test_each_part_of_a_conduct_follows_its_row(conduct, said, cleared, trades_l
         ("misreport(factor=2) + crash(at=1)", 6, 67.2, [9]),
     ],
 )
-def test_misreport_and_silence_do_not_depend_on_the_switch(conduct, said, bargained, cleared, switch):
-    town = build_town(conduct, switch)
+def test_misreport_and_silence_act_in_all_calls(conduct, said, bargained, cleared):
+    town = build_town(conduct)
     assert [hear(town), spread(town), bargain(town), clear(town)] == [said, said, bargained, cleared]
 
 
@@ -106,9 +104,8 @@ def test_the_default_traitor_lies_in_hear():
     assert hear(town) == pytest.approx(3.3)
 
 
-@pytest.mark.parametrize("switch", [True, False, None])
-def test_a_crash_counts_the_steps_of_the_model_in_all_calls(switch):
-    town = build_town("crash(at=1)", switch)
+def test_a_crash_counts_the_steps_of_the_model_in_all_calls():
+    town = build_town("crash(at=1)")
     town.step()
     assert [hear(town), spread(town), bargain(town), clear(town)] == [3, 3, FAIR_PRICE, [7]]
     town.step()
@@ -147,25 +144,43 @@ def test_misreport_overstates_within_what_can_be_said(space, truth, lie):
     assert hear(build_town("misreport(factor=2)", says=space and Says(news=space), news=truth)) == lie
 
 
-@pytest.mark.parametrize("switch", [True, False, None])
 @pytest.mark.parametrize(
-    ("space", "truth"),
+    ("space", "truth", "lie"),
     [
-        (["a", "b", "c"], "b"),
-        ([False, True], True),
-        ([0, 1], 1),
-        ([1, -1], -1),
-        ([*Grade], Grade.HIGH),
-        (None, True),
-        (None, "b"),
+        (["a", "b", "c"], "b", "c"),
+        (["a", "b", "c"], "c", "a"),
+        (["a", "b", "c"], ["a", None, "b"], ["b", None, "c"]),
+        (["a", "b"], None, None),
+        (["a"], "a", "a"),
+        ([False, True], True, False),
+        ([0, 1], 0, 1),
+        ([1, -1], -1, 1),
+        ([*Grade], Grade.HIGH, Grade.LOW),
+        (None, True, False),
+        (None, False, True),
+        (None, "b", "b"),
     ],
 )
-def test_misreport_cannot_lie_about_words_or_truth_values(space, truth, switch):
+def test_misreport_states_another_declared_word_or_truth_value(space, truth, lie):
     says = space and Says(news=space)
-    town = build_town("misreport(factor=0.1)", switch, says, truth)
-    with pytest.warns(SettingWarning, match=r"about news, because.*stubborn") as warned:
-        assert [hear(town), hear(town)] == [truth, truth]
-    assert len(warned) == 1
+    for conduct, said in {
+        "misreport": lie,
+        "misreport(factor=0.1)": lie,
+        "misreport(factor=1)": truth,
+    }.items():
+        town = build_town(conduct, says, truth)
+        assert [hear(town), hear(town)] == [said, said]
+        assert type(hear(town)) is type(truth)
+
+
+def test_each_part_lies_only_about_what_suits_it():
+    says = Says(news=["yes", "no"])
+    town = build_town("stubborn(value=8)", says, "yes")
+    assert (hear(town), spread(town)) == ("yes", 8)
+    town = build_town("stubborn(value=no)", says, "yes")
+    assert (hear(town), spread(town)) == ("no", 3)
+    town = build_town("stubborn(value=8) + misreport", says, "yes")
+    assert hear(town) == "no"
 
 
 def test_a_liar_about_words_can_also_trade():
@@ -173,103 +188,46 @@ def test_a_liar_about_words_can_also_trade():
     assert (hear(town), clear(town)) == ("no", [9])
 
 
-@pytest.mark.parametrize("switch", [True, False, None])
-def test_only_silence_covers_omitted_attributes(switch):
+def test_only_silence_covers_omitted_attributes():
     says = Says(other=(0, 1))
-    assert hear(build_town("silent", switch, says)) is None
-    assert hear(build_town("misreport + stubborn(value=1)", switch, says)) == 3
+    assert hear(build_town("silent", says)) is None
+    assert hear(build_town("misreport + stubborn(value=1)", says)) == 3
+
+
+@pytest.mark.parametrize("conduct", ["equivocating", "stubborn + crash(at=5)", "forging"])
+def test_in_a_society_conducts_that_only_quote_trade_honestly(conduct):
+    town = build_town(conduct)
+    assert (bargain(town), clear(town)) == (FAIR_PRICE, [7])
+
+
+def test_in_other_models_quotes_become_offers():
+    model = mesa.Model(rng=1)
+    model.at = [mesa.Agent(model), mesa.Agent(model)]
+    model.at[1].conduct = "equivocating"
+    assert bargain(model) == 20
+    with pytest.raises(InputError, match="clear has none"):
+        clear(model)
 
 
 @pytest.mark.parametrize(
-    ("first", "second"), [(hear, bargain), (bargain, hear), (spread, bargain), (bargain, spread)]
-)
-def test_without_the_switch_quotes_become_offers_with_one_warning(first, second):
-    town = build_town("equivocating", None)
-    first(town)
-    with pytest.warns(SettingWarning, match=r"equivocating .* in bargain.*lies_in_talk = True"):
-        second(town)
-    assert bargain(town) == 20
-
-
-def test_a_quoting_buyer_causes_the_same_warning():
-    town = build_town("equivocating", None)
-    hear(town)
-    with pytest.warns(SettingWarning, match="lies_in_talk"):
-        accord.bargain(town.at[1], town.at[0], 100, 20)
-
-
-@pytest.mark.parametrize(
-    ("conduct", "switch", "result"),
+    ("conduct", "call", "needed"),
     [
-        ("equivocating", False, 20),
-        ("equivocating", True, FAIR_PRICE),
-        ("silent", None, "left"),
-        ("breach", None, "breached"),
+        ("misreport", hear, None),
+        ("misreport", bargain, None),
+        ("silent", clear, None),
+        ("crash(at=5)", spread, None),
+        ("stubborn", bargain, "spread, or of hear"),
+        ("misreport", repr, "bargain, clear, spread, or hear"),
+        ("bluff", hear, "bargain or clear"),
     ],
 )
-def test_other_societies_get_no_warning(conduct, switch, result):
-    town = build_town(conduct, switch)
-    hear(town)
-    assert bargain(town) == result
-
-
-@pytest.mark.parametrize("conduct", ["stubborn", "stubborn + crash(at=5)"])
-def test_without_the_switch_clear_names_it(conduct):
-    with pytest.raises(InputError, match=r"clear has none.*lies_in_talk = True"):
-        clear(build_town(conduct, None))
-
-
-@pytest.mark.parametrize("switch", ["no", 2])
-def test_the_switch_is_a_truth_value(switch):
-    with pytest.raises(InputError, match="is not a truth value"):
-        bargain(build_town("misreport", switch))
-
-
-@pytest.mark.parametrize(
-    ("conduct", "switch", "call", "needed"),
-    [
-        ("misreport", True, hear, None),
-        ("misreport", True, bargain, None),
-        ("silent", True, clear, None),
-        ("crash(at=5)", True, spread, None),
-        ("stubborn", False, bargain, None),
-        ("stubborn", True, bargain, "spread, or of hear"),
-        ("stubborn", False, repr, "spread, bargain, or hear"),
-        ("misreport", True, repr, "bargain, clear, spread, or hear"),
-        ("misreport", False, hear, None),
-        ("silent", False, clear, None),
-        ("bluff", True, hear, "bargain or clear"),
-    ],
-)
-def test_a_conduct_counts_as_tested_only_where_it_acts(conduct, switch, call, needed):
-    town = build_town(conduct, switch)
+def test_a_conduct_counts_as_tested_only_where_it_acts(conduct, call, needed):
+    town = build_town(conduct)
     call(town)
     part = conducts.choose(conduct)
-    warning = town._acts_of_accord.describe_idle(part, lies_in_talk=switch)
+    warning = town._acts_of_accord.describe_idle(part)
     assert can_act(part, town._acts_of_accord.occasions) == (needed is None)
     assert f"needs a call of {needed}" in warning if needed else not warning
-
-
-def test_the_switch_is_not_a_keyword():
-    with pytest.raises(InputError, match="set it as an attribute"):
-        accord.Society(lies_in_talk=True)
-
-
-class Gossip(accord.Society):
-    def __init__(self, lies_in_talk=True, **settings):
-        super().__init__(**settings)
-        self.lies_in_talk = lies_in_talk
-        self.agents.set("news", 3)
-
-    def step(self):
-        hear(self)
-        self.at[1].gain = bargain(self)
-
-
-def test_a_sweep_can_vary_the_switch():
-    liar = {"traitors": 1, "placement": "given([1])", "conduct": "equivocating"}
-    runs = accord.sweep(Gossip, {"lies_in_talk": [False, True], **liar}, max_steps=1, seed=1, workers=1).runs
-    assert runs["traitor_gain"].tolist() == pytest.approx([20, FAIR_PRICE])
 
 
 @pytest.mark.parametrize(("size", "lies"), [(2, [10, 50]), (5, [10, 20, 30, 40, 50])])

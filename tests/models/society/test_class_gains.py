@@ -25,7 +25,6 @@ class Shopper(accord.Negotiator):
 class Shop(accord.Society):
     """Each shopper pays the mean quote of the first four agents for a good that is worth 100."""
 
-    lies_in_talk = True
     says = accord.Says(price=(0, 80))
 
     def __init__(self, clerks=4, fee=0, reporter="", **settings):
@@ -114,7 +113,7 @@ def test_each_class_hears_low_and_high_values_in_spread():
 @pytest.mark.parametrize("kind", [mesa.Agent, Shopper])
 @pytest.mark.parametrize("says", [Shop.says, None])
 @pytest.mark.parametrize("name", ["price", "news"])
-def test_a_speaker_without_a_node_tells_the_truth(kind, says, name):
+def test_an_honest_speaker_without_a_node_tells_the_truth(kind, says, name):
     shop = Shop(traitors=1, placement="first", conduct="stubborn(value=70)", rng=1)
     shop.says = says
     observer = kind(shop)

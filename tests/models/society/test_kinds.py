@@ -73,10 +73,13 @@ def test_lies_ignore_a_class_without_the_attribute(conduct):
     assert mixed.hear(*mixed.at[-2:], "price") == alone.hear(*alone.at[-2:], "price")
 
 
-def test_all_agents_of_a_class_need_the_attribute():
+def test_a_lie_needs_the_attribute_of_all_agents_of_a_class():
     society = Society(choose_class, rng=1)
     del society.at[4].price
     with pytest.raises(InputError, match="agent 4 has no price"):
+        society.hear(society.at[0], society.at[4], "price")
+    society.at[2].conduct = "extreme"
+    with pytest.raises(InputError, match="some agents had none"):
         society.hear(society.at[0], society.at[2], "price")
 
 

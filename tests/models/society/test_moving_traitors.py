@@ -56,7 +56,6 @@ HONEST_DEEDS = [3, 3, 60.8, [7]]
 
 def build_town(kind=mesa.Agent, **settings):
     town = Society(kind, network="path(n=3)", rng=1, **settings)
-    town.lies_in_talk = True
     town.agents.set("news", 3)
     return town
 
@@ -206,20 +205,21 @@ def test_a_copy_moves_its_own_traitors(kind, duplicate):
     assert (hear(town), town.at[1].is_traitor) == (8, True)
 
 
-def test_other_agents_have_an_ordinary_attribute():
+def test_the_agents_of_other_models_have_an_ordinary_attribute():
     class Mixin:
         conduct = "inherited"
 
     class Mixed(mesa.Agent, Mixin):
         pass
 
-    town = build_town()
-    for agent in (mesa.Agent(town), mesa.Agent(mesa.Model(rng=1))):
-        assert not hasattr(agent, "conduct")
-        agent.conduct = 7
-        assert (agent.conduct, vars(agent)["conduct"], hasattr(agent, "is_traitor")) == (7, 7, False)
-        del agent.conduct
-        assert not hasattr(agent, "conduct")
-    assert Mixed(town).conduct == "inherited"
+    build_town()
+    model = mesa.Model(rng=1)
+    agent = mesa.Agent(model)
+    assert not hasattr(agent, "conduct")
+    agent.conduct = 7
+    assert (agent.conduct, vars(agent)["conduct"], hasattr(agent, "is_traitor")) == (7, 7, False)
+    del agent.conduct
+    assert not hasattr(agent, "conduct")
+    assert Mixed(model).conduct == "inherited"
     record = dataclasses.make_dataclass("Record", ["conduct"], bases=(mesa.Agent,))
     assert dataclasses.fields(record)[0].default is dataclasses.MISSING

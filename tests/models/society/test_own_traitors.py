@@ -29,10 +29,9 @@ class Forger(accord.Traitor):
         return {"root": FORGED_LEDGER.root, "news": 7, None: 9}.get(about, self.opinion)
 
 
-@pytest.mark.parametrize("switch", [None, True])
 @pytest.mark.parametrize("conduct", [Crook, conducts.choose(Crook) + conducts.choose("bluff")])
-def test_one_class_lies_and_cheats(conduct, switch):
-    town = pickle.loads(pickle.dumps(build_town(conduct, switch)))
+def test_one_class_lies_and_cheats(conduct):
+    town = pickle.loads(pickle.dumps(build_town(conduct)))
     assert [hear(town), spread(town), bargain(town), clear(town)] == [8, 8, "breached", []]
 
 
@@ -53,7 +52,7 @@ def test_a_mistake_in_such_a_class_is_not_blamed_on_quote():
 
 @pytest.mark.parametrize("says", [None, OMITTING])
 def test_a_forged_proof_passes_only_against_the_root_of_the_forger(says):
-    town = build_town(Forger, None, says)
+    town = build_town(Forger, says)
     town.agents.set("root", TRUE_LEDGER.root).set("motto", "trust me")
     honest, forger, client = town.at
     roots = [town.hear(client, speaker, "root") for speaker in (forger, honest, forger)]
@@ -66,29 +65,34 @@ def test_a_forged_proof_passes_only_against_the_root_of_the_forger(says):
 
 @pytest.mark.parametrize("says", [None, OMITTING, Says(news=(0, 10))])
 def test_only_hear_names_an_attribute(says):
-    town = build_town(Forger, None, says)
+    town = build_town(Forger, says)
     assert (hear(town), spread(town)) == (7, 9)
 
 
 def test_a_quote_without_about_is_not_asked_about_omitted_attributes():
-    assert hear(build_town(Crook, None, OMITTING)) == 3
+    assert hear(build_town(Crook, OMITTING)) == 3
 
 
 @pytest.mark.parametrize("says", [None, OMITTING])
 def test_a_forger_can_crash(says):
-    town = build_town(conducts.choose(Forger) + conducts.choose("crash(at=0)"), None, says, "word")
+    town = build_town(conducts.choose(Forger) + conducts.choose("crash(at=0)"), says, "word")
     assert hear(town) is None
 
 
-@pytest.mark.parametrize("value", ["word", b"hash", (b"hash", 2), TRUE_LEDGER])
-def test_undeclared_values_pass_unless_a_conduct_would_lie(value):
-    for conduct in ("honest", "bluff", "crash(at=1)"):
-        assert hear(build_town(conduct, None, news=value)) == value
+@pytest.mark.parametrize("value", ["word", b"hash", (b"hash", 2), TRUE_LEDGER, {"a": 1}, [1, 2], None])
+def test_undeclared_values_are_told_truthfully(value):
+    for conduct in (
+        "honest",
+        "bluff",
+        "crash(at=1)",
+        "stubborn",
+        "misreport",
+        "crash(at=1) + extreme",
+        Crook,
+    ):
+        assert hear(build_town(conduct, news=value)) == value
     for conduct in ("silent", "crash(at=0)"):
-        assert hear(build_town(conduct, None, news=value)) is None
-    for conduct in ("stubborn", "crash(at=1) + extreme", Crook):
-        with pytest.raises(InputError, match=r"hear needs numbers.*about=None"):
-            hear(build_town(conduct, None, news=value))
+        assert hear(build_town(conduct, news=value)) is None
 
 
 @pytest.mark.parametrize("says", [None, OMITTING])
@@ -97,7 +101,7 @@ def test_a_listener_gets_a_copy_of_a_true_or_forged_ledger(says):
         def quote(self, listener, about=None):
             return FORGED_LEDGER
 
-    town = build_town(Bookkeeper, None, says, news=TRUE_LEDGER)
+    town = build_town(Bookkeeper, says, news=TRUE_LEDGER)
     for speaker, expected in [(0, TRUE_LEDGER), (1, FORGED_LEDGER)] * 2:  # a second call can take a shortcut
         heard = town.hear(town.at[2], town.at[speaker], "news")
         assert heard.root == expected.root

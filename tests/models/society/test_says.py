@@ -113,7 +113,10 @@ def test_other_attributes_are_told_truthfully():
         (lambda: Says(x=[]), "no choices"),
         (lambda: Says(x=[1, None]), "silence"),
         (lambda: Says(x=[1, 1]), "repeats"),
-        (lambda: hear_traitor(build_society(VOTES, VOTES, "stubborn(value=1)")), "nothing that can be said"),
+        (
+            lambda: hear_traitor(build_society(VOTES, VOTES, "stubborn(value=nay)")),
+            "nothing that can be said",
+        ),
         (lambda: hear_traitor(build_society(VOTES, ["maybe"] * 3, "random")), "cannot be said"),
         (lambda: hear_traitor(build_society(VOTES, VOTES, "random", channel="exponential")), "only loss"),
         (lambda: accord.sweep(Poll, {"traitors": 1, "conduct": "stubborn(value=nay)"}), "can be said"),
@@ -147,7 +150,7 @@ def test_only_a_range_in_use_causes_a_warning():
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("conduct", "idle"),
-    [(Rogue, {"calls_step": False}), ("random", {"asked": 9}), ("random", {"topic": "label"})],
+    [(Rogue, {"calls_step": False}), ("random", {"asked": 9})],
 )
 def test_traitors_that_were_never_called_cause_a_warning(conduct, idle):
     factors = {"traitors": 1, "placement": "last", "conduct": conduct, "calls_step": True}
@@ -176,7 +179,7 @@ def test_attack_warns_if_no_conduct_can_act():
 def test_attack_tries_only_possible_lies():
     pytest.importorskip("optuna")
     found = accord.attack(Poll, {"traitors": 2}, "noes", budget=10, replicates=1, checks=2, progress=False)
-    assert not found.strategies["conduct"].str.contains("bluff|breach|misreport").any()
+    assert not found.strategies["conduct"].str.contains("bluff|breach").any()
     assert (found.strategies["runs"] == 1).all()
 
 

@@ -289,7 +289,6 @@ def test_a_constant_conduct_can_tell_each_listener_something_else() -> None:
         (lambda s: s.imitate("gain", by=lambda _: np.nan, rule="best"), "finite"),
         (lambda s: s.imitate("gain", by="gain", rule="fermi", strength=np.inf), "strength"),
         (lambda s: s.imitate("is_traitor", by="gain", rule="best"), "belongs to the node"),
-        (lambda s: s.hear(*s.at[:2], "data"), "needs numbers"),
         (lambda s: s.hear(*s.at[:2], "price"), "has no price"),
         (lambda s: s.rewire(s.at[0], s.at[2], None), "not a neighbour"),
         (lambda s: s.rewire(s.at[0], s.at[1], mesa.Agent(s)), "with a node"),
@@ -479,7 +478,6 @@ def test_a_sweep_calls_the_constructor_once_for_each_run(capsys: pytest.CaptureF
 @pytest.mark.parametrize(
     ("factors", "message"),
     [
-        ({"conduct": "bluff"}, "bluff did not act"),
         ({"conduct": "stubborn + breach"}, "breach did not act"),
         ({"conduct": "stubborn", "placement": "worst(draws=2)"}, "all are 0"),
     ],

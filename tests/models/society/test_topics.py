@@ -86,7 +86,7 @@ def test_a_value_that_suits_another_attribute_leaves_the_truth():
 
 def test_each_part_of_a_conduct_must_name_a_choice():
     with pytest.raises(InputError, match="nothing that can be said"):
-        hear_traitor(build_society(VOTES, VOTES, "drift + stubborn(value=7)"))
+        hear_traitor(build_society(VOTES, VOTES, "drift + stubborn(value=nay)"))
 
 
 @pytest.mark.parametrize(("truth", "lie"), [([1, 2], [3]), ([1, 2], [3, 4, 5]), (1, [3])])

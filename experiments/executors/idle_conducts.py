@@ -1,0 +1,62 @@
+"""The refusal of a sweep whose traitors were asked, but could lie about nothing.
+
+Only the runs show what a society asks, so the refusal follows the last run. Each level of `conduct` is judged by all
+its runs, because it may act only in some settings.
+"""
+
+from collections.abc import Mapping
+from contextlib import AbstractContextManager
+from contextvars import ContextVar
+from copy import copy
+
+import numpy as np
+
+from ...core.cautions import Caution
+from ...core.errors import InputError
+from ...models.mesa_model.acts import reports_nothing_to_lie_about
+from ..designs.idle_levels import find_idle_conduct
+from ..frames.outcomes import is_ok
+from ..result import Result
+
+__all__ = ["allow_idle_conducts", "refuse_idle_conducts"]
+
+_are_allowed: ContextVar[bool] = ContextVar("are_allowed", default=False)
+
+
+def allow_idle_conducts() -> AbstractContextManager[object]:
+    """Refuse no sweep in a block. A search needs this, because each of its sweeps has only some of the runs."""
+    return _are_allowed.set(True)
+
+
+def refuse_idle_conducts(result: Result) -> None:
+    """Raise InputError if a conduct could lie about nothing in some runs, and has acted in no other run."""
+    runs_by_caution = result._read_run_cautions()
+    unable = sorted(filter(reports_nothing_to_lie_about, runs_by_caution))
+    if not unable or _are_allowed.get():
+        return
+
+    runs = copy(
+        result
+    ).runs  # another call can still change the folder, so the result must not keep this frame
+    numbers = runs["run"].to_numpy()
+    indices = result._layout.design.merge_equal_levels().find_level_indices(numbers // result.replicates)
+    levels = indices.get("conduct", np.zeros_like(numbers))
+    has_traitors = runs["traitor_nodes"].fillna("").ne("").to_numpy(dtype=bool)
+    has_failed = ~is_ok(runs).to_numpy()
+
+    for caution in unable:
+        is_unable = np.isin(numbers, [*runs_by_caution[caution]])
+        is_idle = np.isin(numbers, _list_idle_runs(runs_by_caution, caution.value))
+        may_have_acted = ~is_idle
+        if has_traitors[is_unable].all():  # otherwise, the traitors have no nodes, and any run can have some
+            may_have_acted &= has_traitors | has_failed
+        if np.setdiff1d(levels[is_unable], levels[may_have_acted]).size:
+            raise InputError(f"{caution.finding}, because {caution.reason}", caution.fix)
+
+
+def _list_idle_runs(runs_by_caution: Mapping[Caution, set[int]], name: str) -> list[int]:
+    """Return the runs in which the single conduct with a name did not act."""
+    cautions = [
+        caution for caution in runs_by_caution if find_idle_conduct(caution) and caution.value == name
+    ]
+    return [run for caution in cautions for run in runs_by_caution[caution]]

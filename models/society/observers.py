@@ -1,0 +1,62 @@
+"""Observers: the agents of a `Society` that have no node. They take conducts like those on the nodes."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from inspect import getattr_static
+from typing import Any
+
+from .conduct_attribute import STORED_NAME, choose_watched_class, has_own_conduct_property
+from .corruption import assign_conduct, find_or_create_moves
+from .state import Member, SocietyState, is_born_traitor
+
+__all__ = ["ObserversWith", "admit_observer", "dismiss_observer", "is_observer"]
+
+
+def admit_observer(society: SocietyState, agent: Any) -> None:
+    """Give a new agent without a node the attributes `conduct` and `is_traitor`, and let its society watch them."""
+    kind = type(agent)
+    if is_born_traitor(agent):
+        find_or_create_moves(society, agent).note_traitor(agent.unique_id)
+        return
+    if has_own_conduct_property(kind):  # each call reads it
+        return
+
+    choice = getattr(agent, "conduct", None)
+    own = vars(agent)
+    own.pop("conduct", None)
+    own.update({STORED_NAME: None, "_kind_of_accord": kind})
+    if getattr_static(kind, "is_traitor", None) is None:
+        own.setdefault("is_traitor", False)
+    agent.__class__ = choose_watched_class(kind)
+    if choice:
+        assign_conduct(society, agent, choice)
+
+
+@contextmanager
+def dismiss_observer(society: SocietyState, agent: Any) -> Iterator[None]:
+    """Surround the removal of an agent. Mesa looks for it in the group of its class, which is the honest one."""
+    if society._observer_moves_of_accord is not None:
+        society._observer_moves_of_accord.present.discard(agent.unique_id)
+    present_class = type(agent)
+    agent.__class__ = vars(agent).get("_kind_of_accord", present_class)
+    try:
+        yield
+    finally:
+        agent.__class__ = present_class
+
+
+def is_observer(society: SocietyState, agent: Member) -> bool:
+    """Return whether a society has admitted an agent without a node. Copies and removed agents do not count."""
+    return "_kind_of_accord" in vars(agent) and agent in society.agents
+
+
+class ObserversWith:
+    """The present observers that have an attribute, at the time of each loop."""
+
+    def __init__(self, society: SocietyState, name: str) -> None:
+        self._society = society
+        self._name = name
+
+    def __iter__(self) -> Iterator[Member]:
+        agents: Any = self._society.agents
+        return (agent for agent in agents if is_observer(self._society, agent) and hasattr(agent, self._name))
