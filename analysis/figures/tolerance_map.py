@@ -11,6 +11,7 @@ from ...core.frame_types import BoolSeries, TextSeries
 from ...experiments.frames.failures import lacks_placement
 from ...experiments.frames.outcomes import decide_properties
 from ...experiments.result import Result
+from ...models.messages.abandoned_runs import mark_abandoned_runs
 from ..runs.frames import number_groups
 from ..runs.scenarios import described
 from ..runs.setting_columns import find_model_class, get_field_name
@@ -151,6 +152,8 @@ def _read_tolerated(runs: DataFrame) -> Outcome:
     is_untested = judged.is_tolerated  # a success that tested no property at all
     for name in runs.columns.intersection([claim.name for claim in model.properties]):
         is_untested = is_untested & decide_properties(runs, [name])[0].isna()
+    if model.Scenario.tolerance_criterion.success:  # such a run is no failure, but did not test delivery
+        is_untested = is_untested | (judged.is_tolerated & mark_abandoned_runs(runs))
     if "error" in runs.columns:
         is_untested = is_untested | lacks_placement(runs)
 

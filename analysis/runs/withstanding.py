@@ -7,7 +7,7 @@ import pandas as pd
 
 from ...core.frame_types import BoolSeries, TextSeries
 from ...core.standard_attacks import WEAK_SPOTS
-from ...experiments.frames.outcomes import has_lost_quorum, is_cut, is_ok
+from ...experiments.frames.outcomes import decide_quantity, has_lost_quorum, is_cut, is_ok
 from ...experiments.frames.quantities import COMBINED
 from ...models.agreement import AgreementModel
 from ...models.verdict import Kind
@@ -63,7 +63,9 @@ def name_pooled_spots(model: type[AgreementModel], placements: TextSeries) -> st
 
 def _mark_successes(model: type[AgreementModel], finished: pd.DataFrame) -> BoolSeries:
     if success := model.Scenario.tolerance_criterion.success:
-        return COMBINED[success].of(finished).astype(bool)
+        # a run that did not test success, because nobody followed a faulty sender, is no failure
+        values, gaps = decide_quantity(finished, COMBINED[success])
+        return values.eq(1) | gaps.get("untested", False)
     return finished[list_success_columns(model)].isin(["held"]).all(axis=1)
 
 

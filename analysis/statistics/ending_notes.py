@@ -9,15 +9,20 @@ import pandas as pd
 
 from ...experiments.frames.outcomes import is_property
 from ...experiments.frames.summary_names import GAPS
+from ...models.messages.abandoned_runs import mark_abandoned_runs
 from ..labels import plural
-from .endings import mark_ends_without_agreement
+from ..runs.quantities import quantities
+from .endings import mark_ends_without_agreement, read_outcome
 
 __all__ = [
     "RANGE_NOTE",
+    "count_omitted_broadcasts",
     "describe_endings",
     "describe_gaps",
     "describe_misleading_times",
+    "describe_untested_runs",
     "describe_violation_steps",
+    "explain_untested_runs",
     "separate_endings",
 ]
 
@@ -96,6 +101,32 @@ def describe_gaps(table: pd.DataFrame, name: str) -> str:
     """
     # without the general counts, the text mentions only the runs that lack this result
     return describe_endings(table.drop(columns=["failed", "cut", "cut_runs"], errors="ignore"), name)
+
+
+def explain_untested_runs(runs: pd.DataFrame, name: str) -> str:
+    """Return a clause that says why some runs did not test a result; empty unless they abandoned a broadcast."""
+    return "nobody followed the sender" if count_omitted_broadcasts(runs, name) else ""
+
+
+def describe_untested_runs(runs: pd.DataFrame, name: str) -> str:
+    """Return a sentence with the number of abandoned broadcasts that a result leaves out; empty if there are none."""
+    count = count_omitted_broadcasts(runs, name)
+    if not count:
+        return ""
+    share = f"{count:,} of {plural(len(runs), 'run')}"
+    return f"In {share}, nobody followed the faulty sender, so delivery was not tested."
+
+
+def count_omitted_broadcasts(runs: pd.DataFrame, name: str) -> int:
+    """Return the number of runs that did not test a result because nobody followed a faulty sender."""
+    is_abandoned = mark_abandoned_runs(runs)
+    if not is_abandoned.any() or not (name in runs.columns or name in quantities):
+        return 0
+    # a faulty sender leaves validity untested even if everybody follows it
+    if name.removesuffix("_held").endswith("validity"):
+        return 0
+    is_untested = read_outcome(runs, name).gaps.get("untested", False)
+    return int((is_abandoned & is_untested).sum())
 
 
 def describe_misleading_times(runs: pd.DataFrame, name: str, words: str = "") -> str:

@@ -7,6 +7,7 @@ Failed             The run has another status than "ok". It has no values.
 Cut                A limit of steps or events stopped the run before it ended. Its results describe this moment. A run
                    that ended at its planned length was not cut.
 Untested           A property held only because the run did not test it. The run leaves the denominator of the share.
+                   If nobody followed a faulty sender, the run tested neither success nor the time of a decision.
 Inconclusive       The run did not decide a property, or it was cut before an event that could still come. The share is
                    then a range, from counting such runs as "no" to counting them as "yes".
 Unfinished         A duration had not ended. A mean that includes such runs is a lower bound.
@@ -39,6 +40,7 @@ from ...experiments.frames.outcomes import (
     decide_properties,
     decide_quantity,
     find_quantity,
+    gaps_of,
     has_lists,
     has_verdicts,
     is_cut,
@@ -46,6 +48,7 @@ from ...experiments.frames.outcomes import (
     is_property,
     is_unfinished,
     issues,
+    mark_untimed_runs,
     marks,
     with_failed_negotiations,
 )
@@ -276,9 +279,8 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
             f"{name} contains {kind}, which have no mean", f"use one of {', '.join(_list_result_names(runs))}"
         ) from None
 
-    unfinished = is_unfinished(runs, name)
-    if unfinished is not None:  # the column is a duration
-        return Outcome(values, is_share=False, gaps={"unfinished": unfinished}, bounds=(0, None))
+    if find_duration(runs, name) is not None:
+        return Outcome(values, is_share=False, gaps=gaps_of(runs, name), bounds=(0, None))
 
     gaps = {"missing": values.isna() & is_ok(runs)}
     if name in list_changes(runs):
@@ -320,7 +322,9 @@ def _read_quantity(runs: pd.DataFrame, name: str, quantity: Quantity) -> Outcome
     values, undecided_gaps = decide_quantity(runs, quantity)  # gaps "untested" and "inconclusive"
     is_missing = values.isna() & is_ok(runs)
     if quantity.is_duration:
-        return Outcome(values, gaps={"unfinished": is_missing | is_cut(runs)}, bounds=(0, None))
+        is_untimed = mark_untimed_runs(runs, values)
+        unfinished = (is_missing | is_cut(runs)) & ~is_untimed
+        return Outcome(values, gaps={"untested": is_untimed, "unfinished": unfinished}, bounds=(0, None))
     gaps = {"missing": is_missing, **undecided_gaps}
     if quantity.is_distance:
         return Outcome(values, gaps=gaps, bounds=(0, None))

@@ -18,7 +18,7 @@ from ..runs.setting_columns import find_model_class
 from ..runs.stored_fields import read_field_values
 from ..runs.stored_scenarios import sample_scenarios
 from ..runs.traitor_effects import advise_on_missing_change
-from .ending_notes import describe_misleading_times
+from .ending_notes import describe_misleading_times, describe_untested_runs
 
 __all__ = [
     "CHANGING_PARTIES",
@@ -47,6 +47,7 @@ def describe_each_misleading_mean(runs: pd.DataFrame, names: Iterable[str]) -> d
 def _describe_means(runs: pd.DataFrame, names: Sequence[str], can_change: Callable[[], bool]) -> list[str]:
     """Return the sentences. `can_change` is `_can_composition_change`, which is slow and rarely needed."""
     sentences = [describe_misleading_times(runs, name) for name in names]
+    sentences += [describe_untested_runs(runs, name) for name in names]
     rules = find_result_rules(runs)
     sentences += [rules.describe_misleading_mean(runs, name) for name in names]
     sentences.append(_describe_composition(runs, names, can_change))

@@ -232,7 +232,7 @@ def _read_mean(runs: pd.DataFrame, finished: pd.DataFrame, name: str, given: Val
     is_duration = is_unfinished(runs, given) is not None  # it returns None for all other columns
     if is_duration:
         all_gaps = read_outcome(runs, given).gaps
-        gaps = {"unfinished": all_gaps["unfinished"]} if "unfinished" in all_gaps else {}
+        gaps = {gap: all_gaps[gap] for gap in ("untested", "unfinished") if gap in all_gaps}
         return Outcome(values, gaps=gaps, bounds=(0, None))
     if is_count(runs, given):
         return Outcome(values, bounds=(0, None))

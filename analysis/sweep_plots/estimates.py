@@ -26,7 +26,13 @@ from ..runs.frames import number_groups
 from ..runs.reporter_names import find_reporters
 from ..runs.reporters import average_honest_reporters, average_reporters, find_honest_reporters
 from ..runs.traitor_effects import advise_on_missing_change
-from ..statistics.ending_notes import describe_endings, describe_misleading_times, separate_endings
+from ..statistics.ending_notes import (
+    count_omitted_broadcasts,
+    describe_endings,
+    describe_misleading_times,
+    describe_untested_runs,
+    separate_endings,
+)
 from ..statistics.endings import (
     MAX_CONVERGED_ERROR,
     Outcome,
@@ -157,8 +163,12 @@ def by_setting(
     levels = runs.loc[~groups.duplicated(), list(factors)].reset_index(drop=True)
     all_runs = runs if compared_runs is None else compared_runs
     counts, method, bounds = separate_endings(table, _SHOWN, for_paper=True, is_difference=is_difference)
+    if count_omitted_broadcasts(all_runs, name) >= count_gaps(table, _SHOWN, "untested").sum() > 0:
+        # these runs get a sentence of their own
+        counts, _, _ = separate_endings(table.drop(columns=f"{_SHOWN}_untested"), _SHOWN, for_paper=True)
     sentences = [
         counts,
+        describe_untested_runs(all_runs, name),
         *describe_missing_values(all_runs, [name], for_paper=True),
         bounds,
         describe_misleading_times(all_runs, name, f"the {title.phrase}"),

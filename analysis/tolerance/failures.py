@@ -42,7 +42,7 @@ def judge_runs(model: type[AgreementModel], runs: pd.DataFrame) -> pd.DataFrame:
         *judged.violations.items(),
         (ERROR, ~is_ok(runs)),
         (UNFINISHED, has_failed & ~has_terminated),
-        (UNFINISHED, has_failed),  # nobody followed a faulty sender, or opinions came to rest apart
+        (UNFINISHED, has_failed),  # opinions came to rest apart
         (LIMIT, judged.is_undecided),
     ]
     verdicts = _tabulate_failures(runs, causes)

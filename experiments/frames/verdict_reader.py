@@ -8,6 +8,7 @@ from numpy.typing import NDArray
 lazy import pandas as pd
 
 from ...core.frame_types import BoolSeries
+from ...models.messages.abandoned_runs import is_tested_by_refusal, mark_abandoned_runs
 
 __all__ = ["JointVerdicts", "VerdictReader"]
 
@@ -34,6 +35,7 @@ class VerdictReader:
     def __init__(self, runs: pd.DataFrame, is_ok: BoolSeries) -> None:
         self._runs = runs
         self._is_ok = is_ok.to_numpy()
+        self._is_abandoned = mark_abandoned_runs(runs).to_numpy()
         self._factorised: dict[str, tuple[NDArray[np.intp], list[Any]]] = {}
 
     def combine_verdicts(self, properties: Sequence[str], fails: BoolSeries | None) -> JointVerdicts:
@@ -49,9 +51,18 @@ class VerdictReader:
         has_verdict = self._mark_runs(properties[0], lambda verdict: True)
         is_judged = has_verdict & self._is_ok
         is_open &= is_judged & ~has_failed
-        is_untested = self._mark_vacuous_runs(properties[0]) & is_judged & ~has_failed & ~is_open
+        is_untested = self._mark_untested_runs(properties) & is_judged & ~has_failed & ~is_open
         held = np.where(is_judged & ~is_open & ~is_untested, ~has_failed, np.nan)
         return JointVerdicts(held, is_untested, is_open)
+
+    def _mark_untested_runs(self, properties: Sequence[str]) -> NDArray[np.bool_]:
+        """Mark the runs that did not test the first property, or whose abandoned broadcast did not test termination."""
+        is_vacuous = self._mark_vacuous_runs(properties[0])
+        if "termination" in properties:
+            return is_vacuous | self._is_abandoned
+        if is_tested_by_refusal(self._runs, properties[0]):
+            return is_vacuous & ~self._is_abandoned
+        return is_vacuous
 
     def _mark_vacuous_runs(self, name: str) -> NDArray[np.bool_]:
         """Mark the runs whose column `vacuous` names a property."""

@@ -23,7 +23,6 @@ from ...agents.messages.keys import Keys
 from ...agents.messages.machine import Message, Seat, Value
 from ...agents.messages.protocols import Problem
 from ...agents.party.machine import build_messages, give_keys
-from ...agents.party.parts import Agents
 from ...agents.party.reserved_names import ReservedNames
 from ...agents.party.stage import Stage, find_parts_with_agents
 from ...agents.server import General
@@ -38,12 +37,8 @@ from ..messages.assumptions import GeneralsAssumptions, describe_first_node
 from ..messages.base import ACCUSATIONS, CONNECTIVITY, COVERED, ENDINGS, EVENTS, UNCOVERED, MessageModel
 from ..messages.batch import BatchResult, simulate_batches
 from ..messages.generals_scenario import GeneralsScenario
-from ..messages.guarantees import (
-    describe_exceeded_bound,
-    is_safety_required_of_traitors,
-)
+from ..messages.guarantees import is_safety_required_of_traitors
 from ..messages.judge import PROPERTIES, judge
-from ..messages.outcome_cautions import list_sender_cautions
 from ..messages.robustness import ALTERNATIVES
 from ..messages.validity_cautions import list_validity_cautions
 from ..records import PARTY_POSITION, Detail, Record, rows_to_step_columns
@@ -258,12 +253,8 @@ class Generals(MessageModel[GeneralsScenario]):
 
     @classmethod
     def list_outcome_cautions(cls, runs: Any) -> list[Caution]:
-        """Add cautions about successes that may rest on the inputs, and about the score of a lying sender."""
-        return [
-            *super().list_outcome_cautions(runs),
-            *list_validity_cautions(runs, cls.Scenario),
-            *list_sender_cautions(runs, cls.Scenario),
-        ]
+        """Add cautions about successes that may rest on the inputs."""
+        return [*super().list_outcome_cautions(runs), *list_validity_cautions(runs, cls.Scenario)]
 
     def audience(self, node: int) -> list[int]:
         """Return the nodes to which a party can send, including its own."""
@@ -424,18 +415,6 @@ class Generals(MessageModel[GeneralsScenario]):
         self._end_run_at_step(len(result.steps))
 
     # Judgement ------------------------------------------------------------------------------------
-
-    @property
-    def uncovered(self) -> str:  # type: ignore[override]
-        """The reason why the protocol does not guarantee safety in this run; empty if safety is guaranteed.
-
-        An abandoned broadcast succeeds only within the bounds. For agents, an exceeded bound then replaces the usual
-        reason, which is the missing proof.
-        """
-        reason: str = super().uncovered
-        if isinstance(self.scenario.protocol, Agents) and self.over and self._may_be_abandoned:
-            return describe_exceeded_bound(self.scenario, self.network) or reason
-        return reason
 
     def judge(self) -> list[Judgement]:
         return judge(self.collect_decisions())

@@ -46,8 +46,8 @@ class GeneralsScenario(MessageScenario):
     tolerance_criterion: ClassVar[ToleranceCriterion] = ToleranceCriterion(
         success="succeeded",
         pooled=("placement", "initial"),
-        meaning="it satisfies agreement, validity, integrity and termination, and, beyond the protocol's bounds, at "
-        "least one party decides",
+        meaning="it satisfies agreement, validity, integrity and termination, which allow that nobody follows a "
+        "faulty sender",
     )
     liars: ClassVar[int] = 0
     acting: ClassVar[tuple[str, ...]] = ("protocol", "conduct")

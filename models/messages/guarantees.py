@@ -39,7 +39,6 @@ __all__ = [
     "check",
     "count_routes_against",
     "count_traitors_for_routes",
-    "describe_exceeded_bound",
     "effective_traitors",
     "is_safety_required_of_traitors",
     "list_shortfalls",
@@ -288,11 +287,10 @@ def uncovered(scenario: MessageScenario, network: Network, inputs: Sequence[Valu
 
 
 def list_shortfalls(scenario: MessageScenario, network: Network, inputs: Sequence[Value]) -> list[Shortfall]:
-    """Return those reasons of `uncovered`, `unguaranteed` and `describe_exceeded_bound` that have fields."""
+    """Return those reasons of `uncovered` and `unguaranteed` that have fields."""
     gaps = [
         _find_safety_gap(scenario, network, inputs),
         _find_termination_gap(scenario, network, inputs),
-        _find_exceeded_bound(scenario, network),
     ]
     return [gap for gap in gaps if isinstance(gap, Shortfall)]
 
@@ -306,15 +304,6 @@ def _find_safety_gap(scenario: MessageScenario, network: Network, inputs: Sequen
     if not unproven:
         return ""
     return ProtocolLimit(_name(scenario), f"is {unproven}", depends_on_f=unproven != PROTOCOL_WITHOUT_PROOF)
-
-
-def describe_exceeded_bound(scenario: MessageScenario, network: Network) -> str:
-    """Return why a run is beyond the bounds of a class of agents, which has only `f`; empty if it is within them."""
-    return str(_find_exceeded_bound(scenario, network) or "")
-
-
-def _find_exceeded_bound(scenario: MessageScenario, network: Network) -> Shortfall | None:
-    return _find_excess(scenario, network, str(scenario.protocol)) or _find_cut(scenario, network)
 
 
 def _find_excess(scenario: MessageScenario, network: Network, protocol: str) -> TooManyTraitors | None:

@@ -84,15 +84,6 @@ class Account:
         """Whether the broadcast of a traitor ended without a decision of any honest party."""
         return self.problem is Problem.BROADCAST and 0 not in self.honest and not self.first and self.over
 
-    @property
-    def withstood_sender(self) -> bool:
-        """Whether all honest parties refused the values of a lying sender.
-
-        This requires that an honest sender would have succeeded. Otherwise, a network that delivers nothing would
-        count as a defence.
-        """
-        return self.is_abandoned and bool(self.claims) and not self.unguaranteed
-
 
 PROPERTIES = (
     Property(
@@ -101,7 +92,7 @@ PROPERTIES = (
         "no two honest parties decide differently; approximate agreement allows differences up to a tolerance. "
         "If the protocol assumes that no party lies, and none does, this also applies to the decisions of parties that "
         "fail",
-        "two parties decided, or all refused a lying sender",
+        "two parties decided, or nobody followed a faulty sender",
         violation="two honest parties had decided differently",
     ),
     Property(
@@ -128,7 +119,7 @@ PROPERTIES = (
         Kind.SAFETY,
         "no honest party decides twice, and each decision is an input, a value that a traitor sent, or the protocol's "
         "fallback (retreat or abort)",
-        "an honest party decided, or all refused a lying sender",
+        "an honest party decided, or nobody followed a faulty sender",
         violation="an honest party decided twice, or decided a value that nobody had proposed",
     ),
     Property(
@@ -136,7 +127,7 @@ PROPERTIES = (
         Kind.LIVENESS,
         "every honest party decides; if the sender of a broadcast is a traitor, either all honest parties decide "
         "or none of them",
-        "an honest party decided or had to decide, or all refused a lying sender",
+        "an honest party decided or had to decide",
         violation="some honest parties had not decided",
         success="all honest parties had decided",
     ),
@@ -158,7 +149,7 @@ def judge(account: Account) -> list[Judgement]:
 def _judge_agreement(account: Account) -> Judgement:
     decisions = account.binding
     if not decisions:
-        return Judgement(Status.HELD, vacuous=not account.withstood_sender)
+        return Judgement(Status.HELD, vacuous=not account.is_abandoned)
 
     # the range grows in order of time, so that a violation has the step at which it began
     lowest_node, lowest = highest_node, highest = decisions[0]
@@ -221,7 +212,7 @@ def _judge_integrity(account: Account) -> Judgement:
                 Status.VIOLATED, _get_step(decision), (node,), f"no party proposed {decision.value:g}"
             )
         decided.add(node)
-    return Judgement(Status.HELD, vacuous=not (decided or account.withstood_sender))
+    return Judgement(Status.HELD, vacuous=not (decided or account.is_abandoned))
 
 
 def _judge_termination(account: Account) -> Judgement:
@@ -232,7 +223,7 @@ def _judge_termination(account: Account) -> Judgement:
         return Judgement(Status.HELD, last, vacuous=not first)
     if account.is_abandoned:
         reason = "the sender is a traitor, and no honest party decided"
-        return Judgement(Status.HELD, reason=reason, vacuous=not account.withstood_sender)
+        return Judgement(Status.HELD, reason=reason, vacuous=True)
 
     # a missing decision is a violation only if it was promised and can no longer come
     if account.unguaranteed:

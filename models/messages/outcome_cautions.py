@@ -11,13 +11,13 @@ from ...core.by_party import FromAttribute
 from ...core.cautions import Caution, CautionKind
 from ...core.errors import InputError
 from ...core.frame_types import BoolSeries
-from ...core.protocol_bounds import mark_runs_within_bounds
 from ...core.standard_attacks import BYZANTINE
 from ..scenario import Scenario
 from ..verdict import Kind, Property
+from .abandoned_runs import mark_abandoned_runs
 from .run_settings import number_settings, read_parameter
 
-__all__ = ["list_attack_cautions", "list_quorum_cautions", "list_sender_cautions", "list_tolerance_cautions"]
+__all__ = ["list_attack_cautions", "list_quorum_cautions", "list_tolerance_cautions"]
 
 
 def list_attack_cautions(
@@ -61,10 +61,9 @@ def _count_unshaken_settings(runs: pd.DataFrame, scenario_class: type[Scenario],
     is_examined &= are_liars if is_chosen else ~are_liars
 
     is_unproven = ~runs["covered"].astype(bool)
-    is_within_bounds = mark_runs_within_bounds(runs).astype(bool)
     marks = runs[[]].assign(
         broken=runs[safety].isin(["violated"]).any(axis=1),
-        finished=runs["termination"].isin(["held"]) & (is_within_bounds | ~_mark_abandoned_broadcasts(runs)),
+        finished=runs["termination"].isin(["held"]) & ~mark_abandoned_runs(runs),
         unproven=is_unproven,
         lossy=_mark_lossy_channels(runs, scenario_class),
     )
@@ -75,29 +74,6 @@ def _count_unshaken_settings(runs: pd.DataFrame, scenario_class: type[Scenario],
     survives_without_proof = safe["unproven"].gt(0) & safe["finished"].gt(0)
     mostly_survives_losses = safe["lossy"].gt(0) & safe["finished"].gt(0.5)
     return int((survives_without_proof | mostly_survives_losses).sum())
-
-
-def list_sender_cautions(runs: pd.DataFrame, scenario_class: type[Scenario]) -> list[Caution]:
-    """Return a caution if nobody followed a lying sender, both within the proven bounds and beyond them."""
-    if not {"covered", "termination"} <= set(runs.columns):
-        return []
-    refusals = runs[_mark_abandoned_broadcasts(runs) & _mark_liars(runs, scenario_class)]
-    if mark_runs_within_bounds(refusals).nunique() < 2:
-        return []
-    caution = Caution(
-        "if nobody follows a lying sender, succeeded is 1 within the proven bounds and 0 beyond them",
-        CautionKind.UNFAIR_COMPARISON,
-        fix="also read agreement and decided",
-        results=("succeeded",),
-        caption="refusing a lying sender is a success only within the proven bounds",
-        plain="a run in which nobody follows a lying sender counts as a success only within the proven bounds",
-    )
-    return [caution]
-
-
-def _mark_abandoned_broadcasts(runs: pd.DataFrame) -> BoolSeries:
-    """Mark the runs of `generals` that terminated without any decision, which only a faulty sender permits."""
-    return runs["termination"].isin(["held"]) & (runs.get("decided") == 0)
 
 
 def _mark_lossy_channels(runs: pd.DataFrame, scenario_class: type[Scenario]) -> BoolSeries:

@@ -4,7 +4,7 @@ lazy from pandas import DataFrame
 
 from ...core.columns import Quantity
 from ...core.frame_types import BoolSeries
-from ...core.protocol_bounds import mark_runs_within_bounds
+from .abandoned_runs import mark_abandoned_runs
 
 __all__ = ["JUDGED", "QUANTITIES", "SOLVED", "is_solved"]
 
@@ -24,24 +24,28 @@ def is_solved(runs: DataFrame) -> BoolSeries:
 
 
 def _has_succeeded(runs: DataFrame) -> BoolSeries:
-    """Mark the solved runs. A broadcast that no party delivers counts only within the protocol's bounds."""
-    return is_solved(runs) & ((runs["decided"] > 0) | mark_runs_within_bounds(runs))
+    """Mark the solved runs in which the honest parties decided."""
+    return is_solved(runs) & ~mark_abandoned_runs(runs)
+
+
+def _has_tested_success(runs: DataFrame) -> BoolSeries:
+    """Mark all runs but those that ended safely because nobody followed a faulty sender."""
+    return ~(is_solved(runs) & mark_abandoned_runs(runs))
 
 
 QUANTITIES = {
     "succeeded": Quantity(
         "Succeeded within the limit",
-        (*JUDGED, "decided", "covered"),
+        (*JUDGED, "last_decision", "covered"),
         _has_succeeded,
-        meaning="whether the run was `solved` before it ended; beyond the protocol's bounds, some party must also "
-        "have decided",
+        tested=_has_tested_success,
+        meaning="whether the run was `solved` before it ended; missing if nobody followed a faulty sender",
         mean_title="Share of successful runs",
         yields_to_reporter=True,
         worse="lower",
         is_within_limit=True,
-        definition=f"share of runs in which {SOLVED} held, and, beyond the protocol's bounds, at least one "
-        "party decided",
-        note=f"A run succeeds if {SOLVED} hold and, outside the proven bounds, somebody decides.",
+        definition=f"share of runs in which {SOLVED} held",
+        note=f"A run succeeds if {SOLVED} hold.",
     ),
     "attacks_alone": Quantity(
         "One general attacks alone",

@@ -20,7 +20,7 @@ PROPERTIES = (
         "agreement",
         Kind.SAFETY,
         "no two honest parties ratify different deals",
-        "two honest parties ratified, or all refused a lying proposer",
+        "two honest parties ratified, or nobody followed a faulty proposer",
         violation="honest parties had ratified different deals",
     ),
     Property(
@@ -28,7 +28,7 @@ PROPERTIES = (
         Kind.SAFETY,
         "a deal is ratified only if enough honest parties approve of it: at least the number of votes that it needs, "
         "minus the number of traitors; if the proposer is honest, only the proposer's draft is ratified",
-        "an honest party ratified, or all refused a lying proposer",
+        "an honest party ratified, or nobody followed a faulty proposer",
         violation="a deal was ratified without enough approvals",
     ),
     Property(
@@ -43,7 +43,7 @@ PROPERTIES = (
         Kind.SAFETY,
         "a ratified deal is worth at least as much as no deal to every honest party, also to those that voted no; only "
         "unanimity guarantees this",
-        "an honest party ratified, or all refused a lying proposer",
+        "an honest party ratified, or nobody followed a faulty proposer",
         violation="a deal was ratified that harms an honest party",
     ),
     Property(
@@ -52,7 +52,7 @@ PROPERTIES = (
         "if one honest party ratifies, all honest parties ratify. They also ratify if the proposer is honest and a "
         "quorum of honest parties approves of its draft. If there are fewer honest parties than a quorum, the approval "
         "of all of them is enough",
-        "an honest party ratified or had to ratify, or all refused a lying proposer",
+        "an honest party ratified or had to ratify",
         violation="some honest parties had ratified no deal",
         success="all honest parties had ratified a deal",
     ),
@@ -108,7 +108,7 @@ def _validity(account: Account) -> Judgement:
         if approving < least:
             reason = f"the number of honest parties that approve is {approving}, but must be at least {least}"
             return Judgement(Status.VIOLATED, ceil(decision.time), (node,), reason)
-    return Judgement(Status.HELD, vacuous=not (broadcast.first or broadcast.withstood_sender))
+    return Judgement(Status.HELD, vacuous=not (broadcast.first or broadcast.is_abandoned))
 
 
 def _rationality(account: Account) -> Judgement:
@@ -130,4 +130,4 @@ def _consent(account: Account) -> Judgement:
             is_promised = account.setup.needed == len(broadcast.inputs)
             status = Status.VIOLATED if is_promised else Status.INCONCLUSIVE
             return Judgement(status, ceil(decision.time) if is_promised else None, tuple(losers), reason)
-    return Judgement(Status.HELD, vacuous=not (broadcast.first or broadcast.withstood_sender))
+    return Judgement(Status.HELD, vacuous=not (broadcast.first or broadcast.is_abandoned))

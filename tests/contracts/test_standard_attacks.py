@@ -204,12 +204,13 @@ def test_only_harmless_traitors_without_a_guarantee_get_advice(settings, is_advi
 
 
 @pytest.mark.parametrize("conduct", ["equivocating", "silent"])
-def test_two_scores_for_a_lying_sender_are_explained(conduct):
+def test_a_refused_sender_has_no_score_within_the_bounds_or_beyond(conduct):
     result = sweep(
         network="complete(n=13)", f=4, traitors=[4, 5], conduct=conduct, placement="first", replicates=1
     )
-    assert result.runs[["decided", "succeeded"]].to_numpy().tolist() == [[0, 1], [0, 0]]
-    assert list_kinds(result) == ([] if conduct == "silent" else ["unfair-comparison"])
+    assert result.runs["decided"].tolist() == [0, 0]
+    assert result.runs["succeeded"].isna().all()
+    assert list_kinds(result) == []
     assert not result.select(traitors=5).cautions
 
 

@@ -3,7 +3,6 @@
 from collections import Counter
 
 from ....agents.messages.protocols import Problem
-from ....core.protocol_bounds import is_within_bounds
 from ....models.catalogue.generals import Generals
 from ....models.messages.judge import Account
 from ...labels import join_names, number
@@ -51,8 +50,6 @@ def _explain_decisions(model: Generals, account: Account) -> str:
         is_by_traitor = not witnesses.issubset(account.honest)
         aside = "; here, the decisions of generals that fail also count" if is_by_traitor else ""
         return f"The run violates {join_names([_VIOLATIONS[name] for name in violated])}{aside}."
-    if account.is_abandoned and not is_within_bounds(model.uncovered):
-        return "A broadcast allows this if the sender is a traitor, but outside the proven bounds it is not a success."
     if account.is_abandoned:
         return "This is allowed, because the sender is a traitor: then either all honest generals must decide, or none."
     if len(account.first) < len(account.honest):

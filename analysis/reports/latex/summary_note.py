@@ -13,7 +13,7 @@ from ...runs.frames import number_groups
 from ...runs.missing_runs import describe_missing_runs
 from ...runs.replicates import describe_single_replicate
 from ...statistics.cells import Cell, RunCount
-from ...statistics.ending_notes import RANGE_NOTE, describe_misleading_times
+from ...statistics.ending_notes import RANGE_NOTE, describe_misleading_times, describe_untested_runs
 from ...statistics.misleading_means import (
     CHANGING_PARTIES,
     describe_composition_effect,
@@ -228,6 +228,7 @@ def _list_warnings(means: Means, names: Sequence[str]) -> list[str]:
     warnings = [
         describe_misleading_times(runs, name, f"the {name_result(runs, name).phrase}") for name in names
     ]
+    warnings += dict.fromkeys(describe_untested_runs(runs, name) for name in names)
     if describe_composition_effect(runs, names):
         warnings.append(CHANGING_PARTIES)
     uniform = list(filter(means.count_uniform_gap, names))

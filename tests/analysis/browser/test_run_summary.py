@@ -91,8 +91,8 @@ def read_groups(clause: str, nothing: str) -> dict[str, int]:
         (
             "two-faced-sender",
             {"traitors": 1},
-            "In the end, none of the 6 honest generals has decided. A broadcast allows this if the sender is a "
-            "traitor, but outside the proven bounds it is not a success.",
+            "In the end, none of the 6 honest generals has decided. This is allowed, because the sender is a traitor: "
+            "then either all honest generals must decide, or none.",
         ),
         (
             "two-faced-sender",
@@ -192,9 +192,9 @@ def test_generals(protocol: str) -> None:
         for name in ("agreement", "validity", "integrity"):
             assert (name in remark) == (name in model.verdict.violated)
         if not model.running:
-            has_succeeded = list_cost_tiles(model)[0].value == "Yes"
-            assert ("This is allowed" in remark) == (has_succeeded and not outcome["decided"])
-            assert "blocked" not in remark or (outcome["ended"] == "blocked" and not has_succeeded)
+            scores = [tile.value for tile in list_cost_tiles(model)]
+            assert ("This is allowed" in remark) == (not scores)
+            assert "blocked" not in remark or (outcome["ended"] == "blocked" and scores == ["No"])
 
 
 @pytest.mark.parametrize("protocol", models["servers"].Scenario.choices("protocol"))

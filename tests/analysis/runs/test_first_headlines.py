@@ -1,6 +1,7 @@
 """The first headline results, which have a value in every run: exact answers, and their use in analyses."""
 
 from itertools import combinations
+from math import comb
 from typing import Any
 
 import accord
@@ -27,13 +28,12 @@ def test_raft_serves_the_clients_that_reach_four_connected_servers(shape: str, s
 
 
 @pytest.mark.parametrize(
-    ("shape", "traitors", "successes"), [("complete", 2, 21), ("complete", 3, 0), ("star", 2, 15)]
+    ("shape", "traitors", "successes"), [("complete", 2, 15), ("complete", 3, 0), ("star", 2, 15)]
 )
-def test_a_silent_sender_is_a_success_only_within_the_bounds(
-    shape: str, traitors: int, successes: int
-) -> None:
+def test_only_the_runs_with_an_honest_sender_test_success(shape: str, traitors: int, successes: int) -> None:
     runs = sweep_all_placements("generals", shape, 7, traitors, conduct="silent", f="traitors")
-    assert runs["succeeded"].sum(skipna=False) == successes
+    assert runs["succeeded"].count() == comb(6, traitors)
+    assert runs["succeeded"].sum() == successes
 
 
 @pytest.mark.parametrize("network", ["path(n=5)", nx.path_graph(["A b", "B", "C", "D", "O'Neil"])])

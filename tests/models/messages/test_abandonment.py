@@ -8,6 +8,7 @@ from accord.models import Generals
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
 
+UNTESTED = -1
 SETTING = {"network": "complete(n=4)", "f": 1, "max_steps": 12, "initial": "bits(p=1)"}
 SILENT_SENDER = {**SETTING, "traitors": 1, "placement": "first", "conduct": "silent"}
 
@@ -89,7 +90,8 @@ class Whisperer(accord.Traitor):
 
 
 def list_successes(protocol, **settings):
-    return accord.sweep("generals", settings, protocol=protocol, seed=1, workers=1).runs["succeeded"].tolist()
+    runs = accord.sweep("generals", settings, protocol=protocol, seed=1, workers=1).runs
+    return runs["succeeded"].fillna(UNTESTED).tolist()
 
 
 @pytest.mark.parametrize("protocol", [Echoing, WithDeadline, Unproven])
@@ -97,12 +99,12 @@ def test_a_correct_broadcast_succeeds_in_the_same_runs_as_the_built_in_one(proto
     attacks = {"traitors": [1, 2], "conduct": ["silent", "colluding"], "placement": ["first", "last"]}
     successes = list_successes(protocol, **SETTING, **attacks)
     assert successes == list_successes("bracha", **SETTING, **attacks)
-    assert successes[:6] == [1, 1, 1, 1, 0, 0]
+    assert successes[:6] == [UNTESTED, 1, 1, 1, UNTESTED, 0]
 
 
 @pytest.mark.parametrize("protocol", [Echoing, Unproven])
-def test_the_bounds_of_a_refusal_do_not_depend_on_delays(protocol):
-    assert list_successes(protocol, **SILENT_SENDER, channel="constant(delay=3)") == [1]
+def test_a_refusal_does_not_depend_on_delays(protocol):
+    assert list_successes(protocol, **SILENT_SENDER, channel="constant(delay=3)") == [UNTESTED]
 
 
 @pytest.mark.parametrize(
@@ -114,7 +116,9 @@ def test_tolerance_finds_a_stall_with_an_honest_sender(protocol, tolerated):
     assert result.tolerance()["tolerated"].tolist() == [tolerated]
 
 
-@pytest.mark.parametrize(("protocol", "succeeded"), [(Echoing, 1), ("bracha", 1), (Credulous, 0)])
+@pytest.mark.parametrize(
+    ("protocol", "succeeded"), [(Echoing, UNTESTED), ("bracha", UNTESTED), (Credulous, 0)]
+)
 def test_a_sender_that_reaches_one_party_exposes_a_lack_of_totality(protocol, succeeded):
     assert list_successes(protocol, **SILENT_SENDER | {"conduct": Whisperer}) == [succeeded]
 
@@ -138,22 +142,10 @@ def test_a_timeout_of_a_built_in_protocol_keeps_a_run_open():
     assert Generals(protocol="dolev-strong", **cut, rng=1).run().verdict.termination == "inconclusive"
 
 
-@pytest.mark.parametrize(
-    ("changes", "reason"),
-    [
-        ({}, "knows no proof"),
-        ({"f": 0}, "echoing is configured to tolerate 0 traitors, and there is 1"),
-        ({"network": "ring(n=4)", "relay": True}, "relays need connectivity 3"),
-    ],
-)
-def test_an_abandoned_broadcast_names_the_bound_that_it_exceeds(changes, reason):
-    outcome = Generals(protocol=Echoing, **SILENT_SENDER | changes, rng=1).run().outcome()
-    assert (outcome["ended"], outcome["covered"]) == ("blocked", False)
-    assert reason in outcome["uncovered"]
-
-
-def test_two_protocols_that_are_judged_alike_cause_no_caution_about_the_sender():
-    settings = SILENT_SENDER | {"conduct": Whisperer, "protocol": [Echoing, "bracha"]}
-    result = accord.sweep("generals", settings, seed=1, workers=1)
-    assert result.runs["succeeded"].tolist() == [1, 1]
-    assert not any("nobody follows" in caution for caution in result.cautions)
+@pytest.mark.parametrize("changes", [{}, {"f": 0}, {"network": "ring(n=4)", "relay": True}])
+def test_an_abandoned_broadcast_of_agents_is_the_same_within_the_bounds_and_beyond(changes):
+    model = Generals(protocol=Echoing, **SILENT_SENDER | changes, rng=1).run()
+    assert model.outcome()["ended"] == "blocked"
+    assert "knows no proof" in model.outcome()["uncovered"]
+    assert model.verdict["termination"].vacuous
+    assert not model.verdict["agreement"].vacuous
