@@ -155,10 +155,10 @@ MODELS: dict[str, tuple[Run, ...] | str] = {
             "each deal renews the ordered list of all traders with units left",
         ),
         Run(
-            1_000, "pairs in a call auction", _with(valuation=_TRADERS, institution="call-auction", periods=2)
+            1_000, "pairs in a call auction", _with(valuation=_TRADERS, institution="call-auction", trader="zero-intelligence", periods=2)
         ),
         Run(
-            500, "pairs with posted prices", _with(valuation=_TRADERS, institution="posted-prices", periods=2)
+            500, "pairs with posted prices", _with(valuation=_TRADERS, institution="posted-prices", trader="zero-intelligence", periods=2)
         ),
         Run(2_000, "bidders", _with(valuation=_BIDDERS, institution="english"), "shouts_made"),
         Run(300, "periods", _long("periods"), "shouts_made"),
@@ -215,8 +215,8 @@ MODELS: dict[str, tuple[Run, ...] | str] = {
         Run(1_000, "steps", _steps(traitors=300), "messages"),
     ),
     "servers": (
-        Run(150, "commands", _long("commands"), "messages"),
-        Run(20, "clients", _sized("clients"), "messages", _CONCURRENT),
+        Run(150, "commands", _long("commands", protocol="raft"), "messages"),
+        Run(20, "clients", _sized("clients", protocol="raft"), "messages", _CONCURRENT),
         Run(14, "servers with PBFT", _complete(protocol="pbft", commands=2), "messages"),
     ),
     "settlement": (

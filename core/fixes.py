@@ -185,7 +185,7 @@ def _propose_for_side(
         yield Fix("sellers", {"sellers": value})
     elif "trader" in accepting and "sellers" in accepting:
         # The buyers are meant. `trader` also applies to the sellers, unless `sellers` states their present strategy.
-        current_strategy = settings.get("trader", kind.__pydantic_fields__["trader"].default)
+        current_strategy = settings.get("trader") or _find_default_trader(kind, settings)
         sellers = {} if "sellers" in settings else {"sellers": current_strategy}
         yield Fix("trader", {"trader": value, **sellers})
     elif "conduct" in accepting and "conduct" not in settings and kind.has_buyers_and_sellers:

@@ -42,7 +42,7 @@ def jepsen_history(operations: pd.DataFrame) -> str:
     Examples
     --------
     >>> from accord.models import Servers
-    >>> model = Servers(network="complete(n=3)", clients=1, commands=1, warmup=50, rng=1).run()
+    >>> model = Servers(network="complete(n=3)", protocol="raft", clients=1, commands=1, warmup=50, rng=1).run()
     >>> print(jepsen_history(model.operations))
     {:index 0, :type :invoke, :process 4, :time 0, :f :txn, :value [[:w 0 0]]}
     {:index 1, :type :ok, :process 4, :time 0, :f :txn, :value [[:w 0 0]]}

@@ -18,7 +18,7 @@ References
 Examples
 --------
 >>> from accord.models import Servers
->>> model = Servers(channel="leader-partition(at=30, until=60)", commands=20, rng=1).run()
+>>> model = Servers(protocol="raft", channel="leader-partition(at=30, until=60)", commands=20, rng=1).run()
 >>> len(model.simulation.led) > 1, model.outcome()["answered"], model.verdict.violated
 (True, 40, ())
 """
