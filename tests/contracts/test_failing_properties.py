@@ -53,7 +53,7 @@ SETTINGS = [
         "servers",
         "validity linearizability",
         "violated",
-        {"traitors": 3, "conduct": "forging", "max_steps": 150, "rng": 1},
+        {"protocol": "raft", "traitors": 3, "conduct": "forging", "max_steps": 150, "rng": 1},
     ),
     ("servers", "termination", "inconclusive", {"max_steps": 1}),
 ]

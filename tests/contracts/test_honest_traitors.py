@@ -68,7 +68,7 @@ BY_MODEL: dict[str, Settings] = {
     "negotiation": {"domain": "random(issues=2, levels=4)", "deadline": 8},
     "price-ledger": {"witnesses": [2, 3, 4], "pairs": 2, "max_steps": 160},
     "registers": {"max_steps": 60},
-    "servers": {"max_steps": 80},
+    "servers": {"protocol": "raft", "max_steps": 80},
     "settlement": {"valuation": TRADERS, "periods": 2, "patience": 10, "rule": "w-msr(f=1)"},
     "swarm": {"robots": 7, "side": 2, "noise": 0.1},
     "treaty": {"max_steps": 60, "domain": "random(parties=7, issues=1)"},

@@ -59,7 +59,7 @@ def test_a_word_leads_to_its_model(word: str, model: str) -> None:
         ("negotiation", {"reserve_price": 30}, "cost="),
         ("legislature", {"patience": 0.8}, "discount=0.8"),
         ("market", {"reserve_price": 50}, "reserve=50"),
-        ("market", {"auction_type": "english"}, "institution="),
+        ("market", {"auction_type": "second-price"}, "institution="),
     ],
 )
 def test_a_word_leads_to_its_parameter(model: str, guess: dict[str, Any], expected: str) -> None:

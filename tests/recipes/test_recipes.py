@@ -92,7 +92,7 @@ def test_list_and_show_find_it(file: Path, capsys: pytest.CaptureFixture[str]) -
         ("negotiation", "tactic", "time-dependent(accept=most)", {}),
         ("negotiation", "tactic", "time-dependent(trade_off=0.1, opponent=last-offer)", {}),
         ("negotiation", "procedure", "auction", {}),
-        ("market", "institution", "third-price", {"periods": 1}),
+        ("market", "institution", "third-price", {"trader": "truthful", "periods": 1}),
         ("market", "trader", "follower", {"periods": 2}),
         ("market", "reputation", "strikes", {"network": "complete(n=22)", "accidents": 0.1, "periods": 2}),
         ("gossip", "confidence", 0.2, {}),

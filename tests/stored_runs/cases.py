@@ -99,9 +99,10 @@ def _generate_settings(model: str) -> Iterator[tuple[tuple[str, str], Settings]]
         else:
             kind = f"{model}.{parameter}"
             names = get_args(field.annotation) if get_origin(field.annotation) is Literal else ()
+        needs = {"trader": "zero-intelligence"} if parameter == "institution" else {}  # some have no default
         for name in names:
             if name != field.default:
-                yield (kind, name), attacked | {parameter: name}
+                yield (kind, name), attacked | {parameter: name} | needs
 
 
 def _find_catalogue(field: Any) -> Catalogue[Any] | None:

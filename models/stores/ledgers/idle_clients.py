@@ -1,8 +1,9 @@
-"""The caution about selective clients of Raft that leave out only servers which they never ask."""
+"""The caution about selective clients of Raft or PBFT that leave out only servers which they never ask."""
 
 from collections.abc import Iterator
 
 from ....agents.conducts.selective import Selective
+from ....agents.stores.protocols.pbft import PBFT
 from ....agents.stores.protocols.raft import Raft
 from ....core.cautions import Caution, Hindrance
 from ....core.parameters import list_changed_parameters
@@ -27,10 +28,12 @@ def describe_idle_selection(scenario: StoreScenario) -> Iterator[Caution]:
 
 
 def _keeps_first_leader(scenario: StoreScenario) -> bool:
-    """Return whether it is certain that no server or client of Raft ever times out."""
+    """Return whether it is certain that no server or client ever times out."""
     protocol, channel = scenario.protocol, scenario.channel
-    if type(protocol) is not Raft or list_changed_parameters(protocol):
+    if type(protocol) not in (Raft, PBFT) or list_changed_parameters(protocol):
         return False
+    if type(protocol) is PBFT and (scenario.rate is not None or scenario.clients > protocol.pipeline):
+        return False  # requests can wait for a full pipeline
     if scenario.traitors or scenario.service or scenario._may_lack_links():
         return False
     is_fast = type(channel) is Constant and channel.delay <= scenario.pace

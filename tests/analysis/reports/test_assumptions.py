@@ -61,7 +61,7 @@ def test_only_unvaried_choices_that_matter_are_named():
         ("market", {"institution": "call-auction", "periods": 3}, "periods=3", "shouts"),
         (
             "market",
-            {"institution": ["call-auction", "continuous-double-auction"]},
+            {"institution": ["call-auction", "continuous-double-auction"], "trader": "zero-intelligence"},
             "shouts=1100",
             "placement",
         ),
@@ -134,7 +134,7 @@ def test_a_choice_is_named_only_if_it_has_an_effect(model, factors, named, omitt
         ("generals", {"f": 1, "network.n": [4, 7]}, "protocol.echo follows network.n."),
         ("generals", {"f": 1, "traitors": [0, 1]}, ""),
         ("servers", {"traitors": [0, 1]}, ""),
-        ("servers", {"network.n": [3, 7]}, "protocol.quorum follows network.n."),
+        ("servers", {"protocol": "raft", "network.n": [3, 7]}, "protocol.quorum follows network.n."),
         ("price-ledger", {"network": ["ring(n=9)", "ring(n=20)"]}, "witnesses follows network."),
         ("price-ledger", {"network": ["ring(n=9)", "complete(n=9)"]}, ""),
         ("registers", {"protocol": "abd", "network.n": [3, 7]}, ""),

@@ -28,7 +28,11 @@ def flatten(shown):
 @pytest.fixture(scope="module")
 def taxed():
     return accord.sweep(
-        Taxed, tax=[0, 0.1], periods=1, institution=["continuous-double-auction", "call-auction"]
+        Taxed,
+        tax=[0, 0.1],
+        periods=1,
+        trader="truthful",
+        institution=["continuous-double-auction", "call-auction"],
     )
 
 

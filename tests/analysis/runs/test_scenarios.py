@@ -117,7 +117,7 @@ def test_an_outcome_with_the_name_of_a_setting_is_no_setting() -> None:
     runs = sweep("servers", {"network": "complete(n=7)", "commands": 1}, replicates=2, record=()).runs
     runs.loc[1, ["status", "f"]] = "failed", None
     told = described(runs)
-    assert told["f"].tolist() == [3, 3]  # as in the other replicate
+    assert told["f"].tolist() == [2, 2]  # as in the other replicate
     assert "f" not in list_settings(Servers, told.columns)
     assert rebuild_model(told.iloc[0].to_dict()).scenario.f is None
 

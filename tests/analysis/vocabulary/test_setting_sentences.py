@@ -98,7 +98,11 @@ def state(model, factors):
         ),
         (
             "market",
-            {"periods": 1, "institution": ["call-auction", "continuous-double-auction"]},
+            {
+                "periods": 1,
+                "trader": "zero-intelligence",
+                "institution": ["call-auction", "continuous-double-auction"],
+            },
             "at most 1100 quotes (only in the continuous double auction)",
         ),
         (

@@ -227,6 +227,7 @@ def list_idle_findings(model: str, factors: dict[str, Any], **options: Any) -> l
                 "traitors": 2,
                 "conduct": "equivocating(reach=1)",
                 "institution": ["call-auction", "posted-prices"],
+                "trader": "zero-intelligence",
             },
             "conduct=equivocating(reach=1.0): reach has no effect with institution=call-auction",
         ),

@@ -12,7 +12,15 @@ from accord.models.market.supply_demand import Schedules
 
 checks = pytest.importorskip("pettingzoo.test")
 BIDDERS = Schedules(values=((8,), (5,)), costs=((1,),), low=0, high=10)
-make = partial(accord.environment, "market", valuation=BIDDERS, institution="second-price", tick=1, periods=2)
+make = partial(
+    accord.environment,
+    "market",
+    valuation=BIDDERS,
+    institution="second-price",
+    trader="zero-intelligence",
+    tick=1,
+    periods=2,
+)
 
 
 @pytest.mark.parametrize(

@@ -232,7 +232,8 @@ def test_no_conduct_changes_a_run_without_traitors(name, monkeypatch):
     conducts = {*model.Scenario.choices("conduct"), "crash(at=5000)"} - {"language-model"}
     levels = list_valid_levels(model, "conduct", sorted(conducts), traitors=0)
     record = ["steps", "parties", "trajectories", *model.frame_outcomes]
-    plan = plan_sweep({"traitors": 0, "conduct": levels, "max_steps": 2}, name, 1, record)
+    protocol = {"protocol": "raft"} if name == "servers" else {}  # its default follows the conduct
+    plan = plan_sweep({"traitors": 0, "conduct": levels, "max_steps": 2, **protocol}, name, 1, record)
     assert_rows_equal_those_of_single_points(plan, monkeypatch)
 
 

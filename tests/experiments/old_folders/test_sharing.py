@@ -71,6 +71,7 @@ def test_an_old_attack_is_refused_and_bundled_with_one_caution(caplog):
 def test_a_level_without_a_later_parameter_equals_only_its_default():
     unpack_archive("714d4108")
     factors = {"institution": "dutch", "shouts": 5, "periods": 1, "conduct": "misreport"}
+    factors["trader"] = "zero-intelligence"
     reserved = {**factors, "institution": "dutch(reserve=2)"}
     assert compare("idle-shouts", sweep("market", factors, replicates=3, record=())).empty
     assert "institution" in set(

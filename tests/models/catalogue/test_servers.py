@@ -26,7 +26,7 @@ pytestmark = pytest.mark.quick
 
 
 def run(**settings: Any) -> Servers:
-    return Servers(**{"network": "complete(n=3)", "rng": 1, **settings}).run()
+    return Servers(**{"network": "complete(n=3)", "protocol": "raft", "rng": 1, **settings}).run()
 
 
 # A run --------------------------------------------------------------------------------------------

@@ -150,7 +150,10 @@ def test_an_agent_that_refuses_nobody_changes_no_result(reputation):
     )
 
 
-@pytest.mark.parametrize("settings", [{}, THEFT | {"reputation": "accusers"}, {"institution": "all-pay"}])
+@pytest.mark.parametrize(
+    "settings",
+    [{}, THEFT | {"reputation": "accusers"}, {"institution": "all-pay", "trader": "zero-intelligence"}],
+)
 def test_a_traitor_that_never_honours_equals_breach(settings):
     settings = {"traitors": 6} | settings
     np.testing.assert_equal(

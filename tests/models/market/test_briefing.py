@@ -43,7 +43,7 @@ def numbers(text: str) -> list[float]:
 
 def briefed(**settings: Any) -> tuple[Any, MarketBriefing]:
     schedules = Schedules(((9, 6), (8,), (7,)), ((2, 3.5), (4,)), 1, 12, labels=tuple("abcde"))
-    market = Market(valuation=schedules, tick=0.5, **settings, rng=1)
+    market = Market(valuation=schedules, tick=0.5, **{"trader": "zero-intelligence"} | settings, rng=1)
     pricing = market.scenario.institution.pricing(on_network=not market.session.public)
     rng = np.random.default_rng(1)
     return market.session, MarketBriefing(market.session, "", 7, rng, has_signals=False, pricing=pricing)

@@ -36,7 +36,13 @@ def test_a_conduct_sees_the_market_in_money_and_quotes_permitted_ticks() -> None
     schedules = Schedules(((9,), (8,), (6,)), ((2,), (4,)), 1, 12)
     traitors = {"traitors": 2, "placement": "given(nodes=[0, 3])", "conduct": Spy()}
     floor = Market(
-        valuation=schedules, institution="first-price(reserve=3)", tick=0.5, ceiling=11, **traitors, rng=1
+        valuation=schedules,
+        institution="first-price(reserve=3)",
+        trader="zero-intelligence",
+        tick=0.5,
+        ceiling=11,
+        **traitors,
+        rng=1,
     ).session
     floor.open()
     assert floor.tell(0, 14) == {3: 2, 4: 9}  # only asks are raised to the reserve price

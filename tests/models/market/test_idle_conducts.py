@@ -53,7 +53,7 @@ UNEVEN = Schedules(((9,), (8, 7)), ((1,), (2,)), 0, 10)
         ({**ACCUSERS, "conduct": "breach(above=4.01, drain=true)"}, False),
         ({**STUBBORN, "institution": "call-auction"}, True),
         ({**STUBBORN, "institution": "call-auction", "valuation": "uniform(units=2)"}, False),
-        ({**STUBBORN, "institution": "first-price"}, False),
+        ({**STUBBORN, "institution": "first-price", "trader": "zero-intelligence"}, False),
         ({**STUBBORN, **AUCTION, "institution": "english"}, False),
         ({**STUBBORN, **AUCTION, "valuation": "private-values(units=2)", "placement": "first"}, False),
         ({**STUBBORN, "trader": "shaded", "periods": 2}, True),

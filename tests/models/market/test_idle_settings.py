@@ -18,13 +18,13 @@ OTHERS = [each for each in institutions if each != "continuous-double-auction"]
 @pytest.mark.parametrize(
     ("settings", "idle"),
     [
-        *(({"institution": each}, {"shouts": 1}) for each in OTHERS),
+        *(({"institution": each, "trader": "zero-intelligence"}, {"shouts": 1}) for each in OTHERS),
         ({"institution": "call-auction"}, {"tolerance": 0}),
         (AUCTION, {"tolerance": 0}),
         ({}, {"mix_side": "buyers"}),
         ({}, {"ceiling": 4.5}),
         ({}, {"floor": -1}),
-        ({"institution": "dutch"}, {"institution.reserve": -1}),
+        ({"institution": "dutch", "trader": "zero-intelligence"}, {"institution.reserve": -1}),
         ({"mix": {"zip": 1}}, {"sellers": "shaded"}),
         ({"mix": {"zip": 0.99}}, {"trader": "shaded"}),
         ({"mix": {"zip": 1}, "mix_side": "buyers", "sellers": "truthful"}, {"trader": "shaded"}),
@@ -55,7 +55,12 @@ def test_a_mix_does_not_replace_an_only_trader_silently(valuation: str, side: st
     [
         {"shouts": 5, "tolerance": 0, "ceiling": 4, "floor": 0},
         {"institution": "call-auction", "shouts": 200, "tolerance": 0, "network": "ring(n=22)"},
-        {"valuation": "gode-sunder", "floor": 0, "institution": "english(reserve=0)"},
+        {
+            "valuation": "gode-sunder",
+            "floor": 0,
+            "institution": "english(reserve=0)",
+            "trader": "zero-intelligence",
+        },
         {"trader": "shaded", "sellers": "truthful", "mix": {"zip": 0.9, "gjerstad-dickhaut": 0}},
         {"trader": "shaded", "network": "ring(n=22)", "traders": {0: "zip"}},
         {**AUCTION, "trader": "truthful", "mix": {"zip": 0.5}, "mix_side": "buyers"},

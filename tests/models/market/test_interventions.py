@@ -98,7 +98,7 @@ def test_a_unit_whose_gain_equals_the_tax_trades() -> None:
 @pytest.mark.filterwarnings("ignore:zip traders", "ignore:gjerstad-dickhaut traders")
 def test_every_institution_obeys(institution: str, rules: dict[str, float]) -> None:
     mix = dict.fromkeys(("zip", "gjerstad-dickhaut", "truthful", "shaded"), 0.2)
-    settings = {"mix": mix, "periods": 2, "tick": 0.1, "record": ["deals"]}
+    settings = {"trader": "zero-intelligence", "mix": mix, "periods": 2, "tick": 0.1, "record": ["deals"]}
     settings |= {"shouts": 60} if institutions[institution].counts_shouts else {}
     model = Market(institution=institution, rng=2, **settings, **rules).run()
     deals, row = model.recorded().frames["deals"], model.outcome()

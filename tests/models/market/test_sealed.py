@@ -11,7 +11,13 @@ from accord.models.market.supply_demand import Schedules
 pytestmark = pytest.mark.quick
 
 BIDDERS = Schedules(values=((8,), (5,)), costs=((1,),), low=0, high=10)
-AUCTION: dict[str, Any] = {"valuation": BIDDERS, "institution": "first-price", "tick": 0.5, "rng": 1}
+AUCTION: dict[str, Any] = {
+    "valuation": BIDDERS,
+    "institution": "first-price",
+    "trader": "zero-intelligence",
+    "tick": 0.5,
+    "rng": 1,
+}
 
 
 def test_submitted_prices_replace_the_strategy_for_one_period() -> None:
@@ -28,7 +34,7 @@ def test_submitted_prices_replace_the_strategy_for_one_period() -> None:
 @pytest.mark.parametrize("institution", ["call-auction", "second-price", "all-pay"])
 def test_submitted_values_give_the_run_of_truthful_traders(institution: str) -> None:
     market = {"valuation": "gode-sunder", "institution": institution, "tick": 1, "periods": 2, "rng": 1}
-    model = Market(**market)
+    model = Market(**market, trader="zero-intelligence")
     while model.running:
         model.submit_sealed(dict(enumerate(model.upcoming_units())))
         model.step()

@@ -97,7 +97,12 @@ def test_theft_changes_the_headlines():
     [
         ({"reputation": "own"}, r"add network=complete\(n=22\)"),
         (
-            {"reputation": "own", "network": "complete(n=22)", "institution": "english"},
+            {
+                "reputation": "own",
+                "network": "complete(n=22)",
+                "institution": "english",
+                "trader": "truthful",
+            },
             "institution=call-auction",
         ),
     ],

@@ -16,7 +16,7 @@ from accord.models.seeds import UNUSED
 
 MODELS = {
     "generals": (Generals, {"network": "complete(n=4)", "protocol": "bracha"}),
-    "servers": (Servers, {"network": "complete(n=4)", "commands": 3}),
+    "servers": (Servers, {"network": "complete(n=4)", "protocol": "raft", "commands": 3}),
 }
 
 

@@ -22,7 +22,15 @@ LIES = [
 
 
 def run(**settings: Any) -> Servers:
-    given = {"network": "complete(n=4)", "clients": 3, "commands": 3, "pause": 4, "rng": 1, "max_steps": 400}
+    given = {
+        "network": "complete(n=4)",
+        "protocol": "raft",
+        "clients": 3,
+        "commands": 3,
+        "pause": 4,
+        "rng": 1,
+        "max_steps": 400,
+    }
     return Servers(**{**given, **settings}).run()
 
 

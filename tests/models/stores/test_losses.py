@@ -117,7 +117,14 @@ def test_a_delay_does_not_hide_a_lost_quorum(first):
 @pytest.mark.parametrize("twins", ["equivocating", "colluding"])
 @pytest.mark.parametrize(("hunting", "is_lost"), [("hunting", True), ("hunting(recover=500)", False)])
 def test_hunted_twins_cost_the_quorum_unless_they_restart(twins, hunting, is_lost):
-    model = Servers(network="complete(n=3)", traitors=2, conduct=f"{twins} + {hunting}", max_steps=100, rng=1)
+    model = Servers(
+        network="complete(n=3)",
+        protocol="raft",
+        traitors=2,
+        conduct=f"{twins} + {hunting}",
+        max_steps=100,
+        rng=1,
+    )
     assert model.run().outcome()["quorum_lost"] is is_lost
 
 

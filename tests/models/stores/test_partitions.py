@@ -37,7 +37,7 @@ def test_the_groups_can_have_names():
 
 @pytest.mark.parametrize("groups", [[[0, 1], [2, 3, 4, 5, 6]], [[0, 1]]])
 def test_both_fixes_let_the_majority_answer(groups):
-    assert Servers(channel=split(groups), **SHORT).run().outcome()["answered"] == 2
+    assert Servers(protocol="raft", channel=split(groups), **SHORT).run().outcome()["answered"] == 2
 
 
 @pytest.mark.parametrize(

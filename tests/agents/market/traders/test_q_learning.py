@@ -73,6 +73,7 @@ def test_the_highest_bid_is_dominant_in_a_second_price_auction() -> None:
     market = Market(
         valuation=schedules, institution="second-price", sellers="truthful", tick=1, periods=1500, max_steps=1500,
         traders={"buyer 1": "q-learning(prices=3, rate=0.02, discount=0, explore=0.5, decay=0)"}, rng=1,
+        trader="zero-intelligence",
     ).run()  # fmt: skip
     (mind,) = (each for each in market.session.population.all if hasattr(each, "scores"))
     # the rival bids 0 to 20 at random, and a tie is won half of the time; estimates vary by about 0.04

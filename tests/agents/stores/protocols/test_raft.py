@@ -527,7 +527,7 @@ def test_a_first_leader_that_fails_at_once_is_replaced(protocol: str, conduct: s
 
 
 def test_only_an_initial_election_delays_the_first_command() -> None:
-    steady = Servers(rng=1).run()
+    steady = Servers(protocol="raft", rng=1).run()
     assert steady.simulation.led == [(0, 0, 1)]
     assert steady.outcome()["latency_max"] == 4
 
@@ -687,7 +687,7 @@ def test_commitment_by_counting_is_caught_by_figure_8() -> None:
     assert same_order(play.ledgers).status == "violated"
 
 
-ROUGH = {"clients": 3, "commands": 6, "pause": 3, "max_steps": 600, "record": ()}
+ROUGH = {"protocol": "raft", "clients": 3, "commands": 6, "pause": 3, "max_steps": 600, "record": ()}
 
 
 def violated(seeds: int, **given: Any) -> set[str]:
@@ -852,7 +852,7 @@ def test_how_many_servers_it_needs() -> None:
     with pytest.raises(
         InputError, match=r"f=1, n=2: raft needs n >= 3 to tolerate 1 traitor; use n >= 3 or f <= 0"
     ):
-        Servers(network="complete(n=2)", f=1, allow_below_bound=False)
+        Servers(protocol="raft", network="complete(n=2)", f=1, allow_below_bound=False)
 
 
 def test_histories_of_mutants_are_not_linearizable_for_a_reason() -> None:

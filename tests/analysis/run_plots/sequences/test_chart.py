@@ -90,7 +90,7 @@ def test_commits_and_answers_are_shown_where_they_happen() -> None:
 
 
 def test_timers_on_which_nothing_comes_are_left_out() -> None:
-    model = Servers(network="complete(n=3)", clients=1, commands=2, rng=1, traced=True).run()
+    model = Servers(network="complete(n=3)", protocol="raft", clients=1, commands=2, rng=1, traced=True).run()
     lines = SequenceChart.of(model).lines
     rung = [each for each in model.simulation.trace if isinstance(each, Choice) and each.sender == TIMER]
     drawn = [line for line in lines if line.kind == "timer"]

@@ -31,7 +31,8 @@ def test_buyers_who_stop_the_clock_together_draw_lots() -> None:
 def test_it_is_the_same_game_as_a_first_price_auction() -> None:
     # Vickrey 1961
     dutch, sealed = (
-        Market(institution=name, periods=2, rng=1).run().deals for name in ("dutch", "first-price")
+        Market(institution=name, trader="zero-intelligence", periods=2, rng=1).run().deals
+        for name in ("dutch", "first-price")
     )
     assert dutch
     assert dutch == sealed

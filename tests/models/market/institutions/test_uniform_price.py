@@ -10,7 +10,7 @@ pytestmark = pytest.mark.quick
 
 def test_it_is_the_call_auction_with_k_0() -> None:
     named, call, middle = (
-        Market(institution=name, rng=1).run().deals
+        Market(institution=name, trader="zero-intelligence", rng=1).run().deals
         for name in ("uniform-price", "call-auction(k=0)", "call-auction")
     )
     assert named == call != middle

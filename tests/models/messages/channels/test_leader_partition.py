@@ -25,7 +25,7 @@ def test_in_a_row_it_also_follows() -> None:
 
 
 def test_nothing_is_answered_while_each_leader_is_cut_off() -> None:
-    settings = {"network": "complete(n=5)", "commands": 10, "pause": 3, "rng": 1}
+    settings = {"network": "complete(n=5)", "protocol": "raft", "commands": 10, "pause": 3, "rng": 1}
     model = Servers(channel="leader-partition(at=40, until=140)", **settings).run()
     answers = [time for time, *_ in model.simulation.returned.values()]
     assert len(answers) == 20

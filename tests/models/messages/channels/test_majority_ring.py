@@ -28,7 +28,13 @@ def test_of_five_each_hears_two_others() -> None:
 
 
 def test_a_run_goes_on_in_it() -> None:
-    model = Servers(network="complete(n=5)", channel="majority-ring(at=5, until=200)", rng=1, max_steps=3000)
+    model = Servers(
+        network="complete(n=5)",
+        protocol="raft",
+        channel="majority-ring(at=5, until=200)",
+        rng=1,
+        max_steps=3000,
+    )
     assert model.run().verdict.violated == ()
     assert model.outcome()["answered"] == 20
 

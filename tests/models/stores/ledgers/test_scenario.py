@@ -27,6 +27,9 @@ def test_all_protocols_for_ledgers_are_accepted_and_no_others() -> None:
         ({"channel": "constant(delay=9)"}, False),
         ({"channel": "leader-partition"}, False),
         ({"traitors": 1}, False),
+        ({"protocol": "pbft"}, True),
+        ({"protocol": "pbft", "rate": 900}, False),
+        ({"protocol": "hotstuff"}, False),
     ],
 )
 @pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
