@@ -8,11 +8,16 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from pydantic import BaseModel
+
 __all__ = [
+    "had_adaptive_traitors_anywhere",
     "had_no_wait_for_own_code",
     "had_prices_in_pairs",
     "had_random_traitors",
+    "had_traitors_outside_group",
     "has_auction_values",
+    "has_group_as_default",
     "has_long_matching",
     "has_long_sampling",
     "has_many_commands",
@@ -28,6 +33,7 @@ __all__ = [
 ]
 
 _Stored = Mapping[str, Any]
+_GROUP = re.compile(r"(.*of=)?(among|buyer|seller)\b")  # a placement that implies `corruptible`
 _FORMER_STEP_LIMIT = 1000
 _PROTOCOLS_WITHOUT_SENDER = (
     *("approximate", "ben-or", "ben-or-byzantine", "berman-garay-perry", "flood-set"),
@@ -80,6 +86,28 @@ def had_prices_in_pairs(stored: _Stored) -> bool:
     institution = str(stored.get("institution"))
     has_rule = "price_rule" in institution
     return stored.get("network") is not None and institution.startswith("call-auction") and not has_rule
+
+
+def has_group_as_default(owner: type[BaseModel]) -> bool:
+    """Return whether a user's scenario has `among`, `buyer` or `seller` as its default placement."""
+    field = owner.model_fields.get("placement")
+    if field is None or field.is_required():
+        return False
+    return bool(_GROUP.match(str(field.get_default(call_default_factory=True))))
+
+
+def had_traitors_outside_group(stored: _Stored) -> bool:
+    """Return whether the user chose a placement without a group, which then drew from all parties."""
+    placement = stored.get("placement")
+    return (
+        placement is not None and not _GROUP.match(str(placement)) and not str(placement).startswith("given")
+    )
+
+
+def had_adaptive_traitors_anywhere(stored: _Stored) -> bool:
+    """Return whether a conduct chose its traitors during the run, and ignored the group of the placement."""
+    is_adaptive = re.search(r"\b(adaptive|hunting)\b", str(stored.get("conduct")))
+    return bool(is_adaptive and _GROUP.match(str(stored.get("placement"))))
 
 
 def had_random_traitors(stored: _Stored) -> bool:

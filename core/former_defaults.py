@@ -29,6 +29,8 @@ class FormerDefault(NamedTuple):
         The last revision with this behaviour.
     applies
         Gets the stored parameters of the owner, with parts as their texts, and says whether the row concerns them.
+    concerns_class
+        Gets the class that inherits from the owner, and says whether it shares the row.
     """
 
     owner: str
@@ -36,6 +38,7 @@ class FormerDefault(NamedTuple):
     value: Any
     last_revision: int
     applies: Callable[[Mapping[str, Any]], bool] = lambda _: True
+    concerns_class: Callable[[Any], bool] = lambda _: True
 
 
 _CALL_AUCTION = "models.market.institutions.call_auction:CallAuction"
@@ -144,6 +147,22 @@ FORMER_DEFAULTS = [
     # the protocol follows the conduct, and the trader follows the institution
     FormerDefault(_SERVERS, "protocol", "raft", last_revision=6),
     FormerDefault(_MARKET, "trader", "zero-intelligence", last_revision=6),
+    # a placement in a group did not keep other placements, or adaptive conducts, in this group
+    FormerDefault(
+        "models.parties.scenario:PartyScenario",
+        "corruptible",
+        "all",
+        last_revision=6,
+        applies=conditions.had_traitors_outside_group,
+        concerns_class=conditions.has_group_as_default,
+    ),
+    FormerDefault(
+        "models.messages.scenario:MessageScenario",
+        "corruptible",
+        "all",
+        last_revision=6,
+        applies=conditions.had_adaptive_traitors_anywhere,
+    ),
 ]
 """The table of former defaults, with the oldest rows first."""
 
@@ -151,7 +170,8 @@ FORMER_DEFAULTS = [
 def list_former_defaults(owner: type, revision: int = 0) -> list[FormerDefault]:
     """Return the rows for a class in data of a revision. Of two rows that apply to a parameter, the first counts."""
     addresses = list_class_addresses(owner)
-    return [row for row in FORMER_DEFAULTS if row.owner in addresses and revision <= row.last_revision]
+    rows = [row for row in FORMER_DEFAULTS if row.owner in addresses and revision <= row.last_revision]
+    return [row for row in rows if row.concerns_class(owner)]
 
 
 def find_former_settings(

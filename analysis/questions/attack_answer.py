@@ -15,6 +15,7 @@ from ...experiments.frames.populations import describe_observers
 from ...experiments.result import Result
 from ..labels import number, share
 from ..reports.escaping import format_code
+from ..runs.corruptible_groups import state_group_of_search
 from ..statistics.comparisons import compute_sign_test
 from .response import Response
 from .tally import count_undecided, describe_tally
@@ -129,6 +130,7 @@ def answer(found: Attack) -> list[str]:
             f" {name} is {_value(found, 0)} under the worst strategy, and {_value(found, 2)} without lies."
         )
     notes = describe_observers(found.check, [found.response.name])
+    notes = [*state_group_of_search(found.check.runs), *notes]
     return [" ".join([conclusion, *notes]), *cautions]
 
 

@@ -35,8 +35,10 @@ from ...models.mesa_model import add_open_parameters
 from ..labels import plural
 from ..measures.incentives import incentives as measure
 from ..reports.catalogue_entries import list_accepting_models
+from ..runs.corruptible_groups import state_group_of_search
 from ..runs.verdicts import ATTACK_FACTORS
 from ..subjects.incentives import by_role, estimate, pairs_of, too_few
+from .corruptible_nodes import draw_corruptible_nodes, read_group
 from .game.equilibria import gain_text
 from .game.menus import read_menu
 from .game.one_lie import one_lie
@@ -104,7 +106,7 @@ class Incentives(ReturnsFrameCopies):
             if first[f"{name}_high"] < 0:
                 text += f" At a random node, the role `{role}` loses: {gain_text(first, name)}."
         choice = f"joining the gang with `{best['conduct']}`" if self.is_gang else f"`{best['conduct']}`"
-        notes = describe_observers(self.sweep, ["traitor_gain"])
+        notes = [*state_group_of_search(self.sweep.runs), *describe_observers(self.sweep, ["traitor_gain"])]
         return " ".join([text, outlook(self.equilibria, self.replies, choice), *notes])
 
 
@@ -205,7 +207,9 @@ def incentives(
             stages, [strategy], f"check-{sizes}", checks, stage=Stage.CHECK, role=winner["role"]
         )
         lie = {"conduct": strategy["conduct"], "placement": "random"}
-        points = [{**lie, "traitors": count} for count in range(int(check.runs["nodes"].max()) + 1)]
+        points = [
+            {**lie, "traitors": count} for count in range(_count_possible_liars(space, strategy, check) + 1)
+        ]
         sweep = stages.sweep(points, f"curve-{sizes}", replicates, stage=Stage.CURVE)
         table, lies = measure.of(sweep), pd.DataFrame([*known, *tried]).drop(columns="strategy")
         is_measured = table["kind"] == "one more liar"
@@ -268,15 +272,29 @@ def _lies(model: type[AgreementModel], factors: Mapping[str, Any]) -> Strategies
     if several := sorted(space.levels.keys() - {"placement"}):
         raise InputError(f"{several[0]} has several levels, but a liar cannot choose it", "ask once for each")
     scenario = space.check(space.defaults[0])
+    group = read_group(scenario)
+    if group is not None and "placement" in space.settings:  # the curve has another placement
+        return replace(space, settings={**space.settings, "corruptible": group})
     if "placement" in factors or space.network is not None:
         return space
     assert hasattr(scenario, "network")
     if scenario.network is not None:
         return space
+    if group is not None:
+        network, nodes = draw_corruptible_nodes(model, scenario)
+        return replace(space, levels={}, nodes=nodes, network=network)
     run = model(scenario, rng=0)
     assert has_network(run)
     network = run.network  # parties differ in their values, also without a network
     return replace(space, levels={}, nodes=np.arange(network.n), network=network)
+
+
+def _count_possible_liars(space: Strategies, strategy: Strategy, check: Result) -> int:
+    """Return the number of parties that can lie."""
+    if "corruptible" not in space.settings:
+        return int(check.runs["nodes"].max())
+    _, nodes = draw_corruptible_nodes(space.model, space.check(strategy))
+    return len(nodes)
 
 
 def _score_strategies(

@@ -38,6 +38,7 @@ from ...models.shares import SHARE, has_traitor_share
 from ...models.society.run import SocietyRun
 from ..reports.catalogue_entries import list_accepting_models
 from .conduct_space import ConductSpace, is_continuous
+from .corruptible_nodes import find_fixed_corruptible_nodes, read_group
 from .market_lies import takes_accusations
 
 __all__ = ["Strategies", "Strategy"]
@@ -167,13 +168,22 @@ class Strategies:
             cautions += describe_range_of_two_values(model, listed, factor, factors[factor])
 
         omitted = _describe_omitted_conducts(model, first_settings) if named_conducts is None else ()
+        is_placed = "placement" not in fields or "placement" in levels_by_factor
+        group = read_group(scenario)
+        if group is not None and not is_placed and "corruptible" not in choices:
+            settings["corruptible"] = group  # the chosen nodes would replace a default
         space = cls(model, settings, candidates, choices, cautions=cautions, omitted=omitted)
-        if "placement" not in fields or "placement" in levels_by_factor:
+        if is_placed:
             return space
 
         # If a scenario has a `topology`, this is its `network` with the changes that a table of parties makes.
         topology = getattr(scenario, "topology", getattr(scenario, "network", None))
-        if topology is not None and not topology.is_random:
+        is_fixed = topology is not None and not topology.is_random and "corruptible" not in choices
+        if is_fixed and group is not None:
+            if corruptible := find_fixed_corruptible_nodes(model, scenario):
+                network, nodes = corruptible
+                return replace(space, nodes=nodes, network=network)
+        elif is_fixed:
             network = build(topology, np.random.default_rng(0), changing=True)
             nodes = np.argsort(-network.out_degrees, kind="stable")
             return replace(space, nodes=nodes, network=network)
@@ -191,7 +201,9 @@ class Strategies:
         """Each conduct with its default parameters. All other factors have their first or default level."""
         other_levels = _select_first_levels(self.levels)
         if "placement" in self.model.Scenario.model_fields and "placement" not in self.settings:
-            other_levels.setdefault("placement", self.model.Scenario.model_fields["placement"].default)
+            has_group = "corruptible" in {*self.settings, *self.levels}  # the default can name another one
+            default = "random" if has_group else self.model.Scenario.model_fields["placement"].default
+            other_levels.setdefault("placement", default)
         spaces = [space for name, space in self.candidates.items() if name != _SLANDERERS_FIRST]
         return [{"conduct": space.default, **other_levels} for space in spaces]
 

@@ -22,6 +22,7 @@ from ...models.placements.random import Random
 from ...models.placements.worst import Worst
 from ...models.scenario import Scenario
 from ..labels import plural
+from .corruptible_groups import describe_group, has_unstated_group
 from .dependent_defaults import find_dependent_defaults
 from .moves import are_all_conducts_changed
 from .points import Points, rebuild_points
@@ -164,6 +165,8 @@ def _format_threshold(declared: Assumptions[Any], name: str, scenario: Scenario)
 def _find_choice(declared: Assumptions[Any], name: str, points: Points) -> list[Assumption]:
     """Return a choice if the parameter has the same value wherever it has an effect; otherwise nothing."""
     affected = points.list_affected_scenarios(declared, name)
+    if name == "corruptible" and not any(map(has_unstated_group, affected)):
+        return []
     values = [declared.read_value(name, scenario) for scenario in affected]
     texts = {
         _format_threshold(declared, name, scenario) or _format_value(value)
@@ -191,6 +194,8 @@ def _format_value(value: object) -> str:
 
 def _explain_object(name: str, value: object) -> Explanation | None:
     """Return the details of a network or a placement that its name does not show."""
+    if name == "corruptible" and isinstance(value, str | tuple):
+        return Explanation(clause=f"only {describe_group(value)} can be traitors")
     if isinstance(value, Given):  # a graph that the user passed as an object
         nodes, links = plural(value.linked.n, "node"), plural(value.linked.m, "link")
         return Explanation(f"a given `{name}` with {nodes} and {links}")

@@ -25,6 +25,7 @@ from ...models.declarations import Assumptions
 from ...models.placements.given import Given
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
+from .corruptible_groups import has_unstated_group
 from .default_sources import FAULTS, find_sources, read_source
 from .points import Points
 from .setting_columns import get_field_name
@@ -79,8 +80,11 @@ def find_dependent_defaults(declared: Assumptions[Any], points: Points) -> list[
             if default.parameter.name != "f" and FAULTS in default.sources:  # it stands for the value of `f`
                 computed_from_f.add(default.parameter)
 
+    are_groups_stated = not any(map(has_unstated_group, points.scenarios.values()))
     factors_by_parameter = {}
     for parameter, by_point in defaults.items():
+        if parameter.name == "corruptible" and are_groups_stated:
+            continue
         fingerprints = {point: default.fingerprint for point, default in by_point.items()}
         if len(set(fingerprints.values())) > 1:
             factors_by_parameter[parameter] = _find_deciding_factors(pd.Series(fingerprints), points.levels)

@@ -98,6 +98,8 @@ def _has_chosen_traitors(runs: pd.DataFrame) -> bool:
     """Return whether some runs have traitors that are not known to be placed at random."""
     if not has_traitors(runs):
         return False
+    if "corruptible" in runs and not runs["corruptible"].dropna().astype(str).eq("all").all():
+        return True
     if "placement" in runs:
         return not runs["placement"].dropna().astype(str).eq("random").all()
 

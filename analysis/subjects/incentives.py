@@ -165,7 +165,7 @@ def equilibria(pairs: pd.DataFrame) -> list[dict[str, Any]]:
 
 
 def shares_of_liars(game: Game) -> list[dict[str, Any]]:
-    """Return a row for each equilibrium and role of a game in which each role has two strategies: honesty and a lie.
+    """Return a row for each equilibrium and role of a game whose roles choose between honesty and a lie.
 
     The `certainty` is the share of resamples with the same pattern of equilibria, and only these resamples determine
     the 95 % limits. Unstable equilibria are left out, unless they are tipping points. If the pattern could be noise,
@@ -190,7 +190,7 @@ def shares_of_liars(game: Game) -> list[dict[str, Any]]:
     for place, versions in enumerate(zip(*alike, strict=True), 1):
         whole = {"equilibrium": place, "kind": versions[0].kind.replace("unstable", "tipping point")}
         welfare = _with_limits("welfare", [point.welfare for point in versions], len(game.gains))
-        for lie in range(1, len(game.roles), 2):
+        for lie in np.flatnonzero(np.diff(game.roles) == 0) + 1:
             share = _with_limits("share", [point.shares[lie] for point in versions], len(game.gains))
             rows.append({**whole, **share, **welfare, "certainty": certainty})
     return rows

@@ -23,6 +23,7 @@ from ...models.agreement import AgreementModel
 from ...models.mesa_model import add_open_parameters
 from ...models.mesa_model.constructor import ClassAddress
 from ...models.mesa_model.scenario_names import reject_scenario_prefix
+from ...models.placements._corruptible import is_corruptible_field
 from .design import Design
 from .labelled_levels import DefaultLevels, join_levels, list_added_parameters, list_levels, replace_values
 from .level_forms import PLAIN, level_to_json
@@ -297,6 +298,8 @@ def build_part(field: FieldInfo, level: Any) -> Any:
             made = _build_validator(field).validate_python(level)
     except ValueError, PydanticUserError:  # the scenario later raises an error with a clearer message
         return level
+    if is_corruptible_field(field):  # a class becomes its name, so a folder needs no code to read it
+        return list(made) if isinstance(made, tuple) else made
     return made if isinstance(made, Parameters | ClassAddress) else level
 
 

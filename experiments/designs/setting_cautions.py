@@ -231,6 +231,8 @@ class SettingCautions:
                 side, _, choice = name.rpartition("_")  # as in client_conduct
                 parties = f"faulty {side}s" if side else "traitors"
                 plain = f"no run has {parties}, so their {choice} has no effect"
+                if name == "corruptible":
+                    plain = "no run has traitors, so the limit on who can be one has no effect"
                 cautions.append(
                     Caution.idle(name, f"{name} has no effect", reason=reason, fix=advice, plain=plain)
                 )

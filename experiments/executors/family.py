@@ -12,6 +12,7 @@ from uuid import UUID, uuid4
 from ...core.errors import InputError
 from ...models.seeds import Seed
 lazy from ...models.agreement import AgreementModel
+lazy from ...models.placements._within import restrict_placement
 lazy from ...models.scenario import Scenario
 lazy from ..storage.packet import Outcome
 
@@ -58,6 +59,7 @@ class Family:
         try:
             if seed not in self._models:
                 self._models[seed] = model(scenario, rng=seed, record=())
-            return seed, self._models[seed]._locate_traitors(vars(scenario)["placement"])
+            placement = restrict_placement(scenario, vars(scenario)["placement"])
+            return seed, self._models[seed]._locate_traitors(placement)
         except InputError:  # the run itself reports that its traitors do not fit
             return object()

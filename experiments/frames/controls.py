@@ -22,7 +22,7 @@ __all__ = ["compute_lie_effect", "do_controls_remove_lies", "honest_gains", "sub
 
 # For each group that can lie, the settings with its size and its conduct. Only a settlement has the second group.
 _LIARS = {"traitors": "conduct", "faulty_servers": "server_conduct"}
-_SETTINGS_OF_LIARS = {*_LIARS, *_LIARS.values(), SHARE, "placement", "server_placement"}
+_SETTINGS_OF_LIARS = {*_LIARS, *_LIARS.values(), SHARE, "placement", "corruptible", "server_placement"}
 _DEFENCES = {"reputation", "escrow"}  # a control without lies can do without them
 
 
@@ -99,7 +99,8 @@ def compute_lie_effect(runs: pd.DataFrame, side: str) -> FloatSeries:
     else:
         # Without traitors, `honest_gain` is the mean of all parties. It can stand only for a random sample of them.
         has_no_traitors = _of_controls(runs, runs["traitors"].astype(float)) == 0
-        is_estimate = has_no_traitors & (runs.get("placement") == "random") & do_controls_remove_lies(runs)
+        is_sample = (runs.get("placement") == "random") & ("corruptible" not in runs.columns)
+        is_estimate = has_no_traitors & is_sample & do_controls_remove_lies(runs)
         fallback = difference.where(is_estimate)
     return difference.where(_mark_honest_baselines(runs), fallback)
 

@@ -133,7 +133,11 @@ def list_traitor_factors(factors: Collection[str]) -> list[str]:
     """
     # beside `traitors`, a share is the user's own parameter
     count = "traitors" if "traitors" in factors else SHARE
-    return [factor for factor in factors if factor.partition(".")[0] in (count, "conduct", "placement")]
+    return [
+        factor
+        for factor in factors
+        if factor.partition(".")[0] in (count, "conduct", "placement", "corruptible")
+    ]
 
 
 def list_free_factors(factors: Collection[str], model: str) -> list[str]:

@@ -77,7 +77,7 @@ def _list_traitor_profiles(scenario: NegotiationScenario) -> list[Profile]:
         return profiles
 
     seats, network = seating.seats, seating.network
-    lying = set(scenario.placement.fixed(network, scenario.traitors) or range(network.n))
+    lying = set(scenario.restricted_placement.fixed(network, scenario.traitors) or range(network.n))
     bargains = [seating.whole] * len(seats) if seating.roles is None else seating.bargains
     of_traitors: list[Profile] = []
     for nodes, bargain in zip(seats, bargains, strict=True):

@@ -51,7 +51,9 @@ def _list_seated_tactics(scenario: NegotiationScenario) -> list[tuple[Tactic, bo
         return [(tactic, False) for tactic in used]
     seating = Seating(scenario)
     lying = (
-        None if scenario.network.is_random else scenario.placement.fixed(seating.network, scenario.traitors)
+        None
+        if scenario.network.is_random
+        else scenario.restricted_placement.fixed(seating.network, scenario.traitors)
     )
     if lying is None:
         return [(tactic, is_overruled) for tactic in used for is_overruled in (False, True)]

@@ -36,6 +36,8 @@ from ..parties.scenario import PartyScenario
 from ..placements import Placement, placements
 from ..placements._role import RolePlacement
 from ..placements._search import choose_traitor_nodes
+from ..placements._within import Within, restrict_placement
+from ..placements.given import Given
 from ..placements.named import Named as NamedPlacement
 from ..records import PARTY_POSITION, TRAITOR_NODES, Record
 from ..seeds import Purpose
@@ -210,12 +212,12 @@ class DealingScenario(PartyScenario):
 
     def most_of_traitors(self, counts: NDArray[np.integer], network: Network) -> int:
         """Return the greatest sum that the traitors can have, given a count for each node of a fixed network."""
-        nodes = self.placement.fixed(network, self.traitors)
+        nodes = self.restricted_placement.fixed(network, self.traitors)
         return int((np.sort(counts)[::-1][: self.traitors] if nodes is None else counts[nodes]).sum())
 
     def find_largest_count(self, counts: NDArray[np.integer], network: Network) -> int:
         """Return the greatest count that a single traitor can have, given a count for each node of a fixed network."""
-        nodes = self.placement.fixed(network, self.traitors)
+        nodes = self.restricted_placement.fixed(network, self.traitors)
         return int((counts if nodes is None else counts[nodes]).max(initial=0))
 
 
@@ -350,7 +352,15 @@ class DealingModel[ScenarioT: DealingScenario = DealingScenario](AgreementModel[
     def _locate_traitors(self, placement: Placement) -> Hashable:
         return tuple(self._choose_nodes(placement).tolist())
 
+    def find_corruptible_nodes(self) -> NDArray[np.intp]:
+        """Return the nodes that can be traitors in this run, ascending."""
+        return self.scenario.find_corruptible_nodes(self.network, self.node_roles)
+
     def _choose_nodes(self, placement: Placement) -> NDArray[np.intp]:
+        placement = restrict_placement(self.scenario, placement)
+        if isinstance(placement, Within) and isinstance(placement.of, NamedPlacement):
+            named = placement.of.among(self.network.node_labels, self.node_roles)
+            placement = placement.with_placement(Given.at(named.tolist(), self.network))
         if isinstance(placement, NamedPlacement):
             return placement.among(self.network.node_labels, self.node_roles)[: self.scenario.traitors]
         if isinstance(placement, RolePlacement):

@@ -19,7 +19,7 @@ from ..placements._search import draw_candidates, measure_trials
 from ..shares import SHARE, has_traitor_share
 lazy from .base import DealingModel
 
-__all__ = ["Choice", "choose_nodes_by_loss"]
+__all__ = ["Choice", "choose_nodes_by_loss", "run_without_traitors"]
 
 
 class Choice(NamedTuple):
@@ -42,7 +42,7 @@ def choose_nodes_by_loss(model: DealingModel[Any], placement: Placement) -> Choi
     if len(candidates) == 1 and not placement.tries_weak_spots:
         return Choice(np.sort(candidates[0]))
 
-    baseline = _run_without_traitors(model)
+    baseline = run_without_traitors(model)
     measures = measure_trials(model, model.network, candidates, partial(_measure_trial, baseline))
     losses = [loss for loss, _ in measures if loss is not None]
     if baseline is not None and len(losses) == len(candidates):
@@ -74,7 +74,7 @@ def _describe_fallback(*, has_failed: bool) -> Caution:
     )
 
 
-def _run_without_traitors(model: DealingModel[Any]) -> DealingModel[Any] | None:
+def run_without_traitors(model: DealingModel[Any]) -> DealingModel[Any] | None:
     """Return the finished run with the model's seed and settings, but without traitors; None if it fails."""
     scenario = model.scenario
     has_share = has_traitor_share(type(scenario)) and getattr(scenario, SHARE) is not None

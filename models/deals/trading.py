@@ -38,10 +38,11 @@ class TradingScenario(DealingScenario):
     def _keep_lone_party_honest(self) -> Self:
         """Draw the traitors from the larger side, because a ring with the only seller would be another game.
 
-        Other conducts follow the same rule, so that they have the same traitors in each replicate.
+        Other conducts follow the same rule, so that they have the same traitors in each replicate. This default
+        does not limit who can be a traitor, and gives way to `corruptible`.
         """
         is_open = "placement" not in self.model_fields_set and type(self.placement) is Random
-        if not (self.traitors and is_open):
+        if not (self.traitors and is_open) or self.__dict__["corruptible"] is not None:
             return self
 
         counts = self._count_roles()

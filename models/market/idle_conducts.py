@@ -50,7 +50,7 @@ def hinders(scenario: MarketScenario, conduct: Conduct) -> Hindrance | None:
             "it only withdraws losing bids",
             'for a ring that also bids less, use conduct="ring + bluff(share=0.5)"',
         )
-    if isinstance(conduct, Misreport) and scenario.placement.is_fixed:
+    if isinstance(conduct, Misreport) and scenario.restricted_placement.is_fixed:
         values, costs = _possible_units(scenario)
         if not any(map(any, (*values, *costs))):
             return Hindrance("it multiplies the traitors' values or costs, which are 0", "use conduct=bluff")
@@ -223,7 +223,9 @@ def _possible_units(scenario: MarketScenario) -> tuple[Units, Units]:
     """Return the values of the buyers and the costs of the sellers that can be traitors, in all periods."""
     schedules = scenario.valuation.build_example()
     nodes = None
-    if scenario.topology is None and scenario.placement.is_fixed:  # on a network, traders get random nodes
+    if (
+        scenario.topology is None and scenario.restricted_placement.is_fixed
+    ):  # on a network, traders get random nodes
         nodes = scenario.placement.fixed(scenario.build_all_to_all_network(schedules), scenario.traitors)
     values, costs = list[tuple[float, ...]](), list[tuple[float, ...]]()
     for stage in schedules.stages:

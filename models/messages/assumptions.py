@@ -24,12 +24,12 @@ class MessageAssumptions(Assumptions[MessageScenario]):
     def can_affect_runs(self, name: str, scenario: MessageScenario, unknown: Collection[str]) -> bool:
         """Return whether a choice matters. A relay matters only if links can be missing.
 
-        An adaptive conduct chooses its traitors itself, so a placement can only spare the sender.
+        An adaptive conduct chooses its traitors itself, so a placement can only spare the sender or name a group.
         """
         if name == "relay":
             return _uses_relay(scenario, unknown)
         if name == "placement" and scenario.conduct.adaptive:
-            return scenario.placement.spares_sender
+            return scenario.placement.spares_sender or scenario.placement.group is not None
         return super().can_affect_runs(name, scenario, unknown)
 
     def read_value(self, name: str, scenario: MessageScenario) -> object:

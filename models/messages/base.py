@@ -261,6 +261,10 @@ class MessageModel[ScenarioT: MessageScenario = MessageScenario](AgreementModel[
             lasting=any(claim.name == goal and claim.kind is Kind.LIVENESS for claim in self.properties),
         )
 
+    @cached_property
+    def _corruptible_nodes(self) -> frozenset[int]:
+        return frozenset(self.scenario.find_corruptible_nodes(self.network).tolist())
+
     def _corrupt_party(self, node: int, state: State, effects: Sequence[Effect]) -> Machine | None:
         """Corrupt a party if the conduct chooses it and the scenario allows one more traitor.
 
@@ -272,6 +276,8 @@ class MessageModel[ScenarioT: MessageScenario = MessageScenario](AgreementModel[
         if node in self._traitors or node >= servers or corrupted >= scenario.traitors:
             return None
         if node == 0 and scenario.placement.spares_sender:
+            return None
+        if node not in self._corruptible_nodes:
             return None
         if not scenario.conduct.tempted(node, self.network.n, effects, self._traitors):
             return None

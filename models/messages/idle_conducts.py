@@ -58,7 +58,9 @@ def idle_traitors(scenario: MessageScenario) -> Iterator[Caution]:
             hindrance = _not_alone(single, scenario)
         if hindrance:
             yield Caution.of_idle_conduct("conduct", single, hindrance)
-    ignores_placement = conduct.adaptive and not scenario.placement.spares_sender
+    ignores_placement = conduct.adaptive and not (
+        scenario.placement.spares_sender or scenario.placement.group
+    )
     if ignores_placement and str(scenario.placement) != "random":
         yield Caution.idle(
             "placement",
@@ -213,7 +215,7 @@ def _has_honest_sender(scenario: MessageScenario) -> bool:
         return True
     if not _is_alone(scenario.conduct):
         return False
-    if type(scenario.placement) is Last:  # also on a random network
+    if type(scenario.restricted_placement) is Last:  # also on a random network
         return True
     nodes = _nodes(scenario)
     return nodes is not None and 0 not in nodes
@@ -223,7 +225,7 @@ def _nodes(scenario: MessageScenario) -> list[int] | None:
     """Return the nodes of the traitors; None if they can differ between runs."""
     if scenario.network.is_random:
         return None
-    nodes: list[int] | None = scenario.placement.fixed(
+    nodes: list[int] | None = scenario.restricted_placement.fixed(
         scenario.setup_class.draw_network(scenario, Seed(0)), scenario.traitors
     )
     return nodes

@@ -54,7 +54,7 @@ def declare_shuffling(can_matter: Callable[[Any], object]) -> Alternative[Any]:
 
 def _can_shuffle_hubs(scenario: Scenario) -> bool:
     """Return whether the network has hubs, and the user has put nobody on a particular node."""
-    if vars(scenario).get("parties") is not None:
+    if vars(scenario).get("parties") is not None or vars(scenario).get("corruptible") not in (None, "all"):
         return False
     if any(_refers_to_nodes(part) for _, part in walk_named_parts(scenario)):
         return False

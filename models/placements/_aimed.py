@@ -25,6 +25,7 @@ class AimedPlacement(Placement):
 
     _sources: tuple[int, ...] = ()  # the witnesses or the sender
     _honest_sources: tuple[int, ...] = ()
+    _incorruptible: tuple[int, ...] = ()
 
     def with_witnesses(self, nodes: Collection[int]) -> Self:
         placement = self.model_copy()
@@ -39,6 +40,12 @@ class AimedPlacement(Placement):
     def with_sender(self, node: int) -> Self:
         return self.with_honest_witnesses([node])
 
+    def with_incorruptible(self, nodes: Collection[int]) -> Self:
+        """Return this placement for a run in which these nodes cannot be traitors."""
+        placement = self.model_copy()
+        placement._incorruptible = tuple(nodes)
+        return placement
+
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Return one placement."""
         if not traitors:
@@ -50,6 +57,7 @@ class AimedPlacement(Placement):
         ranks[list(spot.victims)] = 2
         ranks[list(self._honest_sources)] = 3
         ranks[list(spot.nodes)] = 0
+        ranks[list(self._incorruptible)] = 4
         return shuffled[np.argsort(ranks[shuffled], kind="stable")][None, :traitors]
 
     def check_fit(self, network: Network, traitors: int) -> None:

@@ -67,6 +67,11 @@ class Placement(Parameters, ABC):
         return aim
 
     @property
+    def group(self) -> str | None:
+        """The value of `corruptible` that this placement implies, such as "buyer"; None if it implies none."""
+        return None
+
+    @property
     def is_unrestricted_draw(self) -> bool:
         """Whether the nodes are drawn at random, and `with_aim` can keep all restrictions."""
         return False

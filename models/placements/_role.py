@@ -38,6 +38,10 @@ class RolePlacement(Placement):
         return placement
 
     @property
+    def group(self) -> str:
+        return self.role
+
+    @property
     def needs_roles(self) -> bool:
         return True
 

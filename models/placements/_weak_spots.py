@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable
 
 from ...core.array_types import Indices
 from . import Placement, placements
+from ._within import restrict_placement
 lazy from ..scenario import Scenario
 
 __all__ = ["draw_with_weak_spots", "list_weak_spots"]
@@ -17,17 +18,20 @@ def list_weak_spots(scenario_class: type[Scenario]) -> list[str]:
     ['cut', 'around', 'witnesses', 'highest-degree']
     """
     names = dict.fromkeys([*scenario_class.standard_placements, "highest-degree"])
-    return [name for name in names if name != "random"]
+    # the witnesses of a society would take a further run to find
+    omitted = {"random"} if scenario_class.has_witnesses else {"random", "witnesses"}
+    return [name for name in names if name not in omitted]
 
 
 def draw_with_weak_spots(
     scenario: Scenario, placement: Placement, draw: Callable[[Placement], Iterable[Indices]]
 ) -> list[Indices]:
-    """Return the candidates of a placement. If it is a search, add each weak spot that they lack.
+    """Return the candidates of a placement among the corruptible parties. If it is a search, add its weak spots.
 
     `draw` returns the candidates of one placement. It must open a new stream of random numbers in each call, so that
     a weak spot has the same nodes as in a run with its own placement.
     """
+    placement = restrict_placement(scenario, placement)
     candidates = list(draw(placement))
     if not placement.tries_weak_spots or not len(candidates[0]):
         return candidates

@@ -3,7 +3,8 @@
 **Rule.** In a `Society`, ``among(Server)`` draws from the agents whose class, or one of its bases, has this name. In
 any model, ``among(north, attribute=region)`` draws from the nodes with this value in the table of parties or the graph.
 A further traitor does not move the others. There cannot be more traitors than such nodes, and `traitor_share` remains
-a share of all nodes. ``worst(of=among(Server))`` searches within the group.
+a share of all nodes. ``worst(of=among(Server))`` searches within the group. This placement implies
+`corruptible`, so as the default of your class it also keeps all other placements in the group.
 **Limit.** The results have `honest_change` for each class or role. Compare other groups by the column `change` of
 ``result.to_pandas("nodes")``.
 **Names.** Placement by class, placement by group, insiders.
@@ -26,6 +27,7 @@ from numpy.typing import NDArray
 from pydantic import Field
 
 from ...core.errors import InputError, UnknownNameError
+from ...core.text_form import written
 from ..networks.attributes import entries_of
 from ..networks.network import Network
 from . import Placement
@@ -53,39 +55,54 @@ class Among(Placement):
         placement._classes = tuple(classes)
         return placement
 
+    @property
+    def group(self) -> str:
+        attribute = "" if self.attribute is None else f", attribute={written(self.attribute)}"
+        return f"among({written(self.value)}{attribute})"
+
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Return one random placement."""
         if not traitors:
             return np.empty((1, 0), dtype=np.intp)
-        if self.attribute is None:
-            nodes = self._find_nodes_of_class()
-        else:
-            nodes = self._find_nodes_with_value(entries_of(network, self.attribute))
-        return draw_from_group(self, nodes, traitors, rng)[None]
+        return draw_from_group(self, self.find_nodes(network, f"placement={self}"), traitors, rng)[None]
 
-    def _find_nodes_of_class(self) -> NDArray[np.intp]:
+    def find_nodes(self, network: Network, setting: str) -> NDArray[np.intp]:
+        """Return the nodes of the group. If there are none, raise an InputError that names the setting."""
+        if self.attribute is None:
+            return self._find_nodes_of_class(setting)
+        return self._find_nodes_with_value(entries_of(network, self.attribute), setting)
+
+    def match_classes(self, classes: Sequence[type]) -> NDArray[np.intp]:
+        """Return the nodes whose class, or one of its bases, has the value as its name."""
+        bases = {kind: [base.__name__ for base in kind.__mro__] for kind in dict.fromkeys(classes)}
+        return np.flatnonzero([self.value in bases[kind] for kind in classes])
+
+    def match_entries(self, entries: Sequence[object]) -> NDArray[np.intp]:
+        """Return the nodes whose entry is the value."""
+        return np.flatnonzero([self._matches_entry(entry) for entry in entries])
+
+    def _find_nodes_of_class(self, setting: str) -> NDArray[np.intp]:
         by_attribute = f"among({self.value}, attribute=NAME)"
         if self._classes is None:
             raise InputError(
-                f"placement={self}: only a Society can place traitors by class",
+                f"{setting}: only a Society can place traitors by class",
                 f"name a node attribute, as in {by_attribute}",
             )
 
-        bases = {kind: [base.__name__ for base in kind.__mro__] for kind in dict.fromkeys(self._classes)}
-        nodes = np.flatnonzero([self.value in bases[kind] for kind in self._classes])
+        nodes = self.match_classes(self._classes)
         if not len(nodes):
-            names = ", ".join(kind.__name__ for kind in bases)
+            names = ", ".join(kind.__name__ for kind in dict.fromkeys(self._classes))
             raise InputError(
-                f"placement={self}: no agent has this class",
+                f"{setting}: no agent has this class",
                 f"use one of {names}, or name a node attribute, as in {by_attribute}",
             )
         return nodes
 
-    def _find_nodes_with_value(self, entries: Sequence[object]) -> NDArray[np.intp]:
-        nodes = np.flatnonzero([self._matches_entry(entry) for entry in entries])
+    def _find_nodes_with_value(self, entries: Sequence[object], setting: str) -> NDArray[np.intp]:
+        nodes = self.match_entries(entries)
         if not len(nodes):
             known = dict.fromkeys(str(entry) for entry in entries if entry is not None)
-            raise UnknownNameError(f"value in placement={self}:", str(self.value), known)
+            raise UnknownNameError(f"value in {setting}:", str(self.value), known)
         return nodes
 
     def _matches_entry(self, entry: object) -> bool:

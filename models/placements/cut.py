@@ -4,7 +4,8 @@
 from another node. The cut follows arcs, and can contain witnesses. Each replicate draws one of the smallest cuts that
 the search has found. Too few traitors take a random part of it, and further traitors take random nodes. The sender
 stays honest, unless it lies in a smaller cut and the traitors are too few to cut anybody off from it. In a sweep,
-``placement="weak-spots"`` includes this placement.
+``placement="weak-spots"`` includes this placement. If only some parties are `corruptible`, the search looks for the
+smallest cut that consists of them.
 **Quorums.** Three mechanisms of `price-ledger` can stall without such a cut. If silent traitors would not stall a run
 at the nodes above, they look for others. Under `signed-quorum` and `signed-median`, they hide enough witnesses from one
 server, with a smaller cut and, if needed, some witnesses on its side. Under `quorum`, they take nodes without whose
@@ -29,8 +30,9 @@ Examples
 import numpy as np
 
 from ..networks.network import Network
+from ..networks.restricted_cuts import find_smallest_cuts_without
 from ..networks.routes import is_complete
-from ..networks.vertex_cuts import VertexCut, find_smallest_cuts
+from ..networks.vertex_cuts import VertexCut
 from ._aimed import AimedPlacement, WeakSpot
 
 __all__ = ["Cut"]
@@ -42,7 +44,9 @@ class Cut(AimedPlacement):
     def _find_weak_spot(self, network: Network, traitors: int, rng: np.random.Generator) -> WeakSpot:
         if is_complete(network):
             return WeakSpot() if self._honest_sources else WeakSpot(self._sources)
-        cuts = self._list_cuts(network, traitors) or find_smallest_cuts(network)
+        cuts = self._list_cuts(network, traitors) or find_smallest_cuts_without(network, self._incorruptible)
+        if not cuts:  # the corruptible parties cannot cut anybody off
+            return WeakSpot()
         cut = cuts[rng.integers(len(cuts))]
         return WeakSpot(cut.nodes, cut.ends)
 
@@ -51,11 +55,11 @@ class Cut(AimedPlacement):
         informed = set(self._sources)
         for source in self._honest_sources:  # nothing can come between it and its listeners
             informed.update(network.out_neighbours(source).tolist())
-        cuts = find_smallest_cuts(network, informed)
+        cuts = find_smallest_cuts_without(network, self._incorruptible, informed)
 
         if cuts and self._honest_sources and traitors < len(cuts[0].nodes):
             # the sender can itself be the bottleneck, and a protocol for consensus gives it no special role
-            any_cuts = find_smallest_cuts(network)
-            if len(any_cuts[0].nodes) < len(cuts[0].nodes):
+            any_cuts = find_smallest_cuts_without(network, self._incorruptible)
+            if any_cuts and len(any_cuts[0].nodes) < len(cuts[0].nodes):
                 return any_cuts
         return cuts

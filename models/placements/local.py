@@ -49,6 +49,10 @@ class Local(Placement):
         placement._spared = frozenset(map(int, nodes))
         return placement
 
+    def with_incorruptible(self, nodes: Collection[int]) -> Self:
+        """Return this placement for a run in which these nodes cannot be traitors."""
+        return self.with_honest_witnesses(self._spared.union(nodes))
+
     def candidates(self, network: Network, traitors: int, rng: np.random.Generator) -> NDArray[np.intp]:
         """Return one random placement. Raise NoRoomError if no attempt finds one."""
         if not traitors:

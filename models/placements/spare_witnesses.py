@@ -53,6 +53,10 @@ class SpareWitnesses(Placement):
         return self.but(of=self.of.with_aim(aim))
 
     @property
+    def group(self) -> str | None:
+        return self.of.group
+
+    @property
     def is_unrestricted_draw(self) -> bool:
         return self.of.is_unrestricted_draw
 

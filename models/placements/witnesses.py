@@ -1,7 +1,10 @@
 """Take the witnesses, which are the servers that know the prices at the start.
 
 **Rule.** The traitors take random witnesses, and further traitors take other random servers. A further traitor does not
-move the others. Only the model `price-ledger` has witnesses.
+move the others. The model `price-ledger` has witnesses, and so has a `Society` that calls `spread`.
+**Societies.** A run with the same seed and no traitors shows the witnesses, so this placement needs a sweep. If the
+calls have different witnesses, each replicate takes those of one random call. Without a call, the nodes are those of
+`random`.
 **Names.** Corrupt sources, attack on the committee, oracle manipulation.
 """
 
@@ -32,7 +35,7 @@ class Witnesses(Placement):
         """Return one placement."""
         if self._nodes is None and traitors:
             raise InputError(
-                "placement=witnesses: only the model price-ledger has witnesses",
+                "placement=witnesses: only the model price-ledger and a Society have witnesses",
                 "use placement=random",
                 setting="placement",
                 changes=[("placement", "random")],

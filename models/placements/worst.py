@@ -66,6 +66,10 @@ class Worst(Placement):
         return self.of.with_aim(aim)
 
     @property
+    def group(self) -> str | None:
+        return self.of.group
+
+    @property
     def is_unrestricted_draw(self) -> bool:
         return self.of.is_unrestricted_draw
 

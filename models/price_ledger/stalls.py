@@ -24,6 +24,7 @@ from ..networks.routes import is_complete
 from ..networks.vertex_cuts import find_cuts_from_node, find_smallest_cuts
 from ..placements import Placement
 from ..placements._aimed import WeakSpot
+from ..placements._within import Within
 from ..placements.cut import Cut
 from ..placements.spare_witnesses import SpareWitnesses
 from ..placements.worst import Worst
@@ -43,7 +44,7 @@ _BYTES_PER_NODE = 64  # an integer and its share of a tuple
 
 def _looks_for_stalls(scenario: PriceLedgerScenario, placement: Placement) -> bool:
     """Return whether a placement is `cut`, and the scenario has a mechanism whose stalls the network reveals."""
-    while isinstance(placement, Worst | SpareWitnesses):
+    while isinstance(placement, Within | Worst | SpareWitnesses):
         placement = placement.of
     if type(placement) is not Cut:
         return False
@@ -69,6 +70,9 @@ def aim_at_stall(
         return traitors
 
     spared = tuple(witnesses) if placement.spares_sender else ()
+    if isinstance(placement, Within):
+        corruptible = placement.find_room(network, len(traitors))
+        spared += tuple(np.setdiff1d(np.arange(network.n), corruptible).tolist())
     drawn = tuple(traitors.tolist())
     mechanism = scenario.mechanism
     key = mechanism, network.digest, tuple(witnesses), spared, drawn, str(rng.bit_generator.state)

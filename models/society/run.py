@@ -23,6 +23,7 @@ from ...core.side_effects import SideEffectError, forbid_side_effects
 from ..deals.assumptions import DealingAssumptions
 from ..deals.base import DealingModel
 from ..deals.party_gains import NODE_GAINS_COLUMN, Parties, compute_checksum, encode_gains_without_traitors
+from ..deals.same_parties import run_without_traitors
 from ..declarations import Feature
 from ..mesa_model.constructor import inspect_constructor
 from ..mesa_model.missing_data import NO_TABLES
@@ -30,6 +31,8 @@ from ..mesa_model.model import MesaModel
 from ..mesa_model.values import values_to_column
 from ..networks.built import build
 from ..networks.network import Network
+from ..placements._corruptible import CORRUPTIBLE
+from ..placements._within import restrict_placement
 from ..records import HONEST_MEAN_PREFIX, OBSERVERS_COLUMN, Record
 from ..seeds import Purpose
 from ..shares import SHARE, has_traitor_share
@@ -46,6 +49,7 @@ from .moves import MOVES_COLUMN, Moves, format_acting_conducts
 from .scenario import SETTINGS, ChannelScenario, SocietyScenario, read_node_roles
 from .state import SocietyState
 from .traitor_reports import list_conducts_that_acted, list_conducts_with_a_chance, mark_traitor_rows
+from .witnesses import WitnessLog, aims_at_witnesses
 
 __all__ = ["SocietyRun"]
 
@@ -101,11 +105,11 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
 
     @classmethod
     def build_scenario_fields(cls, kind: type) -> dict[str, Any]:
-        """Return the fields for the user's own parameters, and for the five settings if they have other defaults."""
+        """Return the fields for the user's own parameters, and for the settings if they have other defaults."""
         fields = super().build_scenario_fields(kind)
         for name in SETTINGS:
             own_field = fields.pop(name, None)
-            if own_field is None and not inspect_constructor(kind).is_open:
+            if own_field is None and name != CORRUPTIBLE and not inspect_constructor(kind).is_open:
                 raise InputError(
                     f"{kind.__name__} does not take {name}",
                     "add **settings to its constructor, pass them on to "
@@ -134,14 +138,16 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
 
     @classmethod
     def _check_before_sweep(cls, scenario: SocietyScenario) -> None:
-        """Raise InputError if the placement names a class that does not exist."""
+        """Raise InputError if the placement or `corruptible` names a class that does not exist."""
         super()._check_before_sweep(scenario)
         by_class = find_placement_by_class(scenario.placement)
-        if by_class is None or not scenario.traitors or is_name_of_agent_class(by_class.value):
+        is_known_class = by_class is not None and is_name_of_agent_class(by_class.value)
+        is_restricted = scenario.restricted_placement is not scenario.placement
+        if not scenario.needs_classes or (is_known_class and not is_restricted):
             return
         try:
             with forbid_side_effects():  # the constructor may still define or import the class
-                cls(scenario.but(placement=by_class), rng=0)
+                cls(scenario.remove_trials(), rng=0)
         except Exception as error:  # the runs report the errors of the user's code
             if isinstance(error, InputError) and not isinstance(error, SideEffectError):
                 raise
@@ -172,24 +178,49 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         return Parties(checksum, classes if society._has_several_classes else ())
 
     def _placed(self) -> NDArray[np.intp]:
-        by_class = find_placement_by_class(self.scenario.placement)
-        if by_class is None:
+        if aims_at_witnesses(self.scenario.placement):
+            return self._choose_nodes_at_witnesses()
+        if not self.scenario.needs_classes:
             return super()._placed()
-        if self.scenario.placement.tried == 1:
+        if not self.scenario.needs_trials:
             return np.empty(0, dtype=np.intp)  # the society calls `place_remaining_traitors`
 
         # The trials of `worst` must not run inside the user's constructor, so another society shows the classes.
-        trial = type(self)(self.scenario.but(placement=by_class), rng=self.seed)
+        trial = type(self)(self.scenario.remove_trials(), rng=self.seed)
         return self._choose_nodes_by_class(trial.mesa_model._kinds_of_accord)
 
     def place_remaining_traitors(self, classes: Sequence[type]) -> None:
         """Place the traitors if they have waited for the class of each node."""
-        if find_placement_by_class(self.scenario.placement) and not len(self.traitors):
+        if self.scenario.needs_classes and not len(self.traitors):
             # outside a sweep, the setup has ended, and the run refuses assignments to the names of its settings
             vars(self)["traitors"] = self._choose_nodes_by_class(classes)
 
     def _choose_nodes_by_class(self, classes: Sequence[type]) -> NDArray[np.intp]:
-        return self._choose_most_harmful_nodes(self.scenario.placement.with_classes(classes))
+        placement = restrict_placement(self.scenario, self.scenario.seats()["placement"])
+        return self._choose_nodes(placement.with_classes(classes))
+
+    def _choose_nodes_at_witnesses(self) -> NDArray[np.intp]:
+        """Aim at the witnesses that `spread` gets in the same run without traitors."""
+        log = WitnessLog()
+        with log.watch():
+            trial = run_without_traitors(self)
+        if not isinstance(trial, SocietyRun):
+            raise InputError(
+                "placement=witnesses finds them in the run without traitors, but this run failed",
+                "sweep traitors=0 to see the error",
+            )
+
+        rng = self.seed.stream(Purpose.TIES)
+        witnesses = log.draw_group(trial.mesa_model, trial.find_corruptible_nodes(), rng)
+        placement = self.scenario.restricted_placement.with_classes(trial._list_initial_classes())
+        return self._choose_nodes(placement.with_witnesses(witnesses))
+
+    def find_corruptible_nodes(self) -> NDArray[np.intp]:
+        network = self.mesa_model.initial_network
+        return self.scenario.find_corruptible_nodes(network, self.node_roles, self._list_initial_classes())
+
+    def _list_initial_classes(self) -> Sequence[type]:
+        return self.mesa_model._kinds_of_accord[: self.mesa_model.initial_network.n]
 
     def _measure_harm(self) -> tuple[float]:
         """Compare each class with itself. This measure decides if the run without traitors is of no use."""
@@ -205,6 +236,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
 
     def arguments(self) -> dict[str, Any]:
         given = super().arguments()
+        given.pop(CORRUPTIBLE, None)  # not every constructor takes it
         if has_traitor_share(self.Scenario):  # the constructor gets the number of traitors
             given.pop(SHARE, None)
         return {**given, **self.scenario._collect_constructor_arguments()}

@@ -7,8 +7,9 @@ from ...core.errors import InputError, UnknownNameError
 from ...core.signatures import read_signature
 from ..shares import SHARE
 from .constructor import check_settings_and_take_run
+from .default_group import build_scenario_outside_sweep
 from .run import SocietyRun
-from .scenario import SETTINGS, ChannelScenario
+from .scenario import SETTINGS
 
 __all__ = ["find_or_create_run"]
 
@@ -25,8 +26,8 @@ def find_or_create_run(
         if name.partition(".")[0] not in (*SETTINGS, SHARE, "channel"):
             raise UnknownNameError("parameter of Society", name, (*SETTINGS, SHARE, "channel"))
 
-    scenario = ChannelScenario(**settings)
-    if scenario.traitors and scenario.placement.tried > 1:
+    scenario = build_scenario_outside_sweep(society_class, settings)
+    if scenario.needs_trials:
         raise InputError(f"placement={scenario.placement} compares whole runs", "use it in accord.sweep")
     scenario.log_notes()
     scenario.warn_of_missing_traitors(defaults=_list_default_settings(society_class, settings))

@@ -26,15 +26,19 @@ from ..networks.built import build, check_enough_honest_parties, count_nodes_and
 from ..networks.network import Network
 from ..networks.topologies import Topology, topologies
 from ..parties.tables import Parties, declare_parties_field
+from ..placements._corruptible import CORRUPTIBLE, EVERYBODY
+from ..placements._within import Within
 from ..scenario import Scenario
 from ..shares import SHARE, has_traitor_share
 from .channel import PERFECT, check_channel
+from .constructor import collect_constructor_parameters
 from .kinds import find_placement_by_class
 from .says import Says, check_conduct_values_fit_says, find_says_declaration
+from .witnesses import aims_at_witnesses
 
 __all__ = ["SETTINGS", "ChannelScenario", "SocietyScenario", "check_conduct_fits_society", "read_node_roles"]
 
-SETTINGS = ("network", "traitors", "conduct", "placement", "parties")
+SETTINGS = ("network", "traitors", "conduct", "placement", "corruptible", "parties")
 
 
 class SocietyScenario(DealingScenario):
@@ -45,6 +49,7 @@ class SocietyScenario(DealingScenario):
     )
     parties: Parties = declare_parties_field()
 
+    standard_placements: ClassVar[tuple[str, ...]] = ("random", "cut", "around", "witnesses")
     acting: ClassVar[tuple[str, ...]] = ("conduct",)
     _society: ClassVar[type[mesa.Model] | None] = None  # the class of the user
     _own_defaults: ClassVar[Sequence[str]] = ()  # the settings that have a default in its constructor
@@ -74,10 +79,38 @@ class SocietyScenario(DealingScenario):
         return self
 
     def check_parties_fit_network(self, network: Network) -> None:
-        if find_placement_by_class(self.placement) is None:
+        if find_placement_by_class(self.placement) is None and not aims_at_witnesses(self.placement):
             super().check_parties_fit_network(network)
-        else:  # only the user's constructor knows the classes
+        else:  # only the user's code knows the classes and the witnesses
             check_enough_honest_parties(self.traitors, network.name, network.n, honest=0)
+
+    @property
+    def needs_classes(self) -> bool:
+        """Whether the traitors can be placed only when the class of each node is known."""
+        by_class = find_placement_by_class(self.placement)
+        return bool(self.traitors) and (by_class is not None or self.corruptible_group is not None)
+
+    @property
+    def needs_trials(self) -> bool:
+        """Whether the traitors can be placed only after other runs."""
+        return bool(self.traitors) and (self.placement.tried > 1 or aims_at_witnesses(self.placement))
+
+    def remove_trials(self) -> Self:
+        """Return a scenario with the same corruptible parties, whose placement needs no other runs."""
+        if not self.needs_trials:
+            return self
+        return self.but(
+            placement=find_placement_by_class(self.placement) or "random",
+            corruptible=self.corruptible_group or EVERYBODY,
+        )
+
+    def _check_corruptible(self, placement: Within, network: Network) -> None:
+        """Leave the check to the run, because a word can be the name of a class."""
+
+    @classmethod
+    def choices(cls, parameter: str) -> tuple[str, ...]:
+        names = super().choices(parameter)
+        return tuple(sorted([*names, "witnesses"])) if parameter == "placement" else names
 
     def _find_channel(self) -> Channel | None:
         """Return the channel; None if there is no such parameter, or if it has the user's own meaning."""
@@ -109,6 +142,10 @@ class SocietyScenario(DealingScenario):
         settings = SETTINGS if self._find_channel() is None else (*SETTINGS, "channel")
         chosen = {*self.model_fields_set, *self._own_defaults}
         arguments = {name: getattr(self, name) for name in settings if name in chosen}
+        if CORRUPTIBLE in arguments and CORRUPTIBLE not in collect_constructor_parameters(
+            self._society or object
+        ):
+            del arguments[CORRUPTIBLE]  # the run places the traitors, so a constructor need not take it
 
         if has_traitor_share(type(self)):
             share = getattr(self, SHARE)

@@ -47,6 +47,7 @@ from .spreading import spread_price
 from .state import Member, Neighbours, SocietyState, is_born_traitor
 from .topic import Topic
 from .undeclared_topics import OpaqueTopic, state_omitted_attribute
+from .witnesses import note_witnesses
 lazy from ..mesa_bridge.network_space import NetworkSpace
 
 __all__ = ["Society"]
@@ -101,7 +102,10 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         subclass of `Traitor`, each traitor has both its methods and those of its node's class.
     placement
         Choice of the traitors' nodes; by default `random`. ``among(Notary)`` draws them from one class, and `worst`
-        needs a sweep.
+        and `witnesses` need a sweep.
+    corruptible
+        The agents among which every placement chooses: a class, a role, the value of an attribute, or a list of nodes;
+        by default all. It does not limit your own assignments to `conduct`.
     parties
         A table with a row for each agent. If the table or the graph has an attribute `role`, conducts can be given by
         role, as in ``conduct={"supplier": "breach"}``.
@@ -171,6 +175,7 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         traitors: int | None = None,
         conduct: Any = None,
         placement: Any = None,
+        corruptible: Any = None,
         parties: Any = None,
         channel: Channel | str | None = None,
         rng: Any = None,
@@ -186,7 +191,7 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         super().__init__(rng=rng, **of_mesa)
 
         named = {"network": network, "traitors": traitors, "conduct": conduct, "placement": placement}
-        given = {**named, "parties": parties, "channel": channel, **kwargs}
+        given = {**named, "corruptible": corruptible, "parties": parties, "channel": channel, **kwargs}
         settings = {name: value for name, value in given.items() if value is not None}
         seed = of_mesa.get("seed") if rng is None else rng
         run = find_or_create_run(
@@ -528,7 +533,7 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         """
         self._acts_of_accord.occasions.add("spread")
         self._has_used_channel = True
-        return spread_price(
+        result = spread_price(
             self,
             price,
             witnesses,
@@ -538,6 +543,9 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
             head_start=head_start,
             lies_use_channel=lies_use_channel,
         )
+        assert self._ledger_of_accord is not None
+        note_witnesses(self, self._ledger_of_accord.witnesses)
+        return result
 
     def imitate(
         self,

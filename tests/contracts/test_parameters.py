@@ -117,6 +117,14 @@ SPECIAL |= {
     for name in models
     if "parties" in models[name].Scenario.model_fields
 }
+SPECIAL |= {
+    (name, "corruptible"): (
+        {"placement": "first"} | ({} if name == "biased-averaging" else {"traitors": 1}),
+        [1],
+    )
+    for name in models
+    if "corruptible" in models[name].Scenario.model_fields
+}
 
 UNUSED = {("settlement", "weights")}  # from earlier versions; accord accepts them with a warning
 NEED_FILES = {("dispatch", "node_ids"), ("treaty", "node_ids")}  # `test_ids.py` shows their effects

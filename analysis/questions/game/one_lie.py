@@ -11,7 +11,7 @@ from ....core.errors import InputError
 from ...subjects.incentives import shares_of_liars
 from ..stages import Stages
 from ..strategies import Strategies
-from .menus import HONEST, Choice
+from .menus import HONEST, Choice, Menu
 from .payoffs import MOST_RUNS, PayoffTable, mixture_of
 from .players import PARTY, Players
 from .replies import Search
@@ -20,6 +20,7 @@ __all__ = ["one_lie", "resting"]
 
 _LOG = getLogger(__name__)
 _SITUATIONS = 4  # as in `deviations`, but lower, so that the search for other lies stays short
+_COLUMNS = ("kind", "share", "share_low", "share_high", "welfare", "welfare_low", "welfare_high", "certainty")
 
 
 def one_lie(
@@ -30,10 +31,13 @@ def one_lie(
     `pooled` has the equilibria of the measure `incentives`, which gives none if parties have roles. `sizes` has the
     budget, the replicates and the checks. If a step is impossible, the results of the earlier ones remain.
     """
-    has_roles, space = "share_note" in pooled, stages.space
+    space = stages.space
+    has_roles = "share_note" in pooled or space.settings.get("corruptible") not in (None, "all")
     found = pooled.drop(columns="share_note", errors="ignore")
     if has_roles:
-        found = found[:0].reindex(columns=["equilibrium", "role", *found.columns])
+        found = found[:0].reindex(
+            columns=["equilibrium", "role", *(found.columns if len(found.columns) else _COLUMNS)]
+        )
     settings = {
         name: level for name, level in space.settings.items() if name not in ("traitors", "placement")
     }
@@ -46,8 +50,12 @@ def one_lie(
             found = _by_role(players, search.replicates).reindex(columns=found.columns)
         others = Strategies(space.model, {**settings, "traitors": 1}, space.candidates)
         for place, rows in resting(found).groupby("equilibrium"):
-            mixture = mixture_of(np.column_stack([1 - rows["share"], rows["share"]]).ravel(), menu)
-            best = (search.best_reply(others, mixture, role, search.trials)[1] for role in menu)
+            shares = np.column_stack([1 - rows["share"], rows["share"]]).ravel()
+            incorruptible = np.ones(len(menu) - len(rows))  # these roles come last, and have one strategy
+            mixture = mixture_of(np.concatenate([shares, incorruptible]), menu)
+            best = (
+                search.best_reply(others, mixture, role, search.trials)[1] for role in _list_lying_roles(menu)
+            )
             replies += [{"equilibrium": place, **row} for row in best if row]
     except InputError as error:
         _LOG.warning("the %s are unknown: %s", "shares of liars" if found.empty else "best replies", error)
@@ -61,7 +69,11 @@ def _by_role(players: Players, replicates: int) -> pd.DataFrame:
     if not table.fits(players.menu):
         raise InputError("the payoff table is too large", "use fewer parties")
     rows = pd.DataFrame(shares_of_liars(table.game(players.menu)))
-    return rows.assign(role=np.resize([*players.menu], len(rows)))
+    return rows.assign(role=np.resize(_list_lying_roles(players.menu), len(rows)))
+
+
+def _list_lying_roles(menu: Menu) -> list[str]:
+    return [role for role, choices in menu.items() if len(choices) > 1]
 
 
 def resting(equilibria: pd.DataFrame) -> pd.DataFrame:

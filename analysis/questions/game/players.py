@@ -31,6 +31,7 @@ __all__ = ["PARTY", "Players", "Seating"]
 
 PARTY = "party"
 """The role of parties that have no other one."""
+_INCORRUPTIBLE = "incorruptible "  # begins the role of the parties that cannot lie
 Seating = tuple[Choice, ...]
 """The strategy of the player in each seat."""
 
@@ -79,10 +80,10 @@ class Players:
         self._seats_by_seed: dict[int, list[_Seat]] = {}
         self._first_seats = self._seated(Stage.TABLE, 0)
         self.roles = [seat.role for seat in self._first_seats]
-        unknown_roles = self._menu_keys - {*self.roles, "*"}
+        unknown_roles = self._menu_keys - {role.removeprefix(_INCORRUPTIBLE) for role in self.roles} - {"*"}
         if unknown_roles:
             raise UnknownNameError("role", min(unknown_roles), {*self.roles})
-        self.menu = {role: menu.get(role, menu.get("*", [HONEST])) for role in self.roles}
+        self.menu = {role: _list_choices(menu, role) for role in self.roles}
 
     @cached_property
     def scenarios(self) -> list[Scenario]:
@@ -204,9 +205,22 @@ class Players:
             label if label in named_parties else self._choose_game_role(role)
             for label, role in zip(labels, model_roles, strict=True)
         ]
+        game_roles = self._separate_incorruptible(game_roles, model)
         order = np.random.default_rng(seed).permutation(len(labels)).tolist()
         seats = [_Seat(game_roles[node], node, labels[node], model_roles[node]) for node in order]
-        return sorted(seats, key=lambda seat: seat.role)
+        return sorted(seats, key=lambda seat: (seat.role.startswith(_INCORRUPTIBLE), seat.role))
+
+    def _separate_incorruptible(self, roles: list[str], model: AgreementModel) -> list[str]:
+        """Give the parties that cannot lie roles of their own, unless the menu names exactly them."""
+        assert isinstance(model, DealingModel)
+        if model.scenario.corruptible_group is None:
+            return roles
+        corruptible = {*model.find_corruptible_nodes().tolist()}
+        named = self._menu_keys - {roles[node] for node in corruptible}
+        return [
+            role if node in corruptible or role in named else _INCORRUPTIBLE + role
+            for node, role in enumerate(roles)
+        ]
 
     def _choose_game_role(self, role: str) -> str:
         """Return the role in the game for a party's role in the model."""
@@ -218,6 +232,14 @@ class Players:
         if PARTY in self._menu_keys:
             return PARTY
         return role or PARTY
+
+
+def _list_choices(menu: Menu, role: str) -> list[Choice]:
+    """Return the strategies of a role. Parties that cannot lie keep those that need no conduct."""
+    choices = list(menu.get(role.removeprefix(_INCORRUPTIBLE), menu.get("*", [HONEST])))
+    if not role.startswith(_INCORRUPTIBLE):
+        return choices
+    return [choice for choice in choices if "conduct" not in choice.parts] or [HONEST]
 
 
 def _list_model_roles(model: AgreementModel) -> list[str]:

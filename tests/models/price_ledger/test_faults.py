@@ -142,7 +142,7 @@ def test_three_of_five_witnesses_break_a_signed_quorum(placement):
 def test_further_traitors_take_other_servers_and_other_models_have_no_witnesses():
     few, many = (PriceLedger(witnesses=5, traitors=count, placement="witnesses", rng=1) for count in (2, 7))
     assert set(few.traitors) < many.witness_nodes < set(many.traitors)
-    with pytest.raises(InputError, match="only the model price-ledger has witnesses"):
+    with pytest.raises(InputError, match="only the model price-ledger and a Society have witnesses"):
         Averaging.Scenario(traitors=1, placement="witnesses")
 
 
