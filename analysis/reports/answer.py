@@ -1,11 +1,13 @@
 """The answer of a sweep in words: how one outcome differs between the baseline and the other settings.
 
-A setting is a combination of factor levels. The answer counts the settings by the direction of their change, because
-opposite changes would cancel in an average. For example::
+A setting is a combination of factor levels. The answer names a few settings, and counts many by the direction of
+their change, because opposite changes would cancel in an average. For example::
 
-    Price with 1 traitor, compared with the runs without traitors: higher in 2 settings (+3 to +5; significant), lower
+    Price with 1 traitor, compared with the runs without traitors: higher in 3 settings (+3 to +5; significant), lower
     in 1 (-2; not significant).
 """
+
+from collections.abc import Sequence
 
 import pandas as pd
 
@@ -58,24 +60,47 @@ def describe_comparison(comparison: Comparison) -> str:
 
 
 def _describe_changes(comparison: Comparison, settings: pd.DataFrame) -> str:
-    """Return a sentence for each compared level, such as 1 traitor, or a single one if there are many levels."""
+    """Return a sentence for each compared level, such as 1 traitor, or else for each level of the other factors."""
     title = comparison.title
     baseline = comparison.name_baseline()
-    level_of_setting = comparison.name_settings(comparison.compared_factors)
-    groups = list(settings.groupby(level_of_setting, sort=False))
-    if len(groups) > _MAX_NAMED_LEVELS:
-        return f"{title}, compared with {baseline}: {_count_directions(comparison, settings)}."
-
-    has_one_setting_per_level = len(groups) == len(settings)
-    describe = _describe_direction if has_one_setting_per_level else _count_directions
+    factors = comparison.compared_factors
+    groups = _group_settings(comparison, settings, factors)
     if len(groups) == 1:
         level = comparison.describe_level(settings.index[0])
-        return f"{title} {level}, compared with {baseline}: {describe(comparison, settings)}."
+        return f"{title} {level}, compared with {baseline}: {_describe_level(comparison, settings)}."
+
+    describe = _describe_level
+    if len(groups) > _MAX_NAMED_LEVELS:
+        factors = comparison.shared_factors
+        groups = _group_settings(comparison, settings, factors) if factors else []
+        describe = _count_directions
+    if not 1 < len(groups) <= _MAX_NAMED_LEVELS:
+        return f"{title}, compared with {baseline}: {_count_directions(comparison, settings)}."
     sentences = [
-        f"{comparison.describe_level(group.index[0])}: {describe(comparison, group)}." for _, group in groups
+        f"{comparison.describe_level(group.index[0], factors)}: {describe(comparison, group)}."
+        for group in groups
     ]
     sentences = [sentence[0].upper() + sentence[1:] for sentence in sentences]
     return f"{title}, compared with {baseline}. {' '.join(sentences)}"
+
+
+def _group_settings(
+    comparison: Comparison, settings: pd.DataFrame, factors: Sequence[str]
+) -> list[pd.DataFrame]:
+    return [group for _, group in settings.groupby(comparison.name_settings(factors), sort=False)]
+
+
+def _describe_level(comparison: Comparison, settings: pd.DataFrame) -> str:
+    """Return the changes at one compared level. A few settings are named, and many are counted."""
+    shared = comparison.shared_factors
+    if not shared:
+        return _describe_direction(comparison, settings)
+    if len(settings) > _MAX_NAMED_LEVELS:
+        return _count_directions(comparison, settings)
+    return ", ".join(
+        _describe_direction(comparison, settings.loc[[setting]], comparison.describe_level(setting, shared))
+        for setting in settings.index
+    )
 
 
 def _count_directions(comparison: Comparison, settings: pd.DataFrame) -> str:
@@ -86,16 +111,14 @@ def _count_directions(comparison: Comparison, settings: pd.DataFrame) -> str:
         if len(matching):
             is_first = not parts
             count = plural(len(matching), "setting") if is_first else f"{len(matching):,}"
-            parts.append(_describe_direction(comparison, matching, count))
+            parts.append(_describe_direction(comparison, matching, f"in {count}"))
     return ", ".join(parts)
 
 
-def _describe_direction(comparison: Comparison, settings: pd.DataFrame, count: str = "") -> str:
+def _describe_direction(comparison: Comparison, settings: pd.DataFrame, place: str = "") -> str:
     """Return words such as "higher (+3; significant)", for settings that all have the same direction."""
     direction = settings["direction"].iloc[0]
-    words = _DIRECTION_WORDS[direction]
-    if count:
-        words += f" in {count}"
+    words = f"{_DIRECTION_WORDS[direction]} {place}".rstrip()
     if direction not in ("higher", "lower"):
         return words
 

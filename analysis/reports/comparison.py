@@ -115,9 +115,16 @@ class Comparison:
         levels = self.levels[list(factors)]
         return pd.Series([setting_name(row) for row in levels.to_dict("records")], levels.index)
 
-    def describe_level(self, setting: int) -> str:
-        """Return a setting's levels of the compared factors in words, such as "with 2 traitors"."""
-        levels = {factor: self._result.runs[factor].iloc[setting] for factor in self.compared_factors}
+    @property
+    def shared_factors(self) -> list[str]:
+        """The varied factors whose levels are the same in the two runs of a pair."""
+        return [factor for factor in self.levels.columns if factor not in self.compared_factors]
+
+    def describe_level(self, setting: int, factors: Sequence[str] = ()) -> str:
+        """Return a setting's levels of some factors, or else of the compared ones, such as "with 2 traitors"."""
+        levels = {
+            factor: self._result.runs[factor].iloc[setting] for factor in factors or self.compared_factors
+        }
         return write_setting_phrase(self._result, levels)
 
     def name_baseline(self) -> str:

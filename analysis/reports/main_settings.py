@@ -1,16 +1,20 @@
 """The few settings whose means begin a report.
 
-These are the settings with the most traitors, at each level of the figure's coloured factor. Without traitors among the
-factors, they are the two ends of the horizontal axis.
+A sweep is read like a chart. Its *axis* is the number of traitors, or else the factor with numbers on the horizontal
+axis. Each combination of the other factors is a *line*. The answer quotes all lines at two points of the axis, or a
+single line at a few points.
 """
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
 import pandas as pd
 
+from ...experiments.frames.gain_changes import list_changes, list_traitor_factors
 from ...experiments.result import Result
 from ...models.shares import SHARE
 from ..runs.frames import number_groups
+from ..statistics.pairs import list_varied_factors
 from ..statistics.worst_attacks import (
     describe_valueless_attacks,
     find_worst_end,
@@ -18,83 +22,143 @@ from ..statistics.worst_attacks import (
     list_mergeable_attacks,
 )
 from ..sweep_plots.roles import Choice, assign_roles
+from .mean_texts import read_means
+from .setting_lists import MAX_NAMED_LEVELS
 
-__all__ = ["Selection", "select_main_settings"]
+__all__ = ["Chart", "build_chart", "find_widest_points", "select_point", "select_stretches"]
 
-_MAX_SENTENCES = 3
-_MAX_LISTED_LEVELS = 8
+_COUNTS = ("traitors", SHARE)
+_MAX_STRETCHES = 5
+_ROUNDING = 9  # decimals beyond which two spreads count as equal
 
 
-class Selection(NamedTuple):
-    """Some settings. A sentence has all levels of the factor `listed`, and one level of each other factor."""
+class Chart(NamedTuple):
+    """The means of one result. `levels` and `means` have a row for each setting, in the order of the axis."""
 
-    levels: pd.DataFrame
-    listed: str
+    result: Result
+    name: str
+    levels: pd.DataFrame  # of the varied factors
+    means: pd.DataFrame  # the columns of `read_means`, the `point` on the axis, and the number of the `line`
+    axis: str  # empty if no factor has numbers
+    factors: Sequence[str]  # those that distinguish the lines
     scope: str  # words for the attacks of which only the worst is left; usually empty
-    is_partial: bool  # whether the reader must learn that settings are missing
+
+    @property
+    def counts_traitors(self) -> bool:
+        """Whether the axis has the number or the share of traitors."""
+        return self.axis in _COUNTS
+
+    @property
+    def lines(self) -> pd.DataFrame:
+        """The levels of each line, by its number."""
+        return self.levels[list(self.factors)].set_axis(self.means["line"]).groupby(level=0).head(1)
+
+    def select(self, rows: pd.Index) -> Chart:
+        """Return the chart with only some of its settings."""
+        return self._replace(levels=self.levels.loc[rows], means=self.means.loc[rows])
+
+    def redraw(self, factors: Sequence[str]) -> Chart:
+        """Return the chart with a line for each combination of other factors."""
+        means = self.means.assign(line=number_groups(self.levels, factors))
+        return self._replace(factors=factors, means=means)
+
+    def get_level(self, point: float) -> object:
+        """Return the level of the axis at a point."""
+        return self.levels.loc[self.means["point"] == point, self.axis].tolist()[0]
 
 
-def select_main_settings(result: Result, name: str, levels: pd.DataFrame, numbers: pd.DataFrame) -> Selection:
-    """Select among all settings. `levels` has their varied factors, and `numbers` the means of the result `name`."""
-    roles = assign_roles(result, Choice(), list(levels.columns), has_one_panel=False)
-    levels, scope = _keep_worst_attacks(result, name, levels, numbers)
-    counted = next((factor for factor in levels.columns if factor in ("traitors", SHARE)), "")
-    ranked = [factor for factor in (roles.by, roles.x, *levels.columns) if factor in levels.columns]
-    listed = next((factor for factor in ranked if factor != counted), counted)
+def build_chart(result: Result, name: str) -> Chart:
+    """Return the chart of a result, with only the worst of many standard attacks."""
+    runs = result.runs
+    factors = [factor for factor in list_varied_factors(result) if runs[factor].nunique(dropna=False) > 1]
+    levels, means = read_means(result, name, factors)
+    axis = _choose_axis(result, levels)
+    points = pd.to_numeric(levels[axis], errors="coerce").fillna(0) if axis else 0
+    chart = Chart(result, name, levels, means.assign(point=points), axis, factors=(), scope="")
+    chart = _keep_worst_attacks(chart.redraw([factor for factor in factors if factor != axis]))
 
-    is_partial = False
-    if counted and counted != listed:
-        levels, is_partial = _select_most_traitors(levels, counted, listed)
-    elif counted:
-        levels = _select_ends(levels, counted)
-    elif roles.x in levels.columns and (roles.x != listed or levels[listed].dtype.kind in "iuf"):
-        levels = _select_ends(levels, roles.x)
-    if listed and levels[listed].nunique(dropna=False) > _MAX_LISTED_LEVELS:
-        levels = _select_ends(levels, listed)
-
-    others = [factor for factor in ranked if factor not in (listed, counted)]
-    room = _MAX_SENTENCES - 1 if is_partial else _MAX_SENTENCES
-    if number_groups(levels, others).nunique() > room:
-        # keep the ends of one factor, at the first level of the others
-        compared = others[0]
-        levels = levels[number_groups(levels, [factor for factor in others if factor != compared]) == 0]
-        return Selection(_select_ends(levels, compared, most=2), listed, scope, is_partial=True)
-    return Selection(levels, listed, scope, is_partial)
+    means = chart.means.sort_values(["point", "line"])
+    if chart.counts_traitors and name in list_changes(runs):  # without traitors, it is 0 by definition
+        means = means[means["point"] > 0]
+    return chart.select(means.index)
 
 
-def _keep_worst_attacks(
-    result: Result, name: str, levels: pd.DataFrame, numbers: pd.DataFrame
-) -> tuple[pd.DataFrame, str]:
+def _choose_axis(result: Result, levels: pd.DataFrame) -> str:
+    if counts := [factor for factor in _COUNTS if factor in levels.columns]:
+        return counts[0]
+    x = assign_roles(result, Choice(), list(levels.columns), has_one_panel=False).x
+    has_numbers = x in levels.columns and levels[x].dtype.kind in "iuf" and not levels[x].hasnans
+    return x if has_numbers else ""
+
+
+def _keep_worst_attacks(chart: Chart) -> Chart:
     """Merge the standard attacks, unless they are all that the sweep compares, and one sentence can list them all."""
-    attacks = list_mergeable_attacks(result.runs, list(levels.columns), numbers)
-    others = levels.drop(columns=attacks)
-    end = find_worst_end(result.runs, name)
+    runs, levels, means = chart.result.runs, chart.levels, chart.means
+    attacks = list_mergeable_attacks(runs, list(levels.columns), means)
+    end = find_worst_end(runs, chart.name)
     if not (attacks and end):
-        return levels, ""
-    fit_one_sentence = len(attacks) == 1 and levels[attacks[0]].nunique() <= _MAX_LISTED_LEVELS
-    if fit_one_sentence and set(others.columns) <= {"traitors", SHARE}:
-        return levels, ""
-    groups = number_groups(others, others.columns)
-    condition = " that gave a value" if describe_valueless_attacks(numbers, ["mean"], groups) else ""
-    return others.loc[find_worst_rows(numbers, "mean", groups, end)], f"under the worst attack{condition}"
+        return chart
+    others = levels.columns.drop(attacks)
+    fit_one_sentence = len(attacks) == 1 and levels[attacks[0]].nunique() <= MAX_NAMED_LEVELS
+    if fit_one_sentence and set(others) <= set(_COUNTS):
+        return chart
+
+    groups = number_groups(levels, others)
+    condition = " that gave a value" if describe_valueless_attacks(means, ["mean"], groups) else ""
+    counts = ["failed", "mean_untested", "mean_missing"]
+    totals = means[counts].groupby(groups).transform("sum")
+    merged = chart._replace(means=means.assign(**dict(totals)), scope=f"under the worst attack{condition}")
+    worst = merged.select(pd.Index(find_worst_rows(means, "mean", groups, end)))
+    return worst.redraw([factor for factor in chart.factors if factor not in attacks])
 
 
-def _select_most_traitors(levels: pd.DataFrame, counted: str, listed: str) -> tuple[pd.DataFrame, bool]:
-    """Keep the most traitors that met the most listed levels, and return whether other settings have more of either."""
-    amounts = pd.to_numeric(levels[counted], errors="coerce").fillna(0)
-    level_counts = number_groups(levels, [listed]).groupby(amounts).nunique()
-    attacked = level_counts[level_counts.index > 0] if amounts.any() else level_counts
-    chosen = attacked[attacked == attacked.max()].index.max()
-    is_partial = chosen < amounts.max() or attacked.max() < levels[listed].nunique(dropna=False)
-    return levels[amounts == chosen], bool(is_partial)
+def select_point(chart: Chart, point: float) -> Chart:
+    """Return the settings at a point. Without traitors, lines that differ only in their traitors become one."""
+    selected = chart.select(chart.means.index[chart.means["point"] == point])
+    if point or not chart.counts_traitors:
+        return selected
+    of_traitors = list_traitor_factors(list(chart.levels.columns))
+    merged = selected.redraw([factor for factor in chart.factors if factor not in of_traitors])
+    distinct = merged.means.drop_duplicates(["line", "text"])
+    # a user's model can read the conduct even without traitors
+    return merged.select(distinct.index) if distinct["line"].is_unique else selected
 
 
-def _select_ends(levels: pd.DataFrame, factor: str, most: int = _MAX_SENTENCES) -> pd.DataFrame:
-    """Keep the first and the last level. Levels that are not numbers all stay if there are at `most` so many."""
-    distinct = levels[factor].drop_duplicates()
-    if distinct.dtype.kind in "iuf":
-        levels = levels.sort_values(factor, kind="stable")
-        distinct = distinct.sort_values()
-    elif len(distinct) <= most:
-        return levels
-    return levels[levels[factor].isin(distinct.iloc[[0, -1]])]
+def find_widest_points(chart: Chart) -> tuple[float, float | None]:
+    """Return the positive number of traitors at which the lines differ most, and the same among all numbers.
+
+    The first must be one that most lines have met. Of equal spreads, the one with more variance wins, and then the one
+    with fewer traitors. The second is None if the lines do not differ, or if there is hardly a choice.
+    """
+    points = chart.means.groupby("point")
+    spreads = pd.DataFrame(
+        {
+            "lines": points.size(),
+            "spread": points["mean"].max()
+            - points["mean_upper"].min(),  # what inconclusive runs cannot close
+            "texts": points["text"].nunique() > 1,
+            "variance": points["mean"].var(),
+        }
+    ).round(_ROUNDING)
+    attacked = spreads[spreads.index > 0] if spreads.index.max() > 0 else spreads
+    ranked = attacked.sort_values(list(attacked.columns), ascending=False, kind="stable")
+    candidates = spreads.loc[[ranked.index[0], *spreads.index]]
+    differing = candidates[candidates["texts"] & (candidates["spread"] > 0)]
+    has_widest = len(attacked) > 1 and len(differing) > 0
+    return ranked.index[0], differing["spread"].idxmax() if has_widest else None
+
+
+def select_stretches(chart: Chart) -> list[pd.DataFrame]:
+    """Return the stretches of a single line that show its course. Along a stretch, the mean reads the same.
+
+    These are the two ends, the least and the greatest mean, and the first change that traitors cause. A short
+    line over traitors is complete.
+    """
+    means = chart.means
+    stretches = (number_groups(means, ["text", "covered"]).diff() != 0).cumsum()
+    known = means["mean"].dropna()
+    extremes = [known.idxmin(), known.idxmax()] if len(known) else []
+    chosen = {stretches.min(), stretches.max(), *stretches[extremes]}
+    if chart.counts_traitors:
+        chosen |= {*stretches} if stretches.nunique() <= _MAX_STRETCHES else {stretches.min() + 1}
+    return [rows for number, rows in means.groupby(stretches) if number in chosen]

@@ -9,18 +9,24 @@ from pathlib import Path
 
 import pandas as pd
 
+from ...core.frame_types import BoolSeries
+from ...experiments.frames.gain_changes import list_traitor_factors
 from ...experiments.result import Result
 from ...models.shares import SHARE
-from ..runs.frames import select_finished_runs
+from ..labels import join_names
+from ..runs.frames import number_groups, select_finished_runs
 from ..runs.outcomes import list_properties
 from ..statistics.of_result import summarise_result
+from ..statistics.pairs import list_varied_factors
 from ..vocabulary.definitions import define_in_words
+from ..vocabulary.level_phrases import write_level_phrase
 from .escaping import escape_markdown, format_code
 from .grids import rank_grid_factors
 from .latex.arrangement import Arrangement
 from .latex.content import Table
 from .latex_summary import build_paper_table
 from .line_kinds import Heading
+from .setting_lists import MAX_NAMED_LEVELS
 from .summary_labels import apply_level_names, find_factor_columns
 from .tables import format_paper_table, write_csv, write_latex
 
@@ -28,6 +34,7 @@ __all__ = ["build_means_section", "write_means_csv"]
 
 _MAX_ROWS = 60
 _MAX_GRID_COLUMNS = 8
+_VERBS = {"violated": "violated", "inconclusive": "were inconclusive about"}
 _LINKS = (
     "For papers, this table is also in [tables/means.tex](tables/means.tex). "
     "[tables/means.csv](tables/means.csv) has all settings and results, and also the verdicts."
@@ -78,11 +85,25 @@ def _format_tables(tables: Sequence[Table]) -> Iterator[str]:
 def _count_verdicts(result: Result) -> Iterator[str]:
     runs = select_finished_runs(result.runs)
     for name in list_properties(result):
-        counts = runs[name].value_counts()
-        if violated := counts.get("violated"):
-            yield f"- {violated:,} of {len(runs):,} runs violated {format_code(name)}."
-        if inconclusive := counts.get("inconclusive"):
-            yield f"- {inconclusive:,} of {len(runs):,} runs were inconclusive about {format_code(name)}."
+        for verdict, verb in _VERBS.items():
+            is_counted = runs[name].isin([verdict])
+            if is_counted.any():
+                details = escape_markdown(_count_by_level(result, runs, is_counted))
+                yield f"- {is_counted.sum():,} of {len(runs):,} runs {verb} {format_code(name)}{details}."
+
+
+def _count_by_level(result: Result, runs: pd.DataFrame, is_counted: BoolSeries) -> str:
+    """Return words such as ": 0 of 9 with Merkle proofs and 4 of 9 with a quorum", for the first compared factor."""
+    level_counts = {factor: runs[factor].nunique(dropna=False) for factor in list_varied_factors(result)}
+    factors = [factor for factor, count in level_counts.items() if 1 < count <= MAX_NAMED_LEVELS]
+    if not factors:
+        return ""
+    factor = min(factors, key=lambda factor: factor in list_traitor_factors(factors))
+    parts = []
+    for _, marks in is_counted.groupby(number_groups(runs, [factor])):
+        level = write_level_phrase(result, factor, runs.loc[marks.index[:1], factor].tolist()[0])
+        parts.append(f"{marks.sum():,} of {len(marks):,} {level}")
+    return f": {join_names(parts)}"
 
 
 def _choose_grid_factor(result: Result, means: pd.DataFrame, outcomes: Sequence[str]) -> str | None:

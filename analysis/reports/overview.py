@@ -116,7 +116,7 @@ def build_overview(
     write_means_csv(result, first, folder, appended=headlines.names)
     means = build_means_section(result, main_first, folder)
     if not is_sample:
-        first_screen = replace(first_screen, main_means=state_main_means(result, main.name))
+        first_screen = replace(first_screen, main_means=state_main_means(result, main.name, outcomes))
     further_tables = [] if baseline is None else [tabulate_comparison(comparison) for comparison in others]
     changes = _format_changes(first_screen, further_tables, has_baseline=baseline is not None)
     first_screen = replace(first_screen, sections=[*means, *changes])

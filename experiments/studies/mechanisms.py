@@ -45,7 +45,7 @@ mechanisms = Study(
     record=(),
     measures=("ledger-entries",),
     figures=("ledger-entries",),
-    small=Small(factors={"network": [_TORUS, _SCALE_FREE], "traitors": [1, 6]}, replicates=2),
+    small=Small(factors={"network": [_TORUS, _SCALE_FREE], "traitors": [0, 6]}, replicates=2),
     answer=Answer(
         "Merkle proofs, given a trusted root: they recorded no false price, although traitors can cut servers off. "
         "With 6 random traitors on the torus, the share of true entries is {merkle!i:.0%} with proofs, {signed!i:.0%} "

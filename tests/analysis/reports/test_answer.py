@@ -47,7 +47,7 @@ def cells_of(result: accord.Result, name: str = "y") -> Any:
 
 def test_opposite_directions_do_not_cancel() -> None:
     result = accord.sweep(Known, {"shape": "match", "a": [0, 1], "b": [0, 1]}, replicates=7)
-    assert "higher in 1 setting (+2; significant), lower in 1 (-2; significant)" in describe_comparison(
+    assert "lower with b = 0 (-2; significant), higher with b = 1 (+2; significant)" in describe_comparison(
         compared(result)
     )
     table, _ = tabulate_comparison(compared(result, b=1))

@@ -1,5 +1,7 @@
 """A report begins with the means of its main result, in words."""
 
+import re
+
 import accord
 import mesa
 import networkx as nx
@@ -31,19 +33,93 @@ def ledgers():
     return accord.sweep("price-ledger", factors, traitors=[0, 3, 1], pairs=1, replicates=4, seed=1, workers=1)
 
 
-def test_the_sentences_have_each_mechanism_where_the_traitors_are_most_numerous(ledgers):
-    means = (
-        ledgers.runs.query("traitors == 3").groupby(["network", "mechanism"], sort=False)["true_share"].mean()
+class Fort(mesa.Model):
+    """It holds against as many traitors as it has walls. Its loss peaks at 2 traitors."""
+
+    def __init__(self, walls=1, traitors=0, noise=0.0, rng=None):
+        super().__init__(rng=rng)
+        loss = 5 + walls * {0: 0, 1: 1, 2: 7, 4: 2}[traitors] + noise * self.random.random()
+        self.datacollector = mesa.DataCollector({"loss": lambda _: loss})
+
+    def step(self):
+        self.datacollector.collect(self)
+        self.running = False
+
+
+def test_the_lines_are_quoted_without_traitors_and_where_they_differ_most():
+    result = accord.sweep(Fort, walls=[3, 1], traitors=[4, 0, 2, 1], workers=1)
+    assert state_main_means(result, "loss") == (
+        "Without traitors, the mean of “Loss” is 5 regardless of the walls. "
+        "With 2 traitors, where the settings differ most, it is 26 with 3 walls and 12 with 1 wall."
     )
-    by_network = [
-        [f"{100 * round(mean, 2):.0f} %" for mean in group]
-        for _, group in means.groupby("network", sort=False)
-    ]
-    template = "{} with Merkle proofs, {} with a quorum and {} with averaging."
-    assert state_main_means(ledgers, "true_share") == (
-        f"With 3 traitors on the torus, the share of true prices is {template.format(*by_network[0])} "
-        f"With 3 traitors on the Petersen network, it is {template.format(*by_network[1])}"
+
+
+@pytest.mark.parametrize(("noise", "verdict"), [(1.0, "do not overlap"), (1000.0, "overlap")])
+def test_of_many_lines_only_the_extremes_are_named(noise, verdict):
+    walls = [5, 12, 7, 1, 2, 3, 4, 6, 8, 9, 10, 11]
+    result = accord.sweep(Fort, walls=walls, traitors=[0, 2, 4], noise=noise, replicates=3, seed=1, workers=1)
+    text = state_main_means(result, "loss")
+    assert "With 2 traitors, where the settings differ most, it is highest with 12 walls, at " in text
+    assert ", and lowest with 1 wall, at " in text
+    assert text.endswith(f"Their 95 % intervals {verdict}.")
+
+
+def test_the_best_line_of_an_error_is_the_lowest():
+    networks = [f"complete(n={n})" for n in range(4, 14)]
+    result = accord.sweep("averaging", network=networks, traitors=[0, 1], max_steps=3, seed=1, workers=1)
+    errors = result.runs.query("traitors == 1").set_index("nodes")["final_error"]
+    text = state_main_means(result, "final_error")
+    assert f"best on the complete network (n = {errors.idxmin()}), at {errors.min():.2f}" in text
+    assert f"worst on the complete network (n = {errors.idxmax()})" in text
+
+
+def test_a_share_of_successes_has_the_traitors_that_each_line_withstood():
+    factors = {"traitors": [0, 1, 2, 4], "network": ["petersen", "complete(n=10)"]}
+    result = accord.sweep("generals", factors, replicates=3, seed=1, record=[], workers=1)
+    assert state_main_means(result, "succeeded") == (
+        "Without traitors, the share of successful runs is 100 % on every network. With 2 traitors, where the "
+        "networks differ most, it is 100 % on the complete network; outside the proven bounds, it is 0 % on the "
+        "Petersen network. Under this attack, all runs succeeded for up to 2 traitors (the next tested was 4) on the "
+        "complete network and 1 on the Petersen network."
     )
+
+
+def test_a_level_whose_lines_are_all_equal_is_named_once(ledgers):
+    assert "100 % with Merkle proofs on every network" in state_main_means(ledgers, "true_share")
+
+
+def test_a_single_line_is_followed_along_the_traitors():
+    result = accord.sweep("price-ledger", traitors=range(6), network="complete(n=12)", seed=1, workers=1)
+    assert state_main_means(result, "true_share").startswith(
+        "The share of true prices is 100 % without traitors and with 1 traitor, and 0 % with 2 to 5 traitors."
+    )
+
+
+@pytest.mark.parametrize(
+    ("settings", "is_blamed"),
+    [
+        ({"mechanism": "quorum(size=3)"}, True),
+        ({"mechanism": "quorum(size=4)"}, False),
+        ({"mechanism": "quorum(size=3)", "head_start": False, "witnesses": 1}, False),
+        ({"mechanism": "averaging"}, False),
+        ({"conduct": "silent"}, False),
+    ],
+)
+def test_the_head_start_is_blamed_only_if_it_filled_a_quorum(settings, is_blamed):
+    result = accord.sweep(
+        "price-ledger", settings, traitors=[0, 3], network="complete(n=12)", seed=1, workers=1
+    )
+    text = state_main_means(result, "true_share")
+    assert ("head start" in text) == is_blamed
+    assert ("because 3 liars can fill it" in text) == is_blamed
+
+
+def test_a_single_line_says_whether_the_traitors_gain():
+    result = accord.sweep("market", traitors=[0, 4], periods=1, replicates=4, seed=1, workers=1)
+    gain = result.runs["traitor_change"].mean()
+    text = state_main_means(result, "efficiency", ["price", "traitor_change"])
+    stated = text.partition("With 4 traitors, the change in gain per traitor is ")[2].split()[0]
+    assert float(stated.replace("−", "-")) == pytest.approx(gain, abs=0.05)
 
 
 @pytest.mark.parametrize(
@@ -57,10 +133,10 @@ def test_the_sentences_have_each_mechanism_where_the_traitors_are_most_numerous(
             "With a tax of 7, it is 700 with the kind “a” and 710 with the kind “b”.",
         ),
         (
-            {"tax": [1, 2], "kind": ["a", "c"], "zone": ["e", "s"]},
-            "With a tax of 1 and the zone “e”, the mean of “Total” is 101 with the kind “a” and 121 with the kind “c”. "
-            "With a tax of 2 and the zone “e”, it is 201 with the kind “a” and 221 with the kind “c”. "
-            "The table has the other settings.",
+            {"tax": [1, 2], "kind": ["a", "c", "b"], "zone": ["e", "s", "n"]},
+            "With a tax of 1, the mean of “Total” is highest with the kind “c” and the zone “s”, at 122, and lowest "
+            "with the kind “a” and the zone “n”, at 100. With a tax of 2, it is highest with the kind “c” and the "
+            "zone “s”, at 222, and lowest with the kind “a” and the zone “n”, at 200.",
         ),
     ],
 )
@@ -81,7 +157,7 @@ def test_a_report_has_its_answer_then_the_means_and_then_the_changes(ledgers, tm
     assert text.startswith("# Price ledger, by mechanism, network and number of traitors\n\nFolder: `")
     parts = [
         "![Share of true",
-        "With 3 traitors on the torus",
+        "Without traitors, the share of true prices",
         "## Means",
         "| Traitors: 3 |",
         "## Changes and methods",
@@ -90,28 +166,29 @@ def test_a_report_has_its_answer_then_the_means_and_then_the_changes(ledgers, tm
         text.index(part) for part in [*parts, "compared with the runs with Merkle", "## What was run"]
     ]
     assert positions == sorted(positions)
+    assert re.search(r"runs violated `validity`: 0 of 24 with Merkle proofs, \d+ of 24 with a quorum", text)
     assert text.count("rare collapse") == 1
     assert text.count("A star marks") <= 1
 
 
-def test_a_share_of_traitors_beside_none_counts_as_the_most():
+def test_a_share_of_traitors_of_none_counts_as_no_traitors():
     factors = {
         "rule": ["linear", "w-msr"],
         "traitor_share": [0.2, None],
         "network": "petersen",
         "max_steps": 5,
     }
-    assert state_main_means(accord.sweep("averaging", factors, seed=1), "final_error").startswith(
-        "With 20 % traitors,"
-    )
+    text = state_main_means(accord.sweep("averaging", factors, seed=1), "final_error")
+    assert text.startswith("Without traitors,")
+    assert "With 20 % traitors," in text
 
 
 def test_the_sentences_keep_the_compared_levels_if_only_one_has_met_the_most_traitors():
     factors = {"mechanism": ["merkle", "quorum"], "traitors": [0, 1, 3], "network": "petersen", "pairs": 1}
     result = accord.sweep("price-ledger", factors, where="traitors < 3 or mechanism == 'merkle'", seed=1)
     text = state_main_means(result, "true_share")
-    assert text.startswith("With 1 traitor, ")
-    assert text.endswith(" with a quorum. The table has the other settings.")
+    assert "With 1 traitor, " in text
+    assert "With 3 traitors" not in text
 
 
 def test_the_standard_attacks_give_the_worst_mean_of_each_mechanism():

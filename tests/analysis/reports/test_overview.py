@@ -19,7 +19,7 @@ def test_the_report_of_a_mesa_model_has_the_baseline_of_the_user(tmp_path: Path,
         main(["plot", str(tmp_path / "wealth"), "--against", "n=100"])
     assert not end.value.code
     report = (tmp_path / "wealth" / "report.md").read_text()
-    assert "Gini with n = 10, compared with the runs with n = 100: lower in 2 settings" in report
+    assert "Gini with n = 10, compared with the runs with n = 100: lower with a width of 10 (" in report
     assert "no measure fits" not in capsys.readouterr().out
     assert not (tmp_path / "wealth" / "tables" / "effects.csv").exists()
     assert "| 10 | 10 |" in report  # the means of each combination

@@ -1,0 +1,113 @@
+"""Words for some of the settings that a sentence compares, such as "with Merkle proofs on every network".
+
+A frame of `lines` has the levels of all compared settings. Its index numbers them.
+"""
+
+from collections.abc import Collection, Sequence
+
+import pandas as pd
+
+from ...experiments.result import Result
+from ..labels import join_names, plural
+from ..runs.frames import number_groups
+from ..vocabulary.factors import name_factor
+from ..vocabulary.level_phrases import write_level_phrase, write_setting_phrase
+
+__all__ = ["MAX_NAMED_LEVELS", "can_name_all", "join_parts", "name_kind", "name_lines", "name_some_lines"]
+
+MAX_NAMED_LEVELS = 8
+"""The most levels that one sentence names."""
+
+_ROOM_BY_FACTORS = {1: MAX_NAMED_LEVELS, 2: 6, 3: 4}  # settings that one sentence names
+_MAX_TIES = 2  # settings with the same mean that are named in a sentence about too many
+# by factor: the preposition and the noun
+_KINDS = {
+    "conduct": ("under", "attack"),
+    "institution": ("in", "institution"),
+    "network": ("on", "network"),
+    **{
+        name: ("with", name) for name in ("mechanism", "placement", "procedure", "protocol", "rule", "tactic")
+    },
+}
+
+
+def name_kind(lines: pd.DataFrame) -> str:
+    """Return a noun for all lines, such as "networks"."""
+    factor, *others = lines.columns
+    return f"{_KINDS[factor][1]}s" if factor in _KINDS and not others else "settings"
+
+
+def name_lines(result: Result, lines: pd.DataFrame, chosen: Collection[int]) -> list[str]:
+    """Return phrases that together mean the chosen lines. One phrase stands for all lines with some level."""
+    factors = list(lines.columns)
+    is_chosen = pd.Series(lines.index.isin(chosen), lines.index)
+    if is_chosen.all():
+        return [_name_all_levels(result, factors)]
+
+    phrases = []
+    is_unnamed = is_chosen.copy()
+    for factor in factors:
+        others = _name_all_levels(result, [other for other in factors if other != factor])
+        for _, rows in lines.groupby(number_groups(lines, [factor])):
+            if is_chosen[rows.index].all() and is_unnamed[rows.index].sum() > 1:
+                phrases.append(f"{write_level_phrase(result, factor, rows[factor].tolist()[0])} {others}")
+                is_unnamed[rows.index] = False
+    return phrases + _name_each_line(result, lines[is_unnamed])
+
+
+def _name_each_line(result: Result, lines: pd.DataFrame) -> list[str]:
+    """Return a phrase for each line. Lines that begin alike share one, as in "with a quorum on a or on b"."""
+    endings_by_start: dict[str, list[str]] = {}
+    for levels in lines.to_dict("records"):
+        phrase = write_setting_phrase(result, levels)
+        starts = [write_level_phrase(result, str(factor), level) for factor, level in levels.items()]
+        start = next(
+            (start for start in starts if len(levels) == 2 and phrase.startswith(f"{start} ")), phrase
+        )
+        endings_by_start.setdefault(start, []).append(phrase.removeprefix(start).strip())
+    phrases = []
+    for start, (first, *others) in endings_by_start.items():
+        endings = [first, *(ending.removeprefix("and ") for ending in others)]
+        phrases.append(f"{start} {' or '.join(endings)}".strip())
+    return phrases
+
+
+def name_some_lines(result: Result, lines: pd.DataFrame, chosen: Sequence[int]) -> str:
+    """Return words for the chosen lines. Of many, they name the first and count the others."""
+    phrases = name_lines(result, lines, chosen)
+    if _count_choices(phrases) <= _MAX_TIES:
+        return join_names(phrases)
+    [first] = name_lines(result, lines, chosen[:1])
+    return f"{first} and in {plural(len(chosen) - 1, 'other setting')}"
+
+
+def can_name_all(result: Result, lines: pd.DataFrame, groups: Collection[Collection[int]]) -> bool:
+    """Return whether one sentence has room for some groups of lines."""
+    room = _ROOM_BY_FACTORS.get(len(lines.columns), _MAX_TIES)
+    if len(groups) > room:
+        return False
+    return sum(_count_choices(name_lines(result, lines, group)) for group in groups) <= room
+
+
+def _count_choices(phrases: Sequence[str]) -> int:
+    return sum(len(phrase.split(" or ")) for phrase in phrases)
+
+
+def _name_all_levels(result: Result, factors: Sequence[str]) -> str:
+    known = [" every ".join(_KINDS[factor]) for factor in factors if factor in _KINDS]
+    others = [f"the {name_factor(result.runs, factor).phrase}" for factor in factors if factor not in _KINDS]
+    words = join_names(known) if known else ""
+    return f"{words} regardless of {join_names(others)}".strip() if others else words
+
+
+def join_parts(parts: Sequence[str]) -> str:
+    """Return a list within a sentence. Stronger marks separate parts that are lists themselves.
+
+    >>> join_parts(["1 on a", "2 on b"]), join_parts(["1 on a and on b", "2 on c"])
+    ('1 on a and 2 on b', '1 on a and on b, and 2 on c')
+    """
+    *others, last = parts
+    if not others or not any(" and " in part for part in parts):
+        return join_names(parts)
+    mark = "; " if any(", " in part for part in parts) else ", "
+    return f"{mark.join(others)}{mark}and {last}"

@@ -1,0 +1,120 @@
+"""Sentences that say up to how many traitors all runs of each line succeeded.
+
+A result counts successes if it is a share whose higher values are better, such as the share of true prices. A run
+succeeded if it reached 100 %.
+"""
+
+import math
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
+
+import pandas as pd
+
+from ..labels import join_names, number, share
+from ..statistics.endings import read_outcome
+from ..statistics.worst_attacks import find_worst_end
+from ..vocabulary.level_phrases import write_level_phrase
+from .main_settings import Chart
+from .mean_texts import is_percentage
+from .setting_lists import can_name_all, join_parts, name_lines, name_some_lines
+
+__all__ = ["state_success_limits"]
+
+
+class _Limit(NamedTuple):
+    """All runs of a line succeeded up to one number of traitors, and not at the next tested one."""
+
+    passed: float  # -1 if they did not succeed at the first tested number
+    stopped: float  # infinite if they succeeded at all tested numbers
+
+
+def state_success_limits(chart: Chart) -> list[str]:
+    """Return up to two sentences; none for other results, or if the traitors do not vary."""
+    runs, name = chart.result.runs, chart.name
+    if not (chart.counts_traitors and is_percentage(runs, name) and find_worst_end(runs, name) == "lowest"):
+        return []
+    lines_by_limit = _find_limits(chart)
+    is_yes_or_no = read_outcome(runs, name).is_share
+    has_withstood = any(limit.passed > 0 for limit in lines_by_limit)
+    # the means of a single line already show where a fraction is 100 %
+    if not (is_yes_or_no or (has_withstood and chart.factors)):
+        return []
+
+    reached = {limit: lines for limit, lines in lines_by_limit.items() if limit.passed >= 0}
+    sentences = []
+    if has_withstood:
+        has_gaps = chart.means[["mean_untested", "mean_missing"]].any(axis=None)
+        subject = "all runs that count" if has_gaps else "all runs"
+        verb = "succeeded" if is_yes_or_no else "reached 100 %"
+        sentences.append(f"{subject} {verb} for up to {_list_limits(chart, reached)}.")
+    short = {limit: lines for limit, lines in lines_by_limit.items() if limit.passed < 0 or not has_withstood}
+    if short and is_yes_or_no:
+        sentences.append(f"some runs already fell short {_list_first_failures(chart, short)}.")
+    return [_name_attack(chart) + sentence for sentence in sentences[:1]] + sentences[1:]
+
+
+def _find_limits(chart: Chart) -> dict[_Limit, list[int]]:
+    """Return the lines with each limit, the highest first. Settings without a value neither extend nor end it."""
+    means = chart.means
+    tested = means[means["mean"].notna() | (means["failed"] > 0)]
+    lines_by_limit: dict[_Limit, list[int]] = {}
+    for _, rows in tested.groupby("line"):
+        if rows["point"].max() > 0:
+            lines_by_limit.setdefault(_find_limit(rows), []).append(rows["line"].iloc[0])
+    return dict(sorted(lines_by_limit.items(), reverse=True))
+
+
+def _find_limit(rows: pd.DataFrame) -> _Limit:
+    have_succeeded = (rows["text"] == share(1.0)) & (rows["failed"] == 0)
+    stopped = min(rows.loc[~have_succeeded, "point"], default=math.inf)
+    return _Limit(max(rows.loc[rows["point"] < stopped, "point"], default=-1), stopped)
+
+
+def _list_limits(chart: Chart, lines_by_limit: Mapping[_Limit, Sequence[int]]) -> str:
+    """Return words such as "2 traitors on the torus and 0 on the ring". Of many lines, they have the extremes."""
+    result, lines = chart.result, chart.lines
+    best, *others = lines_by_limit
+    noun = _write_point(chart, best.passed).removeprefix("with ")
+    amounts = {best: noun + _qualify_limit(chart, best)}
+    for limit in others:
+        amount = number(limit.passed) if chart.axis == "traitors" else f"{share(limit.passed)} traitors"
+        amounts[limit] = amount + _qualify_limit(chart, limit)
+
+    if can_name_all(result, lines, lines_by_limit.values()):
+        places = {limit: join_names(name_lines(result, lines, lines_by_limit[limit])) for limit in amounts}
+        return join_parts([f"{amounts[limit]} {places[limit]}".strip() for limit in amounts])
+    highest = f"{amounts[best]} {name_some_lines(result, lines, lines_by_limit[best])}"
+    if not others:
+        return highest
+    worst = others[-1]
+    return f"{highest}, but only {amounts[worst]} {name_some_lines(result, lines, lines_by_limit[worst])}"
+
+
+def _qualify_limit(chart: Chart, limit: _Limit) -> str:
+    """Return a remark if untested numbers leave room for a higher limit."""
+    if limit.stopped == math.inf:
+        return " (the most tested)"
+    has_gap = chart.axis == "traitors" and limit.stopped > limit.passed + 1
+    return f" (the next tested was {number(limit.stopped)})" if has_gap else ""
+
+
+def _list_first_failures(chart: Chart, lines_by_limit: Mapping[_Limit, Sequence[int]]) -> str:
+    """Return words such as "without traitors on the ring"."""
+    lines_by_point: dict[float, list[int]] = {}
+    for limit, lines in lines_by_limit.items():
+        lines_by_point.setdefault(limit.stopped, []).extend(lines)
+    places = {
+        point: name_some_lines(chart.result, chart.lines, lines) for point, lines in lines_by_point.items()
+    }
+    return join_parts([f"{_write_point(chart, point)} {places[point]}".strip() for point in sorted(places)])
+
+
+def _name_attack(chart: Chart) -> str:
+    if chart.scope:
+        return "under all attacks tried, "
+    compared = [factor.partition(".")[0] for factor in chart.factors]
+    return "" if "conduct" in compared else "under this attack, "
+
+
+def _write_point(chart: Chart, point: float) -> str:
+    return write_level_phrase(chart.result, chart.axis, chart.get_level(point))
