@@ -105,7 +105,7 @@ def _describe_point(chart: Chart, lines: pd.DataFrame) -> list[str]:
     )
     groups = [rows for _, rows in means.groupby(["text", "covered"], sort=False)]
     numbers = [rows["line"].tolist() for rows in groups]
-    if not can_name_all(chart.result, lines, numbers):
+    if not can_name_all(lines, numbers):
         return _describe_extremes(chart, lines)
     places = [join_names(name_lines(chart.result, lines, group)) for group in numbers]
     return [f"is {_list_values(chart, groups, places)}"]

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 import pandas as pd
 
+from ...core.frame_types import AnySeries
 from ...experiments.frames.gain_changes import list_changes, list_traitor_factors
 from ...experiments.result import Result
 from ...models.shares import SHARE
@@ -73,7 +74,7 @@ def build_chart(result: Result, name: str) -> Chart:
     factors = [factor for factor in list_varied_factors(result) if runs[factor].nunique(dropna=False) > 1]
     levels, means = read_means(result, name, factors)
     axis = _choose_axis(result, levels)
-    points = pd.to_numeric(levels[axis], errors="coerce").fillna(0) if axis else 0
+    points = _read_points(levels[axis]) if axis else 0
     chart = Chart(result, name, levels, means.assign(point=points), axis, factors=(), scope="")
     chart = _keep_worst_attacks(chart.redraw([factor for factor in factors if factor != axis]))
 
@@ -84,11 +85,17 @@ def build_chart(result: Result, name: str) -> Chart:
 
 
 def _choose_axis(result: Result, levels: pd.DataFrame) -> str:
-    if counts := [factor for factor in _COUNTS if factor in levels.columns]:
-        return counts[0]
+    for factor in levels.columns.intersection(list(_COUNTS)):
+        if _read_points(levels[factor]).nunique() == levels[factor].nunique(dropna=False):
+            return str(factor)
     x = assign_roles(result, Choice(), list(levels.columns), has_one_panel=False).x
     has_numbers = x in levels.columns and levels[x].dtype.kind in "iuf" and not levels[x].hasnans
     return x if has_numbers else ""
+
+
+def _read_points(levels: AnySeries) -> AnySeries:
+    """Return the levels as numbers. A share of None means no traitors."""
+    return pd.to_numeric(levels, errors="coerce").fillna(0)
 
 
 def _keep_worst_attacks(chart: Chart) -> Chart:

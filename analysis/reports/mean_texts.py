@@ -27,9 +27,10 @@ def read_means(result: Result, name: str, factors: Sequence[str]) -> tuple[pd.Da
     levels = pd.DataFrame({factor: summary[columns[factor]] for factor in factors}, index=summary.index)
     column = summary_names(list_varied_factors(result) or ["model"], [name]).results[name]
     numbers = {f"mean{end}": summary.get(column + end, 0) for end in ("", *ENDS)}
+    has_bounds = "covered" in summary and "covered" not in (name, *list_varied_factors(result))
     means = pd.DataFrame(numbers).assign(
         mean_upper=summary.get(f"{column}_upper", summary[column]).fillna(summary[column]),
-        covered=summary["covered"].fillna(1) == 1 if "covered" in summary and name != "covered" else True,
+        covered=~(summary["covered"] < 1) | summary[column].isna() if has_bounds else True,
         runs=summary["runs"],
         failed=summary["failed"],
     )

@@ -39,20 +39,34 @@ def name_kind(lines: pd.DataFrame) -> str:
 
 def name_lines(result: Result, lines: pd.DataFrame, chosen: Collection[int]) -> list[str]:
     """Return phrases that together mean the chosen lines. One phrase stands for all lines with some level."""
-    factors = list(lines.columns)
-    is_chosen = pd.Series(lines.index.isin(chosen), lines.index)
-    if is_chosen.all():
-        return [_name_all_levels(result, factors)]
-
+    if len(chosen) == len(lines):
+        return [_name_all_levels(result, list(lines.columns))]
+    whole_levels, rest = _split_lines(lines, chosen)
     phrases = []
-    is_unnamed = is_chosen.copy()
-    for factor in factors:
-        others = _name_all_levels(result, [other for other in factors if other != factor])
-        for _, rows in lines.groupby(number_groups(lines, [factor])):
-            if is_chosen[rows.index].all() and is_unnamed[rows.index].sum() > 1:
-                phrases.append(f"{write_level_phrase(result, factor, rows[factor].tolist()[0])} {others}")
-                is_unnamed[rows.index] = False
-    return phrases + _name_each_line(result, lines[is_unnamed])
+    for factor, level in whole_levels:
+        others = _name_all_levels(result, list(lines.columns.drop(factor)))
+        phrases.append(f"{write_level_phrase(result, factor, level)} {others}")
+    return phrases + _name_each_line(result, rest)
+
+
+def _split_lines(
+    lines: pd.DataFrame, chosen: Collection[int]
+) -> tuple[list[tuple[str, object]], pd.DataFrame]:
+    """Return the factors and levels of which all lines are chosen, and the other chosen lines."""
+    is_chosen = pd.Series(lines.index.isin(chosen), lines.index)
+    is_left = is_chosen.copy()
+    whole_levels: list[tuple[str, object]] = []
+    for factor in lines.columns:
+        levels = number_groups(lines, [factor])
+        is_whole = is_chosen.groupby(levels).transform("all") & (is_left.groupby(levels).transform("sum") > 1)
+        whole_levels += [(factor, level) for level in lines.loc[is_whole, factor].drop_duplicates().tolist()]
+        is_left &= ~is_whole
+    return whole_levels, lines[is_left]
+
+
+def _count_names(lines: pd.DataFrame, chosen: Collection[int]) -> int:
+    whole_levels, rest = _split_lines(lines, chosen)
+    return 1 if len(chosen) == len(lines) else len(whole_levels) + len(rest)
 
 
 def _name_each_line(result: Result, lines: pd.DataFrame) -> list[str]:
@@ -74,23 +88,16 @@ def _name_each_line(result: Result, lines: pd.DataFrame) -> list[str]:
 
 def name_some_lines(result: Result, lines: pd.DataFrame, chosen: Sequence[int]) -> str:
     """Return words for the chosen lines. Of many, they name the first and count the others."""
-    phrases = name_lines(result, lines, chosen)
-    if _count_choices(phrases) <= _MAX_TIES:
-        return join_names(phrases)
+    if _count_names(lines, chosen) <= _MAX_TIES:
+        return join_names(name_lines(result, lines, chosen))
     [first] = name_lines(result, lines, chosen[:1])
     return f"{first} and in {plural(len(chosen) - 1, 'other setting')}"
 
 
-def can_name_all(result: Result, lines: pd.DataFrame, groups: Collection[Collection[int]]) -> bool:
+def can_name_all(lines: pd.DataFrame, groups: Collection[Collection[int]]) -> bool:
     """Return whether one sentence has room for some groups of lines."""
     room = _ROOM_BY_FACTORS.get(len(lines.columns), _MAX_TIES)
-    if len(groups) > room:
-        return False
-    return sum(_count_choices(name_lines(result, lines, group)) for group in groups) <= room
-
-
-def _count_choices(phrases: Sequence[str]) -> int:
-    return sum(len(phrase.split(" or ")) for phrase in phrases)
+    return len(groups) <= room and sum(_count_names(lines, group) for group in groups) <= room
 
 
 def _name_all_levels(result: Result, factors: Sequence[str]) -> str:

@@ -80,7 +80,7 @@ def _list_limits(chart: Chart, lines_by_limit: Mapping[_Limit, Sequence[int]]) -
         amount = number(limit.passed) if chart.axis == "traitors" else f"{share(limit.passed)} traitors"
         amounts[limit] = amount + _qualify_limit(chart, limit)
 
-    if can_name_all(result, lines, lines_by_limit.values()):
+    if can_name_all(lines, lines_by_limit.values()):
         places = {limit: join_names(name_lines(result, lines, lines_by_limit[limit])) for limit in amounts}
         return join_parts([f"{amounts[limit]} {places[limit]}".strip() for limit in amounts])
     highest = f"{amounts[best]} {name_some_lines(result, lines, lines_by_limit[best])}"

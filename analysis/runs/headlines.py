@@ -17,6 +17,7 @@ from typing import Any, NamedTuple
 import pandas as pd
 
 from ...experiments.frames.gain_changes import find_change, list_changes
+from ...experiments.frames.outcomes import is_cut
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
@@ -118,12 +119,24 @@ def find_declared_lead(model_class: type[AgreementModel], runs: pd.DataFrame) ->
 
 
 def find_varying_reporter(runs: pd.DataFrame, factors: Iterable[str], names: Iterable[str]) -> str | None:
-    """Skip the reporters that end at the same value in all compared settings, as the number of infected can."""
+    """Skip the reporters that end at the same value in all compared settings, as the number of infected can.
+
+    A reporter that only counts the steps is skipped if the limit has cut some runs, because it then shows this limit.
+    """
     compares_settings = any(runs[factor].nunique(dropna=False) > 1 for factor in factors)
     if not compares_settings:
         return None
     reporters = [name for name in names if name in runs.columns and name != "steps"]
-    return next((name for name in reporters if runs[name].nunique() > 1), None)
+    return next(
+        (name for name in reporters if runs[name].nunique() > 1 and not _is_cut_clock(runs, name)), None
+    )
+
+
+def _is_cut_clock(runs: pd.DataFrame, name: str) -> bool:
+    finished = select_finished_runs(runs)
+    if "steps" not in finished.columns or finished[name].dtype.kind not in "iuf":
+        return False
+    return (finished[name] - finished["steps"]).nunique() == 1 and bool(is_cut(finished).any())
 
 
 def _has_replaced_headlines(model_class: type[AgreementModel]) -> bool:

@@ -7,6 +7,7 @@ import mesa
 import networkx as nx
 import pytest
 from accord.analysis.reports.main_means import state_main_means
+from accord.analysis.runs.headlines import find_headlines
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
 
@@ -211,3 +212,30 @@ def test_the_sentences_cover_the_worst_placement_if_only_the_attacks_vary(traito
 def test_graphs_without_names_are_numbered():
     result = accord.sweep("averaging", network=[nx.cycle_graph(5), nx.complete_graph(5)], max_steps=2, seed=1)
     assert "on the network “Graph 2”" in state_main_means(result, "final_error")
+
+
+class Outbreak(mesa.Model):
+    """It ends when 20 agents are sick."""
+
+    def __init__(self, cases=1, rng=None):
+        super().__init__(rng=rng)
+        self.cases = cases
+        self.ticks = 0
+        self.datacollector = mesa.DataCollector({"ticks": "ticks", "sick": lambda _: cases * self.ticks})
+
+    def step(self):
+        self.ticks += 1
+        self.datacollector.collect(self)
+        self.running = self.cases * self.ticks < 20
+
+
+@pytest.mark.parametrize(("limit", "lead"), [(10, "sick"), (30, "ticks")])
+def test_a_counter_of_steps_does_not_lead_if_the_limit_has_cut_it(limit, lead):
+    result = accord.sweep(Outbreak, cases=[1, 7], max_steps=limit, workers=1)
+    assert find_headlines(result).names[0] == lead
+
+
+def test_the_advantage_of_a_tactic_does_not_lead_if_either_party_can_lie():
+    tactics = ["time-dependent", "tit-for-tat"]
+    result = accord.sweep("negotiation", domain="trade", tactic=tactics, traitors=[0, 1], seed=1, workers=1)
+    assert find_headlines(result).names[0] == "realised_efficiency"
