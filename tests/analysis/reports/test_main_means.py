@@ -236,6 +236,6 @@ def test_a_counter_of_steps_does_not_lead_if_the_limit_has_cut_it(limit, lead):
 
 
 def test_the_advantage_of_a_tactic_does_not_lead_if_either_party_can_lie():
-    tactics = ["time-dependent", "tit-for-tat"]
-    result = accord.sweep("negotiation", domain="trade", tactic=tactics, traitors=[0, 1], seed=1, workers=1)
+    factors = {"domain": "trade", "tactic": ["time-dependent", "tit-for-tat"], "traitors": [0, 1]}
+    result = accord.sweep("negotiation", factors, replicates=6, seed=1, workers=1)
     assert find_headlines(result).names[0] == "realised_efficiency"
