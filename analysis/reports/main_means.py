@@ -9,6 +9,7 @@ import pandas as pd
 
 from ...experiments.result import Result
 from ..labels import join_names
+from ..statistics.ending_notes import describe_untested_runs
 from ..statistics.worst_attacks import find_worst_end
 from ..vocabulary.level_phrases import write_level_phrase
 from ..vocabulary.results import SHARE_OF_RUNS, has_only_its_name, name_mean, name_result
@@ -35,6 +36,8 @@ def state_main_means(result: Result, name: str, others: Sequence[str] = ()) -> s
     if chart.counts_traitors and not chart.factors:
         sentences += [*describe_noise(chart), *state_gain_changes(chart, others)]
     sentences += [*state_success_limits(chart), *explain_harm(chart)]
+    if untested := describe_untested_runs(result.runs, name):
+        sentences.append(untested)
     return " ".join(sentence[0].upper() + sentence[1:] for sentence in sentences)
 
 

@@ -10,6 +10,7 @@ from ...experiments.frames.bounds import has_declared_share
 from ...experiments.frames.summary_names import ENDS, summary_names
 from ...experiments.result import Result
 from ..labels import share
+from ..statistics.ending_notes import explain_untested_runs
 from ..statistics.endings import read_outcome
 from ..statistics.of_result import summarise_result
 from ..statistics.pairs import list_varied_factors
@@ -42,7 +43,10 @@ def read_means(result: Result, name: str, factors: Sequence[str]) -> tuple[pd.Da
         formats = [".2f"] * len(means)
     rows = zip(means.to_dict("records"), formats, strict=True)
     texts = [_write_mean(row, specification, is_share=is_share) for row, specification in rows]
-    return levels, means.assign(text=texts, format=formats)
+    means = means.assign(text=texts, format=formats)
+    if reason := explain_untested_runs(result.runs, name):
+        means.loc[means["mean"].isna() & (means["mean_untested"] > 0), "text"] = f"undefined ({reason})"
+    return levels, means
 
 
 def is_percentage(runs: pd.DataFrame, name: str) -> bool:

@@ -101,9 +101,13 @@ def can_name_all(lines: pd.DataFrame, groups: Collection[Collection[int]]) -> bo
 
 
 def _name_all_levels(result: Result, factors: Sequence[str]) -> str:
-    known = [" every ".join(_KINDS[factor]) for factor in factors if factor in _KINDS]
+    nouns_by_preposition: dict[str, list[str]] = {}
+    for preposition, noun in (_KINDS[factor] for factor in factors if factor in _KINDS):
+        nouns_by_preposition.setdefault(preposition, []).append(noun)
+    words = " ".join(
+        f"{preposition} every {join_names(nouns)}" for preposition, nouns in nouns_by_preposition.items()
+    )
     others = [f"the {name_factor(result.runs, factor).phrase}" for factor in factors if factor not in _KINDS]
-    words = join_names(known) if known else ""
     return f"{words} regardless of {join_names(others)}".strip() if others else words
 
 

@@ -26,6 +26,7 @@ class _Limit(NamedTuple):
 
     passed: float  # -1 if they did not succeed at the first tested number
     stopped: float  # infinite if they succeeded at all tested numbers
+    is_refuted: bool  # whether a run is known to have fallen short there, and did not only end too early
 
 
 def state_success_limits(chart: Chart) -> list[str]:
@@ -44,10 +45,13 @@ def state_success_limits(chart: Chart) -> list[str]:
     sentences = []
     if has_withstood:
         has_gaps = chart.means[["mean_untested", "mean_missing"]].any(axis=None)
-        subject = "all runs that count" if has_gaps else "all runs"
+        subject = "all runs with a value" if has_gaps else "all runs"
         verb = "succeeded" if is_yes_or_no else "reached 100 %"
         sentences.append(f"{subject} {verb} for up to {_list_limits(chart, reached)}.")
-    short = {limit: lines for limit, lines in lines_by_limit.items() if limit.passed < 0 or not has_withstood}
+    listed = reached if has_withstood else {}
+    short = {
+        limit: lines for limit, lines in lines_by_limit.items() if limit.is_refuted and limit not in listed
+    }
     if short and is_yes_or_no:
         sentences.append(f"some runs already fell short {_list_first_failures(chart, short)}.")
     return [_name_attack(chart) + sentence for sentence in sentences[:1]] + sentences[1:]
@@ -67,7 +71,10 @@ def _find_limits(chart: Chart) -> dict[_Limit, list[int]]:
 def _find_limit(rows: pd.DataFrame) -> _Limit:
     have_succeeded = (rows["text"] == share(1.0)) & (rows["failed"] == 0)
     stopped = min(rows.loc[~have_succeeded, "point"], default=math.inf)
-    return _Limit(max(rows.loc[rows["point"] < stopped, "point"], default=-1), stopped)
+    passed = max(rows.loc[rows["point"] < stopped, "point"], default=-1)
+    first_unsuccessful = rows[rows["point"] == stopped]
+    is_refuted = (first_unsuccessful["mean_upper"] < 1).any()
+    return _Limit(passed, stopped, bool(is_refuted))
 
 
 def _list_limits(chart: Chart, lines_by_limit: Mapping[_Limit, Sequence[int]]) -> str:
@@ -94,6 +101,8 @@ def _qualify_limit(chart: Chart, limit: _Limit) -> str:
     """Return a remark if untested numbers leave room for a higher limit."""
     if limit.stopped == math.inf:
         return " (the most tested)"
+    if not limit.is_refuted:
+        return " (the next result is open)"
     has_gap = chart.axis == "traitors" and limit.stopped > limit.passed + 1
     return f" (the next tested was {number(limit.stopped)})" if has_gap else ""
 

@@ -80,8 +80,9 @@ def test_a_share_of_successes_has_the_traitors_that_each_line_withstood():
     assert state_main_means(result, "succeeded") == (
         "Without traitors, the share of successful runs is 100 % on every network. With 2 traitors, where the "
         "networks differ most, it is 100 % on the complete network; outside the proven bounds, it is 0 % on the "
-        "Petersen network. Under this attack, all runs succeeded for up to 2 traitors (the next tested was 4) on the "
-        "complete network and 1 on the Petersen network."
+        "Petersen network. Under this attack, all runs with a value succeeded for up to 2 traitors (the next tested "
+        "was 4) on the complete network and 1 on the Petersen network. In 2 of 24 runs, nobody followed the faulty "
+        "sender, so delivery was not tested."
     )
 
 
@@ -239,3 +240,17 @@ def test_the_advantage_of_a_tactic_does_not_lead_if_either_party_can_lie():
     factors = {"domain": "trade", "tactic": ["time-dependent", "tit-for-tat"], "traitors": [0, 1]}
     result = accord.sweep("negotiation", factors, replicates=6, seed=1, workers=1)
     assert find_headlines(result).names[0] == "realised_efficiency"
+
+
+def test_runs_in_which_nobody_followed_the_sender_are_neither_successes_nor_failures():
+    factors = {"traitors": [0, 1, 2], "conduct": "silent", "placement": "first"}
+    result = accord.sweep("generals", factors, network=["complete(n=10)", "ring(n=10)"], seed=1, workers=1)
+    text = state_main_means(result, "succeeded")
+    assert "undefined (nobody followed the sender)" in text
+    assert "succeeded" not in text
+    assert "fell short" not in text
+
+
+def test_inconclusive_runs_have_not_fallen_short():
+    result = accord.sweep("averaging", traitors=[0, 1], max_steps=2, seed=1, workers=1)
+    assert "fell short" not in state_main_means(result, "tolerated")
