@@ -14,9 +14,11 @@ import numpy as np
 from ...core.cautions import Caution
 from ...core.errors import InputError
 from ...models.mesa_model.acts import reports_nothing_to_lie_about
+from ...models.records import OBSERVERS_COLUMN
 from ..designs.idle_levels import find_idle_conduct
 from ..frames.outcomes import is_ok
 from ..result import Result
+from ..storage.shards import read_table
 
 __all__ = ["allow_idle_conducts", "refuse_idle_conducts"]
 
@@ -42,16 +44,22 @@ def refuse_idle_conducts(result: Result) -> None:
     indices = result._layout.design.merge_equal_levels().find_level_indices(numbers // result.replicates)
     levels = indices.get("conduct", np.zeros_like(numbers))
     has_traitors = runs["traitor_nodes"].fillna("").ne("").to_numpy(dtype=bool)
+    has_observers = np.isin(numbers, _list_runs_with_observers(result))
     has_failed = ~is_ok(runs).to_numpy()
 
     for caution in unable:
         is_unable = np.isin(numbers, [*runs_by_caution[caution]])
         is_idle = np.isin(numbers, _list_idle_runs(runs_by_caution, caution.value))
-        may_have_acted = ~is_idle
-        if has_traitors[is_unable].all():  # otherwise, the traitors have no nodes, and any run can have some
-            may_have_acted &= has_traitors | has_failed
+        are_on_nodes = has_traitors[is_unable].all()
+        may_have_traitors = has_traitors if are_on_nodes else has_traitors | has_observers
+        may_have_acted = has_failed | (may_have_traitors & ~is_idle)
         if np.setdiff1d(levels[is_unable], levels[may_have_acted]).size:
             raise InputError(f"{caution.finding}, because {caution.reason}", caution.fix)
+
+
+def _list_runs_with_observers(result: Result) -> list[int]:
+    table = read_table(result._require_folder(), "runs", result._layout, columns=("run", OBSERVERS_COLUMN))
+    return [row["run"] for row in table.to_pylist() if row.get(OBSERVERS_COLUMN)]
 
 
 def _list_idle_runs(runs_by_caution: Mapping[Caution, set[int]], name: str) -> list[int]:

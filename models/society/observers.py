@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from inspect import getattr_static
+from functools import lru_cache
 from typing import Any
 
 from .conduct_attribute import STORED_NAME, choose_watched_class, has_own_conduct_property
@@ -14,22 +14,29 @@ __all__ = ["ObserversWith", "admit_observer", "dismiss_observer", "is_observer"]
 
 def admit_observer(society: SocietyState, agent: Any) -> None:
     """Give a new agent without a node the attributes `conduct` and `is_traitor`, and let its society watch them."""
-    kind = type(agent)
+    kind: type = type(agent)
     if is_born_traitor(agent):
         find_or_create_moves(society, agent).note_traitor(agent.unique_id)
         return
-    if has_own_conduct_property(kind):  # each call reads it
+    watched_class = _find_watched_class(kind)
+    if watched_class is None:  # each call reads the property
         return
 
     choice = getattr(agent, "conduct", None)
     own = vars(agent)
     own.pop("conduct", None)
     own.update({STORED_NAME: None, "_kind_of_accord": kind})
-    if getattr_static(kind, "is_traitor", None) is None:
+    if not hasattr(kind, "is_traitor"):
         own.setdefault("is_traitor", False)
-    agent.__class__ = choose_watched_class(kind)
+    agent.__class__ = watched_class
     if choice:
         assign_conduct(society, agent, choice)
+
+
+@lru_cache(maxsize=64)  # many models create observers in each step
+def _find_watched_class(kind: type) -> type | None:
+    """Return the class whose assignments to `conduct` reach the society; None if this is a property of the user."""
+    return None if has_own_conduct_property(kind) else choose_watched_class(kind)
 
 
 @contextmanager

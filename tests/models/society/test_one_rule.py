@@ -1,6 +1,7 @@
 """Whatever an agent learns passes through a conduct, and a sweep whose conduct can lie about nothing is refused."""
 
 import accord
+import mesa
 import pytest
 from accord import InputError, Says, Society
 
@@ -131,6 +132,25 @@ def test_a_conduct_that_acts_in_another_call_needs_no_caution(conduct, calls):
 def test_a_conduct_that_is_idle_in_other_ways_causes_a_caution(conduct, calls):
     with pytest.warns(accord.agents.SettingWarning, match="did not act"):
         assert sweep_office(conduct=conduct, calls=calls).counts["ok"]
+
+
+class Forum(Society):
+    def __init__(self, sybils=0, topic="root", max_steps=1, **settings):
+        super().__init__(**settings)
+        self.topic = topic
+        self.sybils = mesa.Agent.create_agents(self, sybils).set("conduct", "stubborn(value=80)")
+        self.agents.set("root", b"hash").set("price", 50.0)
+
+    def step(self):
+        for sybil in self.sybils:
+            self.hear(self.at[0], sybil, self.topic)
+
+
+def test_the_refusal_covers_traitors_without_nodes():
+    with pytest.raises(InputError, match="stubborn did not act"):
+        accord.sweep(Forum, sybils=[0, 2])
+    with pytest.warns(accord.agents.SettingWarning, match="did not act"):
+        accord.sweep(Forum, sybils=[0, 2], topic=["root", "price"])
 
 
 def test_a_refused_folder_is_refused_again_but_opens(tmp_path):
