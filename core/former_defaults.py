@@ -163,6 +163,22 @@ FORMER_DEFAULTS = [
         last_revision=6,
         applies=conditions.had_adaptive_traitors_anywhere,
     ),
+    # W-MSR did not go on after the usual limit
+    FormerDefault(
+        "models.opinions.scenario:AveragingScenario",
+        "max_steps",
+        1000,
+        last_revision=6,
+        applies=lambda stored: str(stored.get("rule")).startswith("w-msr"),
+    ),
+    # the default limit cut plain averaging, which is now solved for its state of rest
+    FormerDefault(
+        "models.price_ledger.scenario:PriceLedgerScenario",
+        "max_steps",
+        2000,
+        last_revision=6,
+        applies=lambda stored: str(stored.get("mechanism")) == "averaging",
+    ),
 ]
 """The table of former defaults, with the oldest rows first."""
 

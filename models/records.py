@@ -20,6 +20,7 @@ __all__ = [
     "HONEST_MEAN_PREFIX",
     "OBSERVERS_COLUMN",
     "PARTY_POSITION",
+    "SOLVED_FOR_REST",
     "SOURCES_COLUMN",
     "TRAITOR_NODES",
     "Detail",
@@ -88,6 +89,14 @@ def _parse_detail(name: str) -> Detail:
 PARTY_POSITION = Column.of_integer(
     "position of the party among the nodes, from 0; to merge with your own ids, use label"
 )
+SOLVED_FOR_REST = Column.of_flag(
+    "whether the default step limit would have cut the run, so that it was solved for its state of rest; its numbers "
+    "of steps and messages are then lower bounds",
+    title="Solved for the state of rest",
+    worse="neither",
+    kind_of_runs="that were solved for their state of rest",
+)
+
 TRAITOR_NODES = Column(
     "string",
     "1",

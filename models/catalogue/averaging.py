@@ -4,8 +4,11 @@ Some parties can be traitors, which quote false opinions or stay silent. With th
 opinions x to W x, where W is the matrix of weights. This is distributed averaging. Other rules give resilient consensus
 and models of opinion dynamics. With some rules, such as `voter`, parties meet random neighbours one after another. A
 step then has as many meetings as there are parties. A run ends when the honest opinions have settled or diverged, or at
-the step limit. It does not wait for a late crash, but it waits `patience` quiet steps for your own code. This final
-wait counts in no result. The column `agreement_step` is missing unless agreement held. It has the step at which the
+the step limit. If the default limit would cut a linear run with constant lies, it is solved for its state of rest. A
+run does not wait for a late crash, but it waits `patience` quiet steps for your own code. This final wait counts in no
+result.
+
+The column `agreement_step` is missing unless agreement held. It has the step at which the
 opinions came to rest, which can be later than their first agreement; `range` in the frame `steps` shows that.
 
 **Emergence.** The rule, the network and the traitors determine together whether parties agree, and on which value.
@@ -225,6 +228,8 @@ class Averaging(WaitingModel[AveragingScenario]):
     @property
     def disagreement(self) -> float:
         """Euclidean norm of the honest opinions' deviation from their mean."""
+        if self._batch.is_solved(0):
+            return float(self._batch.outcome(0)["final_disagreement"])
         return float(self._batch.opinions.disagreement[0])
 
     def quotes(self, node: int) -> dict[int, float]:

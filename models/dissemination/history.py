@@ -57,6 +57,8 @@ class History:
         The audits of the rounds in which entries began to be false or to differ, by round.
     recorded_at : (k, deals) array or None
         The round of each learner's entry. The compiled loops give this in place of `onsets`.
+    played
+        The history as it was played, if the solved state of rest has replaced its last round; otherwise None.
     """
 
     ledgers: NDArray[np.float64]
@@ -72,6 +74,12 @@ class History:
     ending: Ending | None = None
     onsets: dict[int, Audit] = field(default_factory=dict, compare=False)
     recorded_at: NDArray[np.int64] | None = field(default=None, compare=False)
+    played: History | None = field(default=None, compare=False)
+
+    @property
+    def is_solved(self) -> bool:
+        """Whether the ledgers are the solved state of rest, which the rounds had not reached."""
+        return self.played is not None
 
     @property
     def clock(self) -> int:
@@ -111,6 +119,13 @@ class History:
         if turns_false or begins_to_differ:
             self.onsets[self.clock] = self.audit
         self.is_tested = self.is_tested or not self.audit.is_missing.all()
+
+    def end_with_solution(self, task: Task, ledgers: NDArray[np.float64]) -> None:
+        """Replace the ledgers of the last round by the state of rest."""
+        self.played = replace(self)
+        self.tallies = self.tallies[:-1]
+        self.add_round(task, ledgers)
+        self.ending = Ending.AT_REST
 
     def find_worst_entry_at_onset(self, step: int) -> tuple[int, int, float]:
         """Return the server, deal and price of the entry with the greatest error when a violation began."""

@@ -51,7 +51,7 @@ from .lies import Quotes, list_price_changing_conducts
 from .post import Post
 from .task import NEVER, Task, round_up_to_rounds
 
-__all__ = ["Rest", "has_no_plan_for_later_rounds", "trims_endless_lies"]
+__all__ = ["Rest", "has_fixed_prices", "has_no_plan_for_later_rounds", "trims_endless_lies"]
 
 
 class Rest:
@@ -78,7 +78,7 @@ class Rest:
             self._lie_turns = LieTurns(lies, task.tolerance)
 
         conducts = (coalition.conduct for coalition in free_coalitions)
-        changing = [conduct for conduct in conducts if not _has_fixed_prices(conduct)]
+        changing = [conduct for conduct in conducts if not has_fixed_prices(conduct)]
         if self._converges and changing:
             self._do_lies_follow_opinions = all(map(_quotes_honest_opinions, changing))
 
@@ -349,7 +349,7 @@ def _quotes_honest_opinions(conduct: Conduct) -> bool:
     return bool(distortions) and type(distortions[-1]) in (Colluding, Plausible)
 
 
-def _has_fixed_prices(conduct: Conduct) -> bool:
+def has_fixed_prices(conduct: Conduct) -> bool:
     """Return whether a traitor is known to tell each listener the same price in all rounds."""
     return all(
         type(single) in (Equivocating, Honest, Misreport) or single._has_constant_quotes()

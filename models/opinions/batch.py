@@ -6,6 +6,7 @@ keeps what the judge and the frames need. A single run is a batch of one.
 **One step.** `advance` lets the engine make one or more steps, and describes them as a `Stretch`. `Endings` finds the
 runs that settled or diverged in it, and the `Monitor` notes violations. The batch counts messages and lies, records
 the steps, and retires the runs that are over. With code of the user, `Waits` keeps a run going after its rest.
+A linear run that the default limit would cut is solved for its state of rest.
 
 **Invariants.** All unfinished runs have made `clock` steps. The engine can carry a run beyond its end, but those steps
 never count. Results therefore depend neither on the length of the stretches nor on the other runs.
@@ -28,6 +29,8 @@ from numpy.typing import NDArray
 
 from ...agents.conducts import Conduct
 from ...agents.opinions.rules import Contact, Rule
+from ...agents.opinions.rules.linear import Linear
+from ...agents.opinions.rules.w_msr import WMSR
 from ...core.array_types import Flags, Indices, Values
 from ...core.errors import InputError
 from ..networks.convergence import spectral_rate, steps_to
@@ -42,6 +45,7 @@ from .lie_turns import LieTurns
 from .monitor import CONSERVED, Monitor
 from .patience import may_lie_later
 from .setup import Setting
+from .solving import solve_opinions_at_rest
 from .step_limits import USUAL_LIMIT, should_extend_run_with_traitors, should_extend_run_without_traitors
 from .stretch import Stretch
 from .waits import ResultsAtRest, Waits
@@ -94,6 +98,10 @@ class Batch:
     """Whether a lie may still come, so that only the step limit ends a final wait."""
     _lie_turns: LieTurns | None = None
     """The turns of the lies, if the runs wait for a conduct of the user."""
+    _may_solve = False
+    """Whether the runs that reach their limit may be solved for their state of rest."""
+    _solved: frozenset[int] = frozenset()
+    """The runs whose final opinions are their solved state of rest."""
 
     def __init__(
         self,
@@ -117,6 +125,7 @@ class Batch:
         self._conserves = conserves
         self._record = record
         self._joined = joined
+        self._may_solve = max_steps is None and type(rule) is Linear and not (joined or may_be_disturbed)
 
         self.clock = 0
         self.opinions = engine or Opinions(settings, rule, conduct, joined=joined)
@@ -353,21 +362,26 @@ class Batch:
     @property
     def _can_extend_runs(self) -> bool:
         """Whether runs may go on after the usual limit."""
-        return self._is_matrix_product
+        return self._is_matrix_product or (isinstance(self._rule, WMSR) and self._has_prompt_fixed_links)
 
     @property
     def _is_matrix_product(self) -> bool:
         """Whether each step multiplies the present opinions and quotes by the same matrix."""
-        is_linear = self._rule.is_linear and self._rule.contact is Contact.ALL
-        return is_linear and not (self.opinions.is_changing or self.opinions.longest_delay)
+        return self._rule.is_linear and self._has_prompt_fixed_links
+
+    @property
+    def _has_prompt_fixed_links(self) -> bool:
+        """Whether each party hears the present opinions of the same neighbours in every step."""
+        is_irregular = self.opinions.is_changing or self.opinions.longest_delay
+        return self._rule.contact is Contact.ALL and not is_irregular
 
     def _should_extend_run(self, place: int, last_move: float) -> bool:
-        """Return whether a linear run goes on at a multiple of the usual limit."""
+        """Return whether a run goes on at a multiple of the usual limit."""
         run = self._unfinished[place]
         setting = self._settings[run]
         if not len(setting.traitors):
             return should_extend_run_without_traitors(
-                self.clock, setting.network.n, self.estimate_steps_to_agreement(run)
+                self.clock, setting.network.n, self._estimate_linear_steps(run)
             )
 
         new_lies = self.opinions.last_steps_with_new_lie
@@ -386,8 +400,12 @@ class Batch:
         The result is infinite if the opinions will not agree, if the theory of linear averaging does not apply, or if
         its computation would take too long.
         """
+        return self._estimate_linear_steps(run) if self._is_matrix_product else inf
+
+    def _estimate_linear_steps(self, run: int) -> float:
+        """Return `estimate_steps_to_agreement` as if the rule were linear from now on."""
         setting = self._settings[run]
-        if not self._is_matrix_product or len(setting.traitors) or setting.network.n > _MAX_SYMMETRIC_NODES:
+        if len(setting.traitors) or setting.network.n > _MAX_SYMMETRIC_NODES:
             return inf
 
         present_range = max(self.measure_honest_opinion_range(run), self._tolerance)
@@ -416,6 +434,8 @@ class Batch:
             self._reasons[run] = reason
             opinions = self.opinions.get_opinions_after(int(last_steps[place]), column)
             self._final_opinions[run] = opinions.copy()
+            if reason == "limit" and self._may_solve and self._can_extend_runs and not self._waits:
+                self._solve_run(int(run), int(column))
 
         remaining = np.delete(np.arange(len(self._unfinished)), list(reasons))
         self._unfinished = self._unfinished[remaining]
@@ -426,6 +446,26 @@ class Batch:
         if len(remaining) and (is_half_idle or self.clock > _LONG_RUN_STEPS):
             self.opinions.keep_runs(self._columns)
             self._columns = np.arange(len(remaining))
+
+    def _solve_run(self, run: int, column: int) -> None:
+        """Replace the final opinions of a linear run by their state of rest, if this is known."""
+        opinions = solve_opinions_at_rest(self.opinions, column, self._final_opinions[run], self.clock)
+        if opinions is None:
+            return
+        self._solved |= {run}
+        self._reasons[run] = "settled"
+        self._final_opinions[run] = opinions
+        if Detail.TRAJECTORIES in self._record:
+            self._trajectories[run][-1] = opinions
+
+        honest = opinions[self.opinions.honest[:, column]]
+        mean = honest.mean().clip(honest.min(), honest.max())  # rounding must not move a consensus
+        self._latest[:, run] = honest.min(), honest.max(), mean, np.sqrt(np.square(honest - mean).sum())
+        self._monitor.check_solution(self.clock, run, column, opinions, self._latest[:, run])
+
+    def is_solved(self, run: int) -> bool:
+        """Return whether a run has ended with its solved state of rest."""
+        return run in self._solved
 
     # Judging --------------------------------------------------------------------------------------
 
@@ -449,6 +489,7 @@ class Batch:
             rested=self._endings.get_start_of_rest(self.steps(run)),
             has_changing_links=self.opinions.is_changing,
             awaits_lie=self._endings.is_waiting_for_lie(run, self.steps(run)),
+            is_solved=self.is_solved(run),
         )
 
     def _conserves_mean(self, run: int) -> bool:
@@ -481,7 +522,7 @@ class Batch:
     def outcome(self, run: int) -> dict[str, Any]:
         """Return the values of `columns.OUTCOMES`."""
         if rest := self._get_counted_rest(run):
-            return dict(rest.outcome)
+            return {**rest.outcome, "solved_for_rest": False}  # old pickles lack this column
 
         setting = self._settings[run]
         if self._rule.contact is Contact.ALL and not self.opinions.is_changing:
@@ -497,6 +538,7 @@ class Batch:
             messages=messages,
             mean_error=float(self._monitor.mean_errors[run]),
             agreed=self.measure_honest_opinion_range(run) <= self._tolerance,
+            is_solved=self.is_solved(run),
         )
 
     def step_columns(self, run: int) -> dict[str, NDArray[Any]]:

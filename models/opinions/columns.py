@@ -9,7 +9,7 @@ from numpy.typing import NDArray
 from ...agents.opinions.rules import Contact, Rule
 from ...core.array_types import Indices, Values
 from ...core.columns import Column, Worse
-from ..records import PARTY_POSITION, TRAITOR_NODES, format_party_names
+from ..records import PARTY_POSITION, SOLVED_FOR_REST, TRAITOR_NODES, format_party_names
 from .setup import Setting
 
 __all__ = [
@@ -96,6 +96,7 @@ OUTCOMES: dict[str, Column] = {
         is_magnitude=True,
     ),
     "traitor_nodes": TRAITOR_NODES,
+    "solved_for_rest": SOLVED_FOR_REST,
 }
 
 
@@ -114,6 +115,7 @@ def outcome(
     messages: int,
     mean_error: float,
     agreed: bool,
+    is_solved: bool,
 ) -> dict[str, Any]:
     """Return the values of `OUTCOMES` for a run.
 
@@ -138,6 +140,7 @@ def outcome(
         "final_sd": sd(float(last[DISAGREEMENT]), honest),
         "mean_error": mean_error,
         "traitor_nodes": format_party_names(np.sort(setting.traitors).tolist(), setting.network.labels),
+        "solved_for_rest": is_solved,
     }
 
 

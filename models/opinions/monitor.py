@@ -3,6 +3,7 @@
 import numpy as np
 from numpy.typing import NDArray
 
+from ...core.array_types import Values
 from .columns import HIGH, LOW, MEAN
 from .engine import Opinions
 from .stretch import Stretch
@@ -50,12 +51,22 @@ class Monitor:
             run = runs[place]
             if run not in self.outside:
                 step = int(is_violated[:, place].argmax())
-                node = self._find_outlier(step, run, stretch.columns[place])
+                column = stretch.columns[place]
+                node = self._find_outlier(self._engine.get_opinions_after(step, column), run, column)
                 self.outside[run] = stretch.first_step + step, node
 
-    def _find_outlier(self, step: int, run: int, column: int) -> int:
-        """Return the honest node whose opinion is furthest outside the initial range after a step of the stretch."""
-        opinions = self._engine.get_opinions_after(step, column)
+    def check_solution(self, step: int, run: int, column: int, opinions: Values, statistics: Values) -> None:
+        """Note the violations in the state of rest of a run that was solved after a step."""
+        if statistics[LOW] < self._floors[run] or statistics[HIGH] > self._ceilings[run]:
+            self.outside.setdefault(run, (step, self._find_outlier(opinions, run, column)))
+
+        error = float(abs(statistics[MEAN] - self._initial[MEAN, run]))
+        self.mean_errors[run] = max(self.mean_errors[run], error)
+        if error > CONSERVED * max(self._scales[run], self._largest[run]):
+            self.shifted.setdefault(run, (step, error))
+
+    def _find_outlier(self, opinions: Values, run: int, column: int) -> int:
+        """Return the honest node whose opinion is furthest outside the initial range."""
         distances = np.maximum(self._initial[LOW, run] - opinions, opinions - self._initial[HIGH, run])
         distances[np.isnan(opinions)] = np.inf
         distances[~self._engine.honest[:, column]] = -np.inf

@@ -84,8 +84,8 @@ class AveragingScenario(PartyScenario):
         ge=1,
         le=10_000_000,
         title="Fixed step limit",
-        description="maximal number of steps in a run; none: 1,000, but slow linear runs go on until they rest, "
-        "for up to 50,000 steps without traitors and 100,000 with constant lies",
+        description="maximal number of steps in a run; none: 1,000, but slow runs of linear and w-msr go on until "
+        "they rest, for up to 50,000 steps without traitors and 100,000 with constant lies",
     )
     parties: Parties = declare_parties_field()
 

@@ -2,6 +2,8 @@
 
 Linear averaging on fixed links comes to rest, however slowly. If such a run were cut off, a slow network would look
 resilient, because the lies have not yet spread. Every 1,000 steps, the batch therefore asks which of these runs go on.
+W-MSR gets the same limit, so that the two rules can be compared. `solving` has the rest of a linear run that is still
+too slow.
 """
 
 __all__ = ["USUAL_LIMIT", "should_extend_run_with_traitors", "should_extend_run_without_traitors"]

@@ -27,7 +27,9 @@ from ..dissemination.history import Ending, History
 from ..dissemination.own_servers.rounds import ServerRounds
 from ..dissemination.playing import can_use_array_rounds
 from ..dissemination.rounds import Rounds
+from ..dissemination.solving import solve_unsettled_ledgers
 from ..dissemination.task import Task
+from ..opinions.finality import has_own_steps
 from ..records import Detail
 from .agents import LedgerServer, LyingServer
 from .base import LedgerModel
@@ -193,9 +195,18 @@ class LedgerEngine(LedgerModel):
             self.stage.check_names()
         if has_deadline:
             self._history.ending = Ending.AT_REST
+        self._solve_at_default_limit()
         if self.issues_warnings:
             for note in describe_noisy_ending(self.scenario, self._history):
                 log_note_once(note, _LOGGER)
+
+    def _solve_at_default_limit(self) -> None:
+        """Solve for the state of rest if the default limit has cut a run of accord's own steps."""
+        is_cut = self._history.ending is None and self._history.clock == self.scenario.max_steps
+        if not is_cut or "max_steps" in self.scenario.model_fields_set or has_own_steps(type(self)):
+            return
+        if not (self._looked_at and self._has_changed_servers()):
+            solve_unsettled_ledgers(self._task, self._history)
 
     def cautions_of_run(self) -> tuple[str, ...]:
         if self.clock and not self.prices:
@@ -237,6 +248,7 @@ class LedgerEngine(LedgerModel):
             for _ in range(self._history.clock):
                 rounds.play_round(rounds.take_turn)
             self._history = rounds.history
+            self._solve_at_default_limit()
         return rounds
 
     def _try_fast_paths(self) -> None:
@@ -251,6 +263,7 @@ class LedgerEngine(LedgerModel):
             else:
                 self._open_ledgers(task, history)
                 self._end_run_at_step(history.clock)
+                self._solve_at_default_limit()
 
         if self._can_skip_servers():
             self._may_skip_servers = True
@@ -280,10 +293,14 @@ class LedgerEngine(LedgerModel):
             return False
         if self.stage is None:
             return not self._looked_at
+        return not (self.stage.followers or self._has_changed_servers())
+
+    def _has_changed_servers(self) -> bool:
+        """Return whether the user has given a built-in server another class or another step."""
         built_in = [agent for agent in self.agents if isinstance(agent, _BUILT_IN_SERVERS)]
         has_new_step = any("step" in vars(server) for server in built_in)
         has_new_class = not all(map(is_of_accord, {type(server) for server in built_in}))
-        return not (self.stage.followers or has_new_step or has_new_class)
+        return has_new_step or has_new_class
 
     def _can_use_arrays(self) -> bool:
         """Return whether nothing needs the single steps. Agents that exist already may have been changed."""

@@ -14,6 +14,7 @@ from ...agents.mechanisms import Mechanism
 from ...agents.party.parts import Agents
 from ..dissemination.audit import Tally
 from ..dissemination.history import Ending, History
+from ..networks.state_of_rest import SOLVED_REASON
 from ..verdict import Judgement, Kind, Property, Status
 
 __all__ = ["PROPERTIES", "Account", "judge"]
@@ -133,7 +134,8 @@ def _judge_termination(history: History) -> Judgement:
     audit = history.audit
     lacking = np.flatnonzero(audit.is_missing.any(axis=1))
     if not len(lacking):
-        return Judgement(Status.HELD, history.last_change, vacuous=not audit.recorded.size)
+        reason = SOLVED_REASON if history.is_solved else ""
+        return Judgement(Status.HELD, history.last_change, reason=reason, vacuous=not audit.recorded.size)
 
     reason = f"{len(lacking)} of the {len(audit.learners)} servers that must learn the prices lack one"
     if history.ending is Ending.AT_REST:

@@ -102,11 +102,15 @@ class SpreadResult[MemberT: Member](dict[MemberT, float | None]):
         The messages of all agents except liars, once for each link, and including lost ones.
     rounds : int
         The last round in which an agent recorded or revised a price.
+    solved_for_rest : bool
+        Whether the default limit would have cut the rounds, so that the entries are their solved state of rest.
+        `messages` and `rounds` are then lower bounds.
     """
 
     # The constructor is that of a dict, because libraries copy a dict with ``type(old)(items)``.
     messages: int
     rounds: int
+    solved_for_rest = False
     _agents: Sequence[MemberT]
     _source: Arrivals | Replay
     _check: EvidenceCheck

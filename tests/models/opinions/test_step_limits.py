@@ -77,15 +77,23 @@ def test_own_constant_lies_last_as_long_as_the_built_in_one(conduct):
         ({"conduct": "drift"}, 1000),
         ({"conduct": Switching()}, 2000),
         ({"conduct": Punctual}, 1000),
-        ({"rule": "w-msr(f=0)"}, 1000),
+        ({"rule": "trimmed-mean(f=0)"}, 1000),
         ({"network": "delayed(of=ring(n=30), low=1, high=1)"}, 1000),
-        ({"network": "ring(n=4000)"}, 2000),
+        ({"network": "ring(n=4000)", "rule": "w-msr(f=0)"}, 2000),
     ],
     ids=["typed", "drift", "late-change", "fixed-steps", "other-rule", "delays", "large"],
 )
 def test_other_runs_are_cut(settings, steps):
     model = Averaging(**SLOW | {"network": "ring(n=30)"} | settings, record=()).run()
     assert (model.clock, model.verdict.termination) == (steps, "inconclusive")
+
+
+@pytest.mark.parametrize("traitors", [0, 1])
+def test_w_msr_gets_the_limit_of_linear_averaging(traitors):
+    settings = {"network": "ring(n=18)" if traitors else "path(n=24)", "traitors": traitors, "rng": 1}
+    linear, trimming = (Averaging(**settings, rule=rule).run() for rule in ("linear", "w-msr(f=0)"))
+    assert trimming.clock == linear.clock > 1000
+    assert Averaging(**settings, rule="w-msr(f=0)", max_steps=1000).run().clock == 1000
 
 
 def test_agents_that_do_not_promise_to_settle_are_cut_once_they_rest():
