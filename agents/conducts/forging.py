@@ -6,7 +6,7 @@ possible messages. Those with small values go to the lower half, and those with 
 most extreme values first. Messages with the middle value or without a value go to both halves. After the start, the
 traitor sends messages only when an honest party would send them, but it changes their values. The lower half receives
 the smallest value, and the upper half receives the largest. If `beside` is true, the traitor also sends the honest
-messages. It cannot forge the signatures of honest parties.
+messages. It cannot forge the signatures of honest parties. All traitors tell the same half the same lie.
 **Effect.** The traitor votes before the protocol allows it, and for different values at the same time. If a threshold
 is one vote too low, the two halves can decide different values.
 **Names.** Message forgery, fabrication, arbitrary (Byzantine) messages, two-faced; grammar-based fuzzing.

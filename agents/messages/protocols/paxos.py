@@ -112,8 +112,12 @@ class Paxos(Protocol):
         return _Machine(seat, *self._quorums(seat.n), self.patience)
 
     def alphabet(self, seat: Seat, values: tuple[Value, ...]) -> tuple[Message, ...]:
-        """Return every kind of message about every value, for the first ballot and two ballots of the traitor."""
-        ballots = tuple(dict.fromkeys((0, seat.node, seat.node + seat.n)))
+        """Return every kind of message about every value, for the first ballot and two ballots of the traitors.
+
+        All traitors use the ballots of the first one, because votes in different ballots do not add up to a quorum.
+        """
+        leader = min(seat.keys.owners, default=seat.node)
+        ballots = tuple(dict.fromkeys((0, leader, leader + seat.n)))
         return (
             *(_Prepare(ballot) for ballot in ballots),
             *(_Promise(ballot, -1, None) for ballot in ballots),
