@@ -18,8 +18,6 @@ from ...experiments.frames.outcomes import (
     has_lists,
 )
 from ...experiments.frames.padding import SHARE, mark_within
-from ...experiments.frames.populations import list_gains
-from ...experiments.frames.trade_names import ROLE_GAINS
 from ...experiments.result import Result
 from ..runs.collection_times import find_event_clock, has_time_in_steps
 from ..runs.frames import number_groups
@@ -60,8 +58,6 @@ _SUFFIXES = {"mean": "", "low": "_low", "high": "_high"}
 # Temporary names for the column with each run's group, and for the result that is shown. The brackets keep them apart
 # from the names of the user's factors and columns.
 _GROUP, _SHOWN = "(group)", "(shown)"
-# accord's results in these units have a sign, unless they declare that they are magnitudes
-_SIGNED_UNITS = ("value", "utility", "opinion")
 
 
 class Estimates(NamedTuple):
@@ -188,24 +184,8 @@ def by_setting(
     estimates = Estimates(
         levels, numbers, values, title, note, outcome.is_share, span, remarks=tuple(remarks)
     )
-    if is_difference or _can_be_negative(runs, name, find_declaration(runs, name), values):
-        return estimates
-    return _cut_intervals_at_zero(estimates)._replace(is_magnitude=not span)
-
-
-def _can_be_negative(runs: pd.DataFrame, name: str, column: Column | None, values: pd.DataFrame) -> bool:
-    """Return whether a result has a sign. A user's reporter declares nothing, so only its `values` can show this."""
-    if (values < 0).any(axis=None) or name in (*list_gains(runs), *ROLE_GAINS):
-        return True
-    return column is not None and column.unit in _SIGNED_UNITS and not column.is_magnitude
-
-
-def _cut_intervals_at_zero(estimates: Estimates) -> Estimates:
-    lows = estimates.numbers["low"]
-    if not (lows < 0).any():
-        return estimates
-    numbers = estimates.numbers.assign(low=lows.clip(lower=0))
-    return estimates._replace(numbers=numbers, remarks=(*estimates.remarks, "Intervals are cut off at 0."))
+    has_sign = is_difference or outcome.bounds[0] is None or (values < 0).any(axis=None)
+    return estimates._replace(is_magnitude=not (has_sign or span))
 
 
 def over_time(
@@ -277,7 +257,7 @@ def over_time(
     levels = group_levels.iloc[np.repeat(np.arange(len(group_levels)), len(curve_steps))]
     levels = levels.assign(**{STEP: np.tile(curve_steps, len(table))})
 
-    has_sign = pairs is not None or _can_be_negative(runs, name, column, values)
+    has_sign = pairs is not None or bounds[0] is None
     is_magnitude = not (has_sign or is_share) and case is None
     joined_groups = number_groups(runs, [factor for factor in factors if factor not in attacks])
     # the values decide this, because a user's distance can have a unit that allows a sign
@@ -308,9 +288,7 @@ def over_time(
         remarks=tuple(remarks),
         is_by_time=clock is not None,
     )
-    if has_sign:
-        return estimates
-    return _cut_intervals_at_zero(estimates)._replace(is_magnitude=is_magnitude)
+    return estimates._replace(is_magnitude=is_magnitude)
 
 
 def _read_steps(result: Result, name: str) -> pd.DataFrame:

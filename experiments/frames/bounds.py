@@ -11,6 +11,8 @@ from ...core.frame_types import BoolSeries
 from .column_owners import is_column_of_accord, is_issue_column
 from .outcomes import find_model_of_runs, find_quantity, is_count
 from .padding import is_within, mark_within
+from .trade_names import ROLE_GAINS
+lazy from .populations import list_gains
 
 __all__ = [
     "clip_limits",
@@ -22,14 +24,18 @@ __all__ = [
     "mark_bounded_runs",
 ]
 
+# accord's results in these units have a sign, unless they declare that they are magnitudes
+_SIGNED_UNITS = ("value", "utility", "opinion")
+
 
 def find_bounds(frame: pd.DataFrame, name: str, column: Column | None) -> tuple[float | None, float | None]:
     """Return the smallest and the greatest possible mean of a column with numbers; None if there is none.
 
-    `column` is the model's declaration. A reporter declares nothing, so only its values can show that it is a share.
+    `column` is the model's declaration. A reporter declares nothing, so only its values can show that it is a share,
+    or that it is never negative.
 
     >>> import pandas as pd
-    >>> frame = pd.DataFrame({"poor": [0.1, 0.7], "gain": [-0.1, 0.7], "sales": [1, 7]})
+    >>> frame = pd.DataFrame({"poor": [0.1, 0.7], "gain": [-0.1, 0.7], "stock": [0.5, 7.0]})
     >>> [find_bounds(frame, name, None) for name in frame]
     [(0, 1), (None, None), (0, None)]
     """
@@ -47,7 +53,18 @@ def find_bounds(frame: pd.DataFrame, name: str, column: Column | None) -> tuple[
 
     if values.dtype.kind == "b" or (can_be_share and is_within(values, (0, 1))):
         return 0, 1
-    return (0 if is_count(frame, name) else None), None
+    if is_count(frame, name):
+        return 0, None
+    # a declared share that leaves its range has no bounds, whatever the other rows have
+    is_share = can_be_share and is_column_of_accord(frame, name)
+    return (None if is_share or _can_be_negative(frame, name, column) else 0), None
+
+
+def _can_be_negative(frame: pd.DataFrame, name: str, column: Column | None) -> bool:
+    """Return whether a result has a sign. A user's reporter declares nothing, so only its values can show this."""
+    if (frame[name] < 0).any() or name in (*list_gains(frame), *ROLE_GAINS):
+        return True
+    return column is not None and column.unit in _SIGNED_UNITS and not column.is_magnitude
 
 
 def mark_bounded_runs(runs: pd.DataFrame, name: str) -> BoolSeries | None:

@@ -112,10 +112,8 @@ def test_numbers_keep_their_distances_beside_none():
 def test_intervals_end_at_zero_only_if_the_result_cannot_be_negative():
     result = accord.sweep(Growth, rate=[1.0, 2.0], max_steps=1, replicates=3, seed=2)
     table = result.summary("noise", "balance")
-    assert (table["noise_low"] < 0).all()
-    grid = result.plot("noise")
-    assert list_lows(grid) == [0, 0]
-    assert "Intervals are cut off at 0." in grid.caption
+    assert list_lows(result.plot("noise")) == table["noise_low"].tolist() == [0, 0]
+    assert (table["balance_low"] < 0).all()
     assert list_lows(result.plot("balance")) == table["balance_low"].tolist()
 
 
