@@ -21,7 +21,19 @@ from ..core.notebook_errors import mark_as_refusal
 from ..core.printing import escape_unprintable_text
 from .records import format_party_names
 
-__all__ = ["DealCounts", "Judgement", "Kind", "Property", "Status", "Verdict", "judgements_to_columns"]
+__all__ = [
+    "AGREEMENT_VIOLATION_STEP",
+    "DealCounts",
+    "Judgement",
+    "Kind",
+    "Property",
+    "Status",
+    "Verdict",
+    "judgements_to_columns",
+]
+
+AGREEMENT_VIOLATION_STEP = "agreement_violation_step"
+"""The column with the step at which agreement was violated."""
 
 
 class Kind(StrEnum):
@@ -62,7 +74,8 @@ class Property:
     title
         The name in figures and tables, if `name` would not be clear, such as "Budget balance".
     dates_violation
-        Whether the column with the property's step, such as `agreement_step`, also has the step of a violation.
+        Whether the frame `runs` has the step of a violation. It is in the column with the property's step, such as
+        `validity_step`. Only agreement has a separate column for it, so that `agreement_step` times only agreement.
     times_success
         Whether this column measures the time until the property holds. Use False if a run goes on for other reasons,
         and is judged only at its end.
@@ -79,9 +92,15 @@ class Property:
     dates_violation: bool = field(default=True, kw_only=True, repr=False)
     times_success: bool = field(default=False, kw_only=True, repr=False)
 
-    def read_step(self, judgement: Judgement) -> int | None:
-        """Return the value for the column with the property's step."""
-        return judgement.step if self.dates_violation or judgement.status is Status.HELD else None
+    @property
+    def step_columns(self) -> dict[str, tuple[Status, ...]]:
+        """The columns with the steps of the property, and the statuses at which each of them can have a value."""
+        own_column = f"{self.name}_step"
+        if not self.dates_violation:
+            return {own_column: (Status.HELD,)}
+        if self.name == "agreement":
+            return {own_column: (Status.HELD,), AGREEMENT_VIOLATION_STEP: (Status.VIOLATED,)}
+        return {own_column: tuple(Status)}
 
     def in_words(self, status: Status, *, vacuous: bool = False) -> str:
         """Return a status in the words of this property. A property that was not tested is not shown as held.
@@ -380,7 +399,11 @@ def judgements_to_columns(
     for name, judgements in by_property.items():
         columns[name] = [str(judgement.status) for judgement in judgements]
     for prop in properties:
-        columns[f"{prop.name}_step"] = [prop.read_step(judgement) for judgement in by_property[prop.name]]
+        for column, statuses in prop.step_columns.items():
+            columns[column] = [
+                judgement.step if judgement.status in statuses else None
+                for judgement in by_property[prop.name]
+            ]
 
     witness_column = []
     vacuous_column = []

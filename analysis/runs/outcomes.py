@@ -4,7 +4,7 @@ An *outcome* is something that a run records, unlike a factor, which the user se
 an outcome with a verdict, such as "held" or "violated".
 """
 
-from ...experiments.frames.outcomes import NO_OUTCOMES, is_property
+from ...experiments.frames.outcomes import NO_OUTCOMES, is_property, is_step_of_verdict
 from ...experiments.result import Result
 
 __all__ = ["list_numeric_outcomes", "list_properties"]
@@ -23,7 +23,7 @@ def list_properties(result: Result) -> list[str]:
 def list_numeric_outcomes(result: Result) -> list[str]:
     """Return the outcomes that are numbers or truth values. The number of steps is the last one."""
     runs = result.runs
-    verdict_steps = {f"{name}_step" for name in list_properties(result)}
+    verdict_steps = {name for name in runs.columns if is_step_of_verdict(runs, name)}
     excluded = {*_BOOKKEEPING_COLUMNS, *result.factors, *verdict_steps, "steps"}
     stored_outcomes = result.columns["runs"].keys() - excluded
     outcomes = [name for name in runs.columns if name in stored_outcomes]

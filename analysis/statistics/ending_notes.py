@@ -141,13 +141,13 @@ def describe_misleading_times(runs: pd.DataFrame, name: str, words: str = "") ->
 
 
 def describe_violation_steps(runs: pd.DataFrame, name: str, words: str = "") -> str:
-    """Return a warning if the mean of a result such as `agreement_step` includes violations; otherwise an empty text.
+    """Return a warning if the mean of a result such as `validity_step` includes violations; otherwise an empty text.
 
-    Readers could take this column for the time until agreement. But in a run that violated agreement, it has the step
-    of the violation.
+    Readers could take this column for the time until the property holds. But in a run that violated the property, it
+    has the step of the violation. Only the means of `agreement_step` never include violations.
     """
     property_name = name.removesuffix("_step")
-    if property_name == name or not is_property(runs, property_name):
+    if property_name in (name, "agreement") or not is_property(runs, property_name):
         return ""
 
     verdicts = runs.loc[runs[name].notna(), property_name]

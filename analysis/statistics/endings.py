@@ -46,17 +46,19 @@ from ...experiments.frames.outcomes import (
     is_cut,
     is_ok,
     is_property,
+    is_step_of_verdict,
     is_unfinished,
     issues,
     mark_untimed_runs,
     marks,
+    separate_violation_steps,
     with_failed_negotiations,
 )
 from ...experiments.frames.padding import SHARE, Padding
 from ...experiments.frames.proven_zeros import mark_proven_zeros
 from ...experiments.frames.summary_names import GAPS
 from ...experiments.frames.trade_names import add_needed_trade_names
-from ...models.verdict import Kind
+from ...models.verdict import AGREEMENT_VIOLATION_STEP, Kind
 from ..runs.frames import as_floats, require_rows_and_columns
 from ..runs.quantities import Quantity, quantities
 from ..runs.setting_columns import find_model_class
@@ -193,6 +195,8 @@ def read_outcome(runs: pd.DataFrame, name: str) -> Outcome:
     if name in ("agreement", "agreement_held") or name in quantities:
         # no protocol guarantees a deal, so ending without one is stored as inconclusive; here it counts as "no"
         runs = with_failed_negotiations(runs)
+    if name in ("agreement_step", AGREEMENT_VIOLATION_STEP):
+        runs = separate_violation_steps(runs)
 
     if name in runs.columns:
         # a stored quantity is derived again, because its column does not say why a value is missing
@@ -365,5 +369,4 @@ def _is_recorded_result(runs: pd.DataFrame, name: str) -> bool:
         return False
     if find_quantity(runs, name) is not None:  # derived from other columns, as `agreement_held` is
         return False
-    is_step_of_verdict = str(name).endswith("_step") and is_property(runs, name.removesuffix("_step"))
-    return pd.api.types.is_numeric_dtype(runs[name]) and not is_step_of_verdict
+    return pd.api.types.is_numeric_dtype(runs[name]) and not is_step_of_verdict(runs, str(name))

@@ -8,14 +8,20 @@ from ...core.columns import Column
 from ...experiments.frames.column_owners import is_column_of_accord, is_issue_column
 from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.honest_means import is_honest_mean
-from ...experiments.frames.outcomes import find_deal_counts, find_quantity, is_property, issues
+from ...experiments.frames.outcomes import (
+    find_deal_counts,
+    find_quantity,
+    is_property,
+    issues,
+    separate_violation_steps,
+)
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.frames.trade_names import ROLE_GAINS, find_trade_side
 from ...models.agreement import USAGE
 from ...models.deals.party_gains import CHANGES
 from ...models.mesa_model.deal_records import TOTALS
 from ...models.society.class_gains import list_class_gains
-from ...models.verdict import Property
+from ...models.verdict import AGREEMENT_VIOLATION_STEP, Property
 from ..labels import heading
 from ..runs.quantities import quantities
 from .factors import find_declaring_model
@@ -148,6 +154,8 @@ def name_property(runs: pd.DataFrame, name: str) -> Title:
 
 def _name_verdict(runs: pd.DataFrame, name: str) -> Title | None:
     """Return the title of a property, or of the step of its verdict; None for other results."""
+    if name == AGREEMENT_VIOLATION_STEP and is_property(runs, "agreement"):
+        return Title("Time to the violation of agreement", _name_time_unit(runs))
     judged = name if is_property(runs, name) else name.removesuffix("_held").removesuffix("_step")
     if not is_property(runs, judged):
         return None
@@ -157,7 +165,8 @@ def _name_verdict(runs: pd.DataFrame, name: str) -> Title | None:
     title = name_property(runs, judged)
     if name == f"{judged}_step":
         is_time_to_success = judged == "termination" or judged in timed
-        if is_time_to_success and not runs.loc[runs[name].notna(), judged].isin(["violated"]).any():
+        dated_verdicts = separate_violation_steps(runs).dropna(subset=name)[judged]
+        if is_time_to_success and not dated_verdicts.isin(["violated"]).any():
             return Title(f"Time to {title.phrase}", _name_time_unit(runs))
         return Title(f"Time to the verdict on {title.phrase}", _name_time_unit(runs))
     return Title(f"{title.words} held", SHARE_OF_RUNS, kind_of_runs=f"in which {title.phrase} held")

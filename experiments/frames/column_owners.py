@@ -14,7 +14,7 @@ from ...models.agreement import USAGE, AgreementModel
 from ...models.catalogue import models
 from ...models.shares import SHARE
 from .gain_changes import list_changes
-from .outcomes import find_deal_counts, find_model_of_runs, is_property
+from .outcomes import find_deal_counts, find_model_of_runs, is_step_of_verdict
 from .trade_names import TRADE_NAMES
 lazy from ...models.society.class_gains import is_class_column, list_class_gains
 lazy from ...models.society.moves import MOVES_COLUMN
@@ -59,7 +59,7 @@ def note_inherited_columns(runs: pd.DataFrame, columns: Mapping[str, Column]) ->
 
 def _is_added_to_outcomes(runs: pd.DataFrame, name: str) -> bool:
     """Return whether a column is one of those that accord adds to the declared outcomes of a model."""
-    if name.endswith("_step") and is_property(runs, name.removesuffix("_step")):
+    if is_step_of_verdict(runs, name):
         return True
     if is_issue_column(runs, name) or name in list_changes(runs):
         return True

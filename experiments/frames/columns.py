@@ -15,7 +15,7 @@ from ...models.agreement import USAGE, AgreementModel
 from ...models.deals.base import DealingModel
 from ...models.deals.party_gains import CHANGES, GROUP_CHANGES
 from ...models.shares import SHARE, has_traitor_share
-from ...models.verdict import Property
+from ...models.verdict import AGREEMENT_VIOLATION_STEP, Property, Status
 from ..designs.level_forms import convert_levels, level_to_label
 
 __all__ = [
@@ -153,7 +153,7 @@ def listed(model: type[AgreementModel]) -> dict[str, dict[str, Column]]:
     """Return the columns of each frame for a list. One entry describes the steps of all properties."""
     frames = schema(model)
     # a printed list of the columns has one entry "<property>_step" in place of all these
-    step_columns = {f"{judged.name}_step" for judged in model.properties if judged.dates_violation}
+    step_columns = {f"{judged.name}_step" for judged in model.properties if _has_shared_step_column(judged)}
     runs = {name: column for name, column in frames["runs"].items() if name not in step_columns}
     runs["<property>_step"] = _PROPERTY_STEP
     # the columns with changes of the parties' gains are not stored, but derived when the runs are read
@@ -207,15 +207,25 @@ def _build_property_columns(model: type[AgreementModel]) -> dict[str, Column]:
         for model_property in model.properties
     }
     steps = {
-        f"{model_property.name}_step": Column("Int64", "steps", _describe_step(model_property))
+        name: Column("Int64", "steps", _describe_step(model_property, name))
         for model_property in model.properties
+        for name in model_property.step_columns
     }
     return verdicts | steps
 
 
-def _describe_step(judged: Property) -> str:
-    if judged.dates_violation:
+def _has_shared_step_column(judged: Property) -> bool:
+    """Return whether one column has both the step at which a property began to hold and that of a violation."""
+    return Status.VIOLATED in judged.step_columns[f"{judged.name}_step"]
+
+
+def _describe_step(judged: Property, column: str) -> str:
+    if column == AGREEMENT_VIOLATION_STEP:
+        return "step at which agreement was violated; missing unless agreement was violated"
+    if _has_shared_step_column(judged):
         return f"step at which {judged.name} began to hold or was violated; missing if neither happened"
+    if judged.dates_violation:
+        return f"step at which {judged.name} began to hold; missing unless {judged.name} held at a known step"
     if judged.times_success:
         return f"step at which {judged.name} was reached; missing unless {judged.name} held"
     return f"step at which the run ended with {judged.name}; missing unless {judged.name} held"

@@ -311,7 +311,7 @@ def _collect_model_columns(model: str, runs: Sequence[pd.DataFrame]) -> set[str]
     if model_class is not None:
         columns.update(model_class.outcomes)
         for judged in model_class.properties:
-            columns |= {judged.name, f"{judged.name}_step"}
+            columns |= {judged.name, *judged.step_columns}
     for frame in runs:
         columns.update(list_honest_means(frame))
         if class_gains := list_class_gains(frame):

@@ -22,6 +22,8 @@ PROPERTIES: tuple[Property, ...] = (
         "no deal",
         violation="a session had no deal that its parties kept",
         success="there was a deal",
+        dates_violation=False,
+        times_success=True,
     ),
     Property(
         "validity",

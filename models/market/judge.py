@@ -46,6 +46,7 @@ PROPERTIES = (
         violation="the last period ended, and its deals had different prices",
         success="all deals of the last period had the same price",
         title="Price agreement",
+        dates_violation=False,
     ),
     Property(
         "clearing",

@@ -2,6 +2,7 @@
 
 import pytest
 from accord import Negotiator, sweep
+from accord.analysis.statistics.endings import read_outcome
 from accord.analysis.vocabulary.results import name_result
 from accord.models import Negotiation, models
 
@@ -50,6 +51,7 @@ def test_a_losing_deal_has_its_own_step():
         ),
         ("coalition", {}, "Time to the verdict on agreement"),
         ("swarm", {"robots": 6, "sight": [0.01, 2], "behaviour": "rendezvous"}, "Time to agreement"),
+        ("price-ledger", {"traitors": 1, "mechanism": "averaging"}, "Time to the verdict on agreement"),
         ("optimisation", {"algorithm": "gradient-descent"}, "Time to the verdict on agreement"),
     ],
 )
@@ -58,6 +60,28 @@ def test_a_run_without_agreement_has_no_agreement_step(name, factors, title):
     assert "violated" in runs["agreement"].tolist()
     assert runs["agreement_step"].notna().tolist() == runs["agreement"].eq("held").tolist()
     assert name_result(runs, "agreement_step").words == title
+
+
+@pytest.fixture(scope="module")
+def conflicts():
+    """Return a sweep whose first run agrees at step 4, and whose second run violates agreement."""
+    return sweep("generals", protocol="paxos", traitors=[0, 1], replicates=1, seed=1, record=[])
+
+
+@pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
+def test_the_step_of_a_conflict_has_its_own_column(conflicts):
+    steps = conflicts.runs[["agreement_step", "agreement_violation_step"]].fillna(-1)
+    violation = conflicts.replay(1).run().verdict["agreement"]
+    assert violation.status == "violated"
+    assert steps.to_numpy().tolist() == [[4, -1], [-1, violation.step]]
+
+
+@pytest.mark.filterwarnings("ignore::accord.core.errors.SettingWarning")
+@pytest.mark.parametrize("name", ["agreement_step", "agreement_violation_step"])
+def test_summaries_separate_the_steps_that_old_folders_have_in_one_column(conflicts, name):
+    old = conflicts.runs.copy()
+    old["agreement_step"] = old["agreement_step"].fillna(old.pop("agreement_violation_step"))
+    assert read_outcome(old, name).values.equals(read_outcome(conflicts.runs, name).values)
 
 
 def test_only_a_conflict_between_decisions_has_a_date():
@@ -70,5 +94,4 @@ def test_only_a_conflict_between_decisions_has_a_date():
     assert dated == {
         *("chain", "deadlock", "disks", "generals", "ledgers", "locks"),
         *("price-ledger", "sampling", "servers", "shards", "treaty", "two-generals"),
-        *("market", "negotiation"),  # they guarantee no agreement, and so never violate it
     }

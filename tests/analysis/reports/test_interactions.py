@@ -60,11 +60,11 @@ def test_versus_needs_the_baseline_of_another_factor(towns, against):
 
 def test_a_mean_of_steps_names_its_violations():
     result = accord.sweep("averaging", network="complete(n=4)", replicates=3)
-    assert "violated" not in str(result.summary("agreement_step"))
+    assert "violated" not in str(result.summary("termination_step"))
     runs = result.runs
-    runs.loc[0, "agreement"] = "violated"
+    runs.loc[0, "termination"] = "violated"
     result.runs = runs
-    assert "In 1 of 3 runs with a value, agreement_step is" in str(result.summary("agreement_step"))
+    assert "In 1 of 3 runs with a value, termination_step is" in str(result.summary("termination_step"))
 
 
 @pytest.mark.heavy

@@ -20,6 +20,8 @@ RUNS = pd.DataFrame(
         "model": "generals",
         "agreement": ["held", "violated", "violated", "violated", "inconclusive", None],
         "agreement_step": [4, 2, 3, 1, None, None],
+        "validity": ["held", "violated", "violated", "violated", "inconclusive", None],
+        "validity_step": [4, 2, 3, 1, None, None],
         "termination": ["held", "held", "held", "inconclusive", "inconclusive", None],
         "termination_step": [4, 2, 3, None, None, None],
         "steps": [4, 2, 3, 9, 9, None],
@@ -60,11 +62,11 @@ def test_the_note_on_gaps_omits_other_endings():
         ("steps", "The means of steps include 2 runs that ended without agreement."),
         ("last_decision", "The means of last_decision include 1 run that ended without agreement."),
         (
-            "agreement_step",
-            "In 3 of 4 runs with a value, agreement_step is the step at which agreement was violated, and the means "
+            "validity_step",
+            "In 3 of 4 runs with a value, validity_step is the step at which validity was violated, and the means "
             "include these steps.",
         ),
-        *((name, "") for name in ("price", "rounds", "agreement", "termination_step")),
+        *((name, "") for name in ("price", "rounds", "agreement", "agreement_step", "termination_step")),
     ],
 )
 def test_times_of_failures_are_counted(name, note):
