@@ -378,7 +378,7 @@ class Figure:
         sentences = (
             shown_levels,
             write_threshold_note(result, shown),
-            write_default_note(shown),
+            write_default_note(result, shown),
             *describe_observers(result, shown_columns),
             describe_endings(DataFrame([counts])),
         )

@@ -156,7 +156,7 @@ def _write_findings(
     lines += _write_factor_table(result, folder)
     if not further_figures.has_section:  # the notes would be there, but also apply to the main figure
         lines += figure_notes
-    if any(section.digest for section in measure_sections):
+    if result.replicates > 1 or any(section.digest for section in measure_sections):
         lines += [_INTERVALS_NOTE, ""]
     lines += _describe_selection(only or {})
     lines += _describe_failed_runs(result)

@@ -7,9 +7,11 @@ the traitors for harm that the trimming does.
 from collections.abc import Collection
 from enum import Enum
 
+import numpy as np
 import pandas as pd
 
 from ...agents.opinions.resilient import ResilientRule
+from ...core.frame_types import IntSeries
 from ...core.parameters import get_public_name, has_own_code
 from ...experiments.result import Result
 from ...models.agreement import AgreementModel
@@ -17,15 +19,18 @@ from ...models.messages.scenario import MessageScenario
 from ...models.scenario import Scenario
 from ...models.shares import SHARE
 from .configured_thresholds import read_configured_thresholds
-from .setting_columns import find_model_class
+from .setting_columns import Row, find_design_points, find_model_class, list_settings
 from .stored_scenarios import read_partial_scenario, sample_settings
 
 __all__ = [
     "describe_fault_threshold",
     "find_fixed_threshold",
+    "select_derived_thresholds",
     "write_model_threshold_note",
     "write_threshold_note",
 ]
+
+_MAX_POINTS = 1_000  # rebuilding more scenarios takes too long for a caption
 
 
 class _Dependence(Enum):
@@ -79,6 +84,28 @@ def find_fixed_threshold(model: type[AgreementModel], runs: pd.DataFrame) -> int
     if thresholds == {None} and "f" in model.reported_assumptions.choices and not is_given:
         thresholds = {None if pd.isna(f) else int(f) for f in read_configured_thresholds(runs).unique()}
     return thresholds.pop() if len(thresholds) == 1 else None
+
+
+def select_derived_thresholds(runs: pd.DataFrame) -> tuple[pd.DataFrame, IntSeries]:
+    """Return the runs whose protocol uses an `f` that follows from the network, and the `f` of each."""
+    model = find_model_class(runs)
+    is_derived = np.zeros(len(runs), dtype=bool)
+    if model is not None and issubclass(model.Scenario, MessageScenario):
+        points = find_design_points(runs, list_settings(model, runs.columns))
+        if len(points.rows) <= _MAX_POINTS:
+            by_point = np.array([_derives_threshold(model, row) for row in points.rows], dtype=bool)
+            is_derived = by_point[points.point_of_run]
+    selected = runs[is_derived]
+    thresholds = read_configured_thresholds(selected)
+    is_known = thresholds.notna().to_numpy()
+    return selected[is_known], thresholds[is_known]
+
+
+def _derives_threshold(model: type[AgreementModel], row: Row) -> bool:
+    scenario, unknown = read_partial_scenario(model, row)
+    if not isinstance(scenario, MessageScenario) or not _uses_threshold(scenario, unknown):
+        return False
+    return scenario.f is None and not scenario.does_f_follow_traitors
 
 
 def _list_adapted_thresholds(model: type[AgreementModel], runs: pd.DataFrame) -> set[int | None]:

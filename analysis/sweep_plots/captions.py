@@ -54,7 +54,7 @@ def write_caption(picture: Picture, look: Look) -> str:
     sentences += describe_populations(result, names)
     if describe_composition_effect(result.runs, names):
         sentences.append(CHANGING_PARTIES)
-    sentences += [write_threshold_note(result, result.runs), write_default_note(result.runs)]
+    sentences += [write_threshold_note(result, result.runs), write_default_note(result, result.runs)]
     return " ".join(dict.fromkeys(filter(None, sentences)))
 
 
@@ -119,9 +119,7 @@ def _describe_means(picture: Picture, look: Look) -> Iterator[str]:
         yield _describe_seaborn_marks(look.seaborn_options)
     elif shows_intervals:
         yield f"Means with 95 % confidence intervals, from {describe_replicates(result)}."
-        if picture.padding_note:
-            added = "−1 and 1" if picture.baseline else "0 and 1"
-            yield f"{picture.padding_note} They are t intervals with the weighted pseudo-observations {added}."
+        yield picture.padding_note
         if picture.roles.x != STEP:  # a band that narrows to its line needs no words
             yield _explain_missing_intervals(picture)
     else:

@@ -21,6 +21,7 @@ from ..vocabulary.results import name_time
 from . import marks
 from .captions import write_caption
 from .content import Picture
+from .dodging import choose_dodge
 from .estimates import STEP, Estimates
 from .factors import Factor
 from .look import Look, choose_look
@@ -235,6 +236,9 @@ def _draw_estimates(
         x = along.label_axis(ax, look.x_scale)[places]
         is_shown = rows & (places >= 0)
 
+    is_joined = along is not None and bool(along.values)
+    dodge = choose_dodge(ax, x[is_shown], numbers[is_shown], len(look.shades)) if is_joined else 0
+
     key = {}
     groups = np.zeros(len(levels)) if hue is None else hue.places(levels)
     for place, colour in enumerate(look.shades):
@@ -242,7 +246,7 @@ def _draw_estimates(
         if not len(members):
             continue
         members = members[np.argsort(x[members], kind="stable")]
-        shown = (ax, x[members], numbers.iloc[members], marks.Group(colour, place, len(look.shades)))
+        shown = (ax, x[members], numbers.iloc[members], marks.Group(colour, place, len(look.shades), dodge))
         if is_sample:
             mark = marks.dots(*shown)
         elif along is None or (along.is_numeric and len(along.levels) > _MAX_BARS and _is_plain(estimates)):

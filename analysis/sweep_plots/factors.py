@@ -22,9 +22,11 @@ from ..vocabulary.factor_labels import factor_labels, find_level_label
 from ..vocabulary.factors import name_factor
 from ..vocabulary.levels import name_levels_in_words, write_setting
 from ..vocabulary.title import Title
-from .scales import MAX_TICKS, Scale, set_scale
+from .scales import MAX_TICKS, Scale, needs_linear_axis, set_scale
 
 __all__ = ["Factor", "colours"]
+
+_MIN_TICK_GAP = 0.04  # as a share of the axis
 
 
 class Factor(NamedTuple):
@@ -113,7 +115,8 @@ class Factor(NamedTuple):
             first, last = transform.transform(x[[0, -1]])
             x = np.append(x, transform.inverted().transform(np.array([last + (last - first) / 4])))
 
-        if len(x) <= MAX_TICKS or has_last_level_apart or scale.name == "function":
+        has_room = len(x) <= MAX_TICKS and not self._would_ticks_collide(ax)
+        if has_room or has_last_level_apart or scale.name == "function":
             stride = ceil(len(x) / MAX_TICKS)
             ticked = slice((len(x) - 1) % stride, None, stride)  # the last level always has a tick
             ax.set_xticks(x[ticked], self.labels[ticked])
@@ -122,6 +125,16 @@ class Factor(NamedTuple):
             whole = all(isinstance(level, int) for level in self.levels)
             ax.xaxis.set_major_locator(MaxNLocator("auto", integer=whole, steps=[1, 2, 5, 10]))
         return x
+
+    def _would_ticks_collide(self, ax: Axes) -> bool:
+        """Return whether some numbers of traitors, such as 0, 1 and 50, are too close for a label at each."""
+        if (
+            ax.get_xscale() != "linear"
+            or len(self.values) < 3
+            or not needs_linear_axis(self.name, self.values)
+        ):
+            return False
+        return bool(np.diff(self.values).min() < _MIN_TICK_GAP * np.ptp(self.values))
 
 
 def _read_numbers(result: Result, name: str) -> dict[Any, float]:

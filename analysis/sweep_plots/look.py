@@ -11,7 +11,7 @@ from .estimates import STEP
 from .factors import Factor, colours
 from .panels import GRID_OPTIONS
 from .roles import FACTOR_OPTIONS
-from .scales import LINEAR, Scale, choose_level_scale, choose_result_scale
+from .scales import LINEAR, Scale, choose_level_scale, choose_result_scale, needs_linear_axis
 
 __all__ = ["Look", "choose_look"]
 
@@ -62,5 +62,6 @@ def choose_look(picture: Picture, options: Mapping[str, Any], ax: Axes | None) -
     if is_x_free and along is not None:
         has_numbers = not seaborn_options or (along.is_numeric and has_lines)
         is_steep = any(scale is not LINEAR for scale in y_scales.values())
-        x_scale = choose_level_scale(along.values, is_steep=is_steep) if has_numbers else LINEAR
+        if has_numbers and not needs_linear_axis(along.name, along.values):
+            x_scale = choose_level_scale(along.values, is_steep=is_steep)
     return Look(along, hue, shades, seaborn_options, "errorbar" not in of_marks, x_scale, y_scales)

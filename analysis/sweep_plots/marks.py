@@ -15,6 +15,7 @@ from numpy.typing import NDArray
 from ...core.frame_types import FloatSeries
 from ..styles.style import GREY, SMALL, font_size, marker_of
 from ..styles.undecided import mark_range
+from .dodging import shift_marks
 
 __all__ = [
     "Group",
@@ -51,6 +52,12 @@ class Group(NamedTuple):
     colour: Any
     place: int = 0
     places: int = 1
+    dodge: float = 0  # the distance between the groups on an axis with numbers, in points
+
+    @property
+    def places_from_middle(self) -> float:
+        """How many places the group stands to the right of the middle of all groups."""
+        return self.place - (self.places - 1) / 2
 
     @property
     def line_look(self) -> dict[str, Any]:
@@ -70,20 +77,20 @@ def points(
 ) -> Line2D:
     """Draw means with their intervals as bars, so that equal means of several groups stay visible.
 
-    On an axis with names, the groups stand side by side. On an axis with numbers, a shift would falsify the levels, so
-    the marks of later groups are smaller instead. There, a line joins the points up to the `last_number`.
+    On an axis with names, the groups stand side by side. On an axis with numbers, they do so only with a `dodge`.
+    Otherwise, the marks of later groups are smaller. There, a line joins the points up to the `last_number`.
 
     A lower bound has an open mark, and no upper end. A share that only some runs tested has their number next to it.
     Inconclusive runs give a broad bar up to the upper end. A setting without a mean has a cross on the horizontal axis.
     """
+    earlier_marks = {*ax.lines, *ax.collections}
     x = np.asarray(x, dtype=float)
     has_few_points = len(x) <= _FEW_POINTS
     marker = marker_of(group.place)
     size = (4.8 if has_few_points else 3) * _MARKER_SCALES.get(marker, 1)
     if not joined:
-        places_from_middle = group.place - (group.places - 1) / 2
-        x = x + places_from_middle * min(0.2, 0.7 / group.places)
-    else:
+        x = x + group.places_from_middle * min(0.2, 0.7 / group.places)
+    elif group.dodge < size / 2:
         size *= 1 + 0.6 * group.depth
     look: dict[str, Any] = {"color": group.colour, "marker": marker, "markersize": size}
     # a rim in the colour of the paper keeps overlapping marks apart
@@ -116,6 +123,10 @@ def points(
     lacks_mean = find_missing_means(numbers)
     if lacks_mean.any():
         _draw_crosses(ax, x[lacks_mean], group, markersize=size, zorder=3)
+
+    if group.dodge:
+        own_marks = {*ax.lines, *ax.collections} - earlier_marks
+        shift_marks(ax, own_marks, group.places_from_middle * group.dodge)
 
     # The axes must include all means, and the horizontal axis also the settings without one.
     ax.update_datalim(np.column_stack([x, mean])[has_mean])

@@ -10,14 +10,24 @@ from numpy.typing import NDArray
 from scipy.interpolate import make_interp_spline
 
 from ...core.frame_types import FloatSeries
+from ...models.declarations import TRAITOR_COUNTS
 
-__all__ = ["LINEAR", "MAX_TICKS", "Scale", "choose_level_scale", "choose_result_scale", "set_scale"]
+__all__ = [
+    "LINEAR",
+    "MAX_TICKS",
+    "Scale",
+    "choose_level_scale",
+    "choose_result_scale",
+    "needs_linear_axis",
+    "set_scale",
+]
 
 MAX_TICKS = 13
 """The largest number of levels that each have a tick."""
 
 _MIN_LEVEL_RATIO = 16  # levels span decades if their distances from 0 or from 1 differ by this factor
 _MIN_STEEP_LEVEL_RATIO = 8  # this suffices beside a logarithmic result, where a power law is straight
+_MAX_LINEAR_TRAITOR_RATIO = 100
 _NEAR_ONE = 0.25
 _CROWDED = 0.06  # neighbouring levels pile up if they are closer than this share of the axis
 _MIN_GAIN = 1.5  # a less familiar scale must move the closest levels this many times further apart
@@ -42,6 +52,18 @@ class Scale(NamedTuple):
 
 LINEAR = Scale("linear", {}, "")
 _LOGARITHMIC = Scale("log", {}, "is logarithmic")
+
+
+def needs_linear_axis(factor: str, levels: Sequence[float]) -> bool:
+    """Return whether some levels are numbers of traitors that span at most two orders of magnitude, apart from 0.
+
+    >>> needs_linear_axis("traitors", [0, 1, 3, 100]), needs_linear_axis("traitors", [0, 1, 3, 101])
+    (True, False)
+    """
+    if factor not in TRAITOR_COUNTS.values():
+        return False
+    counts = [level for level in levels if level > 0]
+    return not counts or max(counts) <= _MAX_LINEAR_TRAITOR_RATIO * min(counts)
 
 
 def choose_level_scale(levels: Sequence[float], *, is_steep: bool = False) -> Scale:

@@ -68,7 +68,7 @@ def write_paper_note(trials: Trials, assumptions: Sequence[str], criterion: str 
     glossary = define_attacks_and_placements(trials, words)
     pooled = name_pooled_levels(trials)
     threshold = write_threshold_note(result, result.runs)
-    default_note = write_default_note(result.runs)
+    default_note = write_default_note(result, result.runs)
 
     shown_results = {*result.runs} - trials.irrelevant_results
     cautions = list_paper_findings(select_placed_runs(trials.result), shown_results)

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from ...agents.mechanisms import mechanisms
 from ...experiments.frames.call_settings import CallSetting, read_call_settings
 from ...experiments.result import Result
 from ...models.mesa_model.call_settings import (
@@ -16,6 +17,10 @@ from ...models.mesa_model.call_settings import (
     STEPS,
 )
 from ..labels import join_names, number, plural
+from .clauses import write_part_clause
+from .parts import read_parts_of_text
+from .plain_values import write_plain_value
+from .title import Title
 
 __all__ = ["select_stated_settings", "write_call_clauses", "write_call_value"]
 
@@ -30,6 +35,7 @@ _NOUNS = {
     DEADLINE.name: "the deadline of a bargain",
     ESCROW.name: "the use of escrow",
 }
+_BARGAIN_DEFAULTS = {default.name: default.value for default in (PRICES, STEPS, DEADLINE, ESCROW)}
 _CLAUSES_OF_CONSTANTS = {
     (HEAD_START.name, True): "liars speak one round before the witnesses",
     (HEAD_START.name, False): "liars have no head start",
@@ -74,25 +80,41 @@ def write_call_value(value: Any) -> str:
 
 
 def write_call_clauses(result: Result) -> list[str]:
-    """Return the clauses of a caption. A setting that passes on a factor already has one."""
+    """Return the clauses of a caption. A setting that passes on a factor already has one.
+
+    The defaults of `bargain` are left to the methods of a report.
+    """
     return [
         _write_clause(name, setting.values)
         for name, setting in select_stated_settings(result).items()
-        if not _is_factor(result, name, setting)
+        if not _is_factor(result, name, setting) and not _is_default_of_bargain(name, setting)
     ]
+
+
+def _is_default_of_bargain(name: str, setting: CallSetting) -> bool:
+    """Return whether the calls have omitted an argument of `bargain`, and `robustness` has not replaced it."""
+    return setting.is_default and name in _BARGAIN_DEFAULTS and setting.values == [_BARGAIN_DEFAULTS[name]]
 
 
 def _write_clause(name: str, values: list[Any]) -> str:
     if len(values) == 1:
         return _CLAUSES_OF_CONSTANTS.get((name, values[0])) or _write_clause_with_value(name, values[0])
     if name in (MECHANISM, DEADLINE.name) and len(values) <= MAX_VALUES:
-        return f"{_NOUNS[name]} is {join_names([*map(str, values)], 'or')}"
+        return f"{_NOUNS[name]} is {join_names([*map(write_plain_value, values)], 'or')}"
     return f"{_NOUNS[name]} varies"
+
+
+def _write_mechanism_clause(text: str) -> str:
+    """Return the same words as for `price-ledger`, such as "a price needs a quorum of 2 votes"."""
+    parts = read_parts_of_text(text, list(mechanisms))
+    if len(parts) != 1:
+        return f"the mechanism is {write_plain_value(text)}"
+    return write_part_clause("mechanism", Title("Mechanism"), parts[0], step="round").text
 
 
 def _write_clause_with_value(name: str, value: Any) -> str:
     if name == MECHANISM:
-        return f"prices spread by the mechanism “{value}”"
+        return _write_mechanism_clause(value)
     if name == STEPS.name:
         return f"the range of offers has {plural(value, 'step')}"
     if name == DEADLINE.name:

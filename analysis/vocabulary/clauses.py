@@ -22,7 +22,7 @@ from .factors import read_parameter_title
 from .levels import name_none
 from .parts import Part, read_parts, read_parts_of_text
 from .plain_values import add_article, read_attribute_name, write_plain_value
-from .text_forms import name_parameter, write_text_form
+from .text_forms import name_own_part, name_parameter, write_text_form
 from .title import Title, lower_first_word
 
 __all__ = [
@@ -167,7 +167,7 @@ def _list_fields(template: str) -> set[str]:
 
 def _list_words(part: Part, step: str) -> dict[str, _Words]:
     words = {name: _Words(value, write_plain_value(value, name), step) for name, value in part.values.items()}
-    name = name_part(part.name) if part.is_built_in else f"“{part.name}”"
+    name = name_part(part.name) if part.is_built_in else f"“{name_own_part(part.name)}”"
     return words | {"name": _Words(None, name), "step": _Words(None, step)}
 
 

@@ -5,35 +5,46 @@ from numbers import Integral
 
 import pandas as pd
 
+from ...core.parameters import Parameters
+from ...experiments.result import Result
 from ...models.shares import SHARE
 from ..labels import join_names
 from ..runs.dependent_defaults import FAULT_THRESHOLDS, DependentDefault, find_dependent_defaults
 from ..runs.points import rebuild_points
 from ..runs.setting_columns import find_model_class
-from .factors import name_factor
+from ..runs.spelling import spell_out_texts
+from .factors import find_declaring_model, name_factor
+from .level_defaults import state_default_parts, state_varied_threshold
 from .levels import write_value
 from .title import lower_first_word
 
 __all__ = ["describe_defaults", "write_default_note"]
 
 
-def write_default_note(runs: pd.DataFrame) -> str:
-    """Return a sentence for each set of factors that changes some defaults in these runs; usually empty.
+def write_default_note(result: Result, runs: pd.DataFrame) -> str:
+    """Return the sentences on the defaults that change with some factors in these runs; usually empty.
 
     >>> from accord import sweep
-    >>> write_default_note(sweep("price-ledger", network=["ring(n=9)", "ring(n=20)"]).runs)
+    >>> result = sweep("price-ledger", network=["ring(n=9)", "ring(n=20)"])
+    >>> write_default_note(result, result.runs)
     'Changing the network also changes the default for the witnesses.'
     """
     model = find_model_class(runs)
     if model is None or runs.empty:
         return ""
-    return describe_defaults(
-        runs, find_dependent_defaults(model.reported_assumptions, rebuild_points(model, runs))
-    )
+    threshold = state_varied_threshold(result, runs)
+    sentences = [threshold]
+    unstated = []
+    for default in find_dependent_defaults(model.reported_assumptions, rebuild_points(model, runs)):
+        if sentence := state_default_parts(result, runs, default):
+            sentences.append(sentence)
+        elif default.name != "f" or not threshold:
+            unstated.append(default)
+    return " ".join(filter(None, [*sentences, describe_defaults(runs, unstated)]))
 
 
 def describe_defaults(runs: pd.DataFrame, defaults: Sequence[DependentDefault]) -> str:
-    """Return the sentences of `write_default_note` for some defaults."""
+    """Return a sentence for each set of factors that changes some of these defaults."""
     phrases_by_factors: dict[tuple[str, ...], list[str]] = {}
     for default in defaults:
         counts_share = default.name == "traitors" and SHARE in default.factors  # this is no surprise
@@ -58,7 +69,12 @@ def _name_default(runs: pd.DataFrame, default: DependentDefault) -> str:
     phrase = f"the {name_factor(runs, default.name).phrase}"
     if not default.values:
         return phrase
-    values = [_write_default_value(runs, default.name, value) for value in default.values]
+    # next to "bits(p=1)", a plain "bits" needs its parameter too
+    texts = [str(value) for value in default.values if isinstance(value, str | Parameters)]
+    spelled = spell_out_texts(find_declaring_model(runs), default.name, texts)
+    values = [
+        _write_default_value(runs, default.name, spelled.get(str(value), value)) for value in default.values
+    ]
     return f"{phrase} ({join_names(values, 'or')})"
 
 

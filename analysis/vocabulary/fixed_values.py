@@ -23,6 +23,8 @@ from ..runs.moves import are_all_conducts_changed
 from ..runs.points import Points, rebuild_points
 from ..runs.setting_columns import find_model_class, get_field_name
 from .factors import find_declaring_model
+from .own_parameters import OwnParameters, read_own_parameters, select_own_parameters
+from .plain_values import read_calls
 
 __all__ = [
     "FixedSetting",
@@ -60,6 +62,8 @@ class FixedSetting(NamedTuple):
     assumption: Assumption | None = None
     scope: Scope | None = None
     """The levels at which it applies, unless it does so at all."""
+    own_parameters: OwnParameters = frozendict()
+    """The parameters of the user's parts, including their defaults."""
 
     @property
     def is_needed(self) -> bool:
@@ -102,6 +106,7 @@ def read_fixed_settings(
             dotted=tuple(parameter for parameter in dotted if f"{name}.{parameter}" not in shown),
             assumption=assumed.get(name),
             scope=_find_scope(runs, points, name),
+            own_parameters=_read_fixed_own_parameters(result, runs, name, assumed.get(name)),
         )
         setting = _complete_values(runs, setting, is_factor=name in fixed)
         if setting.values and (setting.is_typed or setting.assumption or _is_notable(setting.values)):
@@ -120,7 +125,9 @@ def read_level_setting(result: Result, runs: pd.DataFrame, factor: str) -> Fixed
     model = find_model_class(runs)
     points = None if model is None else rebuild_points(model, runs)
     typed = read_typed_level(result, factor, runs[factor].iloc[0])
-    setting = FixedSetting(factor, _read_scenario_values(runs, points, factor), typed, is_typed=True)
+    values = _read_scenario_values(runs, points, factor)
+    own_parameters = read_own_parameters(result, factor, runs[factor].iloc[0])
+    setting = FixedSetting(factor, values, typed, is_typed=True, own_parameters=own_parameters)
     return _complete_values(runs, setting, is_factor=True)
 
 
@@ -150,6 +157,15 @@ def build_stored_value(runs: pd.DataFrame, field: str, text: str) -> Any:
     with suppress(InputError):  # a later version can have other parameters
         return build_part(info, text)
     return text
+
+
+def _read_fixed_own_parameters(
+    result: Result, runs: pd.DataFrame, field: str, assumption: Assumption | None
+) -> OwnParameters:
+    """Return the parameters of the user's parts in a field. It can be typed, or be the default of a user's model."""
+    if field in result.factors:
+        return read_own_parameters(result, field, runs[field].iloc[0])
+    return select_own_parameters(result, field, read_calls(assumption.resolved)) if assumption else {}
 
 
 def _read_scenario_values(runs: pd.DataFrame, points: Points | None, field: str) -> list[Any]:

@@ -15,6 +15,7 @@ from ..runs.level_names import find_level_names
 from ..runs.spelling import spell_out_texts
 from .factor_labels import factor_labels
 from .factors import find_built_in_fields, list_catalogue_names
+from .own_parameters import name_own_levels
 from .text_forms import name_objects, show_names, write_text_form
 from .title import Title
 
@@ -53,11 +54,14 @@ def name_levels_in_words(result: Result, factor: str) -> dict[Any, str]:
     choices = list_catalogue_names(result.runs, factor)
     # if the levels have different types, the frame has them all as texts
     typed_levels = {str(level): level for level in result.factors[factor]}
+    own_words = name_own_levels(result, factor, labels) if fields else {}
     words = {}
     for level, label in labels.items():
         typed = typed_levels.get(str(level), level)
         if str(level) in named:
             words[level] = label
+        elif level in own_words:
+            words[level] = own_words[level]
         elif typed is None:
             words[level] = name_none(factor.rpartition(".")[2]) if fields else "None"
         else:
@@ -67,8 +71,8 @@ def name_levels_in_words(result: Result, factor: str) -> dict[Any, str]:
     for place, level in enumerate(nameless_graphs, start=1):
         words[level] = f"Graph {place}" if len(nameless_graphs) > 1 else "Given graph"
 
-    # only a checksum may tell some objects apart, so they get numbers instead
-    objects = {level: name_objects(words[level]) for level in unnamed if "#" in str(level)}
+    # only a checksum or a module may tell some objects apart, so they get numbers instead
+    objects = {level: name_objects(words[level]) for level in unnamed if {"#", "<"} & set(str(level))}
     for level, name in objects.items():
         namesakes = [other for other in objects if objects[other] == name]
         words[level] = f"{name} {namesakes.index(level) + 1}" if len(namesakes) > 1 else name
@@ -103,7 +107,7 @@ def shorten_factor_title(factor: Title) -> str:
 
 def write_value(runs: pd.DataFrame, parameter: str, value: object) -> str:
     """Return the words for the value of a parameter that is no factor."""
-    return _write_level(value, number(value), list_catalogue_names(runs, parameter))
+    return name_objects(_write_level(value, number(value), list_catalogue_names(runs, parameter)))
 
 
 def show_level_words(result: Result) -> AbstractContextManager[object]:

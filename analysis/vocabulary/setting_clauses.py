@@ -9,7 +9,8 @@ from ...core.parameters import Parameters
 from ...models.bargaining.roles import GivenRoles, RoleAttribute
 from ...models.market.strategies import Mix
 from ...models.openings.bits import Bits
-from ..labels import join_names, share
+from ..labels import join_names, plural, share
+from ..runs.frames import select_finished_runs
 from ..runs.stored_fields import holds_objects
 from .clauses import Clause, write_part_clause, write_value_clause
 from .factors import (
@@ -20,6 +21,7 @@ from .factors import (
     name_factor,
 )
 from .fixed_values import FixedSetting
+from .own_parameters import OwnParameters
 from .parts import Part, read_parts, read_parts_of_text
 from .plain_values import read_calls, write_plain_value
 from .results import name_time
@@ -33,6 +35,17 @@ _TEMPLATE_KEYS = {"client_conduct": "conduct", "server_conduct": "conduct", "ser
 
 def find_parts(runs: pd.DataFrame, setting: FixedSetting) -> list[Part]:
     """Return the parts of a setting; empty if it is a plain value, or a parameter of the user."""
+    return [_add_own_parameters(part, setting.own_parameters) for part in _read_typed_parts(runs, setting)]
+
+
+def _add_own_parameters(part: Part, own_parameters: OwnParameters) -> Part:
+    values = {} if part.is_built_in else own_parameters.get(part.name, {})
+    return part._replace(
+        values={**values, **part.values}, stated=list(dict.fromkeys([*part.stated, *values]))
+    )
+
+
+def _read_typed_parts(runs: pd.DataFrame, setting: FixedSetting) -> list[Part]:
     names = list_catalogue_names(runs, setting.name)
     first = setting.values[0]
     has_catalogue = bool(find_built_in_fields(runs, setting.name)) and "." not in setting.name
@@ -73,6 +86,8 @@ def write_clauses(runs: pd.DataFrame, setting: FixedSetting, users: str = "") ->
     if not is_constant and setting.typed == "":
         return []
     value = setting.typed if isinstance(first, Parameters) and setting.typed != "" else first
+    if setting.name == "max_steps" and _have_length(runs, value):
+        return [Clause(f"runs last {plural(value, name_time(runs).phrase)}")]
     title = find_built_in_title(runs, setting.name)
     if title is None and setting.name == "max_steps":  # every model has it
         title = Title("Step limit")
@@ -123,6 +138,11 @@ def join_deeds(deeds: Sequence[str]) -> str:
     words = [word for deed in deeds for word in deed.split()]
     is_plain = len(others) == 1 and {"and", "that", "whose"}.isdisjoint(words) and "," not in others[0]
     return join_names(deeds) if is_plain or not others else f"{', '.join(others)}, and {last}"
+
+
+def _have_length(runs: pd.DataFrame, steps: object) -> bool:
+    """Return whether all runs that did not fail made exactly this number of steps."""
+    return "steps" in runs and select_finished_runs(runs)["steps"].unique().tolist() == [steps]
 
 
 def _choose_templates(runs: pd.DataFrame, key: str, part: Part) -> str:

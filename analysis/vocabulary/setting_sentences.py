@@ -22,9 +22,10 @@ from .factors import find_built_in_fields, find_declaring_model, name_factor
 from .fixed_values import FixedSetting, read_fixed_settings
 from .level_phrases import write_level_phrase
 from .named_levels import define_levels
+from .own_parameters import list_compared_parameters
 from .sentences import form_sentences
 from .setting_clauses import find_parts, write_clauses
-from .size_sentence import state_size
+from .size_sentence import state_class_sizes, state_size
 from .traitor_sentences import FIELDS_OF_TRAITORS, state_traitors
 
 __all__ = ["SettingSentences", "state_settings"]
@@ -78,6 +79,7 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
         group = defaults if name in settings and not settings[name].is_needed else chosen
         group += clauses[name]
     chosen += map(Clause, _list_assumed_clauses(result, runs, assumptions, shown))
+    chosen += map(Clause, list_compared_parameters(result, runs, shown))
     defaults += map(Clause, list_decisive_conducts(result, runs, shown))
 
     noun = name_factor(runs, "traitors").phrase.removeprefix("number of ")
@@ -85,7 +87,9 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     others = [_state_equations(equations), _state_stored_dependencies(runs, assumptions)]
     return SettingSentences(
         names=define_levels(result, runs, shown),
-        size=state_size(result, runs, special, noun),
+        size=" ".join(
+            filter(None, [state_size(result, runs, special, noun), state_class_sizes(result, runs)])
+        ),
         chosen=_list_texts(chosen),
         defaults=[text for text in _list_texts(defaults) if text not in _list_texts(chosen)],
         traitors=state_traitors(runs, noun, special, assumptions),

@@ -1,12 +1,13 @@
 """The size of a model in words, such as "There are 36 servers on a 6 × 6 torus, including 3 traitors."."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from numbers import Real
 
 import pandas as pd
 
 from ...experiments.result import Result
 from ...models.shares import SHARE
+from ...models.society.class_gains import CLASSES_COLUMN
 from ...models.society.run import SocietyRun
 from ..labels import join_names, plural, share
 from .factor_labels import factor_labels
@@ -16,7 +17,7 @@ from .levels import name_levels_in_words
 from .plain_values import read_calls, write_plain_value
 from .setting_clauses import find_parts, write_part_clauses
 
-__all__ = ["name_network", "state_size"]
+__all__ = ["name_network", "state_class_sizes", "state_size"]
 
 _MAX_LISTED_SIZES = 4
 _MAX_WORDS_BEFORE_TRAITORS = 6  # after a longer name of the network, "including" would be unclear
@@ -56,6 +57,32 @@ def state_size(
         location = f" are{place}, and" if place else ""
         return f"{sizes}The {noun}{location} include {amount}."
     return f"{sizes}The {noun} are{place}." if place else sizes.strip()
+
+
+def state_class_sizes(result: Result, runs: pd.DataFrame) -> str:
+    """Return how many agents of each class a society begins with; empty if it has only one class."""
+    populations = result._find_populations() if CLASSES_COLUMN in runs else None
+    compositions = [] if populations is None else populations.list_group_sizes(runs)
+    clauses = []
+    for name in sorted({name for sizes in compositions for name in sizes}):
+        counts = [sizes.get(name, 0) for sizes in compositions]
+        clauses.append(
+            f"the class {name} has {_write_counts(counts)} {'agent' if max(counts) == 1 else 'agents'}"
+        )
+    if not clauses:
+        return ""
+    *others, last = clauses
+    sentence = f"{', '.join(others)}, and {last}" if others else last
+    return f"T{sentence[1:]}."
+
+
+def _write_counts(counts: Sequence[int]) -> str:
+    """Return words such as "7", "7 or 5" or "2 to 9". A few counts keep their order, so that those of classes match."""
+    if len(set(counts)) == 1:
+        return f"{counts[0]:,}"
+    if len(set(counts)) == len(counts) <= _MAX_LISTED_SIZES:
+        return join_names([f"{count:,}" for count in counts], "or")
+    return f"{min(counts):,} to {max(counts):,}"
 
 
 def name_network(runs: pd.DataFrame, setting: FixedSetting, stated_size: str = "") -> str:

@@ -12,7 +12,13 @@ from numpy.typing import NDArray
 lazy import pandas as pd
 
 from ...core.frame_types import FloatSeries, TextSeries
-from ...models.deals.party_gains import GAINS_COLUMN, NODE_GAINS_COLUMN, count_group_members, read_header
+from ...models.deals.party_gains import (
+    GAINS_COLUMN,
+    NODE_GAINS_COLUMN,
+    count_group_members,
+    count_groups,
+    read_header,
+)
 from ...models.records import OBSERVERS_COLUMN
 from ...models.society.class_gains import list_class_gains
 from .gain_changes import list_changes
@@ -73,6 +79,15 @@ class Populations:
         if any(is_honest_mean(runs, name) for name in names):
             sentences.append(_MEANS_INCLUDE_OBSERVERS)
         return sentences
+
+    def list_group_sizes(self, runs: pd.DataFrame) -> list[dict[str, int]]:
+        """Return the sizes of the groups at the start, once for each composition; empty unless all are known."""
+        sizes_by_header = count_groups(set(self._header_by_run))
+        headers = runs["run"].map(self._header_by_run).dropna().unique()
+        if not all(header in sizes_by_header for header in headers):
+            return []
+        distinct = dict.fromkeys(frozenset(sizes_by_header[header].items()) for header in headers)
+        return [dict(sizes) for sizes in distinct]
 
     def can_size_vary(self, runs: pd.DataFrame, group: str, *, of_traitors: bool) -> bool:
         """Return whether the replicates of some setting can differ in the number of a group's honest members.

@@ -10,6 +10,7 @@ only microseconds for a run, and each further byte then costs noticeable time on
 
 import json
 from binascii import a2b_base64, b2a_base64
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
@@ -33,6 +34,7 @@ __all__ = [
     "StoredGains",
     "compute_checksum",
     "count_group_members",
+    "count_groups",
     "decode_gains",
     "describe_parties",
     "drop_rounding_errors",
@@ -108,7 +110,8 @@ class StoredGains(NamedTuple):
     traitors
         The nodes of the traitors.
     members
-        For each node, the index of its group. It is empty in a run with traitors, or without groups.
+        For each node, the index of its group; empty without groups. In a run with traitors, the indices are sorted,
+        so they show only the sizes of the groups.
     numbers
         Without traitors, the gain of each node. Otherwise, the flattened result of `sum_gains_by_group`.
     """
@@ -169,7 +172,9 @@ def encode_gains(parties: Parties, gains: Values, traitors: Nodes) -> str:
     totals = sum_gains_by_group(gains, members, traitors.tolist())
     magnitudes = sum_gains_by_group(np.abs(gains), members, traitors.tolist())
     totals = drop_rounding_errors(totals, magnitudes)  # a reader of the totals cannot know these magnitudes
-    header = _encode_header(parties.checksum, names, traitors.tolist(), members=[], count=totals.size)
+    header = _encode_header(
+        parties.checksum, names, traitors.tolist(), members=sorted(members), count=totals.size
+    )
     return header + _encode_rows(totals.reshape(1, -1))[0]
 
 
@@ -225,6 +230,25 @@ def count_group_members(headers: Iterable[str], group: str) -> dict[str, list[in
             sizes = sum_gains_by_group(np.ones(len(members)), members, traitors)
             counts[header] = sizes[:, groups.index(group)].astype(int).tolist()
     return counts
+
+
+def count_groups(headers: Iterable[str]) -> dict[str, dict[str, int]]:
+    """Return for each header the size of each group. Without groups, a header is left out.
+
+    In old folders, only runs without traitors have the sizes. A header is then also left out if no such run has its
+    parties.
+    """
+    fields_by_header = {header: json.loads(header) for header in headers}
+    sizes_by_checksum = {
+        checksum: Counter(groups[index] for index in _list_members(stretches))
+        for checksum, groups, _, stretches, _ in fields_by_header.values()
+        if stretches
+    }
+    return {
+        header: dict(sizes_by_checksum[checksum])
+        for header, (checksum, *_) in fields_by_header.items()
+        if checksum in sizes_by_checksum
+    }
 
 
 def read_checksum(text: str) -> str:

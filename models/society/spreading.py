@@ -24,7 +24,7 @@ from ..dissemination.history import History
 from ..dissemination.lies import Question, check_lie_parameters, freeze_first_round_lies
 from ..dissemination.playing import simulate_dissemination
 from ..dissemination.task import Task, is_perfect
-from ..dissemination.thresholds import format_mechanism_threshold
+from ..dissemination.thresholds import format_mechanism
 from ..mesa_model.acts import SPREAD_PRICES, can_affect_price_spreading, keeps_silent
 from ..mesa_model.call_settings import (
     HEAD_START,
@@ -181,7 +181,7 @@ def _record_settings(
     mechanism = task.mechanism
     do_liars_speak = any(not np.isnan(told).all() for told in task.statements.values())
 
-    log.note_setting(MECHANISM, mechanism, format_mechanism_threshold(mechanism) or str(mechanism))
+    log.note_setting(MECHANISM, mechanism, format_mechanism(mechanism))
     has_guesses = mechanism.converges or has_own_code(mechanism)
     # the range bounds lies, and sets guesses
     if do_liars_speak or has_guesses:

@@ -116,7 +116,7 @@ def test_settings_that_cannot_matter_are_left_out():
     assert describe_call_settings(result) == [
         "In `spread`: `mechanism=quorum(size=2)`, liars speak first (`head_start=True`), `prices=(0, 100)`."
     ]
-    assert "prices spread by" not in read_caption(result)  # the factor has its own clause
+    assert read_caption(result).count("quorum") == 1  # the factor has its own clause
 
 
 @pytest.mark.slow
@@ -133,7 +133,7 @@ def test_defaults_of_bargain_give_the_results_of_typed_values():
     assert describe_call_settings(result) == [
         "In `bargain`: offers lie between cost and value (`prices=None`), `steps=100`, `deadline=100`."
     ]
-    assert "a bargain ends after at most 100 offers" in read_caption(result)
+    assert "offers" not in read_caption(result)
 
     model = mesa.Model(rng=1)
     pair = mesa.Agent(model), mesa.Agent(model)

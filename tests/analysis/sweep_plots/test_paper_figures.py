@@ -95,7 +95,7 @@ def test_rings_mark_the_points_outside_the_proven_bounds(generals, options, plac
 def test_curves_have_rings_and_bars_have_a_count(generals):
     assert list_entries(generals.plot("messages", x="step")).count(RING) == 1
     caption = generals.plot("messages", kind="bar").caption
-    note = "Changing the network also changes the default for the configured fault threshold f."
+    note = "The fault threshold f is 2 on the complete network, and 1 on the wheel."
     assert caption.endswith(f"{RING}: 3 of 6 points. {note}")
 
 

@@ -16,7 +16,7 @@ def describe(result, shown=()):
 def test_defaults_are_stated_only_where_they_have_an_effect():
     result = accord.sweep("averaging", network="ring(n=7)", traitors=[0, 1], max_steps=2, seed=1)
     start = (
-        "There are 7 parties on a ring. Updates follow the linear rule, runs have at most 2 steps, and initial values "
+        "There are 7 parties on a ring. Updates follow the linear rule, runs last 2 steps, and initial values "
         "are uniform between 0 and 1."
     )
     deeds = "The traitor is placed at random and quotes a fixed value."

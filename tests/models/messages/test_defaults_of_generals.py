@@ -180,7 +180,7 @@ def test_a_summary_claims_no_default_for_an_unknown_protocol():
         ({"network": "complete(n=7)", "traitors": [0, 1]}, "the fault threshold is f = 2"),
         (
             {"network": ["complete(n=7)", "ring(n=7)"]},
-            "also changes the default for the configured fault threshold",
+            "the fault threshold f is 2 on the complete network, and 1 on the ring",
         ),
     ],
 )
