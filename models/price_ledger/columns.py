@@ -7,7 +7,7 @@ from numpy.typing import NDArray
 
 from ...core.columns import Column, Duration
 from ..dissemination.task import Task
-from ..records import PARTY_POSITION, TRAITOR_NODES
+from ..records import PARTY_POSITION, SOLVED_FOR_REST, TRAITOR_NODES
 
 __all__ = ["MEASURES", "PARTY_COLUMNS", "RUN_COLUMNS", "STEP_COLUMNS", "build_agent_columns"]
 
@@ -82,6 +82,7 @@ RUN_COLUMNS = {
         worse="neither",
         duration=Duration(ends_with_agreement=True),
     ),
+    "solved_for_rest": SOLVED_FOR_REST,
 }
 STEP_COLUMNS = {
     **MEASURES,
