@@ -19,7 +19,7 @@ lazy from accord.experiments import merge as merge_
 lazy from accord.experiments import verify as verify_
 lazy from accord.experiments.folders.questions import QUESTION, is_question, sweeps_in
 lazy from accord.experiments.maintenance.contents import besides_results
-lazy from accord.experiments.maintenance.verifying import unchecked_files
+lazy from accord.experiments.maintenance.verifying import FOREIGN, unchecked_files
 lazy from accord.experiments.sharing.comparing import SUBFOLDER
 lazy from accord.experiments.storage.revisions import format_resume_advice
 lazy from accord.experiments.user_code.origins import describe_differing_versions
@@ -36,7 +36,7 @@ def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) ->
     """Check that all results are complete and unchanged.
 
     The command checks the files with the runs, the journal of an interrupted sweep, the recorded answers of
-    language models, and the copies of your own files.
+    language models, and the copies of your own files. The runs that tolerance() has added must belong to this sweep.
     It lists those that are damaged, missing or duplicated. accord resume repairs them, and repeats lost runs. If files
     have no checksums, the command only checks that it can read them, and says so.
     In the folder of accord attack, incentives, fit or threshold, it checks all sweeps.
@@ -53,7 +53,10 @@ def verify(folder: Annotated[Path, typer.Argument(help="A results folder.")]) ->
     _show_contents(folder)
     if faults:
         # `fault.sweep` is the subfolder with the fault, or empty if the fault is in the folder itself.
-        for subfolder in dict.fromkeys(fault.sweep for fault in faults):
+        for fault in faults:
+            if fault.problem == FOREIGN:
+                typer.echo(f"next        delete {folder / fault.file}; tolerance() then searches again")
+        for subfolder in dict.fromkeys(fault.sweep for fault in faults if fault.problem != FOREIGN):
             typer.echo(f"next        {_advise_on_repair(folder, subfolder)}")
         raise typer.Exit(1)
     verdict = "readable" if unchecked_files(folder) else "verified"  # unchecked files have no checksums

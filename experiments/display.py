@@ -328,13 +328,13 @@ class Summarised(Displayed):
         )
 
     @count_as_one_call
-    def tolerance(self, criterion: str | None = None) -> pd.DataFrame:
+    def tolerance(self, criterion: str | None = None, *, stored_only: bool = False) -> pd.DataFrame:
         """Return how many traitors each setting withstood, from a sweep over `traitors` or `traitor_share`.
 
         The call looks for the failure itself. Unless you typed them in the sweep, it tries the model's standard attacks
         for `conduct`, the weak spots for `placement`, and in `generals` mixed and unanimous inputs for `initial`. It
-        stores these runs in the results folder, and `replay` repeats them. The frames do not change. If it must not add
-        runs, for example with a language model, it judges the stored ones, and a heading names their attack.
+        begins with no traitors, and uses at least ten replicates. It stores these runs in the results folder, or in a
+        temporary one, and `replay` repeats them. The frames do not change.
 
         A row pools the standard attacks, all placements, and the inputs of `generals`. Any other conduct has its own
         row, except for `honest`; so has `drift` if you list it beside "byzantine". The columns count traitors, even if
@@ -348,6 +348,9 @@ class Summarised(Displayed):
             is a failure, and a run in which a column of the condition has no value counts as not tried, unless the
             condition is false whatever this value may be, or a blocked cluster has answered nothing. Placements
             outside "weak-spots" then have their own rows, and the table has neither `safe` nor `proven`.
+        stored_only
+            Whether to judge only the runs of the sweep, without a search. The numbers can then be far too high, and a
+            heading says so.
 
         Returns
         -------
@@ -367,7 +370,8 @@ class Summarised(Displayed):
         ------
         InputError
             If the model is no `Society` and has no standard attacks, if the criterion is invalid or a society lacks
-            one, or if no run has traitors that attack.
+            one, or if no run has traitors that attack. Also if the search needs runs that it must not make: with a
+            language model, after your code has changed, or for a folder of another revision.
 
         Examples
         --------
@@ -376,7 +380,7 @@ class Summarised(Displayed):
         >>> result.tolerance()["tolerated"].tolist()
         [1]
         """
-        return build_tolerance_table(self._as_result(), criterion)
+        return build_tolerance_table(self._as_result(), criterion, stored_only=stored_only)
 
     @count_as_one_call
     def to_pandas(self, table: str = "runs", *, carry: bool = True) -> pd.DataFrame:

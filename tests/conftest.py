@@ -210,3 +210,10 @@ def _no_open_figures() -> None:
     """Begin each test without the figures that pyplot keeps from earlier tests and from shared fixtures."""
     if pyplot := sys.modules.get("matplotlib.pyplot"):
         pyplot.close("all")
+
+
+@pytest.fixture
+def few_replicates(monkeypatch):
+    """Let the search of `tolerance()` keep the replicates of its sweep, in tests that do not concern their number."""
+    for module in "extension", "joined_result", "open_factors", "variants":
+        monkeypatch.setattr(f"accord.experiments.added_runs.{module}.MIN_REPLICATES", 1)

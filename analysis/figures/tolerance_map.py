@@ -96,12 +96,13 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     """Share of runs that withstood their traitors.
 
     Each row is a network, and each column is a number of traitors. Models with standard attacks are judged as in
-    `result.tolerance()`, so a stall or an error is a failure, and a cell shows the worst conduct that was tried (in
-    `generals`, with the worst inputs). The placements of `weak-spots` share a panel, which shows the worst of them. In
-    other models, agreement and validity must hold. The numbers are percentages. A cell shows 100 only if all its runs
-    succeeded, and 0 only if none did. Hatched cells have no runs. Undecided runs cover their part of a cell in pink.
-    Inconclusive runs, such as those that had not agreed at the step limit, give a range: they count first as failures,
-    and then as successes. The colour shows the lower end. A question mark means that untested runs are left out.
+    `result.tolerance(stored_only=True)`, so a stall or an error is a failure, and a cell shows the worst conduct
+    among the stored runs (in `generals`, with the worst inputs). The placements of `weak-spots` share a panel, which
+    shows the worst of them. In other models, agreement and validity must hold. The numbers are percentages. A cell
+    shows 100 only if all its runs succeeded, and 0 only if none did. Hatched cells have no runs. Undecided runs cover
+    their part of a cell in pink. Inconclusive runs, such as those that had not agreed at the step limit, give a range:
+    they count first as failures, and then as successes. The colour shows the lower end. A question mark means that
+    untested runs are left out.
 
     Parameters
     ----------
@@ -119,10 +120,10 @@ def tolerance_map(runs: DataFrame, *, ax: Axes) -> None:
     cells = tabulate_worst_attacks(tolerated, networks, runs["traitors"], attacks)
     draw_tolerance_cells(cells, networks.unique().tolist(), ax)
     ax.set_yticks(ax.get_yticks(), _label_rows(networks))
-    worst = "\n(worst attack)" if attacks.nunique() > 1 else ""
+    scope = "worst attack in stored runs" if attacks.nunique() > 1 else "stored runs only"
     if (runs.filter(["placement", "weak_spot"]).nunique() > 1).any():
-        worst = "\n(worst attack and placement)"
-    ax.set_xlabel(f"{name_factor(runs, 'traitors')}{worst}")
+        scope = "worst attack and placement\nin stored runs"
+    ax.set_xlabel(f"{name_factor(runs, 'traitors')}\n({scope})")
     note_undecided_runs(tolerated, ax)
 
 

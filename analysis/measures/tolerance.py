@@ -42,7 +42,7 @@ def tolerance(runs: DataFrame) -> DataFrame:
     """Largest tested number of traitors up to which all runs agreed and stayed valid.
 
     A run is valid if no honest opinion leaves the range of the initial honest opinions. The numbers cover only the
-    attacks and placements that were tried, and can be far too high if these miss a network's weak spots.
+    stored runs, and can be far too high if their attacks and placements miss a network's weak spots.
 
     Returns
     -------

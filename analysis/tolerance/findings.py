@@ -14,7 +14,6 @@ class Finding(NamedTuple):
 
     clause: str
     fix: str = ""
-    open_factor: str = ""  # the factor whose standard levels the fix asks for
 
     def __str__(self) -> str:
         text = self.join_fix()

@@ -11,15 +11,17 @@ __all__ = ["write_heading"]
 
 
 def write_heading(trials: Trials, words: Words | None = None) -> str:
-    """Return a line that names the attacks, as typed or in `words`; empty unless a search could find worse ones."""
-    attacks = list(trials.attacks.unique())
-    if not trials.open_factors or not attacks:
+    """Return a line that says so and names the attacks, as typed or in `words`; empty for the whole search."""
+    if not trials.is_stored_only:
         return ""
+    attacks = list(trials.attacks.unique())
+    if not attacks:
+        return "Stored runs only"
     if words is not None:
         attacks = [_name_attack(attack, words) for attack in attacks]
 
     noun = "attack" if len(attacks) == 1 else "attacks"
-    heading = f"Only {noun} tried: {join_levels(attacks)}"
+    heading = f"Stored runs only, with the {noun} {join_levels(attacks)}"
     placements = set(map(str, read_field_values(trials.runs, "placement")))
     return f"{heading}, at random nodes" if placements == {"random"} else heading
 

@@ -1,6 +1,7 @@
 """The results of the larger sweep, in which the runs of the original sweep stand for the unchanged variants."""
 
 from collections.abc import Collection
+from pathlib import Path
 
 import numpy as np
 import pandas as pd
@@ -9,10 +10,10 @@ from numpy.typing import NDArray
 
 from ...core.cautions import Caution
 from ...core.errors import InputError
-from ..folders.file_names import ADDED_RUNS
 from ..result import Result
-from ..storage.manifest import read_manifest_and_layout
 from ..storage.packet import is_hidden_column
+from ..storage.revisions import has_other_revision
+from .variants import MIN_REPLICATES
 
 __all__ = ["JoinedResult", "open_joined_result"]
 
@@ -22,8 +23,8 @@ class JoinedResult(Result):
 
     _where_to_see_failures = "result.replay(run)"
 
-    def __init__(self, original: Result) -> None:
-        super().__init__(original.folder / ADDED_RUNS)
+    def __init__(self, original: Result, folder: Path) -> None:
+        super().__init__(folder)
         self._original = original
         self._issued_cautions = original._issued_cautions
 
@@ -43,6 +44,7 @@ class JoinedResult(Result):
         numbers = self._numbers if kept is None else self._numbers[self._numbers.isin(kept)]
         own, own_hidden = self._original._read_stored_frame(frame, numbers.index.to_numpy(), columns)
         own["run"] = own["run"].map(numbers)
+        added = added[~added["run"].isin(own["run"])]  # a sweep can have gained runs that the search had made
         if frame == "runs":
             own = self._replace_settings(own.drop(columns="control", errors="ignore"), added)
 
@@ -64,20 +66,21 @@ class JoinedResult(Result):
         return cautions
 
 
-def open_joined_result(original: Result, open_factors: Collection[str]) -> JoinedResult | None:
+def open_joined_result(original: Result, folder: Path, open_factors: Collection[str]) -> JoinedResult | None:
     """Return the runs that an earlier call has added; None if there are none, or if the sweep has grown since."""
     try:
-        manifest, layout = read_manifest_and_layout(original.folder / ADDED_RUNS)
-    except InputError:
+        joined = JoinedResult(original, folder)
+    except InputError, IndexError:  # the numbers of the unchanged points belong to a smaller sweep
         return None
-    point_count = len(layout.design) - len(manifest["variants"]["of"])
-    if (point_count, layout.replicates) != (len(original._layout.design), original.replicates):
+    point_count = len(joined._layout.design) - len(joined.manifest["variants"]["of"])
+    least = 1 if has_other_revision(original.manifest) else MIN_REPLICATES
+    sizes = len(original._layout.design), max(original.replicates, least)
+    if (point_count, joined.replicates) != sizes:
         return None
 
-    joined = JoinedResult(original)
-    placeholders = np.arange(point_count) * layout.replicates
+    placeholders = np.arange(point_count)
     # in an archive, each folder has its own copies of the user's files
-    own = original.without_absolute_paths()._layout.settings_of(placeholders)
-    theirs = joined.without_absolute_paths()._layout.settings_of(placeholders)
+    own = original.without_absolute_paths()._layout.settings_of(placeholders * original.replicates)
+    theirs = joined.without_absolute_paths()._layout.settings_of(placeholders * joined.replicates)
     shared = [factor for factor in original.factors if factor not in open_factors]
     return joined if all(own[factor] == theirs.get(factor) for factor in shared) else None

@@ -1,11 +1,10 @@
 """Obstacles: the reasons why a result gets no further runs."""
 
-import os
 from dataclasses import replace
 
 from ...core.errors import InputError
-from ...models.files import has_checksum
-from ..designs.plan_context import FolderHistory
+from ..designs.labelled_levels import replace_values
+from ..designs.plan_context import FolderHistory, Origin
 from ..folders.refusal import CannotContinueError
 from ..plans.plan import Plan
 from ..recording.code_changes import check_user_code_unchanged
@@ -24,10 +23,13 @@ class ObstacleError(Exception):
 
 
 def require_unchanged_plan(result: Result) -> Plan:
-    """Return the plan of a sweep, or raise ObstacleError if further runs would cost money or not match its own."""
+    """Return the plan of a sweep, in which the folder's copies replace the files that have changed or moved.
+
+    Raises ObstacleError if further runs would cost money, or not match those of the sweep.
+    """
     _check_folder(result)
     try:
-        plan = result._plan or restore_plan(result.folder, result.manifest, result._layout)
+        plan = _read_plan(result)
     except InputError as error:
         raise ObstacleError(str(error)) from None
     if plan.points.speakers:
@@ -36,11 +38,30 @@ def require_unchanged_plan(result: Result) -> Plan:
     plan = replace(plan, history=FolderHistory())  # a plan skips the check of a folder that it has opened
     try:
         check_user_code_unchanged(result.folder, plan)
-    except CannotContinueError:
-        raise ObstacleError(_CHANGED_CODE) from None
+    except CannotContinueError as error:
+        raise ObstacleError(error.sentence) from None
     if plan.read_values().edited:
         raise ObstacleError(_CHANGED_CODE)
     return plan
+
+
+def _read_plan(result: Result) -> Plan:
+    files = get_stored_files(result.folder, result.manifest)
+    # this refuses a changed file that has no copy
+    has_changed_files = any(files.replace_changed_files_by_copies(path) != path for path in files.checksums)
+    plan = result._plan
+    if plan is None:
+        return restore_plan(result.folder, result.manifest, result._layout)
+    if not has_changed_files:
+        return plan
+
+    levels = {
+        factor: replace_values(values, map(files.replace_changed_files_by_copies, values))
+        for factor, values in plan.design.levels.items()
+    }
+    design = replace(plan.design, levels=levels)
+    rebuilt = Plan.of(plan.model, design, plan.replicates, plan.seed, plan.record)
+    return replace(rebuilt, part=plan.part, listed_seeds=plan.listed_seeds, origin=Origin(is_restored=True))
 
 
 def _check_folder(result: Result) -> None:
@@ -54,10 +75,3 @@ def _check_folder(result: Result) -> None:
         raise ObstacleError("the folder has runs of another revision")
     if layout.total != result._layout.total:
         raise ObstacleError("a later sweep has extended the folder; open it again")
-    if not os.access(folder, os.W_OK):
-        raise ObstacleError("the folder is not writable")
-
-    stored = get_stored_files(folder, manifest)
-    for path, checksum in stored.checksums.items():
-        if not has_checksum(path, checksum):
-            raise ObstacleError(f"{stored.names.get(path, path)} has changed since the sweep")

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any, TypedDict
+from typing import Any, NotRequired, TypedDict
 
 from .reach import Reach
 lazy from ..user_code.read_values import ReadValues
@@ -20,6 +20,8 @@ class Variants(TypedDict):
     """The original point of each variant. The variants are the last points."""
     unchanged: list[int]
     """The points whose runs the user's sweep already has."""
+    factors: NotRequired[list[str]]
+    """The factors whose standard levels the variants have."""
 
 
 @dataclass(frozen=True)

@@ -56,7 +56,7 @@ def _list_points_with_built_in_parts(plan: Plan) -> Iterator[tuple[int, int, dic
     without_speakers = [point for point in scenarios if point not in plan.points.speakers]
     points = [point for point in without_speakers if not _has_network_function(scenarios[point])]
     seeds = plan.design.derive_point_seeds(points, plan.seed).tolist()
-    indices = plan.design.find_level_indices(points)
+    indices = plan.design.merge_equal_levels().find_level_indices(points)  # paired levels can repeat
     rows = np.column_stack([*indices.values()]).tolist()
     for point, seed, row in zip(points, seeds, rows, strict=True):
         yield point, seed, dict(zip(indices, row, strict=True))

@@ -56,8 +56,10 @@ from ..storage.shards import (
 from ..stored_code.stored_files import LIMIT
 from ..user_code.model_source import locate_source_copies
 from .answers import find_lost_answers
+from .foreign_runs import describe_foreign_runs
 
 __all__ = [
+    "FOREIGN",
     "Fault",
     "check_intact",
     "check_question",
@@ -69,6 +71,8 @@ __all__ = [
     "unchecked_files",
     "verify",
 ]
+
+FOREIGN = "foreign"
 
 _LOG = getLogger(__name__)
 # A question is a search that needs several sweeps: for an attack, a fit or a threshold. Its folder has a subfolder for
@@ -88,9 +92,9 @@ class Fault:
     file
         The path of the file, relative to the folder.
     problem
-        "damaged", "missing" or "duplicated".
+        "damaged", "missing", "duplicated", or "foreign" for added runs that belong to another sweep.
     lost
-        The runs that must be repeated, if only a part of the file is lost.
+        The runs that must be repeated, if only a part of the file is lost; or the origin of foreign runs.
     sweep
         The subfolder whose sweep `accord.experiments.resume` can repair, if there is one.
     """
@@ -112,6 +116,7 @@ def verify(folder: Path | str) -> list[Fault]:
     `accord.experiments.resume` repairs them, and repeats lost runs. The logger "accord" names files that do not belong
     to the results, and says if a sweep is unfinished or files have no checksums.
 
+    The runs that `Result.tolerance` has added must belong to this sweep and its code.
     In the folder of an attack, a fit or a threshold, the function checks the question and each of its sweeps.
 
     Raises
@@ -123,7 +128,7 @@ def verify(folder: Path | str) -> list[Fault]:
     has_question = is_question(folder)
     problems, has_runs = _verify_question(folder) if has_question else _verify_sweep(folder)
     for name in list_added_sweeps(folder):
-        problems += _prefix_fault_paths(faults(folder / name, *read_manifest_and_layout(folder / name)), name)
+        problems += _verify_added_runs(folder, name)
     if not problems and not has_runs:
         remedy = "the call that made this folder" if has_question else format_resume_advice(folder)
         raise InputError(
@@ -139,6 +144,14 @@ def verify(folder: Path | str) -> list[Fault]:
             more,
         )
     return problems
+
+
+def _verify_added_runs(folder: Path, name: str) -> list[Fault]:
+    """Return the faults of the subfolder with the runs that `Result.tolerance` has added."""
+    added = read_manifest_and_layout(folder / name)
+    if foreign := describe_foreign_runs(folder, read_manifest_and_layout(folder)[0]):
+        return [Fault(_NO_SHARD, name, FOREIGN, foreign)]
+    return _prefix_fault_paths(faults(folder / name, *added), name)
 
 
 def _prefix_fault_paths(problems: Iterable[Fault], sweep: str) -> list[Fault]:

@@ -39,7 +39,7 @@ from .given_classes import (
     select_classes,
 )
 
-__all__ = ["ClassLoader", "CodeFiles", "register_code"]
+__all__ = ["ClassLoader", "CodeFiles", "register_code", "share_named_files"]
 
 CodeFiles = Path | str | Iterable[Path | str] | None
 """One or several Python files that the user names."""
@@ -60,6 +60,12 @@ def register_code(folder: Path, code: CodeFiles) -> None:
             )
     for place in (folder, folder / ADDED_RUNS):
         _named_files[place.resolve()] = [file.resolve() for file in files]
+
+
+def share_named_files(folder: Path, other: Path) -> None:
+    """Let the files that the user has named for a results folder serve another one, too."""
+    if files := _named_files.get(folder.resolve()):
+        _named_files[other.resolve()] = files
 
 
 class ClassLoader:

@@ -14,7 +14,7 @@ from accord.analysis.tolerance.rows import Bracket, Row, build_rows
 from accord.analysis.tolerance.table import _format_level
 from accord.models.catalogue import models
 
-pytestmark = pytest.mark.quick
+pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("few_replicates")]
 
 
 def sweep(model="generals", replicates=3, **factors):
@@ -26,7 +26,7 @@ def read_columns(table, *names):
 
 
 def read_printed_row(table, row=0):
-    heading, *lines = repr(table).splitlines()
+    heading, *lines = [line for line in repr(table).splitlines() if not line.startswith("Stored runs only")]
     return dict(zip(heading.split(), re.split(r"  +", lines[row]), strict=False))
 
 
@@ -125,7 +125,7 @@ def test_known_bounds(model, factors, expected):
     [([0, 1], 1, "all 1 tried"), ([0, 3], 0, "0 to 2"), ([3, 4], None, "below 3"), ([0, 2, 3], 2, "2")],
 )
 def test_the_printed_form_leaves_untried_numbers_open(quorums, traitors, value, text):
-    table = quorums.select(traitors=traitors, protocol="ratification(quorum=6)").tolerance()
+    table = quorums.select(traitors=traitors, protocol="ratification(quorum=6)").tolerance(stored_only=True)
     assert read_columns(table, "tolerated") == [[value]]
     assert read_printed_row(table)["tolerated"] == text
     assert ("fails_at" in read_printed_row(table)) == (3 in traitors)
@@ -262,7 +262,7 @@ def test_other_conducts_have_their_own_rows_and_an_error_is_not_safe():
 
 @pytest.mark.slow
 def test_a_sweep_with_only_errors_has_a_table():
-    table = sweep(f=1, traitors=[1, 2], conduct=Broken).tolerance()
+    table = sweep(f=1, traitors=[1, 2], conduct=Broken).tolerance(stored_only=True)
     assert read_columns(table, "tolerated", "safe", "proven", "failure") == [
         [None],
         [None],
@@ -375,7 +375,7 @@ def test_advice_on_replicates(replicates):
     result = accord.sweep(
         "generals", traitors=1, placement="last", conduct="silent", replicates=replicates, seed=1
     )
-    assert ("With so few runs" in read_text(result.tolerance())) == (replicates < 10)
+    assert ("With so few runs" in read_text(result.tolerance(stored_only=True))) == (replicates < 10)
 
 
 @pytest.mark.parametrize(("traitors", "count"), [(0, 1), (1, 0)])

@@ -7,7 +7,11 @@ import pytest
 
 from ..latex_texts import read_comments, read_note
 
-pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")]
+pytestmark = [
+    pytest.mark.quick,
+    pytest.mark.usefixtures("few_replicates"),
+    pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning"),
+]
 
 
 class Town(accord.Society):
@@ -136,7 +140,7 @@ def test_a_run_without_a_value_was_not_tried(town, criterion):
     assert read_rows(table, "tolerated", "fails_at") == [[2, None]] * 2
     assert "Tried 0 to 2 traitors" in read_text(table)
     assert "Not tried: 4 of 10 runs (with 3 to 4 traitors), because early has no value." in read_text(table)
-    assert "Front not tried" in read_text(town.select(traitors=[3, 4]).tolerance(criterion))
+    assert "Front not tried" in read_text(town.select(traitors=[3, 4]).tolerance(criterion, stored_only=True))
 
 
 @pytest.mark.slow

@@ -5,6 +5,8 @@ import pytest
 from accord.core.errors import InputError
 from matplotlib import pyplot as plt
 
+pytestmark = pytest.mark.usefixtures("few_replicates")
+
 
 @pytest.fixture(scope="module")
 def result():

@@ -10,7 +10,11 @@ from accord.analysis.vocabulary.cautions import list_paper_cautions
 
 from ..latex_texts import read_note
 
-pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")]
+pytestmark = [
+    pytest.mark.quick,
+    pytest.mark.usefixtures("few_replicates"),
+    pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning"),
+]
 
 
 class Clocks(accord.Society):
@@ -90,7 +94,7 @@ def test_the_placements_do_not_know_the_roles_in_a_society(clocks):
     sentence = "The placements know only the network, so these numbers can be too high"
     assert f"Caution: {sentence.lower()}" in read_note(clocks.tolerance("synced").latex())
     text = read_text(sweep(traitors=1, placement="weak-spots").tolerance("synced"))
-    assert all(words in text for words in (sentence, "among", "worst"))
+    assert all(words in text for words in (sentence, "corruptible", "worst"))
     assert sentence not in read_text(sweep(traitors=1, placement="among(Negotiator)").tolerance("synced"))
 
 

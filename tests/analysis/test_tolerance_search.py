@@ -1,6 +1,8 @@
 """`Result.tolerance` tries what the user has left open, and gives the table of the full sweep."""
 
+import os
 import pickle
+import shutil
 from dataclasses import replace
 from pathlib import Path
 from zipfile import ZipFile
@@ -40,7 +42,10 @@ QUESTIONS = {
     "vectors": {"network": "complete(n=6)", "traitors": range(3), "max_steps": 50},
 }
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
+pytestmark = [
+    pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning"),
+    pytest.mark.usefixtures("few_replicates"),
+]
 
 
 @pytest.fixture(autouse=True)
@@ -291,11 +296,12 @@ def test_a_local_class_is_attacked_and_replayed():
 
 
 def require_stored_runs_only(result, attack, reason):
-    table = result.tolerance()
+    with pytest.raises(accord.InputError, match=rf"cannot search, because .*{reason}.*stored_only=True"):
+        result.tolerance()
+    table = result.tolerance(stored_only=True)
     assert not (result.folder / "added-runs").exists()
-    assert repr(table).startswith(f"Only attack tried: {attack}")
-    assert reason in read_text(table)
-    assert f"Only attack tried: {attack}" in table._repr_html_()
+    assert repr(table).startswith(f"Stored runs only, with the attack {attack}")
+    assert f"Stored runs only, with the attack {attack}" in table._repr_html_()
     name = attack.partition("(")[0].replace("-", " ")
     assert name in accord.plot(table).figure.get_suptitle().lower()
     assert name in table.latex().partition(r"\caption")[2].partition(r"\label")[0].lower()
@@ -304,16 +310,90 @@ def require_stored_runs_only(result, attack, reason):
 def test_changed_code_gets_no_runs(monkeypatch):
     result = sweep_ledger(mechanism=Sceptic)
     monkeypatch.setitem(globals(), "NEEDED_VOTES", 3)
-    require_stored_runs_only(
-        result, "misreport(factor=1.5), at random nodes", "code or its data have changed"
-    )
+    require_stored_runs_only(result, "misreport(factor=1.5), at random nodes", "NEEDED_VOTES has changed")
 
 
-def test_a_changed_file_gets_no_runs():
-    Path("net.csv").write_text("0,1\n1,2\n2,3\n3,0\n0,2\n")
-    result = sweep_ledger(network="net.csv", traitors=[0, 1])
-    Path("net.csv").write_text("0,1\n1,2\n2,3\n3,0\n")
-    require_stored_runs_only(result, "misreport", "net.csv has changed")
+@pytest.mark.parametrize("is_opened", [False, True])
+@pytest.mark.parametrize("change", [Path.unlink, lambda file: file.write_text("0,1\n1,2\n2,3\n")])
+def test_the_search_reads_the_copy_of_a_changed_file(change, is_opened):
+    nx.write_edgelist(nx.petersen_graph(), "net.csv", delimiter=",", data=False)
+    networks = {"Mine": "net.csv", "Ring": "ring(n=6)"}
+    result = sweep_ledger(network=networks, mechanism="merkle", conduct="silent", replicates=1, out="runs")
+    change(Path("net.csv"))
+    result = Result.open("runs") if is_opened else result
+    table = result.tolerance()
+    assert table[["network", "tolerated"]].to_numpy().tolist() == [["Mine", 2], ["Ring", 1]]
+    assert result.replay(table["run"][0]).outcome()["true_share"] < 1
+    assert not Path("runs/added-runs").exists()
+
+
+def test_a_read_only_folder_gets_the_whole_search(monkeypatch):
+    result = sweep_ledger(mechanism="merkle", conduct="silent", out="runs")
+    access = os.access
+    monkeypatch.setattr(os, "access", lambda path, mode: access(path, mode) and Path(path).name != "runs")
+    table = result.tolerance()
+    assert table.loc[0, ["tolerated", "placement"]].tolist() == [2, "cut"]
+    assert result.replay(table["run"][0]).outcome()["true_share"] < 1
+    assert not Path("runs/added-runs").exists()
+
+
+@pytest.mark.parametrize(
+    ("other", "origin"),
+    [
+        ({"seed": 4}, "another seed"),
+        ({"network": "ring(n=10)"}, "another setting of network"),
+        ({"witnesses": 3}, "another setting of witnesses"),
+        ({"placement": "first"}, "another setting of placement"),
+    ],
+)
+def test_the_added_runs_of_another_sweep_are_ignored(other, origin, caplog, capsys):
+    settings = {"mechanism": "merkle", "conduct": "silent", "traitors": [2, 3], "replicates": 1}
+    sweep_ledger(**settings | other, out="laptop").tolerance()
+    sweep_ledger(**settings, out="cluster")
+    shutil.copytree("cluster", "laptop", dirs_exist_ok=True)
+
+    assert [str(fault) for fault in verify("laptop")] == [f"foreign     added-runs (runs of {origin})"]
+    assert Result.open("laptop").tolerance().loc[0, ["tolerated", "placement"]].tolist() == [2, "cut"]
+    assert "is ignored; delete it" in caplog.text
+    with pytest.raises(SystemExit):
+        main(["verify", "laptop"])
+    assert "delete laptop/added-runs" in capsys.readouterr().out.replace(os.sep, "/")
+
+
+def test_the_added_runs_of_other_code_are_foreign(monkeypatch):
+    settings = {"mechanism": Sceptic, "conduct": "silent", "placement": "last", "traitors": 1}
+    sweep_ledger(**settings, out="laptop").tolerance()
+    assert verify("laptop") == []
+    monkeypatch.setitem(globals(), "NEEDED_VOTES", 3)
+    sweep_ledger(**settings, out="cluster")
+    shutil.copytree("cluster", "laptop", dirs_exist_ok=True)
+    assert [fault.lost for fault in verify("laptop")] == ["runs of another version of NEEDED_VOTES"]
+
+
+def test_shards_that_remain_from_a_longer_search_are_foreign():
+    sweep_ledger(mechanism="merkle", conduct="silent", out="laptop").tolerance()
+    sweep_ledger(conduct="silent", traitors=1, out="cluster").tolerance()
+    shutil.copytree("cluster", "laptop", dirs_exist_ok=True)
+    assert [fault.lost for fault in verify("laptop")] == ["runs of several searches"]
+
+
+@pytest.mark.parametrize("placement", ["random", "given(nodes=[3])"])
+def test_a_setting_that_fails_without_traitors_tolerates_none(placement):
+    result = sweep_ledger(network="ring(n=16)", conduct="silent", placement=placement, traitors=1)
+    assert result.tolerance()["fails_at"].tolist() == [0]
+    assert result.tolerance(stored_only=True)["fails_at"].tolist() == [1]
+
+
+def test_a_selection_begins_without_traitors():
+    result = sweep_ledger(network="ring(n=16)", conduct="silent", placement="random", traitors=[0, 1])
+    assert result.select(traitors=1).tolerance()["fails_at"].tolist() == [0]
+
+
+def test_the_rounds_double_and_the_table_ends_at_the_failure():
+    result = sweep_ledger(mechanism="merkle", conduct="silent", network="wheel(n=12)", traitors=range(9))
+    table = result.tolerance("true_share == 1")
+    assert "Tried 0 to 3 traitors" in read_text(table)
+    assert (count_sessions(result), read_added_runs(result)["traitors"].max()) == (3, 4)
 
 
 def test_code_that_the_user_has_not_named_gets_no_runs():
@@ -336,16 +416,27 @@ def test_a_language_model_gets_no_further_requests():
 def test_an_older_revision_gets_no_runs():
     unpack_archive("090_attacks")
     old = Result.open("grid")
-    table = old.tolerance()
+    with pytest.raises(accord.InputError, match=r"another revision.*stored_only=True"):
+        old.tolerance()
+    assert repr(old.tolerance(stored_only=True)).startswith(
+        "Stored runs only, with the attacks silent, extreme"
+    )
     assert not (old.folder / "added-runs").exists()
-    assert repr(table).startswith("Only attacks tried: silent, extreme")
-    assert "another revision" in read_text(table)
+
+
+def test_an_older_folder_with_its_whole_search_is_judged(monkeypatch):
+    table = sweep_ledger(mechanism="merkle", conduct="silent", out="runs").tolerance()
+    monkeypatch.setattr("accord.experiments.storage.revisions.REVISION", 1000)
+    assert Result.open("runs").tolerance().equals(table)
 
 
 def test_reports_add_no_runs(capsys):
     with pytest.raises(SystemExit):
         main(["sweep", "price-ledger", "traitors=0..1", "conduct=byzantine", "--out", "runs"])
-    assert "Only attacks tried: silent, forging, equivocating, at random nodes" in capsys.readouterr().out
+    assert (
+        "Stored runs only, with the attacks silent, forging, equivocating, at random nodes"
+        in capsys.readouterr().out
+    )
     with pytest.raises(SystemExit):
         main(["plot", "runs"])
     assert not Path("runs/added-runs").exists()

@@ -14,7 +14,7 @@ from accord.models.catalogue import models
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-pytestmark = pytest.mark.quick
+pytestmark = [pytest.mark.quick, pytest.mark.usefixtures("few_replicates")]
 
 WORDS = {"conduct": "byzantine", "placement": "weak-spots"}
 PLACES = ("random", "cut", "around")

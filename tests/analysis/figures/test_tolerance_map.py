@@ -25,7 +25,7 @@ def test_cells_show_shares_in_percent() -> None:
     assert [text.get_text() for text in ax.texts] == ["100", "50", "50"]
     assert [label.get_text() for label in ax.get_yticklabels()] == ["Karate club", "Ring"]
     assert [label.get_text() for label in ax.get_xticklabels()] == ["0", "1"]
-    assert ax.get_xlabel() == "Number of traitors"
+    assert ax.get_xlabel() == "Number of traitors\n(stored runs only)"
 
 
 def test_only_all_runs_are_100_percent() -> None:
@@ -70,7 +70,7 @@ def test_each_mechanism_has_a_panel_with_its_worst_conduct(ring: Result) -> None
 
 def test_a_stall_is_a_failure(ring: Result) -> None:
     stalled = ring.select(mechanism="quorum(size=2)", conduct="silent")
-    assert stalled.tolerance()["failure"].tolist() == ["unfinished"]
+    assert stalled.tolerance(stored_only=True)["failure"].tolist() == ["unfinished"]
     assert read_texts(tolerance_map(stalled.runs, ax=Figure().add_subplot())) == ["0"]
 
 
@@ -94,7 +94,7 @@ def test_given_axes_show_the_first_mechanism_and_name_it(ring: Result) -> None:
 def test_the_first_cell_below_100_is_where_the_table_fails(model: str, factors: dict[str, Any]) -> None:
     inputs = {"initial": "bits"} if model == "generals" else {}
     result = run_sweep(model, traitors=[0, 1, 2], placement="random", **inputs, **factors)
-    (fails_at,) = result.tolerance()["fails_at"]
+    (fails_at,) = result.tolerance(stored_only=True)["fails_at"]
     cells = read_texts(tolerance_map.page(result).axes[0])
     assert cells[: fails_at + 1] == ["100"] * fails_at + ["0"]
 

@@ -37,15 +37,18 @@ def test_the_deal_of_a_single_session_is_a_yes_or_no_beside_many_sessions():
 def test_byzantine_stands_for_the_four_attacks_that_were_swept():
     unpack_archive("090_attacks")
     old = Result.open("grid")
-    assert old.tolerance()[["conduct", "safe"]].to_numpy().tolist() == [["byzantine", 2], ["stubborn", 2]]
-    assert "drift was not tried" in " ".join(repr(old.tolerance()).split())
+    assert old.tolerance(stored_only=True)[["conduct", "safe"]].to_numpy().tolist() == [
+        ["byzantine", 2],
+        ["stubborn", 2],
+    ]
+    assert "drift was not tried" in " ".join(repr(old.tolerance(stored_only=True)).split())
     assert set(old.select(conduct="byzantine").runs["conduct"]) == FOUR_ATTACKS
 
 
 def test_a_listed_drift_keeps_its_row():
     unpack_archive("090_attacks")
     old = Result.open("listed")
-    assert old.tolerance()["conduct"].tolist() == ["byzantine", "drift"]
+    assert old.tolerance(stored_only=True)["conduct"].tolist() == ["byzantine", "drift"]
     assert set(old.select(conduct="byzantine").runs["conduct"]) == FOUR_ATTACKS
 
 
