@@ -63,7 +63,9 @@ class Star(accord.Society):
 
 
 def test_a_list_of_seeds_is_continued():
-    result = sweep(Star, network="star(n=6)", placement="last", traitors=1, max_steps=1, seed=[5, 2])
+    result = sweep(
+        Star, network="star(n=6)", conduct="honest", placement="last", traitors=1, max_steps=1, seed=[5, 2]
+    )
     assert result.tolerance("hub_is_honest")["tolerated"].tolist() == [1]
     seeds = Result.open(result.folder / "added-runs").runs["seed"].unique()
     assert seeds.tolist() == [5, 2, 0, 1, 3, 4, 6, 7, 8, 9]

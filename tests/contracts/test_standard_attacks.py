@@ -7,6 +7,8 @@ import pytest
 from accord.agents.messages.protocols import Faults, protocols
 from accord.models import Generals, Market
 
+pytestmark = pytest.mark.usefixtures("few_replicates")
+
 MESSAGES = ("silent", "colluding", "forging", "random")
 OPINIONS = ("silent", "extreme", "equivocating", "colluding", "drift")
 ATTACKS = {

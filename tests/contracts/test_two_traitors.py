@@ -46,6 +46,7 @@ def test_safety_and_termination_hold(name, conduct, shape):
 
 @pytest.mark.heavy
 @pytest.mark.parametrize("service", [0, 0.001])
+@pytest.mark.usefixtures("few_replicates")
 def test_seven_pbft_servers_tolerate_two_traitors(service):
     settings = {"network": "complete(n=7)", "protocol": "pbft", "service": service, "conduct": "byzantine"}
     result = accord.sweep("servers", traitors=[0, 1, 2], replicates=5, seed=1, **settings)

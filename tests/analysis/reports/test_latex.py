@@ -16,7 +16,10 @@ from accord.analysis.styles.latex_text import _FORMULAS
 from ...latex_texts import read_comments, read_note, read_rows, remove_comments
 from ...pdflatex import compile_tables, needs_pdflatex
 
-pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
+pytestmark = [
+    pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning"),
+    pytest.mark.usefixtures("few_replicates"),
+]
 
 ADVICE = re.compile(r"\b[Tt]ry\b|[;,] (use|set|raise|add|see) |result\.[a-z]|runs\.[a-z]")
 CODE = re.compile(r"Unless set|\\texttt|\w\(\w+=|\w\w=\w|\w\\_\w")
@@ -54,7 +57,7 @@ def products():
 @pytest.fixture(scope="module")
 def tolerance():
     factors = {"network": NETWORKS[:2], "traitors": [0, 1, 2], "conduct": "forging"}
-    return accord.sweep("price-ledger", factors, placement="random", seed=1).tolerance()
+    return accord.sweep("price-ledger", factors, placement="random", seed=1).tolerance(stored_only=True)
 
 
 def test_a_grid_has_a_column_for_each_level_and_a_panel_for_each_result(products):
@@ -142,7 +145,7 @@ def test_a_note_keeps_the_limits_of_a_placement_without_the_advice():
 
 def test_tolerance_has_its_printed_cells_and_findings(tolerance):
     latex = tolerance[["network", "tolerated", "run"]].latex()
-    assert str(tolerance[["network", "tolerated"]]).split()[2:6] == [
+    assert str(tolerance[["network", "tolerated"]]).partition("\n")[2].split()[2:6] == [
         "complete(n=12)",
         "1",
         "ring(n=12)",

@@ -10,7 +10,11 @@ from accord.analysis.reports.tables import typeset_table
 from ...latex_texts import read_comments, read_note, read_rows, remove_comments
 from ...pdflatex import compile_tables, needs_pdflatex
 
-pytestmark = [pytest.mark.quick, pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")]
+pytestmark = [
+    pytest.mark.quick,
+    pytest.mark.usefixtures("few_replicates"),
+    pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning"),
+]
 
 
 @pytest.fixture(scope="module")

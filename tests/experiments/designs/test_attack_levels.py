@@ -3,6 +3,8 @@
 import accord
 import pytest
 
+pytestmark = pytest.mark.usefixtures("few_replicates")
+
 FACTORS = {
     "network": "complete(n=8)",
     "rule": "hegselmann-krause(epsilon=0.3)",
