@@ -13,6 +13,7 @@ from ...core.parameters import is_of_accord, list_changed_parameters
 from ..networks.built import build, build_undirected_network
 from .acting import wrong_side
 from .default_range import check_default_range
+from .defaults import refuse_missing_trader
 from .price_range import Spread, spreads
 from .setup import seat_traders_and_name_nodes
 from .supply_demand import Schedules
@@ -30,6 +31,9 @@ def check_scenario(scenario: MarketScenario) -> None:
     """Check everything that can be checked before a run, once the dependent defaults are set."""
     _check_strategies(scenario)
     _check_reputation(scenario)
+    if scenario.default_of("trader") is None and "trader" not in scenario.model_fields_set:
+        raise refuse_missing_trader(scenario)
+
     is_referred_to = (
         scenario.interventions or scenario.traders.by_name or isinstance(scenario.valuation, Shocks)
     )

@@ -36,7 +36,6 @@ from .defaults import (
     count_default_shouts,
     derive_default_trader,
     needs_trader,
-    refuse_missing_trader,
     repeats_first_period,
 )
 from .idle_conducts import count_listeners, hinders, idle_defences, largest_ring
@@ -505,9 +504,10 @@ class MarketScenario(TradingScenario, ValuationScenario):
         """Set the strategy, the periods and the shouts, unless the user has chosen them."""
         if not self._has_own_default("trader"):
             trader = derive_default_trader(self)
-            if trader is None and "trader" not in self.model_fields_set:
-                raise refuse_missing_trader(self)
-            self._set_default("trader", trader)
+            if trader is None:
+                self._defaults["trader"] = None  # `check_scenario` asks for one
+            else:
+                self._set_default("trader", trader)
         if not self._has_own_default("periods") and repeats_first_period(self):
             self._set_default("periods", 1)
 

@@ -275,7 +275,7 @@ def test_price_ledger(mechanism: str) -> None:
 def test_market(institution: str) -> None:
     for model in visit_runs(
         "market",
-        {"institution": institution, "periods": 4},
+        {"institution": institution, "trader": "zero-intelligence", "periods": 4},
         traitors=[0, 4],
         conduct=["breach", "bluff", "silent"],
         max_steps=[3, 9],

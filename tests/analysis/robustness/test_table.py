@@ -85,7 +85,7 @@ def test_an_alternative_that_asks_for_no_other_entry_runs(rates: Any, entry: dic
 @pytest.mark.parametrize(
     ("model", "factors", "listed"),
     [
-        ("market", {"institution": "call-auction(k=0.2)"}, "trader=zero-intelligence periods=5"),
+        ("market", {"institution": "call-auction(k=0.2)"}, "trader=truthful periods=5"),
         (
             "negotiation",
             {"domain": "trade", "conduct": {"buyer": "bluff"}},

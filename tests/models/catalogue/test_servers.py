@@ -238,7 +238,13 @@ def test_it_runs_under_mesas_batch_run() -> None:
 def test_bad_input_is_refused_with_a_way_out(settings: dict[str, Any], message: str) -> None:
     with pytest.raises(InputError, match=message) as refusal:
         Servers.Scenario(
-            **{"allow_below_bound": False, "relay": False, "network": "complete(n=3)", **settings}
+            **{
+                "protocol": "raft",
+                "allow_below_bound": False,
+                "relay": False,
+                "network": "complete(n=3)",
+                **settings,
+            }
         )
     assert "\n" not in str(refusal.value)
 

@@ -73,10 +73,17 @@ def test_settings_with_an_effect_are_not_named(settings: dict[str, Any]) -> None
 
 @pytest.mark.slow
 def test_a_sweep_accepts_a_fixed_setting_that_some_point_uses() -> None:
-    both = {"institution": ["call-auction", "continuous-double-auction"], "periods": 1}
+    both = {
+        "institution": ["call-auction", "continuous-double-auction"],
+        "trader": "zero-intelligence",
+        "periods": 1,
+    }
     accord.sweep("market", {**both, "shouts": 20})
     accord.sweep("market", {"trader": "truthful", "mix.shaded": [0, 0.5, 1], "periods": 1})
-    for factors in ({**both, "shouts": [20, 200]}, {"institution": ["dutch", "english"], "shouts": 20}):
+    for factors in (
+        {**both, "shouts": [20, 200]},
+        {**both, "institution": ["dutch", "english"], "shouts": 20},
+    ):
         with pytest.warns(NoEffectWarning, match="shouts has no effect") as said:
             accord.sweep("market", factors)
         assert len(said) == 1

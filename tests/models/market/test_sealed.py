@@ -14,7 +14,6 @@ BIDDERS = Schedules(values=((8,), (5,)), costs=((1,),), low=0, high=10)
 AUCTION: dict[str, Any] = {
     "valuation": BIDDERS,
     "institution": "first-price",
-    "trader": "zero-intelligence",
     "tick": 0.5,
     "rng": 1,
 }
@@ -46,7 +45,7 @@ def test_submitted_values_give_the_run_of_truthful_traders(institution: str) -> 
 )
 def test_invalid_orders_are_refused(prices: dict[int, Any]) -> None:
     with pytest.raises(InputError, match=r"; (use|give)"):
-        Market(**AUCTION).submit_sealed(prices)
+        Market(**AUCTION, trader="truthful").submit_sealed(prices)
 
 
 def test_orders_may_name_both_ends_of_the_prices_and_one_price_for_each_unit() -> None:

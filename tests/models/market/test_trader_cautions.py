@@ -23,9 +23,9 @@ def measure_efficiency(**settings):
         ({"trader": GD}, False),
         ({"trader": GD, "institution": "continuous-double-auction(clear=false)"}, False),
         ({"trader": GD, "institution": "call-auction"}, True),
-        ({"sellers": GD, "institution": "posted-prices"}, True),
-        ({"mix": {GD: 0.5}, "institution": "english"}, True),
-        ({"mix": {GD: 0}, "institution": "english"}, False),
+        ({"trader": "zero-intelligence", "sellers": GD, "institution": "posted-prices"}, True),
+        ({"trader": "zero-intelligence", "mix": {GD: 0.5}, "institution": "english"}, True),
+        ({"trader": "zero-intelligence", "mix": {GD: 0}, "institution": "english"}, False),
         ({"trader": GD, "mix": {"shaded": 1.0}, "institution": "english"}, False),
         ({"trader": GD, "mix": {"shaded": 1.0}, "mix_side": "buyers", "institution": "english"}, True),
         # Smith's values span 2.5
