@@ -13,6 +13,7 @@ from ...core.user_line import warn_at_user_line
 from ...models.agreement import AgreementModel
 from ...models.mesa_model.values import is_same
 from ...models.society.class_gains import CLASSES_COLUMN
+from ...models.verdict import AGREEMENT_VIOLATION_STEP
 from ..folders.manifest_keys import Manifest
 from ..frames.unanswered import status_by_ending
 from ..storage.packet import Outcome, Packet, RunStatus, is_hidden_column, one_line, status_of, unpack
@@ -179,12 +180,16 @@ def _build_row(model: AgreementModel) -> dict[str, Any]:
 def _restate_record(
     record: Mapping[str, Any], repeated: Mapping[str, Any], model: AgreementModel | None
 ) -> dict[str, Any]:
-    """Return a record with its status and its lists of parties in the form that a repeated run gives them."""
+    """Return a record with its status, steps and lists of parties in the form that a repeated run gives them."""
     restated = dict(record)
     # If a language model gave no usable answer, the record has a status such as "refused", which is derived from the
     # column `ended`. The repeated run has the status "ok" in this case, so only `ended` is compared.
     if "status" in record and status_by_ending(record):
         restated.update(status=RunStatus.OK, error=None)
+    # An old record has the step of a violation in `agreement_step`.
+    has_old_date = record.get("agreement") == "violated" and record.get("agreement_step") is not None
+    if has_old_date and AGREEMENT_VIOLATION_STEP in repeated:
+        restated |= {"agreement_step": None, AGREEMENT_VIOLATION_STEP: record["agreement_step"]}
     if model is not None and model.has_names:
         for column in _PARTY_COLUMNS:
             if column in record and record[column] != repeated[column]:

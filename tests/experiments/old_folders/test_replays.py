@@ -38,7 +38,7 @@ def test_a_replay_names_only_the_columns_that_differ(run):
     unpack_archive("040_ledgers")
     with pytest.warns(VersionWarning, match="it ended as recorded"):
         Result.open("unchanged").replay(run)
-    with pytest.warns(VersionWarning, match="these columns differ: agreement_step, validity_step$"):
+    with pytest.warns(VersionWarning, match="these columns differ: agreement_violation_step, validity_step$"):
         Result.open("ledger-verdicts").replay(run)
 
 
