@@ -104,8 +104,8 @@ class Column:
         Marks a count that is stored as a real number, because it is a mean or can be missing. Its intervals end at 0,
         as those of integers do.
     is_magnitude
-        Marks a distance or a price in the unit "value", "utility" or "opinion". Other columns in these units have a
-        sign, so that their intervals can reach below 0.
+        Marks a real number that is never negative, such as a distance or a price, so that its intervals end at 0. A
+        built-in column needs this only in the unit "value", "utility" or "opinion".
     is_outcome
         Marks a truth value of the parties that a run decides, such as a vote. Plain frames have it as a number.
     heading

@@ -64,7 +64,11 @@ def _can_be_negative(frame: pd.DataFrame, name: str, column: Column | None) -> b
     """Return whether a result has a sign. A user's reporter declares nothing, so only its values can show this."""
     if (frame[name] < 0).any() or name in (*list_gains(frame), *ROLE_GAINS):
         return True
-    return column is not None and column.unit in _SIGNED_UNITS and not column.is_magnitude
+    if column is None or column.meaning == name or column.is_magnitude:
+        return False
+    # the unit of a column that a user declares says nothing about its sign
+    is_declared_by_user = find_declaration(frame, name) is not None and not is_column_of_accord(frame, name)
+    return is_declared_by_user or column.unit in _SIGNED_UNITS
 
 
 def mark_bounded_runs(runs: pd.DataFrame, name: str) -> BoolSeries | None:

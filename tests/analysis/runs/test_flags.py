@@ -79,6 +79,7 @@ def test_a_regression_of_an_outcome_has_the_right_sign():
         "f": 1,
         "traitors": [0, 1, 3],
         "conduct": "silent",
+        "placement": "last",
     }
     frame = accord.sweep("generals", attack).to_pandas()
     assert frame[["succeeded", "agreement_held"]].select_dtypes("number").shape == (3, 2)
