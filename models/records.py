@@ -23,6 +23,7 @@ __all__ = [
     "SOLVED_FOR_REST",
     "SOURCES_COLUMN",
     "TRAITOR_NODES",
+    "TURNOVER_COLUMN",
     "Detail",
     "Record",
     "RunColumns",
@@ -47,6 +48,8 @@ OBSERVERS_COLUMN = "_observers_of_accord"
 """The hidden column with the number of agents without a node that a society has created, if there were any."""
 SOURCES_COLUMN = "_sources_of_accord"
 """The hidden column with the model reporters of each source of data, as JSON, if a Mesa model has several sources."""
+TURNOVER_COLUMN = "_turnover_of_accord"
+"""The hidden column with the number of times that an agent has joined or left a society, if any has."""
 
 _NAME_WITHOUT_QUOTING = re.compile(r"[^\s'\";\\]+")  # no blank, quotation mark, semicolon or backslash
 

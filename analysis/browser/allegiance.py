@@ -34,6 +34,8 @@ def can_turn_nodes(playback: Playback) -> bool:
     )
     if playback.is_secret or not has_places or getattr(playback.model, "network", None) is None:
         return False
+    if is_society(playback.model) and playback.model.has_turnover:  # the picture no longer shows the start
+        return False
     conduct = getattr(scenario, "conduct", None)
     return is_drawable(playback.model) and not getattr(conduct, "adaptive", False)
 

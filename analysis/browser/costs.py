@@ -31,18 +31,17 @@ def list_cost_tiles(model: AgreementModel) -> list[Tile]:
 
 def _list_gain_tiles(model: SocietyRun) -> list[Tile]:
     """Return the mean gains of the honest agents and of the traitors. Each class that has gains gets its own tile."""
-    gains = model.gains()
-    if not gains.any():  # many societies have no gains
+    gains = model.tally_gains()
+    if not gains.values.any():  # many societies have no gains
         return []
 
-    means = {("Gain per honest agent", "honest_gain"): average_gains(gains[model.honest])}
-    if model.mesa_model._has_several_classes:
-        classes = model.mesa_model._class_names_of_accord
-        gaining = {name for name, gain in zip(classes, gains, strict=True) if gain}
-        by_class = average_honest_gains_by_class(gains, classes, model.honest)
+    means = {("Gain per honest agent", "honest_gain"): average_gains(gains.values[gains.honest])}
+    if len(set(gains.classes)) > 1:
+        gaining = {name for name, gain in zip(gains.classes, gains.values, strict=True) if gain}
+        by_class = average_honest_gains_by_class(gains.values, gains.classes, gains.honest)
         shown = [name for name in by_class if name in gaining]
         means = {(f"Gain per honest {name}", f"honest_gain_{name}"): by_class[name] for name in shown}
-    means["Gain per traitor", "traitor_gain"] = average_gains(gains[model.counted_traitors])
+    means["Gain per traitor", "traitor_gain"] = average_gains(gains.values[gains.traitors])
     known = {key: number(mean, short=True) for key, mean in means.items() if pd.notna(mean)}
     return [Tile(title, text, column=column) for (title, column), text in known.items()]
 

@@ -14,6 +14,7 @@ from ...agents.party import base
 from ...experiments.user_code.model_types import has_network
 from ...models.networks.network import Network
 from ...models.society.society import Society
+from ...models.society.state import Member
 from ..run_plots.diagrams.plots import choose_link_size
 from ..styles.label_places import Label, label_places
 from ..styles.node_link import layout
@@ -85,7 +86,8 @@ def parties(model: AgreementModel) -> list[Party]:
     traitors = set(traitors_of(model).tolist())
     classes: Sequence[type]
     if is_society(model):  # a traitor has the class that it would have if it were honest
-        classes = model.mesa_model._kinds_of_accord
+        roster = model.mesa_model._roster_of_accord
+        classes = [roster.kinds[agent.node] for agent in roster.present]
     else:
         agents = sorted(model.agents, key=lambda agent: agent.unique_id)  # the model may have shuffled them
         classes = [type(agent) for agent in agents]
@@ -125,12 +127,26 @@ def places(model: AgreementModel, number: int) -> NDArray[np.int64]:
         span = float(np.ptp(where, axis=0).max())
         where = 0.5 + (where - (where.min(axis=0) + where.max(axis=0)) / 2) / (span if span > 0 else 1.0)
     others = number - net.n
-    if others:
+    if is_society(model) and model.has_turnover:
+        where = _place_present_agents(model.mesa_model.at, where)
+    elif others:
         angles = np.pi / 2 + 2 * np.pi * (np.arange(others) + 0.5) / others
         around = 0.5 + 0.5 * np.column_stack([np.cos(angles), np.sin(angles)])
         where = np.concatenate([0.2 + 0.6 * where, around])
     placed: NDArray[np.int64] = np.rint(SIDE * where).astype(np.int64)
     return placed
+
+
+def _place_present_agents(agents: Iterable[Member], initial: NDArray[np.float64]) -> NDArray[np.float64]:
+    """Return the positions in a society with turnover. Each depends only on the node, so no agent ever moves."""
+    nodes = np.array([agent.node for agent in agents], dtype=np.intp)
+    # multiples of these two irrational numbers fill a disc evenly
+    angles = 2 * np.pi * nodes * 0.7548776662
+    radii = 0.45 * np.sqrt(nodes * 0.5698402910 % 1)
+    where: NDArray[np.float64] = 0.5 + np.column_stack([radii * np.cos(angles), radii * np.sin(angles)])
+    is_founder = nodes < len(initial)
+    where[is_founder] = initial[nodes[is_founder]]
+    return where
 
 
 def symbols(roles: Iterable[str]) -> dict[str, str]:

@@ -42,7 +42,12 @@ Holdings = Sequence[float | str | None]
 
 def get_ledger(model: AgreementModel) -> SpreadLedger | None:
     """Return the result of the latest call of `spread`, if the model is a society that has made one."""
-    return model.mesa_model._ledger_of_accord if is_society(model) else None
+    if not is_society(model):
+        return None
+    ledger = model.mesa_model._ledger_of_accord
+    if ledger is None or not model.has_turnover:
+        return ledger
+    return ledger.renumber([agent.node for agent in model.mesa_model.at])
 
 
 def explain_colours(model: AgreementModel) -> str:

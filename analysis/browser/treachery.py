@@ -103,8 +103,9 @@ def describe_traitors(model: AgreementModel) -> str:
 
     assert has_network(model)
     labels = model.network.node_labels
+    traitors = model.present_traitors if is_society(model) else model.traitors
     # faulty clients come after the nodes, and have another conduct
-    names = [labels[node] for node in model.traitors if node < len(labels)]
+    names = [labels[node] for node in traitors if node < len(labels)]
     if not names:
         return ""
 
@@ -124,12 +125,14 @@ def _describe_moves(model: SocietyRun) -> str:
     """Return the sentences for a society that has changed a conduct."""
     labels = model.network.node_labels
     names = [labels[node] for node in model.present_traitors]
-    honest = f"{len(model.honest):,} of {plural(len(labels), 'agent')}"
+    gains = model.tally_gains()
+    honest = f"{len(gains.honest):,} of {plural(len(gains.values), 'agent')}"
     moves = write_move_sentence(f"{honest} stayed honest", is_running=True)
     if not names:
         return f"{moves} There is no traitor now."
 
-    choices = [model.mesa_model.at[node].conduct for node in model.present_traitors]
+    agents = list(model.mesa_model.at)
+    choices = [agents[place].conduct for place in model.present_traitors]
     kinds = shorten_conducts(str(choice or "honest") for choice in choices)
     verb = "has" if len(names) == 1 else "have"
     noun = "conduct" if len(kinds) == 1 else "conducts"

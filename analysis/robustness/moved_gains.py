@@ -10,6 +10,7 @@ from ...experiments.frames.populations import list_gains
 from ...experiments.frames.regrouping import compute_shifts
 from ...experiments.result import Result
 from ...models.deals.party_gains import NODE_GAINS_COLUMN
+from ...models.records import TURNOVER_COLUMN
 from ...models.society.moves import MOVES_COLUMN, mark_runs_with_moves
 
 __all__ = ["compute_comparison_shifts", "read_gain_blocks"]
@@ -26,7 +27,12 @@ def read_gain_blocks(result: Result, column: str, points: Sequence[int], size: i
 
     headers, node_gains = populations.read_texts(runs)
     gains = runs.filter([*list_gains(runs), "traitor_nodes", MOVES_COLUMN])
-    gains = gains.assign(**{_HEADER: headers, NODE_GAINS_COLUMN: node_gains}).set_axis(runs["replicate"])
+    stored = {
+        _HEADER: headers,
+        NODE_GAINS_COLUMN: node_gains,
+        TURNOVER_COLUMN: populations.mark_turnover(runs),
+    }
+    gains = gains.assign(**stored).set_axis(runs["replicate"])
     point_of_run = runs["run"].to_numpy() // result.replicates
     return [gains[point_of_run == point].reindex(range(size)) for point in points]
 
@@ -52,7 +58,8 @@ def _compute_block_shifts(treated: pd.DataFrame, baseline: pd.DataFrame, column:
     runs.attrs = treated.attrs  # they say which columns are changes
     headers, node_gains = (_number_texts(runs[name]) for name in (_HEADER, NODE_GAINS_COLUMN))
     places = np.arange(size)
-    shifts = compute_shifts(runs, (places, places + size), headers, node_gains)
+    runs_with_turnover = runs["run"][runs[TURNOVER_COLUMN].eq(True)].tolist()
+    shifts = compute_shifts(runs, (places, places + size), headers, node_gains, runs_with_turnover)
     if column not in shifts:
         return np.zeros(size)
     return shifts[column].reindex(places, fill_value=0.0).to_numpy(dtype=float)

@@ -1,4 +1,4 @@
-"""The sentences on a society that has changed conducts: which of them acted, and how many agents stayed honest."""
+"""The sentences on a society that has changed conducts: which of them acted, and how many agents were traitors."""
 
 import shlex
 from collections.abc import Callable, Iterable
@@ -43,16 +43,17 @@ def describe_moves(runs: pd.DataFrame, write_conduct: Callable[[str], str] = "`{
     acting = join_names(conducts) if conducts else "no conduct"
 
     traitor_counts = moved["traitor_nodes"].map(lambda cell: len(shlex.split(cell)))
-    honest = _write_range(moved["nodes"] - traitor_counts)
-    where = " in these runs" if scope else ""
+    where = "In these runs, " if scope else ""
     moves = write_move_sentence(f"{acting} acted", scope=scope)
-    agents = _write_range(moved["nodes"])
-    return f"{moves} Of {agents} agents, {honest} stayed honest{where}, and only these count as honest."
+    traitors = f"{_write_range(traitor_counts)} agents were traitors"
+    if set(traitor_counts) == {1}:
+        traitors = "1 agent was a traitor"
+    return f"{moves} {where}{traitors} at some time, and only the others count as honest."
 
 
 def write_move_sentence(consequence: str, *, scope: str = "", is_running: bool = False) -> str:
-    """Return the sentence that a model has changed conducts, with a clause on what followed."""
-    verb = "has changed" if is_running else "changed"
+    """Return the sentence that a model has changed conducts or added traitors, with a clause on what followed."""
+    verb = "has set" if is_running else "set"
     return f"The model {verb} the conduct of agents{scope}, and {consequence}."
 
 

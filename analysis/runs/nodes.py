@@ -18,6 +18,7 @@ from ...core.frame_types import FloatSeries
 from ...core.side_effects import guard_repeat
 from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.gain_changes import list_changes
+from ...experiments.frames.populations import has_turnover
 from ...experiments.plans.plan import Plan
 from ...experiments.replays.replaying import warn_of_changed_builders
 from ...experiments.result import Result
@@ -160,7 +161,10 @@ def _measure_distances(network: Network, is_traitor: NDArray[np.bool_]) -> NDArr
 def _join_last_values(nodes: pd.DataFrame, result: Result) -> pd.DataFrame:
     """Return the nodes with the values that their parties had at the last step."""
     declared = result.columns["parties"]
-    last = select_last_steps(result.parties).drop(columns="step")
+    if has_turnover(result):  # the last row of an agent that has left belongs to an earlier step
+        last = result.parties.sort_values("step", kind="stable").drop(columns="step")
+    else:
+        last = select_last_steps(result.parties).drop(columns="step")
     last = last.drop(columns=[name for name in ("label", "traitor") if name in declared], errors="ignore")
 
     rules = find_result_rules(result.runs)

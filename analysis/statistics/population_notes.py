@@ -28,7 +28,7 @@ def describe_populations(result: Result, names: Iterable[str]) -> list[str]:
 
 def describe_population(runs: pd.DataFrame, populations: Populations, name: str) -> list[str]:
     """Return the sentences on whom the means of one result cover."""
-    sentences = populations.describe_observers(runs, [name])
+    sentences = populations.describe_coverage(runs, [name])
     if name not in list_gains(runs):
         return sentences
 

@@ -28,11 +28,11 @@ Values = NDArray[np.float64]
 def held(model: AgreementModel) -> Values | None:
     """Return the number that each party holds now, (n,). Return None if the parties of this model hold no numbers.
 
-    `read_held_values` says which numbers these are. The agents of a society hold their gains, and negotiators their
-    demands.
+    `read_held_values` says which numbers these are. The agents of a society hold their gains as long as nobody
+    joins or leaves, and negotiators hold their demands.
     """
     if is_society(model):
-        return np.asarray(model.gains(), dtype=float)
+        return None if model.has_turnover else np.asarray(model.gains(), dtype=float)
     return model.demands if isinstance(model, Negotiation) else read_held_values(model)
 
 

@@ -5,6 +5,7 @@ from numbers import Real
 
 import pandas as pd
 
+from ...experiments.frames.populations import has_turnover
 from ...experiments.result import Result
 from ...models.shares import SHARE
 from ...models.society.class_gains import CLASSES_COLUMN
@@ -30,6 +31,15 @@ def state_size(
 
     `traitors` is the plural noun for them.
     """
+    size = _state_initial_size(result, runs, settings, traitors)
+    if not has_turnover(result):
+        return size
+    return f"{size} This is the start; later, agents join or leave." if size else "Agents join or leave."
+
+
+def _state_initial_size(
+    result: Result, runs: pd.DataFrame, settings: Mapping[str, FixedSetting], traitors: str
+) -> str:
     model = find_declaring_model(runs)
     noun = "agents" if model is None or issubclass(model, SocietyRun) else model.party_nouns[1]
     count = "" if model is None or "nodes" in result.factors else _count_nodes(runs)

@@ -1,7 +1,7 @@
 """Populations: the parties behind the means of a run, as far as the hidden columns show them.
 
-No frame says how many buyers lied in a run, or whether a society had *observers*, which are agents without a node. The
-notes on means need both facts.
+No frame says how many buyers lied in a run, whether a society had *observers*, which are agents without a node, or
+whether agents joined or left it. The notes on means need these facts.
 """
 
 from collections.abc import Collection, Mapping
@@ -11,7 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 lazy import pandas as pd
 
-from ...core.frame_types import FloatSeries, TextSeries
+from ...core.frame_types import BoolSeries, FloatSeries, TextSeries
 from ...models.deals.party_gains import (
     GAINS_COLUMN,
     NODE_GAINS_COLUMN,
@@ -19,7 +19,7 @@ from ...models.deals.party_gains import (
     count_groups,
     read_header,
 )
-from ...models.records import OBSERVERS_COLUMN
+from ...models.records import OBSERVERS_COLUMN, TURNOVER_COLUMN
 from ...models.society.class_gains import list_class_gains
 from .gain_changes import list_changes
 from .honest_means import is_honest_mean
@@ -27,12 +27,14 @@ from .outcomes import is_ok
 from .regrouping import compute_shifts
 lazy from ..result import Result
 
-__all__ = ["Populations", "compute_pair_shifts", "describe_observers", "list_gains"]
+__all__ = ["Populations", "compute_pair_shifts", "describe_observers", "has_turnover", "list_gains"]
 
 _GAINS_OMIT_OBSERVERS = "Gains and changes cover only the agents on nodes, and omit those without a node."
 _MEANS_INCLUDE_OBSERVERS = (
     "The honest mean of a reporter also covers agents without a node while they are in the model."
 )
+_GAINS_INCLUDE_EVERYONE = "Gains cover all agents that took part, including those that joined or left."
+_CHANGES_COMPARE_FOUNDERS = "Changes compare only the agents that both runs of a pair have from the start."
 
 
 class Populations:
@@ -42,11 +44,14 @@ class Populations:
     """
 
     _node_gains: Mapping[int, str] = {}  # by run; old pickles lack it
+    _runs_with_turnover: Collection[int] = ()
 
     def __init__(self, numbers: NDArray[np.int64], hidden: pd.DataFrame, replicates: int) -> None:
         self._replicates = replicates
         has_observers = hidden.filter([OBSERVERS_COLUMN]).notna().any(axis=1)
         self._runs_with_observers = numbers[has_observers.to_numpy()]
+        has_turnover = hidden.filter([TURNOVER_COLUMN]).notna().any(axis=1)
+        self._runs_with_turnover = frozenset(numbers[has_turnover.to_numpy()].tolist())
 
         texts = hidden.reindex(columns=[GAINS_COLUMN])[GAINS_COLUMN].set_axis(numbers).dropna()
         headers = [intern(read_header(text)) for text in texts.tolist()]  # many runs share one header
@@ -62,22 +67,31 @@ class Populations:
         if not self._node_gains:
             return None
         headers = dict(zip(self._header_by_run.index.tolist(), self._header_by_run.tolist(), strict=True))
-        return compute_shifts(runs, (treated, partners), headers, self._node_gains)
+        return compute_shifts(runs, (treated, partners), headers, self._node_gains, self._runs_with_turnover)
 
     def read_texts(self, runs: pd.DataFrame) -> tuple[TextSeries, TextSeries]:
         """Return the header of each run, and the gains of its nodes if it is an honest control; otherwise NaN."""
         return runs["run"].map(self._header_by_run), runs["run"].map(self._node_gains)
 
-    def describe_observers(self, runs: pd.DataFrame, names: Collection[str]) -> list[str]:
-        """Return sentences on whom some results cover, if a run has recorded observers."""
-        if not runs["run"].isin(self._runs_with_observers).any():
-            return []
+    def mark_turnover(self, runs: pd.DataFrame) -> BoolSeries:
+        """Mark the runs in which an agent has joined or left."""
+        return runs["run"].isin([*self._runs_with_turnover])
 
+    def describe_coverage(self, runs: pd.DataFrame, names: Collection[str]) -> list[str]:
+        """Return sentences on whom some results cover, if a run had observers, or if agents joined or left it."""
         sentences = []
-        if any(name in names for name in list_gains(runs)):
-            sentences.append(_GAINS_OMIT_OBSERVERS)
-        if any(is_honest_mean(runs, name) for name in names):
-            sentences.append(_MEANS_INCLUDE_OBSERVERS)
+        if self.mark_turnover(runs).any():
+            changes = list_changes(runs)
+            if any(name in names and name not in changes for name in list_gains(runs)):
+                sentences.append(_GAINS_INCLUDE_EVERYONE)
+            if any(name in names for name in changes):
+                sentences.append(_CHANGES_COMPARE_FOUNDERS)
+
+        if runs["run"].isin(self._runs_with_observers).any():
+            if any(name in names for name in list_gains(runs)):
+                sentences.append(_GAINS_OMIT_OBSERVERS)
+            if any(is_honest_mean(runs, name) for name in names):
+                sentences.append(_MEANS_INCLUDE_OBSERVERS)
         return sentences
 
     def list_group_sizes(self, runs: pd.DataFrame) -> list[dict[str, int]]:
@@ -110,9 +124,15 @@ class Populations:
 
 
 def describe_observers(result: Result, names: Collection[str]) -> list[str]:
-    """Return the sentences that say whether some columns of a sweep cover its observers; usually none."""
+    """Return the sentences that say which agents some columns of a sweep cover; usually none."""
     populations = result._find_populations()
-    return [] if populations is None else populations.describe_observers(result.runs, names)
+    return [] if populations is None else populations.describe_coverage(result.runs, names)
+
+
+def has_turnover(result: Result) -> bool:
+    """Return whether an agent has joined or left a society in one of the runs."""
+    populations = result._find_populations()
+    return populations is not None and bool(populations.mark_turnover(result.runs).any())
 
 
 def compute_pair_shifts(

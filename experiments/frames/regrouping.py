@@ -4,7 +4,7 @@ A society that corrupts agents during a run has other honest agents than its con
 conduct to pass on. The plain difference of the two means would then show who has moved, and not what the lies did.
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 import numpy as np
 from numpy.typing import NDArray
@@ -22,12 +22,13 @@ def compute_shifts(
     pairs: tuple[NDArray[np.intp], NDArray[np.intp]],
     headers: Mapping[int, str],
     node_gains: Mapping[int, str],
+    runs_with_turnover: Collection[int],
 ) -> pd.DataFrame:
     """Return what must be added to the differences of some pairs, so that both runs have the liars' groups.
 
     `pairs` has the positions of the treated runs and of their partners, or -1. The two mappings have the stored texts
     by the number of the run. The result has the labels of the treated runs that need a shift. The shift is NaN if the
-    honest run has further traitors.
+    honest run has further traitors, or if agents have joined or left, because the texts cover only the initial ones.
     """
     has_moves = mark_runs_with_moves(runs).to_numpy()
     numbers = runs["run"].to_numpy()
@@ -44,7 +45,8 @@ def compute_shifts(
         traitors, of_control = read_traitors(headers[run]), read_traitors(headers[control])
         if traitors != of_control:
             means = _average_by_side(node_gains[control], traitors)
-            are_comparable = set(of_control) <= set(traitors)
+            is_closed = run not in runs_with_turnover and control not in runs_with_turnover
+            are_comparable = is_closed and set(of_control) <= set(traitors)
             columns = _shift_columns(runs, (lying, honest), means, are_comparable)
             sign = -1 if is_reversed else 1
             shifts[runs.index[treated]] = {name: sign * shift for name, shift in columns.items()}

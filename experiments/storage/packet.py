@@ -37,6 +37,7 @@ from ...models.records import (
     HONEST_MEAN_PREFIX,
     OBSERVERS_COLUMN,
     SOURCES_COLUMN,
+    TURNOVER_COLUMN,
     Record,
     RunColumns,
 )
@@ -66,7 +67,7 @@ CAUTIONS_COLUMN = "_cautions_of_accord"
 
 _HIDDEN_COLUMNS = {
     CALLS_COLUMN, CAUTIONS_COLUMN, COUNTERS_COLUMN, EVENTS_COLUMN, GAINS_COLUMN, NODE_GAINS_COLUMN, OBSERVERS_COLUMN,
-    SOURCES_COLUMN,
+    SOURCES_COLUMN, TURNOVER_COLUMN,
 }  # fmt: skip
 _JSON_SCALAR_TYPES = {bool, int, float, type(None)}  # these need no conversion
 # `str` writes these completely, whereas it abridges a large array. `Listed` is a list that a Mesa model has reported.

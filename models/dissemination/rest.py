@@ -337,7 +337,7 @@ class Rest:
 def _find_channel_recovery_time(task: Task) -> float:
     """Return the time until which a run waits for its channel. This is the first end of its last partition."""
     channel = Row.of(task.channel)
-    borders = [stage for stage in channel.stages if isinstance(stage, Border)]
+    borders = [stage for stage in task.channel.joined if isinstance(stage, Border)]
     ends = [border.until for border in borders]
     return max((end for end in (channel.stable_from(), *ends) if end < inf), default=0.0)
 

@@ -20,6 +20,7 @@ from ...core.parameters import list_class_addresses
 from ..mesa_bridge import MesaBridge
 from ..mesa_bridge.versions import MesaScenario, agent_records, count_steps_begun, has_replaced_step
 from .collectors import list_collectors, upgrade_collector
+lazy from ..society.roster import Roster
 lazy from .wrapped_models import add_runner, align_noted_times, replace_generated_classes
 
 __all__ = ["upgrade_mesa_state"]
@@ -40,6 +41,8 @@ def upgrade_mesa_state(model: Any) -> None:
         _complete_event_list(model._event_list)
     if isinstance(model, MesaBridge):
         _give_up_names_of_mesa(model)
+    if "_kinds_of_accord" in attributes:
+        _give_society_a_roster(model)
 
     if hasattr(type(model), "mesa_class") and "mesa_model" in attributes:
         upgrade_mesa_state(model.mesa_model)
@@ -58,6 +61,15 @@ def _give_up_names_of_mesa(model: Any) -> None:
     has_old_states = "states" in attributes and "party_states" not in attributes
     if has_old_states and "models.catalogue.locks:Locks" in list_class_addresses(type(model)):
         attributes["party_states"] = attributes.pop("states")
+
+
+def _give_society_a_roster(society: Any) -> None:
+    """Replace the lists by node that a society had up to 0.15.0, in which nobody could join or leave."""
+    attributes = vars(society)
+    kinds = attributes.pop("_kinds_of_accord")
+    attributes.pop("_class_names_of_accord", None)
+    attributes.pop("_has_several_classes", None)
+    society._start_roster(Roster(society.at, kinds))
 
 
 def _complete_event_list(events: Any) -> None:

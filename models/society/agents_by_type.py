@@ -4,6 +4,8 @@ Mesa groups agents by their exact class. But the user chooses the class of each 
 class from it for a traitor. The traitor stays in the group of the chosen class, as it does with a built-in conduct.
 """
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 
 import mesa
@@ -12,7 +14,7 @@ from mesa.agent import AgentSet
 from ..mesa_bridge.versions import add_to_group, get_groups_of_mesa
 from .state import SocietyState
 
-__all__ = ["AgentsByType", "list_under_class"]
+__all__ = ["AgentsByType", "list_under_class", "pose_as_class"]
 
 
 class AgentsByType(dict[type[mesa.Agent], AgentSet]):
@@ -48,3 +50,14 @@ def list_under_class(society: SocietyState, agent: mesa.Agent, old: type, new: t
     if new not in by_type:
         by_type[new] = create_set([], random=society.random)
     add_to_group(by_type[new], agent)
+
+
+@contextmanager
+def pose_as_class(agent: mesa.Agent, honest_class: type[mesa.Agent]) -> Iterator[None]:
+    """Give an agent its honest class inside the block. Mesa removes an agent from the group of its exact class."""
+    present_class = type(agent)
+    agent.__class__ = honest_class
+    try:
+        yield
+    finally:
+        agent.__class__ = present_class

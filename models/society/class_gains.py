@@ -6,6 +6,7 @@ rises whenever a server without gains turns traitor. The mean of one class does 
 
 import shlex
 from collections.abc import Sequence
+from typing import NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -16,6 +17,7 @@ from ...core.frame_types import BoolSeries
 __all__ = [
     "CLASSES_COLUMN",
     "CLASS_COLUMN",
+    "GainTally",
     "average_gains",
     "average_honest_gains_by_class",
     "build_class_columns",
@@ -33,6 +35,15 @@ _PREFIX = "honest_gain_"
 
 Gains = NDArray[np.float64]
 Nodes = NDArray[np.intp]
+
+
+class GainTally(NamedTuple):
+    """The gain and the class of each agent that has had a node, and the positions of the two sides in these lists."""
+
+    values: Gains
+    classes: Sequence[str]
+    honest: Nodes
+    traitors: Nodes
 
 
 def average_gains(gains: Gains) -> float:

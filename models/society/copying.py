@@ -5,7 +5,7 @@ stop at an object that they have met before. A society therefore first shows the
 only then the attributes. This also covers the user's own references, such as a dict with the trust in each neighbour.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Any
 
 import mesa
@@ -21,17 +21,21 @@ _OWN_WAYS = ("__reduce__", "__deepcopy__", "__hash__")  # these methods may need
 class AgentsFirst:
     """Copies agents without recursion. It must precede all other attributes of the model that refer to them."""
 
+    departed: Collection[mesa.Agent] = ()
+
     def __init__(self) -> None:
         self.agents: Sequence[mesa.Agent] = []
 
     def __getstate__(self) -> tuple[Any, ...]:
-        kinds = {kind for kind in {*map(type, self.agents)} if _is_plain(kind)}
-        plain = [agent for agent in self.agents if type(agent) in kinds]
+        everyone = [*self.agents, *self.departed]
+        kinds = {kind for kind in {*map(type, everyone)} if _is_plain(kind)}
+        plain = [agent for agent in everyone if type(agent) in kinds]
         blanks = [(_Hide(agent), agent, _Reveal(agent)) for agent in plain]
         states = [(agent, _read_state(agent)) for agent in plain]
         return blanks, states, self.agents
 
     def __setstate__(self, stored: tuple[Any, ...]) -> None:
+        # the society supplies `departed` again
         _, states, self.agents = stored
         for agent, state in states:
             if hasattr(agent, "__setstate__"):

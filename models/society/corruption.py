@@ -20,10 +20,19 @@ from .conduct_attribute import choose_watched_class, find_unwatched_class
 from .kinds import check_traitor_fits_node
 from .moves import Moves, shorten_conducts
 from .says import find_says_declaration
-from .scenario import check_conduct_fits_society, read_node_roles
+from .scenario import check_conduct_fits_society, read_node_roles, read_role
 from .state import Member, SocietyState
 
-__all__ = ["apply_conducts_of_constructors", "assign_conduct", "assign_copied_trait", "find_or_create_moves"]
+__all__ = [
+    "apply_conducts_of_constructors",
+    "assign_conduct",
+    "assign_copied_trait",
+    "choose_conduct_of_newcomer",
+    "credit_acts_to_conduct",
+    "find_or_create_moves",
+    "keep_conduct_text",
+    "watch_class_of_traitors",
+]
 
 
 def assign_conduct(society: SocietyState, agent: Member, choice: Any) -> None:
@@ -38,7 +47,7 @@ def assign_conduct(society: SocietyState, agent: Member, choice: Any) -> None:
     new = _choose_conduct_of_agent(society, agent, choice)
     is_traitor = new is not None
     if _are_equal(old, new) and agent.is_traitor == is_traitor:
-        agent._conduct_of_accord = _keep_text(choice, new)
+        agent._conduct_of_accord = keep_conduct_text(choice, new)
         return
 
     old_part, new_part = _find_class_part(old), _find_class_part(new)
@@ -46,12 +55,14 @@ def assign_conduct(society: SocietyState, agent: Member, choice: Any) -> None:
     if changes_class:
         keywords = _give_class_of_conduct(society, agent, new)
 
-    _replace_conduct(society, agent, _keep_text(choice, new))
+    _replace_conduct(society, agent, keep_conduct_text(choice, new))
     find_or_create_moves(society, agent).note_assignment(agent.unique_id, new, count_steps_begun(society))
     vars(agent)["is_traitor"] = is_traitor
 
     if changes_class and new_part is not None:
-        _start_traitor(society, agent, new_part, keywords)
+        _register_classes(society, new_part)
+        initialise_traitor(agent, _get_honest_class(society, agent), keywords)
+        watch_class_of_traitors(society, agent, new)
 
 
 def find_or_create_moves(society: SocietyState, agent: Member) -> Moves:
@@ -82,32 +93,58 @@ def assign_copied_trait(society: SocietyState, agent: Member, name: str, value: 
 
 
 def _replace_conduct(society: SocietyState, agent: Member, conduct: Conduct | str | None) -> None:
-    """Change only the attribute. The old conduct keeps the credit for its acts."""
+    """Change only the attribute."""
+    if conduct is not agent.conduct:
+        credit_acts_to_conduct(society, agent)
+    agent._conduct_of_accord = conduct
+
+
+def credit_acts_to_conduct(society: SocietyState, agent: Member) -> None:
+    """Remember that an agent's conduct has acted, before the agent loses it or leaves."""
     acts = society._acts_of_accord
-    if agent.unique_id in acts.actors and conduct is not agent.conduct:
+    if agent.unique_id in acts.actors:
         acts.actors.remove(agent.unique_id)
         if agent.conduct:
             acts.former_conducts = shorten_conducts(
                 [*acts.former_conducts, str(conducts.choose(agent.conduct))]
             )
-    agent._conduct_of_accord = conduct
+
+
+def choose_conduct_of_newcomer(
+    society: SocietyState, choice: Any, data: Mapping[str, object]
+) -> Conduct | None:
+    """Return the conduct that a choice gives to a new agent with these attributes; None if it is honest."""
+    conduct = _choose_conduct_for_node(society, choice, label="", data=data)
+    part = _find_class_part(conduct)
+    if part is not None:
+        _require_one_class(part)
+        _register_classes(society, part)
+    return conduct
 
 
 def _choose_conduct_of_agent(society: SocietyState, agent: Member, choice: Any) -> Conduct | None:
     """Return the conduct that a choice gives to one agent; None if it is honest."""
-    if choice is None:
-        return None
-    conduct: Conduct | None = adapt_conduct_to_deals(conducts.choose(choice))
-    if isinstance(conduct, Named | Attribute) and not society._is_agent_on_a_node(agent):
+    if society._is_agent_on_a_node(agent):
+        return _choose_conduct_for_node(society, choice, agent.label, agent.data)
+    if choice is not None and isinstance(conduct := conducts.choose(choice), Named | Attribute):
         raise InputError(
             f"conduct={conduct} depends on the node, but this agent has none", "give one conduct"
         )
+    return _choose_conduct_for_node(society, choice, label="", data={})
+
+
+def _choose_conduct_for_node(
+    society: SocietyState, choice: Any, label: str, data: Mapping[str, object]
+) -> Conduct | None:
+    if choice is None:
+        return None
+    conduct: Conduct | None = adapt_conduct_to_deals(conducts.choose(choice))
     if isinstance(conduct, Named):
-        conduct = _look_up_named_conduct(society, agent, conduct)
+        conduct = _look_up_named_conduct(society, conduct, label, read_role(data))
     elif isinstance(conduct, Attribute):
-        if conduct.attribute not in agent.data:
-            raise UnknownNameError("attribute of the nodes", conduct.attribute, agent.data)
-        conduct = conduct.value(agent.data[conduct.attribute])
+        if conduct.attribute not in data:
+            raise UnknownNameError("attribute of the nodes", conduct.attribute, data)
+        conduct = conduct.value(data[conduct.attribute])
 
     if conduct is None or not conduct.lies:
         return None
@@ -115,16 +152,23 @@ def _choose_conduct_of_agent(society: SocietyState, agent: Member, choice: Any) 
     return conduct
 
 
-def _look_up_named_conduct(society: SocietyState, agent: Member, named: Named) -> Conduct | None:
+def _look_up_named_conduct(society: SocietyState, named: Named, label: str, role: str) -> Conduct | None:
     network = society.initial_network
-    roles = read_node_roles(network)
-    ByParty.check(named, [*network.node_labels, *dict.fromkeys(roles)])
-    role = roles[agent.node] if roles else ""
-    conduct: Conduct | None = named.by_name.get(network.node_labels[agent.node], named.by_name.get(role))
+    known = [*network.node_labels, *read_node_roles(network), *filter(None, (label, role))]
+    ByParty.check(named, [*dict.fromkeys(known)])
+    conduct: Conduct | None = named.by_name.get(label, named.by_name.get(role))
     return conduct
 
 
-def _keep_text(choice: object, conduct: Conduct | None) -> Conduct | str | None:
+def _require_one_class(part: Agents) -> None:
+    if not part._has_one_class_for_all():
+        raise InputError(
+            f"conduct={part} depends on the node, but this agent has none in the given network",
+            "give one class",
+        )
+
+
+def keep_conduct_text(choice: object, conduct: Conduct | None) -> Conduct | str | None:
     """Return the value of the attribute. The text of a built-in conduct stays, so that the user can compare it."""
     if conduct is None or not isinstance(choice, str):
         return conduct
@@ -151,7 +195,7 @@ def _find_class_part(conduct: Conduct | None) -> Agents | None:
 
 def _get_honest_class(society: SocietyState, agent: Member) -> type[mesa.Agent]:
     is_member = society._is_agent_on_a_node(agent)
-    return society._kinds_of_accord[agent.node] if is_member else agent._kind_of_accord
+    return society._roster_of_accord.kinds[agent.node] if is_member else agent._kind_of_accord
 
 
 def _give_class_of_conduct(society: SocietyState, agent: Member, conduct: Conduct | None) -> dict[str, Any]:
@@ -159,14 +203,13 @@ def _give_class_of_conduct(society: SocietyState, agent: Member, conduct: Conduc
     kind = _get_honest_class(society, agent)
     labels = society.initial_network.node_labels
     part = _find_class_part(conduct)
-    if part is not None and not society._is_agent_on_a_node(agent):
-        if not part._has_one_class_for_all():
-            raise InputError(f"conduct={part} depends on the node, but this agent has none", "give one class")
+    if part is not None and agent.unique_id >= len(labels):
+        _require_one_class(part)
         vars(agent).setdefault("node", agent.unique_id)  # as for all of accord's classes
 
     agent_class, keywords = choose_class_and_keywords(kind, conduct, agent.unique_id, labels)
     if agent_class is not kind:
-        check_traitor_fits_node(agent_class, kind, dict.fromkeys(society._kinds_of_accord))
+        check_traitor_fits_node(agent_class, kind, society._roster_of_accord.distinct_kinds)
 
     old_class = find_unwatched_class(type(agent))
     change_class(agent, choose_watched_class(agent_class))
@@ -175,14 +218,18 @@ def _give_class_of_conduct(society: SocietyState, agent: Member, conduct: Conduc
     return keywords
 
 
-def _start_traitor(society: SocietyState, agent: Member, part: Agents, keywords: dict[str, Any]) -> None:
-    kind = _get_honest_class(society, agent)
+def _register_classes(society: SocietyState, part: Agents) -> None:
     classes: list[Any] = part.classes
     for traitor_class in classes:
         if traitor_class not in society._classes:
             society._classes.append(traitor_class)
 
-    initialise_traitor(agent, kind, keywords)
+
+def watch_class_of_traitors(society: SocietyState, agent: Member, conduct: Conduct | None) -> None:
+    """Notice when the user's code first calls a method that an agent has from its conduct."""
+    part = _find_class_part(conduct)
+    classes: list[Any] = [] if part is None else part.classes
     for traitor_class in classes:
         if isinstance(agent, traitor_class):
+            kind = _get_honest_class(society, agent)
             society._acts_of_accord.watch_traitor_only_methods(agent, traitor_class, kind)

@@ -46,6 +46,10 @@ class DeclaredTopic(Topic):
         super().forget_speaker(speaker)
         self._opening.pop(speaker.unique_id, None)
 
+    def note_turnover(self) -> None:
+        super().note_turnover()
+        self._honest.clear()
+
     def _has_multiples(self, truth: Any) -> bool:
         return not isinstance(self._space, Choices) or self._space.are_amounts
 
@@ -113,7 +117,7 @@ class DeclaredTopic(Topic):
 
     def _select_holders(self) -> Iterable[Member]:
         """Return the agents on the nodes, or the observers if only they have the attribute."""
-        members = self._society.at
+        members = self._society._roster_of_accord.present
         if any(hasattr(agent, self._name) for agent in members):
             return members
         return ObserversWith(self._society, self._name)

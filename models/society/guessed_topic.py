@@ -36,7 +36,7 @@ class _Range:
 
 def select_holders(name: str, society: SocietyState) -> list[Member]:
     """Return the agents on the nodes whose classes have an attribute."""
-    kinds = society._kinds_of_accord
+    kinds = society._roster_of_accord.kinds
     having = {kinds[agent.node] for agent in society.at if hasattr(agent, name)}
     return [agent for agent in society.at if kinds[agent.node] in having]
 
@@ -62,7 +62,8 @@ class GuessedTopic(Topic):
         self._opening = {agent.unique_id: getattr(agent, name) for agent in agents}
         values = [*self._opening.values()]
         honest = [self._opening[agent.unique_id] for agent in agents if not agent.is_traitor] or values
-        self._honest = HonestValues(name, agents, society._assignments_of_accord)
+        # None after a turnover, until the next lie
+        self._honest: HonestValues | None = HonestValues(name, agents, society._assignments_of_accord)
         self._range = _Range(float(min(honest)), float(max(honest)))
         self._is_whole = all(isinstance(value, (int, Integral)) for value in values)
         self._is_binary = all(value in (0, 1) for value in values)
@@ -110,6 +111,11 @@ class GuessedTopic(Topic):
         super().forget_speaker(speaker)
         self._opening.pop(speaker.unique_id, None)
 
+    def note_turnover(self) -> None:
+        super().note_turnover()
+        if self._observers is None:
+            self._honest = None
+
     def _has_multiples(self, truth: Any) -> bool:
         return not self._is_truth_value(truth)
 
@@ -137,6 +143,9 @@ class GuessedTopic(Topic):
             speaker.unique_id, truth
         )  # its class may have got the attribute later
         known = truth, opening, getattr(listener, self._name, truth)
+        if self._honest is None:
+            holders = select_holders(self._name, self._society)
+            self._honest = HonestValues(self._name, holders, self._society._assignments_of_accord)
         number = self._quote_number(conduct, listener, speaker, known, self._honest, believed)
         if self._range.is_used and not was_used:
             self.checks_honest = True

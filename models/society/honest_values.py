@@ -82,6 +82,10 @@ class Assignments:
         self._watchers.add(watcher)
         return True
 
+    def drop_watchers(self) -> None:
+        """Forget the watchers, whose agents are no longer the present ones."""
+        self._watchers.clear()
+
     def _build_setter(self, kind: Any) -> Callable[[Any, str, Any], None]:
         watchers = self._watchers
 

@@ -13,7 +13,13 @@ from ..placements import Placement
 from ..placements.among import Among
 from ..placements.worst import Worst
 
-__all__ = ["check_traitor_fits_node", "choose_kinds", "find_placement_by_class", "is_name_of_agent_class"]
+__all__ = [
+    "check_traitor_fits_node",
+    "choose_kinds",
+    "find_placement_by_class",
+    "is_agent_class",
+    "is_name_of_agent_class",
+]
 
 _EXAMPLE = "lambda node, data: Notary if node < 7 else Trader"
 
@@ -26,7 +32,7 @@ def choose_kinds(kind: object, node_data: Sequence[Mapping[str, object]]) -> lis
     InputError
         If `kind` is neither a class of agents nor a function that returns one for each node.
     """
-    if _is_agent_class(kind):
+    if is_agent_class(kind):
         check_agent_constructor(kind)
         return [kind] * len(node_data)
 
@@ -48,7 +54,7 @@ def choose_kinds(kind: object, node_data: Sequence[Mapping[str, object]]) -> lis
 
     kinds = [kind(node, data) for node, data in enumerate(node_data)]
     for node, chosen in enumerate(kinds):
-        if not _is_agent_class(chosen):
+        if not is_agent_class(chosen):
             raise InputError(
                 f"the function returned {quote_value(chosen)} for node {node}",
                 f"return a subclass of mesa.Agent for every node, as in {_EXAMPLE}",
@@ -85,5 +91,6 @@ def is_name_of_agent_class(name: object, base: type[mesa.Agent] = mesa.Agent) ->
     return any(is_name_of_agent_class(name, subclass) for subclass in base.__subclasses__())
 
 
-def _is_agent_class(kind: object) -> TypeGuard[type[mesa.Agent]]:
+def is_agent_class(kind: object) -> TypeGuard[type[mesa.Agent]]:
+    """Return whether an object is a class of Mesa agents."""
     return isinstance(kind, type) and issubclass(kind, mesa.Agent)

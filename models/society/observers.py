@@ -1,9 +1,10 @@
 """Observers: the agents of a `Society` that have no node. They take conducts like those on the nodes."""
 
 from collections.abc import Iterator
-from contextlib import contextmanager
 from functools import lru_cache
 from typing import Any
+
+import mesa
 
 from .conduct_attribute import STORED_NAME, choose_watched_class, has_own_conduct_property
 from .corruption import assign_conduct, find_or_create_moves
@@ -39,17 +40,12 @@ def _find_watched_class(kind: type) -> type | None:
     return None if has_own_conduct_property(kind) else choose_watched_class(kind)
 
 
-@contextmanager
-def dismiss_observer(society: SocietyState, agent: Any) -> Iterator[None]:
-    """Surround the removal of an agent. Mesa looks for it in the group of its class, which is the honest one."""
+def dismiss_observer(society: SocietyState, agent: Member) -> type[mesa.Agent]:
+    """Stop counting an agent among the present traitors, and return the class that it has while it is honest."""
     if society._observer_moves_of_accord is not None:
         society._observer_moves_of_accord.present.discard(agent.unique_id)
-    present_class = type(agent)
-    agent.__class__ = vars(agent).get("_kind_of_accord", present_class)
-    try:
-        yield
-    finally:
-        agent.__class__ = present_class
+    honest_class: type[mesa.Agent] = vars(agent).get("_kind_of_accord", type(agent))
+    return honest_class
 
 
 def is_observer(society: SocietyState, agent: Member) -> bool:

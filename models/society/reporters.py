@@ -26,7 +26,7 @@ def warn_of_missed_reports(society: SocietyState) -> None:
 
 def _find_ignored_reporters(society: SocietyState) -> Iterator[tuple[str, str]]:
     """Yield a description and an example for each class with `reporters` that no collector has."""
-    for kind in dict.fromkeys([*society._kinds_of_accord, *society._classes]):
+    for kind in dict.fromkeys([*society._roster_of_accord.distinct_kinds, *society._classes]):
         if not (issubclass(kind, Party) and isinstance(kind.reporters, list | tuple | set | dict)):
             continue
         for name in kind.reporters:

@@ -7,11 +7,9 @@ the user's class. A placement by class has to wait until this constructor has na
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from inspect import Parameter
-from numbers import Real
 from typing import Annotated, Any, ClassVar
 
 import numpy as np
-import pandas as pd
 from numpy.typing import NDArray
 
 from ...core.cautions import Caution
@@ -28,16 +26,15 @@ from ..declarations import Feature
 from ..mesa_model.constructor import inspect_constructor
 from ..mesa_model.missing_data import NO_TABLES
 from ..mesa_model.model import MesaModel
-from ..mesa_model.values import values_to_column
 from ..networks.built import build
 from ..networks.network import Network
 from ..placements._corruptible import CORRUPTIBLE
 from ..placements._within import restrict_placement
-from ..records import HONEST_MEAN_PREFIX, OBSERVERS_COLUMN, Record
+from ..records import HONEST_MEAN_PREFIX, OBSERVERS_COLUMN, TURNOVER_COLUMN, Record
 from ..seeds import Purpose
 from ..shares import SHARE, has_traitor_share
 from .channel import PERFECT
-from .class_gains import CLASS_COLUMN, average_gains, build_class_columns, sum_weighted_gains
+from .class_gains import GainTally, average_gains, build_class_columns, sum_weighted_gains
 from .constructor import (
     bind_next_society_to_run,
     collect_constructor_parameters,
@@ -46,9 +43,12 @@ from .constructor import (
 )
 from .kinds import find_placement_by_class, is_name_of_agent_class
 from .moves import MOVES_COLUMN, Moves, format_acting_conducts
+from .party_rows import build_party_columns
+from .present_network import build_network_of_places
+from .roster import name_newcomer
 from .scenario import SETTINGS, ChannelScenario, SocietyScenario, read_node_roles
 from .state import SocietyState
-from .traitor_reports import list_conducts_that_acted, list_conducts_with_a_chance, mark_traitor_rows
+from .traitor_reports import list_conducts_that_acted, list_conducts_with_a_chance
 from .witnesses import WitnessLog, aims_at_witnesses
 
 __all__ = ["SocietyRun"]
@@ -65,12 +65,15 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
     mesa_model: SocietyState
     _initial_parties: Parties  # as the user's constructor has left them
     _network: Network
-    _network_clock: int  # the step at which `_network` had the present links
+    _open_network: Network | None = None  # replaces `_network` in pictures after a turnover
+    _network_clock: int  # the step at which the network had the present links
     outcomes: ClassVar[dict[str, Column]] = {
         "model_seed": Column.of_integer(
             "seed of Mesa's generators; the network and the traitors follow `seed`", worse="neither"
         ),
-        "nodes": DealingModel.shared_outcomes["nodes"],
+        "nodes": Column.of_parties(
+            "number of nodes of the initial network", title="Number of parties", worse="neither"
+        ),
         "edges": Column(
             "int64",
             "edges",
@@ -166,16 +169,20 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         return self._initial_parties
 
     def _describe_present_parties(self) -> Parties:
-        """Return the parties with their present links, which the user's constructor can have changed."""
-        society = self.mesa_model
-        degrees = np.array([len(agent.neighbours) for agent in society.at], dtype=np.int64)
-        targets = [getattr(other, "node", -1) for agent in society.at for other in agent.neighbours]
-        sources = np.repeat(np.arange(len(degrees)), degrees)
-        links = np.sort(sources * len(degrees) + np.array(targets, dtype=np.int64))
+        """Return the founders with the present links among them, which the user's constructor can have changed."""
+        roster = self.mesa_model._roster_of_accord
+        founders = roster.founders
+        count = len(founders)
+        degrees = np.array([len(agent.neighbours) for agent in founders], dtype=np.int64)
+        nodes = [getattr(other, "node", -1) for agent in founders for other in agent.neighbours]
+        targets = np.array(nodes, dtype=np.int64)
+        sources = np.repeat(np.arange(count), degrees)
+        has_newcomer = np.isin(targets, [*roster.kinds][count:])
+        links = np.sort((sources * count + targets)[~has_newcomer])
 
-        classes = society._class_names_of_accord
+        classes = roster.name_classes(founders)
         checksum = compute_checksum([self._network.labels or (), self.node_roles, classes], [links])
-        return Parties(checksum, classes if society._has_several_classes else ())
+        return Parties(checksum, classes if len(set(classes)) > 1 else ())
 
     def _placed(self) -> NDArray[np.intp]:
         if aims_at_witnesses(self.scenario.placement):
@@ -187,7 +194,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
 
         # The trials of `worst` must not run inside the user's constructor, so another society shows the classes.
         trial = type(self)(self.scenario.remove_trials(), rng=self.seed)
-        return self._choose_nodes_by_class(trial.mesa_model._kinds_of_accord)
+        return self._choose_nodes_by_class(trial.mesa_model._roster_of_accord.founder_kinds)
 
     def place_remaining_traitors(self, classes: Sequence[type]) -> None:
         """Place the traitors if they have waited for the class of each node."""
@@ -220,14 +227,14 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         return self.scenario.find_corruptible_nodes(network, self.node_roles, self._list_initial_classes())
 
     def _list_initial_classes(self) -> Sequence[type]:
-        return self.mesa_model._kinds_of_accord[: self.mesa_model.initial_network.n]
+        return self.mesa_model._roster_of_accord.founder_kinds[: self.mesa_model.initial_network.n]
 
     def _measure_harm(self) -> tuple[float]:
         """Compare each class with itself. This measure decides if the run without traitors is of no use."""
-        society = self.mesa_model
-        if not society._has_several_classes:
-            return super()._measure_harm()
-        return (-sum_weighted_gains(self.gains(), society._class_names_of_accord, self.honest),)
+        gains = self.tally_gains()
+        if not self.mesa_model._roster_of_accord.has_several_classes:
+            return (-float(gains.values[gains.honest].sum()),)
+        return (-sum_weighted_gains(gains.values, gains.classes, gains.honest),)
 
     @classmethod
     def note_on(cls, record: Collection[str]) -> str:
@@ -243,7 +250,17 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
 
     @property
     def network(self) -> Network:
-        """The present network, in which loops are left out and double links are merged."""
+        """The present network, in which loops are left out and double links are merged.
+
+        After a turnover, its numbers are the places of the present agents, and no longer their nodes.
+        """
+        if self.has_turnover:
+            if self._open_network is None or self._network_clock != self.clock:
+                present = self.mesa_model._roster_of_accord.present
+                self._open_network = build_network_of_places(present, [agent.label for agent in present])
+                self._network_clock = self.clock
+            return self._open_network
+
         if "mesa_model" in vars(self) and self._network_clock != self.clock:
             links = {(one.node, other.node) for one, other in self.mesa_model.links()}
             sources, targets, _ = self._network.edge_list
@@ -267,14 +284,33 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         self._network_clock = -1
 
     def label(self, node: int) -> str:
-        return str(node if self._network.labels is None else self._network.labels[node])
+        labels = self._network.labels
+        if labels is None:
+            return str(node)
+        return str(labels[node]) if node < len(labels) else name_newcomer(node)
 
     @property
     def has_names(self) -> bool:
         return self._network.labels is not None
 
     def gains(self) -> NDArray[np.float64]:
-        return np.array([agent.gain for agent in self.mesa_model.at], dtype=np.float64)
+        """Return the gains of the founders, the only agents that another run is known to have, too."""
+        return np.array(
+            [agent.gain for agent in self.mesa_model._roster_of_accord.founders], dtype=np.float64
+        )
+
+    def tally_gains(self) -> GainTally:
+        """Return the gains of all agents that have had a node, including those that have left."""
+        roster = self.mesa_model._roster_of_accord
+        values = np.array([agent.gain for agent in roster.everyone], dtype=np.float64)
+        is_traitor = np.isin([*roster.kinds], self.all_traitors)
+        classes = roster.name_classes(roster.everyone)
+        return GainTally(values, classes, np.flatnonzero(~is_traitor), np.flatnonzero(is_traitor))
+
+    @property
+    def has_turnover(self) -> bool:
+        """Whether an agent has joined or left."""
+        return "mesa_model" in vars(self) and self.mesa_model._roster_of_accord.has_turnover
 
     def dues(self) -> NDArray[np.float64]:
         """Return NaN for each agent, because accord has no theory of the user's model."""
@@ -291,17 +327,25 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
 
     @property
     def present_traitors(self) -> NDArray[np.intp]:
-        """The nodes of the agents that are traitors now, ascending. `traitors` has those of the start."""
+        """The places in `network` of the agents that are traitors now. `traitors` has the nodes of the start."""
+        if self.has_turnover:
+            return np.flatnonzero([agent.is_traitor for agent in self.mesa_model._roster_of_accord.present])
         moves = self._moves
         return self.traitors if moves is None else np.array(sorted(moves.present), dtype=np.intp)
 
     @property
-    def counted_traitors(self) -> NDArray[np.intp]:
+    def all_traitors(self) -> NDArray[np.intp]:
         """The nodes of the agents that have ever been traitors, ascending."""
         moves = self._moves
         if moves is None:
             return self.traitors
         return np.array(sorted(moves.ever.union(self.traitors.tolist())), dtype=np.intp)
+
+    @property
+    def counted_traitors(self) -> NDArray[np.intp]:
+        """Those of these nodes that belong to founders."""
+        nodes = self.all_traitors
+        return nodes[nodes < self._network.n]
 
     @property
     def honest(self) -> NDArray[np.intp]:
@@ -312,19 +356,19 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
 
     def outcome(self) -> dict[str, Any]:
         """Return the results of a Mesa model, the size of the network, the traitors and the mean gains."""
-        gains = self.gains()
+        gains = self.tally_gains()
         outcome = super().outcome()
         link_ends = sum(len(agent.neighbours) for agent in self.mesa_model.at)
         outcome |= {
-            "nodes": len(gains),
+            "nodes": self._network.n,
             "edges": link_ends // 2,
-            "traitor_nodes": self.format_party_names(self.counted_traitors.tolist()),
-            "honest_gain": average_gains(gains[self.honest]),
-            "traitor_gain": average_gains(gains[self.counted_traitors]),
+            "traitor_nodes": self.format_party_names(self.all_traitors.tolist()),
+            "honest_gain": average_gains(gains.values[gains.honest]),
+            "traitor_gain": average_gains(gains.values[gains.traitors]),
         }
         added: dict[str, float | str] = {}
-        if self.mesa_model._has_several_classes:
-            added |= build_class_columns(gains, self.mesa_model._class_names_of_accord, self.honest)
+        if self.mesa_model._roster_of_accord.has_several_classes:
+            added |= build_class_columns(gains.values, gains.classes, gains.honest)
         if self.has_moves:
             added[MOVES_COLUMN] = format_acting_conducts(list_conducts_that_acted(self.mesa_model))
         taken = {*outcome, *self.scenario.list_reserved_names()}
@@ -342,7 +386,12 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
             text = encode_gains_without_traitors(self._initial_parties, gains[np.newaxis])[0]
             record = replace(record, hidden={**record.hidden, NODE_GAINS_COLUMN: text})
 
-        observer_count = self.mesa_model._last_id + 1 - self._network.n  # including those that have left
+        roster = self.mesa_model._roster_of_accord
+        if roster.has_turnover:
+            turnover = len(roster.everyone) - roster.founder_count + len(roster.departed)
+            record = replace(record, hidden={**record.hidden, TURNOVER_COLUMN: turnover})
+
+        observer_count = self.mesa_model._last_id + 1 - len(roster.everyone)  # including those that have left
         if observer_count:
             record = replace(record, hidden={**record.hidden, OBSERVERS_COLUMN: observer_count})
 
@@ -356,7 +405,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         if not names:
             return record
 
-        traitors = {*self.counted_traitors.tolist()}
+        traitors = {*self.all_traitors.tolist()}
         if self.mesa_model._observer_moves_of_accord is not None:
             traitors |= self.mesa_model._observer_moves_of_accord.ever
         means = self._collected.means(without=traitors) if traitors else all_means
@@ -369,10 +418,11 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
 
     def _list_taken_names(self) -> set[str]:
         """Return the names that accord or the user has, so that no honest mean of a reporter can get them."""
+        roster = self.mesa_model._roster_of_accord
         of_classes = [
-            f"{mean}_{name}"
+            f"{mean}_{kind.__name__}"
             for mean in ("honest_gain", "honest_change")
-            for name in set(self._initial_parties.groups)
+            for kind in (roster.distinct_kinds if roster.has_several_classes else ())
         ]
         return {
             *DealingModel.shared_outcomes,
@@ -383,51 +433,8 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         }
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
-        """Return the agent reporters and accord's own columns. At the last step, each node has a row."""
-        columns = super().party_columns() or {"step": np.arange(0), "party": np.arange(0)}
-        n = self._network.n
-        moments = self._collected.moments
-        last_step = moments.first_number + len(moments.times) - 1
-
-        absent = np.setdiff1d(np.arange(n), columns["party"][columns["step"] == last_step]).tolist()
-        if absent:
-            added = {"step": [last_step] * len(absent), "party": absent}
-            for name, column in columns.items():
-                columns[name] = values_to_column([*column.tolist(), *added.get(name, [None] * len(absent))])
-
-        seat = np.minimum(columns["party"], n)  # all observers have the seat n
-        is_last = columns["step"] == last_step
-        gains = np.full(len(seat), np.nan)
-        gains[is_last] = self._read_agent_gains(columns["party"][is_last].tolist())
-        own = {
-            "label": np.array([*self._network.node_labels, ""], dtype=object)[seat],
-            "traitor": mark_traitor_rows(self, columns["step"], columns["party"], added_count=len(absent)),
-            "gain": gains,
-        }
-        if self.node_roles and "role" not in columns:
-            own["role"] = np.array([*self.node_roles, ""], dtype=object)[seat]
-
-        # a reporter with the name of one of these columns keeps a column only if its values differ
-        is_final_node = is_last & (seat < n)
-        for name in sorted(own.keys() & columns.keys()):
-            reported = columns.pop(name)
-            is_observer_report = (seat == n) & pd.notna(reported)
-            compared = is_final_node if name == "gain" else is_final_node | is_observer_report
-            if reported[compared].tolist() != own[name][compared].tolist():
-                columns[f"{name}_reported"] = reported
-            elif name == "gain":  # the reporter adds the earlier steps, and observers that have since left
-                own[name] = np.where(~is_last | is_observer_report, reported, own[name])
-
-        if self.mesa_model._has_several_classes and CLASS_COLUMN not in columns:
-            classes = np.array([*self.mesa_model._class_names_of_accord, ""], dtype=object)
-            columns[CLASS_COLUMN] = classes[seat]
-        return own | columns
-
-    def _read_agent_gains(self, ids: Sequence[int]) -> list[float]:
-        """Return the gains of the agents with some ids; 0 for an observer that has no gain or has left."""
-        gain_by_id = {agent.unique_id: getattr(agent, "gain", None) for agent in self.mesa_model.agents}
-        gain_by_id.update(enumerate(self.gains().tolist()))
-        return [float(gain) if isinstance(gain, Real) else 0.0 for gain in map(gain_by_id.get, ids)]
+        """Return the agent reporters and accord's own columns."""
+        return build_party_columns(self, super().party_columns())
 
     def cautions_of_run(self) -> tuple[str, ...]:
         sentences = [*super().cautions_of_run(), *self._list_placement_cautions()]
@@ -446,9 +453,9 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
             )
         if self.scenario._find_channel() is None:  # the constructor has chosen the channel
             for part in find_parts_with_nodes(society._channel_of_accord):
-                sentences += part.describe_ambiguity(self.network.node_labels)
+                sentences += part.describe_ambiguity(self._network.node_labels)
 
-        has_gains = self.gains().any() or (self._choice is not None and self._choice.has_gains)
+        has_gains = self.tally_gains().values.any() or (self._choice is not None and self._choice.has_gains)
         if len(self.traitors) and self.scenario.placement.tried > 1 and not has_gains:
             sentences.append(
                 Caution(

@@ -36,7 +36,14 @@ from .kinds import find_placement_by_class
 from .says import Says, check_conduct_values_fit_says, find_says_declaration
 from .witnesses import aims_at_witnesses
 
-__all__ = ["SETTINGS", "ChannelScenario", "SocietyScenario", "check_conduct_fits_society", "read_node_roles"]
+__all__ = [
+    "SETTINGS",
+    "ChannelScenario",
+    "SocietyScenario",
+    "check_conduct_fits_society",
+    "read_node_roles",
+    "read_role",
+]
 
 SETTINGS = ("network", "traitors", "conduct", "placement", "corruptible", "parties")
 
@@ -244,4 +251,10 @@ ChannelScenario.__name__ = SocietyScenario.__name__
 def read_node_roles(network: Network) -> list[str]:
     """Return the attribute `role` of each node as a text, which is empty if it has none; [] without this attribute."""
     attributes = network.attributes or {}
-    return ["" if role is None else str(role) for role in attributes.get("role", ())]
+    return [read_role({"role": role}) for role in attributes.get("role", ())]
+
+
+def read_role(data: Mapping[str, object]) -> str:
+    """Return the role among the attributes of a node as a text; empty if it has none."""
+    role = data.get("role")
+    return "" if role is None else str(role)

@@ -27,7 +27,7 @@ from ..mesa_model.call_settings import HEAD_START, LIES_USE_CHANNEL
 from ..messages.channels import Channel, channels
 from ..networks.network import Network
 from ..seeds import Purpose
-from .agents_by_type import AgentsByType, list_under_class
+from .agents_by_type import AgentsByType, list_under_class, pose_as_class
 from .channel import PERFECT, Losses, check_channel
 from .conduct_attribute import read_conduct
 from .copying import AgentsFirst
@@ -36,7 +36,8 @@ from .declared_topic import DeclaredTopic
 from .guessed_topic import GuessedTopic, have_numbers, select_holders
 from .honest_values import Assignments
 from .imitation import ImitationRule, imitate_neighbours
-from .members import create_member_agents
+from .kinds import is_agent_class
+from .members import create_founders
 from .observers import ObserversWith, admit_observer, dismiss_observer, is_observer
 from .reporters import warn_of_missed_reports
 from .run import SocietyRun
@@ -46,6 +47,7 @@ from .spread_result import SpreadResult
 from .spreading import spread_price
 from .state import Member, Neighbours, SocietyState, is_born_traitor
 from .topic import Topic
+from .turnover import add_newcomer, remove_member
 from .undeclared_topics import OpaqueTopic, state_omitted_attribute
 from .witnesses import note_witnesses
 lazy from ..mesa_bridge.network_space import NetworkSpace
@@ -62,7 +64,8 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
 
     - ``__init__(self, **settings)`` calls ``super().__init__(**settings)``, and prepares the agents in `at`.
     - ``step()`` lets the agents interact. `meetings` yields random pairs of neighbours, `hear` returns what one agent
-      tells another, `spread` passes a price through the network, and `rewire` changes a link.
+      tells another, `spread` passes a price through the network, and `rewire` changes a link. `add_agent` lets an
+      agent join with a new node, and ``agent.remove()`` takes one out with its links.
 
     As in the built-in models, you can then sweep over the settings below and over dotted names such as ``network.n``.
     To change the default of a setting, name it in your own signature and pass it on unchanged. Each run reports the
@@ -83,9 +86,12 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
     cure. `is_traitor` follows at once. `traitor_nodes`, the gains and their changes count an agent as a traitor if it
     ever was one, and the column `acting_conducts` lists the conducts that acted in such a run.
 
-    These agents cannot be removed. Any others that you create are observers without a node. They have `conduct` and
-    `is_traitor`, and lie like all others, but you must set attributes such as `gain` yourself. If an observer
-    has one of accord's classes, its `node` merely repeats its `unique_id`.
+    If agents join or leave, the gains and `traitor_nodes` cover all that took part, and reporters cover those present.
+    Changes compare only the agents of the initial network, whose size is in `nodes`.
+
+    Any agents that you create without `add_agent` are observers without a node. They have `conduct` and `is_traitor`,
+    and lie like all others, but you must set attributes such as `gain` yourself. If an observer has one of accord's
+    classes, its `node` merely repeats its `unique_id`.
 
     Parameters
     ----------
@@ -122,7 +128,8 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
     Attributes
     ----------
     at : list
-        The agent of each node.
+        The present agents with a node, in the order of their nodes. A loop over it skips those that join or leave
+        meanwhile. Once the nodes have gaps, as after the first departure, it refuses an index, so use `party`.
     initial_network : Network
         The network at the start. Its `adjacency` has the weights of the links, which the methods ignore. The weights
         of opposite arcs are added up.
@@ -164,7 +171,6 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
     _run_class = SocietyRun
     _is_creating_agents = False
     grid: Any = DefaultGrid()
-    _grid_of_accord: NetworkSpace | None = None  # until `grid` is asked for
 
     @count_as_one_call
     def __init__(
@@ -219,12 +225,13 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         self._topics_of_observers: set[str] = set()
         self._has_checked_reporters = False
         self._last_id = run.network.n - 1
-        create_member_agents(self, kind, run)
+        self._kind_of_newcomers = kind if is_agent_class(kind) else None
+        create_founders(self, kind, run)
 
     def __init_subclass__(cls, **keywords: Any) -> None:
         """Keep some names from hiding those of a mixin that follows `Society` among the bases."""
         super().__init_subclass__(**keywords)
-        for name in ("spread", "given_network", "plot", "_repr_html_"):
+        for name in ("add_agent", "party", "spread", "given_network", "plot", "_repr_html_"):
             owners = [owner for owner in cls.__mro__ if name in vars(owner)]
             if owners[0] in (Society, Displayed) and len(owners) > 1:
                 setattr(cls, name, vars(owners[1])[name])
@@ -232,6 +239,7 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
     def __setstate__(self, state: Any) -> None:
         """Restore a pickled or copied society."""
         restore_state(self, state, super())
+        self._copier_of_accord.departed = self._roster_of_accord.departed
 
     @cached_property
     def given_network(self) -> Network:
@@ -245,8 +253,10 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         if self._grid_of_accord is None:
             self._grid_of_accord = NetworkSpace(self.initial_network.to_networkx(ids=True), self.random)
 
+        present = self._roster_of_accord.present_by_node
+        self._grid_of_accord.set_nodes(present)
         self._grid_of_accord.set_links((one.node, other.node) for one, other in Society.links(self))
-        self._grid_of_accord.seat_agents(dict(enumerate(self.at)))
+        self._grid_of_accord.seat_agents(present)
         return self._grid_of_accord
 
     def _make_watched_step(self, *args: Any, **kwargs: Any) -> None:
@@ -280,7 +290,7 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         super().register_agent(agent)
         if self._is_agent_on_a_node(agent):
             agent.unique_id = agent.node
-            list_under_class(self, agent, type(agent), self._kinds_of_accord[agent.node])
+            list_under_class(self, agent, type(agent), self._roster_of_accord.kinds[agent.node])
         else:
             self._last_id += 1
             agent.unique_id = self._last_id
@@ -289,16 +299,87 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
             admit_observer(self, agent)
 
     def deregister_agent(self, agent: mesa.Agent) -> None:
-        """Remove an observer. Mesa calls this method for ``agent.remove()``."""
+        """Take an agent out, with its links. Mesa calls this method for ``agent.remove()``."""
+        member = cast(Member, agent)
         if self._is_agent_on_a_node(agent):
-            raise InputError(
-                f"agent {agent.label} cannot be removed, because each node needs an agent",
-                "reset its attributes, or cut its links with rewire",
-            )
-        with dismiss_observer(self, agent):
+            remove_member(self, member)
+            honest_class = self._roster_of_accord.kinds[member.node]
+        else:
+            honest_class = dismiss_observer(self, member)
+
+        with pose_as_class(agent, honest_class):
             super().deregister_agent(agent)
         for topic in self._topics.values():
-            topic.forget_speaker(cast(Member, agent))
+            topic.forget_speaker(member)
+
+    def add_agent(
+        self,
+        kind: type[mesa.Agent] | None = None,
+        *,
+        neighbours: Iterable[MemberT] = (),
+        conduct: Any = None,
+        data: Mapping[str, Any] | None = None,
+    ) -> MemberT:
+        """Create an agent on a new node, link it to some present agents, and return it.
+
+        It has the same attributes as the others when its ``__init__`` is called. Its `node` is the next `unique_id`,
+        so no number is used twice. If the network has names, its `label` is "new-" and this number.
+
+        Parameters
+        ----------
+        kind
+            Its class; by default that of the society. If a function has chosen the classes, you must name one.
+        neighbours
+            The agents to which it is linked. An agent that occurs twice gets a double link.
+        conduct
+            Makes it a traitor. It takes the same values as the attribute, such as ``attacker.conduct``.
+        data
+            The attributes of its node, such as its `role`.
+
+        Raises
+        ------
+        InputError
+            If an argument is invalid, or a neighbour has no node in this society.
+
+        Examples
+        --------
+        >>> import accord
+        >>> town = accord.Society(network="path(n=3)", rng=1)
+        >>> town.party(1).remove()
+        >>> bridge = town.add_agent(neighbours=town.at)
+        >>> [(one.node, other.node) for one, other in town.links()]
+        [(0, 3), (2, 3)]
+        """
+        agent = add_newcomer(self, kind, neighbours, conduct, data)
+        return cast(MemberT, agent)
+
+    def party(self, node: int) -> MemberT:
+        """Return the agent of a node.
+
+        Raises
+        ------
+        InputError
+            If this agent has left, or if there is no such node.
+        """
+        roster = self._roster_of_accord
+        if self._are_servers_playing and roster.has_gaps:
+            raise InputError(
+                "the servers in spread are numbered from 0, but the nodes of this society have gaps",
+                "find a server's agent with list(society.at)[server.node]",
+            )
+        if node in roster.present_by_node:
+            return cast(MemberT, roster.present_by_node[node])
+        if node in roster.kinds:
+            raise InputError(f"the agent of node {node} has left", "take the present agents from model.at")
+        raise InputError(
+            f"node={quote_value(node)} is not in this society", "give the node of an agent in model.at"
+        )
+
+    def _note_turnover(self) -> None:
+        """Let the lies that depend on all agents follow an agent that has joined or left."""
+        self._assignments_of_accord.drop_watchers()
+        for topic in self._topics.values():
+            topic.note_turnover()
 
     def links(self) -> list[tuple[MemberT, MemberT]]:
         """Return the two agents of each present link, with the lower node first. Loops are left out."""
@@ -306,7 +387,7 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         # have assigned another collection, such as a set.
         return [
             (one, other)
-            for one in self.at
+            for one in self._roster_of_accord.present
             for other in (one.neighbours[:] if type(one.neighbours) is Neighbours else one.neighbours)
             if one.node < other.node
         ]
@@ -317,20 +398,23 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         Parameters
         ----------
         count
-            Number of draws, with replacement; by default the number of nodes. An agent without neighbours misses its
-            turn, and one with a loop can meet itself.
+            Number of draws, with replacement; by default the number of present agents. An agent without neighbours
+            misses its turn, and one with a loop can meet itself.
         """
         if count is not None and not (isinstance(count, Integral) and count >= 0):
             raise InputError(
                 f"count={quote_value(count)} is not a number of meetings", "give a whole number, or omit it"
             )
 
-        # many models spend most of their time in this loop, in which `repeat`, `floor` and a float are fastest
-        agents = self.at
-        n = float(len(agents))
+        # many models spend most of their time in this loop, in which `repeat`, `floor` and `try` are fastest
+        agents: list[Any] = self._roster_of_accord.present
         draw = self.random.random
         for _ in repeat(None, len(agents) if count is None else count):
-            one, luck = agents[floor(draw() * n)], draw()
+            try:
+                one = agents[floor(draw() * len(agents))]
+            except IndexError:  # all agents have left
+                return
+            luck = draw()
             if neighbours := one.neighbours:
                 yield one, neighbours[floor(luck * len(neighbours))]
 
@@ -381,8 +465,8 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         Only a `Traitor` with a method ``quote(listener, about=None)`` can lie about such undeclared values, or about
         attributes that `says` omits.
 
-        The result is also None if the `channel` loses the statement, be it true or false. For partitions, the first
-        step has the time 0.
+        The result is also None if the speaker has left, or if the `channel` loses the statement, be it true or false.
+        For partitions, the first step has the time 0.
 
         Raises
         ------
@@ -401,15 +485,18 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
                 if known is not None and known[0] is speaker._conduct_of_accord:
                     return known[1]
         except AttributeError:
-            # some observers lack these attributes, but a test would slow down every call
+            # some observers and the departed lack these attributes, but a test would slow down every call
             if self._is_agent_on_a_node(speaker):
                 raise
         return self._transmit_statement(listener, speaker, name)
 
     def _transmit_statement(self, listener: MemberT, speaker: MemberT, name: str) -> Any:
+        if speaker in self._roster_of_accord.departed:
+            return None
+
         losses = self._losses_of_accord
         if losses is None and self._channel_of_accord is not PERFECT:
-            losses = Losses(self._channel_of_accord, len(self.at), self._channel_luck)
+            losses = Losses(self._channel_of_accord, self.initial_network.n, self._channel_luck)
             self._losses_of_accord = losses
             self._has_used_channel = True
 

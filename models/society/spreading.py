@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
-from itertools import accumulate, chain
 from math import inf, isnan
 from numbers import Real
 from typing import Any
@@ -37,10 +36,10 @@ from ..mesa_model.call_settings import (
 from ..mesa_model.cautions import get_caution_counts
 from ..mesa_model.talk import can_fall_silent, validate_switch
 from ..mesa_model.values import is_finite
-from ..networks.network import Network
 from ..seeds import Seed
 from .arrivals import Arrivals, RecordingRoom, Replay, play_and_keep_arrivals
 from .evidence_check import EvidenceCheck
+from .present_network import build_channel_of_places, build_network_of_places
 from .spread_result import SpreadResult
 from .state import Member, SocietyState, SpreadLedger
 
@@ -84,38 +83,41 @@ def spread_price[MemberT: Member](
     """
     low, high = _validate_price_range(prices)
     price = _validate_price_in_range("price", price, low, high)
-    witness_nodes = _read_witnesses(society, witnesses)
-    observed = _read_observations(society, observations, witness_nodes, low, high)
+    roster = society._roster_of_accord
+    # the rounds number the present agents by their places
+    agents = tuple(roster.present)
+    witness_places = _read_witnesses(society, witnesses)
+    observed = _read_observations(society, observations, witness_places, low, high)
     differing = {node: (value,) for node, value in observed.items() if value != price}
 
     task = Task(
-        network=_build_network_of_links(society.at),
+        network=build_network_of_places(agents),
         mechanism=_resolve_spreading_mechanism(mechanism),
-        witnesses=witness_nodes,
-        conducts=_collect_price_conducts_by_node(society),
+        witnesses=witness_places,
+        conducts=_collect_price_conducts_by_place(society),
         prices=(price,),
         observations=differing,
-        guesses=np.full((len(society.at), 1), low / 2 + high / 2),
+        guesses=np.full((len(agents), 1), low / 2 + high / 2),
         hull=(np.array([low]), np.array([high])),
         tolerance=_TOLERANCE,
         scales=np.array([high - low]),
         head_start=validate_switch("head_start", resolve_default(head_start)),
         lies_use_channel=validate_switch("lies_use_channel", resolve_default(lies_use_channel)),
-        channel=society._channel_of_accord.with_network(society.given_network),
+        channel=build_channel_of_places(society),
         resends=0,
         patience=_PATIENCE,
         secret=_SECRET,
         conduct_rng=society._luck,
         channel_rng=society._channel_luck,
         audits_followers=True,
-        classes=society._class_names_of_accord if society._has_several_classes else (),
+        classes=roster.name_classes(agents) if roster.has_several_classes else (),
     )
     _check_commitment(task)
     if isinstance(witnesses, Mapping) and not observations:
         get_caution_counts(society).tell(_IGNORED_VALUES, _IGNORED_VALUES)
 
-    task = freeze_first_round_lies(task, partial(_ask_traitors, society.at))
-    _record_use_of_conducts(society, task)
+    task = freeze_first_round_lies(task, partial(_ask_traitors, agents))
+    _record_use_of_conducts(society, agents, task)
     _record_settings(society, task, (low, high), head_start, lies_use_channel)
 
     history, source = _play_task(society, task)
@@ -137,14 +139,15 @@ def spread_price[MemberT: Member](
     for node in task.liars:
         entries[node] = price
     limit = None if differing else _TOLERANCE * (high - low)
-    society._ledger_of_accord = SpreadLedger(price, limit, entries, witness_nodes, task.liars)
+    nodes = [agent.node for agent in agents] if roster.has_turnover else []
+    society._ledger_of_accord = SpreadLedger(price, limit, entries, witness_places, task.liars, nodes)
 
     result = SpreadResult(
-        {agent: None if isnan(entry) else entry for agent, entry in zip(society.at, entries, strict=True)}
+        {agent: None if isnan(entry) else entry for agent, entry in zip(agents, entries, strict=True)}
     )
     result.messages = history.messages
     result.rounds = history.last_change
-    result._agents = tuple(society.at)
+    result._agents = agents
     result._source = source
     result._check = EvidenceCheck(task)
     return result
@@ -165,7 +168,11 @@ def _play_own_servers(society: SocietyState, task: Task) -> tuple[History, Arriv
     """Play the rounds, and pass on the warnings about the user's servers."""
     seed = Seed(int(society._server_luck.integers(2**63)))
     room = RecordingRoom(society, task, seed, _MAX_ROUNDS)
-    history = room.play_rounds()
+    society._are_servers_playing = True
+    try:
+        history = room.play_rounds()
+    finally:
+        society._are_servers_playing = False
     for caution in room.list_cautions():
         get_caution_counts(society).tell(caution, caution)
     return history, room.arrivals
@@ -226,29 +233,30 @@ def _read_witnesses(society: SocietyState, witnesses: Iterable[Member]) -> froze
     if not isinstance(witnesses, Iterable):
         raise InputError(
             f"witnesses={quote_value(witnesses)} is not a list of agents",
-            "give one, such as model.random.sample(model.at, 3)",
+            "give one, such as model.random.sample(list(model.at), 3)",
         )
 
-    nodes: set[int] = set()
+    places: set[int] = set()
     for witness in witnesses:
         if not society._is_agent_on_a_node(witness):
             raise InputError(
                 f"witnesses: {quote_value(witness)} is not an agent with a node in this society",
                 "take them from model.at",
             )
-        if witness.node in nodes:
+        place = society._roster_of_accord.find_place(witness)
+        if place in places:
             raise InputError(f"witnesses contains agent {witness.label} twice", "give each once")
-        nodes.add(witness.node)
+        places.add(place)
 
-    if not nodes:
+    if not places:
         raise InputError("witnesses is empty, so nobody knows the price", "give at least one agent")
-    return frozenset(nodes)
+    return frozenset(places)
 
 
 def _read_observations(
     society: SocietyState, observations: object, witnesses: frozenset[int], low: float, high: float
 ) -> dict[int, float]:
-    """Return the given observations by node."""
+    """Return the given observations by place."""
     if observations is None:
         return {}
     if not isinstance(observations, Mapping):
@@ -257,20 +265,21 @@ def _read_observations(
             "give one, such as dict(zip(witnesses, values))",
         )
 
-    by_node = {}
+    by_place = {}
     for agent, value in observations.items():
         if not society._is_agent_on_a_node(agent):
             raise InputError(
                 f"observations: {quote_value(agent)} is not an agent with a node in this society",
                 "use the witnesses themselves as keys",
             )
-        if agent.node not in witnesses:
+        place = society._roster_of_accord.find_place(agent)
+        if place not in witnesses:
             raise InputError(
                 f"observations: agent {agent.label} is not a witness",
                 "add it to witnesses, or remove its observation",
             )
-        by_node[agent.node] = _validate_price_in_range(f"observations[agent {agent.label}]", value, low, high)
-    return by_node
+        by_place[place] = _validate_price_in_range(f"observations[agent {agent.label}]", value, low, high)
+    return by_place
 
 
 def _check_commitment(task: Task) -> None:
@@ -283,25 +292,14 @@ def _check_commitment(task: Task) -> None:
         )
 
 
-def _build_network_of_links(agents: Sequence[Member]) -> Network:
-    """Return the network of the present links, without loops and doubles."""
-    rows = []
-    for agent in agents:
-        neighbours = {other.node for other in agent.neighbours if other is not agent}
-        rows.append(sorted(neighbours))
-
-    starts = np.fromiter(accumulate(map(len, rows), initial=0), dtype=np.int32)
-    return Network(starts, np.fromiter(chain.from_iterable(rows), dtype=np.int32))
-
-
-def _collect_price_conducts_by_node(society: SocietyState) -> dict[int, Conduct]:
-    """Return the parts of the present conducts that act on prices, by node. Equal conducts get the same object."""
+def _collect_price_conducts_by_place(society: SocietyState) -> dict[int, Conduct]:
+    """Return the parts of the present conducts that act on prices, by place. Equal conducts get the same object."""
     quoting = [kind for kind in society._classes if kind.defines("quote")]
     keys: list[tuple[Conduct, type[Traitor] | None]] = []  # a conduct of the user need not be hashable
     selections: list[Conduct | None] = []
-    by_node = {}
+    by_place = {}
 
-    for agent in society.at:
+    for place, agent in enumerate(society._roster_of_accord.present):
         if not agent.conduct:
             continue
         conduct = conducts.choose(agent.conduct)
@@ -314,8 +312,8 @@ def _collect_price_conducts_by_node(society: SocietyState) -> dict[int, Conduct]
         parts = selections[keys.index(key)]
         society._acts_of_accord.note_question(agent, SPREAD_PRICES, can_lie=parts is not None)
         if parts is not None:
-            by_node[agent.node] = parts
-    return by_node
+            by_place[place] = parts
+    return by_place
 
 
 def _select_price_conducts(
@@ -337,12 +335,12 @@ def _select_price_conducts(
     return Joined(parts=tuple(parts)) if parts else None
 
 
-def _record_use_of_conducts(society: SocietyState, task: Task) -> None:
+def _record_use_of_conducts(society: SocietyState, agents: Sequence[Member], task: Task) -> None:
     """Count the conduct of each coalition that has a listener."""
     degrees = task.network.out_degrees
     for _, nodes, _ in task.coalitions:
         if degrees[nodes].any():
-            society._acts_of_accord.count(society.at[nodes[0]], "spread")
+            society._acts_of_accord.count(agents[nodes[0]], "spread")
 
 
 def _ask_traitors(agents: Sequence[Member], questions: Iterable[Question], _: Any) -> list[float | None]:

@@ -37,14 +37,14 @@ class Topic(ABC):
         Whether `make_statement` must also be called for honest speakers.
     """
 
+    _turn_by_node: dict[int, float] | None = None  # of the present agents, once a lie has needed it
+
     def __init__(self, name: str, society: SocietyState) -> None:
         self.constant: dict[int, tuple[Any, Any]] = {}
         self.checks_honest = False
         self._name = name
         self._society = society
-        self._agents: list[Member] = society.at
         self._latest_without_misreport: Conduct | None = None  # saves the search for most speakers
-        self._places_of_nodes = interleave_classes(society._class_names_of_accord)
         self._audiences: dict[int, tuple[list[Member], NDArray[np.intp]]] = {}  # by the speaker's node
 
     def make_statement(self, listener: Member, speaker: Member) -> Any:
@@ -82,6 +82,11 @@ class Topic(ABC):
     def forget_speaker(self, speaker: Member) -> None:
         """Drop what is known of an agent that has left."""
         self.constant.pop(speaker.unique_id, None)
+        self._audiences.pop(speaker.unique_id, None)
+
+    def note_turnover(self) -> None:
+        """Drop what depends on all agents, because one has joined or left."""
+        self._turn_by_node = None
 
     def _overstate(self, parts: list[Conduct], speaker: Member) -> Conduct:
         """Return a conduct in which `misreport` quotes its lie."""
@@ -159,13 +164,17 @@ class Topic(ABC):
         neighbours: list[Member] = speaker.neighbours if self._society._is_agent_on_a_node(speaker) else []
         if listener in neighbours:
             place = neighbours.index(listener)
-            if self._society._has_several_classes:
+            if self._society._roster_of_accord.has_several_classes:
                 place = int(self._interleave_neighbours(speaker)[place])
             return place / max(len(neighbours) - 1, 1)
-        node = getattr(listener, "node", None)
-        if isinstance(node, int) and listener in self._agents[node : node + 1]:
-            return int(self._places_of_nodes[node]) / max(len(self._agents) - 1, 1)
-        return 0.0
+        if not self._society._is_agent_on_a_node(listener):
+            return 0.0
+
+        if self._turn_by_node is None:
+            roster = self._society._roster_of_accord
+            turns = interleave_classes(roster.name_classes(roster.present)) / max(len(roster.present) - 1, 1)
+            self._turn_by_node = dict(zip(roster.present_by_node, turns.tolist(), strict=True))
+        return self._turn_by_node[listener.node]
 
     def _interleave_neighbours(self, speaker: Member) -> NDArray[np.intp]:
         """Return the place of each neighbour. The places are kept until the speaker's links change."""

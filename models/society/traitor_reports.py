@@ -24,7 +24,8 @@ def mark_traitor_rows(
     of_observers = run.mesa_model._observer_moves_of_accord
     is_traitor |= _mark_collected_traitors(run, steps, ids, np.arange(0), of_observers)
     first_added = len(ids) - added_count
-    is_traitor[first_added:] = np.isin(ids[first_added:], run.present_traitors)
+    final_traitors = [agent.node for agent in run.mesa_model._roster_of_accord.everyone if agent.is_traitor]
+    is_traitor[first_added:] = np.isin(ids[first_added:], final_traitors)
     return is_traitor
 
 
@@ -60,7 +61,7 @@ def list_conducts_with_a_chance(run: SocietyRun) -> list[Conduct]:
     if run._moves is None:
         return [*initial]
     society = run.mesa_model
-    choices = [agent.conduct for agent in society.at if agent.conduct]
+    choices = [agent.conduct for agent in society._roster_of_accord.everyone if agent.conduct]
     held = {type(single) for choice in choices for single in conducts.choose(choice).singles}
     last_step = count_steps_begun(society)
     assigned = [single for single, step in run._moves.first_assigned.values() if step < last_step]

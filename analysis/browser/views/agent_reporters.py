@@ -35,7 +35,7 @@ def agent_reporters(playback: Playback) -> Chart:
     assert has_mesa_model(model)
     most = int(np.clip(_READ // max(len(model.mesa_model.agents), 1), 10, _POINTS))
     steps = thin_out_steps(model.list_report_steps(of_agents=True), most)
-    traitors = model.counted_traitors if is_society(model) else traitors_of(model)
+    traitors = model.all_traitors if is_society(model) else traitors_of(model)
     panels = [
         _numbers(heading(name), values.astype(float), traitors)
         if values.dtype.kind in "biuf"

@@ -269,10 +269,10 @@ def _drop_unmade_decisions(
 def _tabulate_tooltips(model: AgreementModel, party_count: int) -> tuple[list[str], list[tuple[str, ...]]]:
     """Return the names of the columns of the tooltips, and a row of texts for each party."""
     if is_society(model):
-        agents = model.mesa_model.at  # the agent at each node
+        agents = model.mesa_model.at
         values_by_column: dict[str, Any] = {
             "neighbours": [len(agent.neighbours) for agent in agents],
-            "gain": model.gains().tolist(),
+            "gain": [float(agent.gain) for agent in agents],
             "conduct": [agent.conduct for agent in agents],
             trait_name(model.mesa_model, agents): traits(model.mesa_model, agents),
         }

@@ -35,7 +35,7 @@ _LABEL_HEIGHT = 0.05  # of a name at the end of a line, as a share of the range 
 
 def _has_values_over_time(model: AgreementModel) -> bool:
     if is_society(model):  # for a `Society`, this view shows the gains of the agents, if there are any
-        return bool(model.gains().any())
+        return bool(model.gains().any()) and not model.has_turnover
     # the parties of a message protocol have no opinions that change over time; they decide once
     if held(model) is None or Feature.MESSAGES in features(model):
         return False

@@ -15,7 +15,8 @@ __all__ = ["gains"]
 
 
 def _fits(model: DealingModel) -> bool:
-    if is_society(model) and not model.gains().any():  # many societies have no gains
+    # many societies have no gains, and the bars need fixed parties
+    if is_society(model) and (model.has_turnover or not model.gains().any()):
         return False
     return isinstance(model, DealingModel) and len(model.gains()) <= NAMED
 

@@ -15,7 +15,7 @@ from accord.experiments.migration.assumption_lines import migrate_choices
 pytestmark = pytest.mark.quick
 
 SETTINGS = {"network": "complete(n=5)", "placement": "last", "max_steps": 3}
-STAYED = "Of 5 agents, 3 stayed honest"
+STAYED = "2 agents were traitors at some time"
 
 
 class Liar(accord.Traitor):
@@ -108,7 +108,7 @@ def test_texts_name_only_the_conduct_that_acted(replaced, tmp_path):
     latex = " ".join(line for line in replaced.latex().splitlines() if not line.startswith("%"))
     for text in (str(replaced.summary()), latex, odd):
         words = " ".join(text.split())
-        assert "The model changed the conduct of agents, and" in words
+        assert "The model set the conduct of agents, and" in words
         assert "liar" in words.partition("of agents, and")[2][:10].lower()
         assert STAYED in words
     assert "report" not in latex + str(replaced.summary())
@@ -118,8 +118,8 @@ def test_texts_name_only_the_conduct_that_acted(replaced, tmp_path):
 def test_runs_without_moves_keep_their_conduct():
     result = accord.sweep(Town, {**SETTINGS, "traitors": 1, "successor": ["nobody", "at-once"]})
     words = " ".join(str(result.summary()).split())
-    assert "Traitors: misreport (default). The model changed the conduct of agents in 1 of 2 runs" in words
-    assert "The model changed" not in str(result.select(successor="nobody").summary())
+    assert "Traitors: misreport (default). The model set the conduct of agents in 1 of 2 runs" in words
+    assert "The model set" not in str(result.select(successor="nobody").summary())
 
 
 def test_a_stored_line_loses_the_replaced_conduct(replaced):
@@ -127,7 +127,7 @@ def test_a_stored_line_loses_the_replaced_conduct(replaced):
     stored = {"full": ["Traitors: `bluff(share=0.2)` (default). Assumptions: `a=1`."]}
     vars(old_folder).update(manifest={**replaced.manifest, "choices": migrate_choices(stored)})
     (line,) = read_stored_choices(old_folder, brief=False)
-    assert line.startswith("The model changed")
+    assert line.startswith("The model set")
     assert line.endswith("count as honest. Assumptions: `a=1`.")
 
 

@@ -293,7 +293,6 @@ def test_a_constant_conduct_can_tell_each_listener_something_else() -> None:
         (lambda s: s.rewire(s.at[0], s.at[2], None), "not a neighbour"),
         (lambda s: s.rewire(s.at[0], s.at[1], mesa.Agent(s)), "with a node"),
         (lambda s: next(s.meetings(0.5)), "whole number"),
-        (lambda s: s.at[0].remove(), "cannot be removed"),
         (lambda _: Society(netwrok="ring"), "network"),
         (lambda _: Society(traitors=1, placement="worst"), "accord.sweep"),
     ],
