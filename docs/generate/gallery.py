@@ -54,6 +54,7 @@ EXAMPLES = {
     "Averaging, quorum voting and Merkle proofs": {
         "worth": "python docs/examples/worth.py",
         "stakes": "accord watch docs/examples/stakes.py:Oracle traitors=5 liars=moving",
+        "sybils": 'accord watch docs/examples/sybils.py:Poll "network=ring(n=20)" budget=10',
     }
 }
 

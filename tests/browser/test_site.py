@@ -15,7 +15,7 @@ SEARCHES = {
     "quorum": {"servers", "generals", "terms"},
     "Excel": {"tables"},
     "minimum wage": {"markets"},
-    "Sybil": {"reputation"},
+    "Sybil": {"sybils"},
     "ZOPA": {"negotiators"},
     "incentive compatible": {"auctions", "incentives"},
 }

@@ -24,6 +24,7 @@ WITH_OWN_TESTS = (
     "docs/paper-figures.md",
     "docs/spread.md",
     "docs/stakes.md",
+    "docs/sybils.md",
 )
 # The tutorials are left out on purpose, so that CI runs them.
 HEAVY_PAGES = (

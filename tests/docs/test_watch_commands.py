@@ -112,6 +112,13 @@ def check_captured_oracle(command):
     assert oracle.published == pytest.approx(1.2 * oracle.price)
 
 
+@register_promise('accord watch docs/examples/sybils.py:Poll "network=ring(n=20)" budget=10')
+def check_new_identities(command):
+    model = play_run(command, steps=1).model
+    assert (model.network.n, model.network.m) == (30, 20 + 4 * 10)
+    assert model.present_traitors.tolist() == [*range(20, 30)]
+
+
 @register_promise('accord watch docs/examples/resale.py:Resale traitors=9 "conduct=stubborn(value=100)"')
 def check_liars_deceive_buyers(command):
     ledger = get_ledger(play_run(command, steps=1).model)

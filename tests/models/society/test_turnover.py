@@ -148,6 +148,7 @@ def test_lies_follow_the_present_honest_values(says, n):
         town.says = says
     for agent in town.at:
         agent.price = 500.0 - agent.node
+    town.party(0).price = 0.0  # the lie is the honest extreme on this side
     town.step()
     assert town.said == [501 - n, 502 - n, 501.5 - n]
 
