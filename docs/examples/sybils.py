@@ -39,7 +39,7 @@ class Poll(accord.Society):
 
     def step(self) -> None:
         for _ in range(self.budget):
-            self.add_agent(neighbours=self.random.sample(self.voters, CONTACTS), conduct="misreport")
+            self.add_agent(neighbours=self.random.sample(self.voters, CONTACTS), conduct="stubborn(value=0)")
         for voter in self.voters:
             voter.step()
         self.datacollector.collect(self)

@@ -227,7 +227,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         return self.scenario.find_corruptible_nodes(network, self.node_roles, self._list_initial_classes())
 
     def _list_initial_classes(self) -> Sequence[type]:
-        return self.mesa_model._roster_of_accord.founder_kinds[: self.mesa_model.initial_network.n]
+        return self.mesa_model._roster_of_accord.founder_kinds
 
     def _measure_harm(self) -> tuple[float]:
         """Compare each class with itself. This measure decides if the run without traitors is of no use."""

@@ -49,7 +49,6 @@ from .state import Member, Neighbours, SocietyState, is_born_traitor
 from .topic import Topic
 from .turnover import add_newcomer, remove_member
 from .undeclared_topics import OpaqueTopic, state_omitted_attribute
-from .witnesses import note_witnesses
 lazy from ..mesa_bridge.network_space import NetworkSpace
 
 __all__ = ["Society"]
@@ -620,7 +619,7 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         """
         self._acts_of_accord.occasions.add("spread")
         self._has_used_channel = True
-        result = spread_price(
+        return spread_price(
             self,
             price,
             witnesses,
@@ -630,9 +629,6 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
             head_start=head_start,
             lies_use_channel=lies_use_channel,
         )
-        assert self._ledger_of_accord is not None
-        note_witnesses(self, self._ledger_of_accord.witnesses)
-        return result
 
     def imitate(
         self,

@@ -42,6 +42,7 @@ from .evidence_check import EvidenceCheck
 from .present_network import build_channel_of_places, build_network_of_places
 from .spread_result import SpreadResult
 from .state import Member, SocietyState, SpreadLedger
+from .witnesses import note_witnesses
 
 __all__ = ["spread_price"]
 
@@ -139,6 +140,9 @@ def spread_price[MemberT: Member](
     for node in task.liars:
         entries[node] = price
     limit = None if differing else _TOLERANCE * (high - low)
+    witness_nodes = [agents[place].node for place in witness_places]
+    # a placement can choose only founders
+    note_witnesses(society, [node for node in witness_nodes if node < roster.founder_count])
     nodes = [agent.node for agent in agents] if roster.has_turnover else []
     society._ledger_of_accord = SpreadLedger(price, limit, entries, witness_places, task.liars, nodes)
 
