@@ -190,7 +190,7 @@ def _name_derived_result(runs: pd.DataFrame, name: str) -> Title | None:
         return Title(f"Gain per honest {name.removeprefix('honest_gain_').replace('_', ' ')}")
     if is_honest_mean(runs, name):
         reporter = write_own_name(name.removeprefix("honest_"))
-        return reporter._replace(words=f"{reporter.words} of honest agents")
+        return reporter._replace(words=f"{reporter.words} (honest agents)")
 
     stored = issues(runs.columns).get(name, name)
     if is_issue_column(runs, stored):

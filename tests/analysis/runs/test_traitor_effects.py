@@ -228,8 +228,8 @@ def test_the_honest_mean_comes_first_unless_only_traitors_change_the_reporter(re
 @pytest.mark.parametrize(
     ("reporter", "recorded", "label", "last"),
     [
-        ("toll", ["steps"], "Toll of honest agents", 52),
-        ("toll", ["trajectories"], "Toll of honest agents", 52),
+        ("toll", ["steps"], "Toll (honest agents)", 52),
+        ("toll", ["trajectories"], "Toll (honest agents)", 52),
         ("loot", ["steps", "trajectories"], "Loot", 1),
     ],
 )

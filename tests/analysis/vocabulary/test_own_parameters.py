@@ -41,7 +41,7 @@ class Believer(accord.Server):
 
     def step(self):
         if self.decision is None and (self.inbox or self.is_witness):
-            self.decide(self.inbox[0].value if self.inbox else self.opinion)
+            self.decide(self.opinion if self.is_witness else self.inbox[0].value)
             self.say(self.decision)
 
 

@@ -184,7 +184,7 @@ def test_titles_of_a_society_with_several_classes():
         "honest_gain": "Gain per honest agent",
         "honest_gain_Farmer": "Gain per honest Farmer",
         "traitor_change_Bank": "Change in gain per traitorous Bank",
-        "honest_wealth": "Wealth of honest agents",
+        "honest_wealth": "Wealth (honest agents)",
     }
     assert_titles(runs, expected)
 
