@@ -10,7 +10,8 @@ Untested           A property held only because the run did not test it. The run
                    If nobody followed a faulty sender, the run tested neither success nor the time of a decision.
 Inconclusive       The run did not decide a property, or it was cut before an event that could still come. The share is
                    then a range, from counting such runs as "no" to counting them as "yes".
-Unfinished         A duration had not ended. A mean that includes such runs is a lower bound.
+Unfinished         A duration had not ended. A mean that includes such runs is a lower bound. The same holds for
+                   the steps and messages of a run that was solved for its state of rest.
 Missing            A finished run has no value, such as a price without deals.
 =================  =====================================================================================================
 
@@ -56,6 +57,7 @@ from ...experiments.frames.outcomes import (
 )
 from ...experiments.frames.padding import SHARE, Padding
 from ...experiments.frames.proven_zeros import mark_proven_zeros
+from ...experiments.frames.solved_runs import mark_lower_bounds
 from ...experiments.frames.summary_names import GAPS
 from ...experiments.frames.trade_names import add_needed_trade_names
 from ...models.verdict import AGREEMENT_VIOLATION_STEP, Kind
@@ -287,6 +289,8 @@ def _read_column(runs: pd.DataFrame, name: str) -> Outcome:
         return Outcome(values, is_share=False, gaps=gaps_of(runs, name), bounds=(0, None))
 
     gaps = {"missing": values.isna() & is_ok(runs)}
+    if (is_lower_bound := mark_lower_bounds(runs, name)).any():
+        gaps["unfinished"] = is_lower_bound
     if name in list_changes(runs):
         return Outcome(values, gaps=gaps, unchanged=mark_unchanged_runs(runs))
     if _is_yes_or_no(runs, name, values):

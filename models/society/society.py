@@ -577,6 +577,7 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         observations: Mapping[MemberT, float] | None = None,
         head_start: bool = HEAD_START,
         lies_use_channel: bool = LIES_USE_CHANNEL,
+        max_steps: int | None = None,
     ) -> SpreadResult[MemberT]:
         """Let witnesses announce a price over the present links, and return what each agent records.
 
@@ -602,6 +603,9 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
             Whether the liars speak one round before the witnesses.
         lies_use_channel
             Whether the `channel` also delays and loses lies. Otherwise, they arrive in the next round.
+        max_steps
+            A limit of rounds, after which the entries count as they are. By default, plain averaging is solved for its
+            state of rest after 2,000 rounds, and other entries that have not settled by then raise an error.
 
         Returns
         -------
@@ -628,6 +632,7 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
             observations=observations,
             head_start=head_start,
             lies_use_channel=lies_use_channel,
+            max_steps=max_steps,
         )
 
     def imitate(

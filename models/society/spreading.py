@@ -40,6 +40,7 @@ from ..seeds import Seed
 from .arrivals import Arrivals, RecordingRoom, Replay, play_and_keep_arrivals
 from .evidence_check import EvidenceCheck
 from .present_network import build_channel_of_places, build_network_of_places
+from .spread_limit import choose_round_limit, end_unsettled_spread
 from .spread_result import SpreadResult
 from .state import Member, SocietyState, SpreadLedger
 from .witnesses import note_witnesses
@@ -47,7 +48,6 @@ from .witnesses import note_witnesses
 __all__ = ["spread_price"]
 
 
-_MAX_ROUNDS = 2_000
 _PATIENCE = 100
 _SECRET = b"society"  # conducts never see it, so it need not be random
 
@@ -74,6 +74,7 @@ def spread_price[MemberT: Member](
     observations: Mapping[MemberT, float] | None,
     head_start: bool,
     lies_use_channel: bool,
+    max_steps: int | None,
 ) -> SpreadResult[MemberT]:
     """Let witnesses announce a price, and return the entry of each agent with a node; None if it records nothing.
 
@@ -121,20 +122,12 @@ def spread_price[MemberT: Member](
     _record_use_of_conducts(society, agents, task)
     _record_settings(society, task, (low, high), head_start, lies_use_channel)
 
-    history, source = _play_task(society, task)
+    history, source = _play_task(society, task, choose_round_limit(max_steps))
     if history.error_of_double:
         caution = describe_failed_double(task.mechanism, history.error_of_double)
         get_caution_counts(society).tell(caution, caution)
     if history.ending is None:
-        get_caution_counts(society).tell(
-            "spread",
-            Caution(
-                f"spread has stopped after {_MAX_ROUNDS:,} rounds, before the entries of mechanism={task.mechanism} "
-                "had settled",
-                fix="use more witnesses, more links or a faster channel",
-                plain="the spreading of a price reached its limit of rounds before the entries had settled",
-            ),
-        )
+        end_unsettled_spread(society, task, history, max_steps)
 
     entries = history.omit_final_wait().ledgers[:, 0].tolist()
     for node in task.liars:
@@ -151,27 +144,28 @@ def spread_price[MemberT: Member](
     )
     result.messages = history.messages
     result.rounds = history.last_change
+    result.solved_for_rest = history.is_solved
     result._agents = agents
     result._source = source
     result._check = EvidenceCheck(task)
     return result
 
 
-def _play_task(society: SocietyState, task: Task) -> tuple[History, Arrivals | Replay]:
+def _play_task(society: SocietyState, task: Task, max_rounds: int) -> tuple[History, Arrivals | Replay]:
     """Play the rounds, and return their history with the source of their messages."""
     if Agents in type(task.mechanism).__mro__:  # `isinstance` is slow for abstract classes
-        return _play_own_servers(society, task)
+        return _play_own_servers(society, task, max_rounds)
     if has_own_code(task.mechanism) or has_own_code(task.channel):
-        return play_and_keep_arrivals(task, _MAX_ROUNDS)
+        return play_and_keep_arrivals(task, max_rounds)
 
-    replay = Replay.prepare(task, _MAX_ROUNDS)
-    return simulate_dissemination(task, _MAX_ROUNDS), replay
+    replay = Replay.prepare(task, max_rounds)
+    return simulate_dissemination(task, max_rounds), replay
 
 
-def _play_own_servers(society: SocietyState, task: Task) -> tuple[History, Arrivals]:
+def _play_own_servers(society: SocietyState, task: Task, max_rounds: int) -> tuple[History, Arrivals]:
     """Play the rounds, and pass on the warnings about the user's servers."""
     seed = Seed(int(society._server_luck.integers(2**63)))
-    room = RecordingRoom(society, task, seed, _MAX_ROUNDS)
+    room = RecordingRoom(society, task, seed, max_rounds)
     society._are_servers_playing = True
     try:
         history = room.play_rounds()

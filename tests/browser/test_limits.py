@@ -25,7 +25,9 @@ def wait_for_text(visitor: Visitor, selector: str, text: str) -> None:
 
 
 def test_a_default_limit_is_named_in_the_sentence_the_tile_and_the_verdict(visitor: Visitor) -> None:
-    visitor.switch_to("/?model=averaging&network=ring(n=100)&rule=w-msr(f=0)&traitors=1&conduct=silent")
+    visitor.switch_to(
+        "/?model=averaging&network=ring(n=100)&rule=trimmed-mean(f=0)&traitors=1&conduct=silent"
+    )
     finish_run(visitor)
     wait_for_text(
         visitor, ".accord-happened", "At the limit of 1,000 steps, the 99 honest parties do not agree"

@@ -190,7 +190,7 @@ def test_theorems_hold() -> None:
         ),
         pytest.param(
             "averaging",
-            {"network": "path(n=40)", "rule": "w-msr(f=0)"},
+            {"network": "path(n=150)", "rule": "w-msr(f=0)"},
             "max_steps=20000 weights=uniform",
             marks=pytest.mark.slow,
         ),

@@ -21,7 +21,7 @@ def test_every_model_names_a_typed_limit(name: str) -> None:
 
 
 def test_a_default_limit_is_named() -> None:
-    model = Averaging(network="ring(n=100)", rule="w-msr(f=0)", rng=1)
+    model = Averaging(network="ring(n=100)", rule="trimmed-mean(f=0)", rng=1)
     assert name_reached_limit(model.run()) == "the limit of 1,000 steps"
 
 

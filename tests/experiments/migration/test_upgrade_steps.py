@@ -34,6 +34,12 @@ CYCLE = {"name": "file", "path": str(Path(__file__).with_name("cycle.dl"))}
 # the model, the factors of the old program, and the upgrade step
 STEPS = {
     "slow-averaging": ("averaging", {"network": "ring(n=30)", "traitors": [1, 2]}, {"max_steps": 1000}),
+    "slow-w-msr": ("averaging", {"network": "path(n=24)", "rule": "w-msr"}, {"max_steps": 1000}),
+    "slow-ledger": (
+        "price-ledger",
+        {"network": "path(n=120)", "mechanism": "averaging", "witnesses": 1},
+        THREE_DEALS | {"max_steps": 2000},
+    ),
     "slow-vectors": (
         "vectors",
         {"network": "ring(n=30)", "rule": "linear", "traitor_share": 0.1},

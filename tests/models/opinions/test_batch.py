@@ -53,9 +53,14 @@ def test_by_default_a_run_continues_if_theory_expects_agreement() -> None:
     assert model.clock == pytest.approx(path_steps(20, short), abs=2)
 
 
-def test_an_unfinished_run_names_the_expected_number_of_steps() -> None:
+def test_a_run_is_solved_if_theory_expects_too_many_steps() -> None:
     model = Averaging(network="path(n=300)", rng=1).run()
-    assert model.clock == 1000  # theory expects more than 50,000 steps
+    assert (model.clock, model.verdict.average) == (1000, HELD)
+    assert model.outcome()["value"] == pytest.approx(model.outcome()["initial_mean"], abs=1e-12)
+
+
+def test_an_unfinished_run_names_the_expected_number_of_steps() -> None:
+    model = Averaging(network="path(n=300)", max_steps=1000, rng=1).run()
     assert 300_000 < path_steps(300, model) < 400_000
     reason = model.verdict["termination"].reason
     number = int(re.findall(r"agreement after about ([\d,]+) steps", reason)[0].replace(",", ""))

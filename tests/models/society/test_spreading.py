@@ -165,8 +165,9 @@ def test_averaging_waits_for_all_entries(both_paths, follower):
 
 
 def test_unsettled_entries_cause_a_warning(both_paths):
+    society = build_society("path(n=40)")
     with pytest.warns(SettingWarning, match="after 2,000 rounds") as caught:
-        list_entries(build_society("path(n=40)"), "averaging")
+        society.spread(30, society.at[:1], "averaging", prices=(0, 100), max_steps=2000)
     assert caught[0].filename == __file__
 
 
