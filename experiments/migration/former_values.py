@@ -4,7 +4,6 @@ from collections.abc import Collection
 from importlib import import_module
 from typing import Any
 
-from ...core.catalogue import find_field_catalogue
 from ...core.former_defaults import REVISION, find_former_settings, list_former_defaults
 from ...core.parameters import is_of_accord
 from ...models.agreement import AgreementModel
@@ -45,8 +44,8 @@ class FormerValues:
     def _find_former_defaults(self) -> _ByPoint:
         """Return the values that today's defaults would not give. A parameter can be left without points."""
         former = {name: self._read_values(name) for name in self._list_changed_defaults()}
-        if rows := list_former_defaults(self._owner, self._revision):
-            parts = self._read_stored_parts({row.parameter for row in rows})
+        if list_former_defaults(self._owner, self._revision):
+            parts = self._read_shared_defaults()
             for point in range(len(self._design)):
                 typed = self._design.point(point)
                 tabled = find_former_settings(self._owner, self._revision, typed, self._declared)
@@ -71,10 +70,10 @@ class FormerValues:
             self._drop_needless_values(former)
         return former
 
-    def _read_stored_parts(self, names: set[str]) -> _ByPoint:
-        """Return the stored values of those parameters that are parts. A user's class can differ from the table."""
-        stored = names & {*self._settings["shared"], *self._settings["by_point"]}
-        return {name: self._read_values(name) for name in stored if find_field_catalogue(self._owner, name)}
+    def _read_shared_defaults(self) -> _ByPoint:
+        """Return the stored protocols or traders. They beat the table, which knows no valuations or user's classes."""
+        stored = {*self._settings["shared"], *self._settings["by_point"]}
+        return {name: self._read_values(name) for name in self._owner._leader_of_default if name in stored}
 
     def _list_changed_defaults(self) -> list[str]:
         """Return the untyped parameters whose declared default has changed, or has a part whose defaults have."""
