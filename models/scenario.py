@@ -245,6 +245,10 @@ class Scenario(Parameters):
         followers = [name for name, leader in self._leader_of_default.items() if leader in changed]
         return {name: vars(self)[name] for name in followers if name not in chosen}
 
+    def matters_if_typed(self, field: str) -> bool:
+        """Return whether typing the default of a parameter can change a run. Usually, it cannot."""
+        return False
+
     def cover_planned_steps(self, usual_limit: int) -> int:
         """Return the usual step limit, or the planned steps if they are more."""
         planned = max(self.count_planned_steps().values(), default=0)

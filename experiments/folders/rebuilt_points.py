@@ -52,7 +52,7 @@ class RebuiltPoints:
         """Return whether one of the further settings of a point is its default, or the conduct of no traitor."""
         others = {other: value for other, value in settings.items() if other != name}
         scenario = self._build_scenario(point, others)
-        if scenario is None:
+        if scenario is None or scenario.matters_if_typed(name):
             return False
         is_idle = name == "conduct" and not scenario.traitors_by_kind()
         return is_idle or _has_level(scenario, name, settings[name])
