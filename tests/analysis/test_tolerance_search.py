@@ -332,7 +332,7 @@ def test_a_read_only_folder_gets_the_whole_search(monkeypatch):
     access = os.access
     monkeypatch.setattr(os, "access", lambda path, mode: access(path, mode) and Path(path).name != "runs")
     table = result.tolerance()
-    assert table.loc[0, ["tolerated", "placement"]].tolist() == [2, "cut"]
+    assert table.loc[0, ["tolerated", "fails_at"]].tolist() == [2, 3]
     assert result.replay(table["run"][0]).outcome()["true_share"] < 1
     assert not Path("runs/added-runs").exists()
 
@@ -486,3 +486,30 @@ def test_a_table_of_own_agents_names_the_limit_of_the_lies_and_no_request():
     assert "The built-in lies contain only data that your protocol could send" in text
     assert "Unless set, f follows traitors." in text
     assert "built-in lies" not in read_text(sweep("generals", traitors=[0, 1]).tolerance())
+
+
+class Registry(accord.Negotiator):
+    pass
+
+
+class Chain(accord.Society):
+    def __init__(self, placement="among(Registry)", network="path(n=7)", **settings):
+        def choose_class(node, _):
+            return Registry if node in (0, 3, 6) else accord.Negotiator
+
+        super().__init__(choose_class, placement=placement, network=network, **settings)
+        self.datacollector = DataCollector({"is_linked": lambda chain: not chain.at[3].is_traitor})
+
+    def step(self):
+        self.datacollector.collect(self)
+
+
+@pytest.mark.parametrize(
+    ("typed", "nodes", "tolerated"), [({}, {0, 3, 6}, 0), ({"corruptible": [[1, 5]]}, {1, 5}, 1)]
+)
+def test_the_weak_spots_of_a_society_lie_among_the_corruptible(typed, nodes, tolerated):
+    result = sweep(Chain, typed, conduct="honest", traitors=[0, 1], max_steps=1)
+    assert result.tolerance("is_linked")["tolerated"].tolist() == [tolerated]
+    added = read_added_runs(result).query("traitors == 1")
+    assert set(added["placement"]) - {"random"} == {"cut", "around", "witnesses"}
+    assert set(added["traitor_nodes"].map(int)) <= nodes
