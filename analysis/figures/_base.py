@@ -13,7 +13,7 @@ from ...core.errors import InputError
 from ...core.frame_types import Frame
 from ...core.signatures import read_signature
 from ...models.declarations import Feature, Theory, parse_enum_members
-lazy from ...experiments.frames.populations import describe_observers
+lazy from ...experiments.frames.populations import describe_coverage
 lazy from ...experiments.result import Result
 lazy from ...models.agreement import AgreementModel
 lazy from ..labels import caption
@@ -379,7 +379,7 @@ class Figure:
             shown_levels,
             write_threshold_note(result, shown),
             write_default_note(result, shown),
-            *describe_observers(result, shown_columns),
+            *describe_coverage(result, shown_columns),
             describe_endings(DataFrame([counts])),
         )
         return " ".join(filter(None, sentences))

@@ -10,7 +10,7 @@ from ...core.frame_types import BoolSeries
 from ...core.signatures import read_signature
 from ...models.declarations import Feature, Theory, parse_enum_members
 lazy from ...core.errors import InputError
-lazy from ...experiments.frames.populations import describe_observers
+lazy from ...experiments.frames.populations import describe_coverage
 lazy from ...experiments.result import Result
 lazy from ..labels import caption
 lazy from ..runs.frames import require_model_declarations, require_rows_and_columns
@@ -131,7 +131,7 @@ class Measure:
             selected_result = result.only(runs["run"])
             second_frame = getattr(selected_result, self.beside)
         table = self._compute_table(runs, second_frame)
-        if notes := describe_observers(result, [*self.needs, *table.columns]):
+        if notes := describe_coverage(result, [*self.needs, *table.columns]):
             table.attrs[_NOTES] = notes
         return name_text_columns(result, table) if named else table
 

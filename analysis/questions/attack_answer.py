@@ -11,7 +11,7 @@ from ...core.cautions import Caution
 from ...core.frame_copies import ReturnsFrameCopies
 from ...core.printing import escape_unprintable_text
 from ...core.text_form import written
-from ...experiments.frames.populations import describe_observers
+from ...experiments.frames.populations import describe_coverage
 from ...experiments.result import Result
 from ..labels import number, share
 from ..reports.escaping import format_code
@@ -129,7 +129,7 @@ def answer(found: Attack) -> list[str]:
         conclusion += (
             f" {name} is {_value(found, 0)} under the worst strategy, and {_value(found, 2)} without lies."
         )
-    notes = describe_observers(found.check, [found.response.name])
+    notes = describe_coverage(found.check, [found.response.name])
     notes = [*state_group_of_search(found.check.runs), *notes]
     return [" ".join([conclusion, *notes]), *cautions]
 

@@ -12,7 +12,7 @@ from matplotlib.ticker import PercentFormatter
 
 from ...core.shell import format_shell_command
 from ...core.side_effects import SideEffectError, forbid_side_effects
-from ...experiments.frames.populations import describe_observers
+from ...experiments.frames.populations import describe_coverage
 from ...experiments.replays.run_file import format_run
 from ...experiments.storage.outputs import draft_outputs
 from ...models.agreement import AgreementModel
@@ -123,7 +123,7 @@ def _repeat_with_schedule(found: Attack) -> AgreementModel | None:
 def progress(found: Attack, *, ax: Axes | None = None) -> Axes:
     """Draw the value of each strategy, the worst value so far, and the values with new random numbers."""
     found = restate_by_ranking(found)
-    notes = describe_observers(found.check, [found.response.name])
+    notes = describe_coverage(found.check, [found.response.name])
     if ax is None:
         ax = axes(aspect=0.75 + FOOTNOTE_HEIGHT * len(notes) / COLUMN)
     use_print_settings(ax.figure.figure)

@@ -23,7 +23,7 @@ from ...core.printing import escape_unprintable_text
 from ...experiments.designs.level_forms import level_to_label
 from ...experiments.designs.levels import expand_levels
 from ...experiments.designs.own_levels import import_classes_and_rename_levels
-from ...experiments.frames.populations import describe_observers
+from ...experiments.frames.populations import describe_coverage
 from ...experiments.plans.plan import check_integer
 from ...experiments.result import Result
 from ...experiments.user_code.loading import load_model
@@ -106,7 +106,7 @@ class Incentives(ReturnsFrameCopies):
             if first[f"{name}_high"] < 0:
                 text += f" At a random node, the role `{role}` loses: {gain_text(first, name)}."
         choice = f"joining the gang with `{best['conduct']}`" if self.is_gang else f"`{best['conduct']}`"
-        notes = [*state_group_of_search(self.sweep.runs), *describe_observers(self.sweep, ["traitor_gain"])]
+        notes = [*state_group_of_search(self.sweep.runs), *describe_coverage(self.sweep, ["traitor_gain"])]
         return " ".join([text, outlook(self.equilibria, self.replies, choice), *notes])
 
 

@@ -1,6 +1,6 @@
 """The names in a response or criterion: the columns that a user means by them, and whom these columns cover."""
 
-from ...experiments.frames.populations import describe_observers
+from ...experiments.frames.populations import describe_coverage
 from ...experiments.result import Result
 from ..runs.renamed_columns import find_meant_column
 from ..vocabulary.results import name_result, name_step_result, name_time
@@ -36,4 +36,4 @@ def name_response(result: Result, response: str) -> Title:
 def describe_covered_agents(result: Result, response: str) -> list[str]:
     """Return the sentences that say whether a response covers the agents without a node; usually none."""
     columns = [name.partition("@")[0] for name in (response, *list_names(response))]
-    return describe_observers(result, columns)
+    return describe_coverage(result, columns)

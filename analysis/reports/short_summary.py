@@ -7,7 +7,7 @@ of a market. A cell has a mean and its interval, as in "0.50 (0.25 to 0.75)". Of
 import pandas as pd
 
 from ...experiments.frames.declarations import find_result_rules
-from ...experiments.frames.populations import describe_observers
+from ...experiments.frames.populations import describe_coverage
 from ...experiments.result import Result
 from ..labels import headings
 from ..runs.cautions import format_caution
@@ -52,7 +52,7 @@ def build_short_summary(result: Result) -> tuple[pd.DataFrame, str]:
         explain_changes(result.runs, names),
         *describe_misleading_means(result.runs, names),
         *describe_missing_values(result.runs, names),
-        *describe_observers(result, names),
+        *describe_coverage(result, names),
         describe_missing_runs(result),
         headlines.note,
         *map(format_caution, list_result_cautions(result, names)),

@@ -14,7 +14,6 @@ from scipy.stats import binom, norm, t
 
 from ...core.errors import InputError
 from ...core.frame_types import FloatSeries
-from ..runs.frames import select_last_steps
 from ..runs.scenarios import described
 from ..runs.verdicts import ATTACK_FACTORS
 from ..statistics.endings import is_cut
@@ -54,7 +53,9 @@ def pairs_of(runs: pd.DataFrame, parties: pd.DataFrame) -> pd.DataFrame:
     Finished pairs (`is_paired`) have the `temptation` and the `liar_role` of the additional liar, and the gains of all
     parties in both runs (`total` and `total_before`). Welfare needs a positive `total_before`.
     """
-    if "model_seed" in runs:  # a society's agents without a node have rows only if they have reporters
+    if (
+        "model_seed" in runs
+    ):  # a society's newcomers and observers need not be the same in both runs of a pair
         parties = parties[parties["party"] < parties["run"].map(runs.set_index("run")["nodes"])]
     pairs = _pair_runs(runs)
     gains, lies, roles = accounts(parties)
@@ -97,7 +98,8 @@ def _pair_runs(runs: pd.DataFrame) -> pd.DataFrame:
 
 def accounts(parties: pd.DataFrame) -> tuple[pd.DataFrame, pd.DataFrame, pd.DataFrame]:
     """Return the last gain, the lying and the role, by run and party. A run with changing sides has no roles."""
-    rows = select_last_steps(parties)
+    # an agent that has left a society has its gain in an earlier step
+    rows = parties[parties["step"] == parties.groupby(["run", "party"])["step"].transform("max")]
     sides = rows.get("side", rows.get("role", ""))
     sides = rows["buys"].map({True: "buyer", False: "seller"}) if "buys" in rows else sides
     own = rows.assign(side=sides, is_lost=rows["gain"].isna()).groupby(["run", "party"])

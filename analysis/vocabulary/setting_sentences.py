@@ -25,7 +25,7 @@ from .named_levels import define_levels
 from .own_parameters import list_compared_parameters
 from .sentences import form_sentences
 from .setting_clauses import find_parts, write_clauses
-from .size_sentence import state_class_sizes, state_size
+from .size_sentence import state_size
 from .traitor_sentences import FIELDS_OF_TRAITORS, state_traitors
 
 __all__ = ["SettingSentences", "state_settings"]
@@ -87,9 +87,7 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     others = [_state_equations(equations), _state_stored_dependencies(runs, assumptions)]
     return SettingSentences(
         names=define_levels(result, runs, shown),
-        size=" ".join(
-            filter(None, [state_size(result, runs, special, noun), state_class_sizes(result, runs)])
-        ),
+        size=state_size(result, runs, special, noun),
         chosen=_list_texts(chosen),
         defaults=[text for text in _list_texts(defaults) if text not in _list_texts(chosen)],
         traitors=state_traitors(runs, noun, special, assumptions),

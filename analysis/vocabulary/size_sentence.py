@@ -18,7 +18,7 @@ from .levels import name_levels_in_words
 from .plain_values import read_calls, write_plain_value
 from .setting_clauses import find_parts, write_part_clauses
 
-__all__ = ["name_network", "state_class_sizes", "state_size"]
+__all__ = ["name_network", "state_size"]
 
 _MAX_LISTED_SIZES = 4
 _MAX_WORDS_BEFORE_TRAITORS = 6  # after a longer name of the network, "including" would be unclear
@@ -31,10 +31,11 @@ def state_size(
 
     `traitors` is the plural noun for them.
     """
-    size = _state_initial_size(result, runs, settings, traitors)
+    sentences = [_state_initial_size(result, runs, settings, traitors), _state_class_sizes(result, runs)]
+    size = " ".join(filter(None, sentences))
     if not has_turnover(result):
         return size
-    return f"{size} This is the start; later, agents join or leave." if size else "Agents join or leave."
+    return f"{size} After this start, agents join or leave." if size else "Agents join or leave."
 
 
 def _state_initial_size(
@@ -69,7 +70,7 @@ def _state_initial_size(
     return f"{sizes}The {noun} are{place}." if place else sizes.strip()
 
 
-def state_class_sizes(result: Result, runs: pd.DataFrame) -> str:
+def _state_class_sizes(result: Result, runs: pd.DataFrame) -> str:
     """Return how many agents of each class a society begins with; empty if it has only one class."""
     populations = result._find_populations() if CLASSES_COLUMN in runs else None
     compositions = [] if populations is None else populations.list_group_sizes(runs)

@@ -27,14 +27,16 @@ from .outcomes import is_ok
 from .regrouping import compute_shifts
 lazy from ..result import Result
 
-__all__ = ["Populations", "compute_pair_shifts", "describe_observers", "has_turnover", "list_gains"]
+__all__ = ["Populations", "compute_pair_shifts", "describe_coverage", "has_turnover", "list_gains"]
 
 _GAINS_OMIT_OBSERVERS = "Gains and changes cover only the agents on nodes, and omit those without a node."
 _MEANS_INCLUDE_OBSERVERS = (
     "The honest mean of a reporter also covers agents without a node while they are in the model."
 )
-_GAINS_INCLUDE_EVERYONE = "Gains cover all agents that took part, including those that joined or left."
-_CHANGES_COMPARE_FOUNDERS = "Changes compare only the agents that both runs of a pair have from the start."
+_CHANGES_COMPARE_FOUNDERS = (
+    "A mean gain covers all agents, including those that joined or left, but a change in gain compares only the "
+    "agents that both runs of a pair have from the start."
+)
 
 
 class Populations:
@@ -80,15 +82,12 @@ class Populations:
     def describe_coverage(self, runs: pd.DataFrame, names: Collection[str]) -> list[str]:
         """Return sentences on whom some results cover, if a run had observers, or if agents joined or left it."""
         sentences = []
-        if self.mark_turnover(runs).any():
-            changes = list_changes(runs)
-            if any(name in names and name not in changes for name in list_gains(runs)):
-                sentences.append(_GAINS_INCLUDE_EVERYONE)
-            if any(name in names for name in changes):
-                sentences.append(_CHANGES_COMPARE_FOUNDERS)
+        has_gains = any(name in names for name in list_gains(runs))
+        if has_gains and self.mark_turnover(runs).any():
+            sentences.append(_CHANGES_COMPARE_FOUNDERS)
 
         if runs["run"].isin(self._runs_with_observers).any():
-            if any(name in names for name in list_gains(runs)):
+            if has_gains:
                 sentences.append(_GAINS_OMIT_OBSERVERS)
             if any(is_honest_mean(runs, name) for name in names):
                 sentences.append(_MEANS_INCLUDE_OBSERVERS)
@@ -123,7 +122,7 @@ class Populations:
         return bool((varies["size"] | may_vary).any())
 
 
-def describe_observers(result: Result, names: Collection[str]) -> list[str]:
+def describe_coverage(result: Result, names: Collection[str]) -> list[str]:
     """Return the sentences that say which agents some columns of a sweep cover; usually none."""
     populations = result._find_populations()
     return [] if populations is None else populations.describe_coverage(result.runs, names)

@@ -22,7 +22,7 @@ from ..folders.questions import QUESTION, is_question, read_search_file, sweeps_
 from ..frames.gain_changes import list_changes
 from ..frames.honest_means import list_honest_means
 from ..frames.interval_choice import record_padding, use_interval, watch_padding
-from ..frames.populations import describe_observers
+from ..frames.populations import describe_coverage
 from ..maintenance.verifying import check_question
 from ..result import Result
 from ..storage.manifest import get_stored_files
@@ -171,7 +171,7 @@ def _compare_results(
     factors = dict.fromkeys(factor for result in results for factor in result.factors)
     differences = _tabulate_differences(runs, points, differing_constants, factors)
     for result in results:
-        notes.update(describe_observers(result, set(differences["column"])))
+        notes.update(describe_coverage(result, set(differences["column"])))
 
     # Put the levels of each point before its differences. The factor "network.n" belongs to the parameter "network".
     shown_factors = [factor for factor in factors if factor.partition(".")[0] not in swapped_levels]

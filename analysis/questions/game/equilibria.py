@@ -10,7 +10,7 @@ lazy from matplotlib.figure import Figure
 
 from ....core.frame_copies import ReturnsFrameCopies
 from ....core.printing import escape_unprintable_text
-from ....experiments.frames.populations import describe_observers
+from ....experiments.frames.populations import describe_coverage
 from ....experiments.result import Result
 from ...labels import number
 from ...subjects.certainty import UNDECIDED
@@ -101,7 +101,7 @@ class Equilibria(ReturnsFrameCopies):
 def describe_payoff_coverage(sweeps: Mapping[str, Result]) -> list[str]:
     """Return a sentence if the payoffs and the welfare of some sweep omit agents without a node."""
     for result in sweeps.values():
-        if sentences := describe_observers(result, ["honest_gain"]):
+        if sentences := describe_coverage(result, ["honest_gain"]):
             return sentences
     return []
 
