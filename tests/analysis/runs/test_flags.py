@@ -32,7 +32,7 @@ def test_each_truth_value_of_the_catalogue_has_been_classified():
             truths = {name for name, column in columns.items() if column.dtype.startswith("bool")}
             found.setdefault(frame, set()).update(truths)
 
-    outcomes_of_runs = {"double_spent", "live", "quorum_lost", "safe", "untied_live"}
+    outcomes_of_runs = {"double_spent", "live", "quorum_lost", "safe", "solved_for_rest", "untied_live"}
     assert found.pop("runs") == outcomes_of_runs | flags._FLAGS_OF_RUNS
     party_columns = [item for model in models.values() for item in model.party_outcomes.items()]
     outcomes_of_parties = {name for name, column in party_columns if column.is_outcome}
