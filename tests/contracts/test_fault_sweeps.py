@@ -52,6 +52,8 @@ def test_shares_of_traitors_can_be_swept_over_topologies_of_one_size(name):
         "traitor_share": [0, 1 / 3],
         "conduct": ["crash", "random"],
     }
+    if name == "servers":  # its default follows the conduct
+        factors["protocol"] = "raft"
     result = accord.sweep(name, factors | shorten(name), seed=1, workers=1, record=())
     runs, summary = result.runs, result.summary()
     assert runs["status"].eq("ok").all()

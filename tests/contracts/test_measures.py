@@ -321,7 +321,7 @@ _OTHER_OF: dict[str, dict[str, Any]] = {
         "split": 0.6,
         "lie": "silent",
     },
-    "servers": {"network": "ring(n=5)", "protocol": "pbft", "conduct": "crash"},
+    "servers": {"network": "ring(n=5)", "protocol": "raft", "conduct": "crash"},
     "settlement": {
         "valuation": "uniform(buyers=11, sellers=11)",
         "network": "complete(n=22)",
