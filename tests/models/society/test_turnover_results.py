@@ -81,7 +81,7 @@ def test_the_temptation_counts_the_gain_of_a_liar_that_has_left():
                 agent.gain += 2.5 * agent.is_traitor
             super().step()
 
-    result = accord.sweep(Raid, traitors=[0, 1], max_steps=3, record=["parties"])
+    result = accord.sweep(Raid, traitors=[0, 1], conduct="stubborn(value=1)", max_steps=3, record=["parties"])
     assert measures["incentives"].of(result)["temptation"].tolist() == [2.5]
 
 
