@@ -155,10 +155,14 @@ MODELS: dict[str, tuple[Run, ...] | str] = {
             "each deal renews the ordered list of all traders with units left",
         ),
         Run(
-            1_000, "pairs in a call auction", _with(valuation=_TRADERS, institution="call-auction", trader="zero-intelligence", periods=2)
+            1_000,
+            "pairs in a call auction",
+            _with(valuation=_TRADERS, institution="call-auction", trader="zero-intelligence", periods=2),
         ),
         Run(
-            500, "pairs with posted prices", _with(valuation=_TRADERS, institution="posted-prices", trader="zero-intelligence", periods=2)
+            500,
+            "pairs with posted prices",
+            _with(valuation=_TRADERS, institution="posted-prices", trader="zero-intelligence", periods=2),
         ),
         Run(2_000, "bidders", _with(valuation=_BIDDERS, institution="english"), "shouts_made"),
         Run(300, "periods", _long("periods"), "shouts_made"),

@@ -130,6 +130,7 @@ class Averaging(_Averaging):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'stubborn',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         tolerance: float = 1e-06,
         patience: int = 100,
         parties: Table | None | str | Any = None,
@@ -141,7 +142,7 @@ class Averaging(_Averaging):
         r"""Distributed averaging, resilient consensus and opinion dynamics on any network, with traitors.
 
         Args:
-            max_steps: maximal number of steps in a run; none: 1,000, but slow linear runs go on until they rest, for up to 50,000 steps without traitors and 100,000 with constant lies
+            max_steps: maximal number of steps in a run; none: 1,000, but slow runs of linear and w-msr go on until they rest, for up to 50,000 steps without traitors and 100,000 with constant lies
             network: network of the parties; neighbours hear each other's opinions; by default the links of the trust matrix, if `weights` has one
             rule: rule by which honest parties update their opinions
             weights: weights that parties give to their neighbours; if the network is directed, the default is uniform, and schemes for undirected networks treat each arc as an edge
@@ -150,6 +151,7 @@ class Averaging(_Averaging):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors: which opinions they quote
             placement: placement of the traitors in the network
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             tolerance: largest range of honest opinions that counts as agreement, in units of opinion
             patience: number of quiet steps that end a run with your code, unless its class sets settles = True
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
@@ -178,6 +180,7 @@ class BiasedAveraging(_BiasedAveraging):
         initial: Opening | str | Mapping[Any, Any] | Any | type[Opening] = 'uniform',
         biased: int = 1,
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         kind: Literal['constant', 'growing', 'sensor'] | str = 'constant',
         bias: float = 0.1,
         allow_unstable: bool = False,
@@ -198,6 +201,7 @@ class BiasedAveraging(_BiasedAveraging):
             initial: initial opinions
             biased: number of parties with a bias
             placement: placement of the parties with a bias
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             kind: kind of bias: it changes the opinion by the same amount in each step (constant), by an amount that grows in each step (growing), or it is a constant error of the party's sensor (sensor)
             bias: size of the bias: change of the opinion in each step, growth of this change in each step, or error of the sensor
             allow_unstable: whether to allow gains with which the disagreement does not vanish
@@ -353,6 +357,7 @@ class Disks(_Disks):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'forging',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         f: int | Literal['traitors'] | str | None = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
@@ -388,6 +393,7 @@ class Disks(_Disks):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the faulty servers
             placement: placement of the traitors in the network
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers
             channel: delays and faults of the network
             scheduler: order in which pending events happen
@@ -430,6 +436,7 @@ class Dispatch(_Dispatch):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         case: Case | str | Mapping[Any, Any] | PathLike[str] | type[Case] = 'wood-wollenberg',
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'ring(n=3)',
         weights: Scheme | str | Mapping[Any, Any] | PathLike[str] | Any | type[Scheme] = 'metropolis',
@@ -456,6 +463,7 @@ class Dispatch(_Dispatch):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: choice of the traitors' nodes
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             case: generating units, their costs and the demand
             network: network in which neighbours quote prices to each other, with one node for each unit; by default a ring of all units; directions are ignored
             weights: weights of the neighbours' prices in the average
@@ -493,6 +501,7 @@ class Exchange(_Exchange):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=50)',
         exchange: ExchangeRule | str | Mapping[Any, Any] | type[ExchangeRule] = 'barter',
         endowment: Endowment | str | Mapping[Any, Any] | type[Endowment] = 'uniform',
@@ -513,6 +522,7 @@ class Exchange(_Exchange):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: choice of the traitors' nodes
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             network: network in which only neighbours can meet; directions are ignored
             exchange: rule for an exchange between two parties
             endowment: initial holdings of the parties
@@ -546,6 +556,7 @@ class Generals(_Generals):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'forging',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         f: int | Literal['traitors'] | str | None = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
@@ -572,6 +583,7 @@ class Generals(_Generals):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: placement of the traitors in the network
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             f: number of traitors that the protocol is configured to tolerate; None: the greatest number that the protocol and the network allow, but the network never lowers it below 1; traitors (the default for a class of agents): the number of traitors, or, if they recover completely, the largest number that is faulty at the same time
             channel: delays and faults of the network
             scheduler: order in which pending events happen
@@ -738,6 +750,7 @@ class Market(_Market):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'bluff',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         valuation: Valuation | str | Mapping[Any, Any] | PathLike[str] | DataFrame | Any | type[Valuation] = 'smith',
         institution: Institution | str | Mapping[Any, Any] | type[Institution] = 'continuous-double-auction',
         trader: Trader | str | Mapping[Any, Any] | type[Party] | type[Trader] = 'zero-intelligence',
@@ -773,9 +786,10 @@ class Market(_Market):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: choice of the traitors' nodes; if there is only one seller or one buyer, the default draws them from the other side
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             valuation: values of the buyers' units and costs of the sellers' units; `shocks` changes them between periods
             institution: market institution, which turns prices into deals
-            trader: strategy of the buyers, and of the sellers unless `sellers` is given; attribute(name=...) gives each trader its own; with private-values and common-values, the default is equilibrium, and an auction without a known equilibrium has no default
+            trader: strategy of the buyers, and of the sellers unless `sellers` is given; attribute(name=...) gives each trader its own; the default is equilibrium for private-values and common-values if one is known, and otherwise truthful in call-auction, uniform-price and second-price, except with common-values; the other institutions with one quote then have no default
             sellers: strategy of the sellers; none: the same strategy as the buyers
             network: network in which only neighbours can deal with each other; none: every buyer can deal with every seller; directions are ignored
             periods: number of trading periods; at the start of each period, traders have all their units again; with trader=equilibrium, the default is 1 unless values are redrawn
@@ -819,6 +833,7 @@ class Matching(_Matching):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'florentine-families',
         matching: MatchingInstitution | str | Mapping[Any, Any] | type[MatchingInstitution] = 'replacement',
         parties: Table | None | str | Any = None,
@@ -835,6 +850,7 @@ class Matching(_Matching):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: choice of the traitors' nodes
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             network: network in which only neighbours can deal with each other; the value of a deal is the weight of the link, or 1 if links have no weights; directions are ignored
             matching: bargaining institution; it also defines whether parties are replaced after a deal
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
@@ -862,6 +878,7 @@ class Negotiation(_Negotiation):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'bluff',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=2)',
         domain: Domain | str | Mapping[Any, Any] | PathLike[str] | Any | type[Domain] = 'random',
         procedure: Procedure | str | Mapping[Any, Any] | type[Procedure] = 'alternating-offers',
@@ -889,6 +906,7 @@ class Negotiation(_Negotiation):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: choice of the traitors' nodes; if there is only one seller or one buyer, the default draws them from the other side
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             network: network in which neighbours negotiate with each other; all parties share one session if the network is complete and has one node for each party of the domain; directions are ignored
             domain: issues of the deal and preferences of the parties
             procedure: rules for offers and agreements
@@ -936,6 +954,7 @@ class Optimisation(_Optimisation):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'stubborn',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         tolerance: float = 1e-06,
         rest: float = 1e-10,
         patience: int = 100,
@@ -962,6 +981,7 @@ class Optimisation(_Optimisation):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors: which vectors they send
             placement: placement of the traitors in the network
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             tolerance: largest distance between estimates that counts as zero, in units of opinion; a tighter tolerance needs a smaller rest, or else the run ends too early to meet it
             rest: the run ends when every honest estimate changes by at most this number in a step, in units of opinion
             patience: number of quiet steps that end a run with your code, unless its class sets settles = True
@@ -993,6 +1013,7 @@ class PriceLedger(_PriceLedger):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport(factor=1.5)',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         head_start: bool = True,
         pairs: int = 1,
         tactic: Tactic | str | Mapping[Any, Any] | type[Party] | type[Tactic] = 'time-dependent',
@@ -1013,7 +1034,7 @@ class PriceLedger(_PriceLedger):
         r"""Negotiators, servers and traitors that try to get the prices of deals into all ledgers.
 
         Args:
-            max_steps: maximal number of rounds
+            max_steps: maximal number of rounds; unless you give it, plain averaging with constant lies is solved for its state of rest at this limit
             mechanism: rule by which servers learn prices from their neighbours
             network: network of the servers; the weights of its links matter only for `link-delay`
             witnesses: servers that receive the deals from the negotiators: a number of random servers, or a list of node ids or names; by default, just over a third of the servers
@@ -1021,6 +1042,7 @@ class PriceLedger(_PriceLedger):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors; by default, they all add 50 % to the price
             placement: choice of the traitors' nodes
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             head_start: whether the traitors speak one round before the witnesses; a lie held by a partition keeps its lead
             pairs: number of pairs of a buyer and a seller, each of which bargains over one deal; a class of servers handles only one
             tactic: tactic of all negotiators
@@ -1059,6 +1081,7 @@ class Registers(_Registers):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'crash',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         f: int | Literal['traitors'] | str | None = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
@@ -1094,6 +1117,7 @@ class Registers(_Registers):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the faulty servers
             placement: placement of the traitors in the network
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers
             channel: delays and faults of the network
             scheduler: order in which pending events happen
@@ -1180,11 +1204,12 @@ class Servers(_Servers):
         *,
         max_steps: int | None = None,
         network: Topology | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = 'complete(n=5)',
-        protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'raft',
+        protocol: MessagesProtocol | str | Mapping[Any, Any] | type[Party] | type[MessagesProtocol] = 'pbft',
         traitors: int = 0,
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'forging',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         f: int | Literal['traitors'] | str | None = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
@@ -1215,11 +1240,12 @@ class Servers(_Servers):
         Args:
             max_steps: maximal number of steps in a run; none: 1,000 or the planned steps if they are more, times the length of a relay's longest route if termination is guaranteed
             network: network of the n servers: who can send to whom; client k is linked with server k mod n and with its neighbours
-            protocol: protocol by which the servers replicate the ledger
+            protocol: protocol by which the servers replicate the ledger; the default is raft if the conduct only crashes, or loses or delays messages
             traitors: number of faulty servers, which lie or fail
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the faulty servers
             placement: placement of the traitors in the network
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             f: number of faulty servers that the protocol is configured to tolerate; None: for ledgers and registers, the greatest number that it tolerates among the servers; for disks, the number of faulty servers; traitors: always the number of faulty servers
             channel: delays and faults of the network
             scheduler: order in which pending events happen
@@ -1262,6 +1288,7 @@ class Settlement(_Settlement):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'misreport',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         valuation: Valuation | str | Mapping[Any, Any] | PathLike[str] | DataFrame | Any | type[Valuation] = 'smith',
         network: Topology | None | str | Mapping[Any, Any] | PathLike[str] | Any | type[Topology] = None,
         rule: Rule | str | Mapping[Any, Any] | type[Party] | type[Rule] = 'w-msr',
@@ -1293,6 +1320,7 @@ class Settlement(_Settlement):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: choice of the traitors' nodes
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             valuation: values of the buyers' units and costs of the sellers' units
             network: network in which neighbours make deals and forward messages, with one node for each trader; none: all traders are neighbours; directions are ignored
             rule: rule by which a trader averages the prices of all traders; by default, w-msr ignores the f lowest and the f highest prices, where f is the greatest number below a third of the traders; linear: no price is ignored; w-msr(f=n-1) with n traders: no averaging
@@ -1429,6 +1457,7 @@ class Treaty(_Treaty):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'silent',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         f: int | None = None,
         channel: Channel | str | Mapping[Any, Any] | type[Channel] = 'constant',
         scheduler: Scheduler | str | Mapping[Any, Any] | type[Scheduler] = 'earliest',
@@ -1457,6 +1486,7 @@ class Treaty(_Treaty):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors
             placement: placement of the traitors in the network
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             f: number of traitors that the protocol is configured to tolerate; None: the number of traitors, or, if they recover completely, the largest number that is faulty at the same time
             channel: delays and faults of the network
             scheduler: order in which pending events happen
@@ -1535,6 +1565,7 @@ class Vectors(_Vectors):
         traitor_share: float | None = None,
         conduct: Conduct | str | Mapping[Any, Any] | type[Party] | Any | type[Conduct] = 'stubborn',
         placement: Placement | str | Mapping[Any, Any] | type[Placement] = 'random',
+        corruptible: str | Iterable[int | str] | None | Any = None,
         tolerance: float = 1e-06,
         patience: int = 100,
         parties: Table | None | str | Any = None,
@@ -1547,7 +1578,7 @@ class Vectors(_Vectors):
         r"""Consensus on vectors, with traitors.
 
         Args:
-            max_steps: maximal number of steps in a run; none: 1,000, but slow linear runs go on until they rest, for up to 50,000 steps without traitors and 100,000 with constant lies
+            max_steps: maximal number of steps in a run; none: 1,000, but slow runs of linear and w-msr go on until they rest, for up to 50,000 steps without traitors and 100,000 with constant lies
             network: network of the parties; neighbours hear each other's opinions; by default the links of the trust matrix, if `weights` has one
             rule: rule by which honest parties update their opinions
             weights: weights that parties give to their neighbours; if the network is directed, the default is uniform, and schemes for undirected networks treat each arc as an edge
@@ -1556,6 +1587,7 @@ class Vectors(_Vectors):
             traitor_share: share of traitors, in place of `traitors`; their number is rounded to the nearest integer, halves up
             conduct: behaviour of the traitors: which opinions they quote
             placement: placement of the traitors in the network
+            corruptible: parties among which every placement chooses: a class, a role, the value of a node attribute, or a list of nodes; by default all
             tolerance: largest range of honest opinions that counts as agreement, in units of opinion
             patience: number of quiet steps that end a run with your code, unless its class sets settles = True
             parties: table with one row for each party, as the path of a file or a data frame; other parameters read its columns with attribute(name=...)
