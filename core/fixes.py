@@ -192,6 +192,14 @@ def _propose_for_side(
         yield Fix("conduct", {"conduct": value, "placement": side})
 
 
+def _find_default_trader(kind: type[ScenarioLike], settings: Mapping[str, Any]) -> object:
+    """Return the trader that the other settings bring, or the declared one if they ask for a trader."""
+    try:
+        return str(vars(kind(**settings))["trader"])
+    except InputError:
+        return kind.__pydantic_fields__["trader"].default
+
+
 def _propose_named_entries(
     kind: type[ScenarioLike], word: str, value: Any, settings: Mapping[str, Any]
 ) -> Iterator[Fix]:

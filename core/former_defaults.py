@@ -11,7 +11,7 @@ from .parameters import Parameters, list_class_addresses
 
 __all__ = ["FORMER_DEFAULTS", "REVISION", "FormerDefault", "find_former_settings", "list_former_defaults"]
 
-REVISION = 7
+REVISION = 8
 """Rises when a release changes any run. Data without a revision, which versions up to 0.14.0 wrote, have revision 0."""
 
 
@@ -145,14 +145,14 @@ FORMER_DEFAULTS = [
         )
     ),
     # the protocol follows the conduct, and the trader follows the institution
-    FormerDefault(_SERVERS, "protocol", "raft", last_revision=6),
-    FormerDefault(_MARKET, "trader", "zero-intelligence", last_revision=6),
+    FormerDefault(_SERVERS, "protocol", "raft", last_revision=7),
+    FormerDefault(_MARKET, "trader", "zero-intelligence", last_revision=7),
     # a placement in a group did not keep other placements, or adaptive conducts, in this group
     FormerDefault(
         "models.parties.scenario:PartyScenario",
         "corruptible",
         "all",
-        last_revision=6,
+        last_revision=7,
         applies=conditions.had_traitors_outside_group,
         concerns_class=conditions.has_group_as_default,
     ),
@@ -160,7 +160,7 @@ FORMER_DEFAULTS = [
         "models.messages.scenario:MessageScenario",
         "corruptible",
         "all",
-        last_revision=6,
+        last_revision=7,
         applies=conditions.had_adaptive_traitors_anywhere,
     ),
     # W-MSR did not go on after the usual limit
@@ -168,7 +168,7 @@ FORMER_DEFAULTS = [
         "models.opinions.scenario:AveragingScenario",
         "max_steps",
         1000,
-        last_revision=6,
+        last_revision=7,
         applies=lambda stored: str(stored.get("rule")).startswith("w-msr"),
     ),
     # the default limit cut plain averaging, which is now solved for its state of rest
@@ -176,7 +176,7 @@ FORMER_DEFAULTS = [
         "models.price_ledger.scenario:PriceLedgerScenario",
         "max_steps",
         2000,
-        last_revision=6,
+        last_revision=7,
         applies=lambda stored: str(stored.get("mechanism")) == "averaging",
     ),
 ]

@@ -138,11 +138,12 @@ def find_widest_points(chart: Chart) -> tuple[float, float | None]:
     with fewer traitors. The second is None if the lines do not differ, or if there is hardly a choice.
     """
     points = chart.means.groupby("point")
+    # the part of the difference that inconclusive runs cannot close
+    gaps = points["mean"].max() - points["mean_upper"].min()
     spreads = pd.DataFrame(
         {
             "lines": points.size(),
-            "spread": points["mean"].max()
-            - points["mean_upper"].min(),  # what inconclusive runs cannot close
+            "gap": gaps,
             "texts": points["text"].nunique() > 1,
             "variance": points["mean"].var(),
         }
@@ -150,9 +151,9 @@ def find_widest_points(chart: Chart) -> tuple[float, float | None]:
     attacked = spreads[spreads.index > 0] if spreads.index.max() > 0 else spreads
     ranked = attacked.sort_values(list(attacked.columns), ascending=False, kind="stable")
     candidates = spreads.loc[[ranked.index[0], *spreads.index]]
-    differing = candidates[candidates["texts"] & (candidates["spread"] > 0)]
+    differing = candidates[candidates["texts"] & (candidates["gap"] > 0)]
     has_widest = len(attacked) > 1 and len(differing) > 0
-    return ranked.index[0], differing["spread"].idxmax() if has_widest else None
+    return ranked.index[0], differing["gap"].idxmax() if has_widest else None
 
 
 def select_stretches(chart: Chart) -> list[pd.DataFrame]:

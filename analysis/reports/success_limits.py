@@ -46,8 +46,8 @@ def state_success_limits(chart: Chart) -> list[str]:
     if has_withstood:
         has_gaps = chart.means[["mean_untested", "mean_missing"]].any(axis=None)
         subject = "all runs with a value" if has_gaps else "all runs"
-        verb = "succeeded" if is_yes_or_no else "reached 100 %"
-        sentences.append(f"{subject} {verb} for up to {_list_limits(chart, reached)}.")
+        predicate = "succeeded for up to" if is_yes_or_no else "reached 100 % for up to"
+        sentences.append(f"{subject} {predicate} {_list_limits(chart, reached)}.")
     listed = reached if has_withstood else {}
     short = {
         limit: lines for limit, lines in lines_by_limit.items() if limit.is_refuted and limit not in listed

@@ -13,7 +13,7 @@ from ..frames.outcomes import find_quantity, has_lost_quorum, is_cut, marks
 __all__ = ["restore_derived_columns"]
 
 _LAST_REVISION_WITH_OPEN_ANSWERS = 2
-_LAST_REVISION_WITH_SCORED_REFUSALS = 6
+_LAST_REVISION_WITH_SCORED_REFUSALS = 7
 
 
 def restore_derived_columns(runs: pd.DataFrame, revision: int) -> pd.DataFrame:

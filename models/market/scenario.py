@@ -525,7 +525,7 @@ class MarketScenario(TradingScenario, ValuationScenario):
         return self
 
     def __setstate__(self, state: dict[Any, Any]) -> None:
-        """Restore a pickle. One from before revision 7 keeps random traders who quote once, as if they were given.
+        """Restore a pickle. One from before revision 8 keeps random traders who quote once, as if they were given.
 
         Up to version 0.14.0, a call auction on a given network set its prices in pairs.
         """

@@ -55,7 +55,10 @@ HOMONYMS = {
     # the price of a deal in a user's table of observations
     **{f"questions/fitting/{name}.py": {"price"} for name in ("exclusions", "observed", "reader")},
     # a column of the table of equilibria
-    **{f"questions/game/{name}.py": {"welfare"} for name in ("equilibria", "figure", "outlook", "solving")},
+    **{
+        f"questions/game/{name}.py": {"welfare"}
+        for name in ("equilibria", "figure", "one_lie", "outlook", "solving")
+    },
     # the fates of a message and of a party
     **{f"run_plots/sequences/{name}.py": {"lost"} for name in ("chart", "sheet", "text")},
     "run_plots/sequences/content.py": {"restarts"},

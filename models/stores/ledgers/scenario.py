@@ -58,7 +58,7 @@ class ServersScenario(StoreScenario):
             )
 
     def __setstate__(self, state: dict[Any, Any]) -> None:
-        """Restore a pickled scenario. One from before revision 7 keeps its protocol, as if the user had given it."""
+        """Restore a pickled scenario. One from before revision 8 keeps its protocol, as if the user had given it."""
         super().__setstate__(state)
         is_recorded = "protocol" in (self.__pydantic_private__ or {}).get("_defaults", ())
         if not (is_recorded or self._has_own_default("protocol")):

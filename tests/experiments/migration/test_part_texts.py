@@ -115,7 +115,7 @@ def test_a_part_with_its_own_text_form_keeps_its_text():
 def test_each_row_names_a_class_that_accepts_its_value(row):
     module, _, name = row.owner.partition(":")
     owner = getattr(import_module(f"accord.{module}"), name)
-    assert row in list_former_defaults(owner)
+    assert (row in list_former_defaults(owner)) == row.concerns_class(owner)
     field, dot, _ = row.parameter.partition(".")
     assert accepts_level(owner.model_fields[field], row.value) or dot
 
