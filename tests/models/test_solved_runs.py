@@ -50,7 +50,6 @@ def list_statuses(model):
         {"network": ARCS, "conduct": "equivocating"},
         {"network": ARCS, "conduct": "silent"},
     ],
-    ids=str,
 )
 def test_the_solution_is_the_end_of_a_long_run(early_limit, settings):
     traitors = {} if "traitors" in settings else {"traitors": 2, "placement": "given(nodes=[3, 6])"}
