@@ -34,7 +34,7 @@ def draw_corruptible_nodes(
 
     with notes_once(), catch_warnings(action="ignore"):  # the runs of the search give the same warnings
         run = model(scenario, rng=seed)
-    return run.network, run.find_corruptible_nodes()
+    return run._get_initial_network(), run.find_corruptible_nodes()
 
 
 def find_fixed_corruptible_nodes(

@@ -352,6 +352,10 @@ class DealingModel[ScenarioT: DealingScenario = DealingScenario](AgreementModel[
     def _locate_traitors(self, placement: Placement) -> Hashable:
         return tuple(self._choose_nodes(placement).tolist())
 
+    def _get_initial_network(self) -> Network:
+        """Return the network on which the traitors are placed. The constructor of a society can already change it."""
+        return self.network
+
     def find_corruptible_nodes(self) -> NDArray[np.intp]:
         """Return the nodes that can be traitors in this run, ascending."""
         return self.scenario.find_corruptible_nodes(self.network, self.node_roles)

@@ -168,7 +168,9 @@ def choose_prices_to_tell(
         return told
 
     conduct = evidence.conduct
-    owners = speakers.repeat(len(prices))
+    # a user's conduct keeps each traitor's state under this number
+    ids = np.take(insight.task.ids, speakers) if insight.task.ids else speakers
+    owners = ids.repeat(len(prices))
     for distortion in list_price_changing_conducts(conduct):
         is_silent = np.isnan(told)
         # like a seller that overstates its cost, without limit

@@ -74,6 +74,8 @@ class Task:
         conducts choose their prices during the rounds.
     classes
         The name of each node's class in a society with several classes; otherwise empty.
+    ids
+        The lasting number of each node's agent in a society where agents have joined or left; otherwise empty.
     """
 
     network: Network
@@ -97,6 +99,7 @@ class Task:
     audits_followers: bool = False
     statements: Mapping[int, Values] | None = None
     classes: Sequence[str] = ()
+    ids: Sequence[int] = ()
 
     @property
     def first_honest_round(self) -> int:

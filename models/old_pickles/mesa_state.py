@@ -70,6 +70,8 @@ def _give_society_a_roster(society: Any) -> None:
     attributes.pop("_class_names_of_accord", None)
     attributes.pop("_has_several_classes", None)
     society._start_roster(Roster(society.at, kinds))
+    if len(set(kinds)) == 1:
+        society._kind_of_newcomers = kinds[0]
 
 
 def _complete_event_list(events: Any) -> None:

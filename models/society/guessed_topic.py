@@ -1,7 +1,7 @@
 """An attribute of a `Society` without `says`. Its range is guessed from the values at the first call of `hear`."""
 
 from collections.abc import Iterable
-from math import isnan
+from math import isnan, nan
 from numbers import Integral
 from typing import Any
 
@@ -45,6 +45,11 @@ def have_numbers(agents: Iterable[Member], name: str) -> bool:
     """Return whether there are agents, and an attribute is a finite number for all of them."""
     values = [getattr(agent, name, None) for agent in agents]
     return bool(values) and all(map(is_finite, values))
+
+
+def _read_number(value: Any) -> float:
+    """Return NaN for an agent that has no number yet, such as a newcomer that asks its neighbours for one."""
+    return float(value) if hasattr(value, "__float__") else nan
 
 
 class GuessedTopic(Topic):
@@ -130,6 +135,13 @@ class GuessedTopic(Topic):
         said = super()._ask_traitor(listener, speaker, truth)
         return self._round_to_truth(said) if self._is_truth_value(truth) and is_finite(said) else said
 
+    def _find_honest_values(self) -> HonestValues:
+        if self._honest is None:
+            society = self._society
+            holders = select_holders(self._name, society)
+            self._honest = HonestValues(self._name, holders, society._assignments_of_accord, _read_number)
+        return self._honest
+
     def _round_to_truth(self, number: float) -> bool:
         return bool(number >= 0.5)
 
@@ -139,14 +151,13 @@ class GuessedTopic(Topic):
         is_truth_value = self._is_truth_value(truth)
         believed = _Range(0.0, 1.0) if is_truth_value else self._range
         was_used = self._range.is_used
-        opening = self._opening.setdefault(
-            speaker.unique_id, truth
-        )  # its class may have got the attribute later
-        known = truth, opening, getattr(listener, self._name, truth)
-        if self._honest is None:
-            holders = select_holders(self._name, self._society)
-            self._honest = HonestValues(self._name, holders, self._society._assignments_of_accord)
-        number = self._quote_number(conduct, listener, speaker, known, self._honest, believed)
+        # the speaker may have joined later, or its class may have got the attribute later
+        if self._opening.get(speaker.unique_id) is None:
+            self._opening[speaker.unique_id] = truth
+        opening = self._opening[speaker.unique_id]
+        listener_value = getattr(listener, self._name, None)
+        known = truth, opening, truth if listener_value is None else listener_value
+        number = self._quote_number(conduct, listener, speaker, known, self._find_honest_values(), believed)
         if self._range.is_used and not was_used:
             self.checks_honest = True
             self.check_range(self._society.at)
@@ -158,6 +169,6 @@ class GuessedTopic(Topic):
             said = self._round_to_truth(number)
         elif self._is_whole and number.is_integer():
             said = int(number)
-        if self._is_constant(conduct):
+        if truth is not None and self._is_constant(conduct):
             self.constant[speaker.unique_id] = speaker.conduct, said
         return said

@@ -222,8 +222,11 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         placement = self.scenario.restricted_placement.with_classes(trial._list_initial_classes())
         return self._choose_nodes(placement.with_witnesses(witnesses))
 
+    def _get_initial_network(self) -> Network:
+        return self.mesa_model.initial_network
+
     def find_corruptible_nodes(self) -> NDArray[np.intp]:
-        network = self.mesa_model.initial_network
+        network = self._get_initial_network()
         return self.scenario.find_corruptible_nodes(network, self.node_roles, self._list_initial_classes())
 
     def _list_initial_classes(self) -> Sequence[type]:

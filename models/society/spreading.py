@@ -113,6 +113,7 @@ def spread_price[MemberT: Member](
         channel_rng=society._channel_luck,
         audits_followers=True,
         classes=roster.name_classes(agents) if roster.has_several_classes else (),
+        ids=[agent.node for agent in agents] if roster.has_turnover else (),
     )
     _check_commitment(task)
     if isinstance(witnesses, Mapping) and not observations:
@@ -136,8 +137,7 @@ def spread_price[MemberT: Member](
     witness_nodes = [agents[place].node for place in witness_places]
     # a placement can choose only founders
     note_witnesses(society, [node for node in witness_nodes if node < roster.founder_count])
-    nodes = [agent.node for agent in agents] if roster.has_turnover else []
-    society._ledger_of_accord = SpreadLedger(price, limit, entries, witness_places, task.liars, nodes)
+    society._ledger_of_accord = SpreadLedger(price, limit, entries, witness_places, task.liars, task.ids)
 
     result = SpreadResult(
         {agent: None if isnan(entry) else entry for agent, entry in zip(agents, entries, strict=True)}

@@ -42,6 +42,7 @@ def add_newcomer(
 
     blank_class: Any = agent_class
     agent: Member = blank_class.__new__(choose_watched_class(agent_class))
+    stored_conduct = keep_conduct_text(choice, conduct)
     has_names = society.initial_network.labels is not None
     give_member_attributes(
         agent,
@@ -51,7 +52,7 @@ def add_newcomer(
         data=node_data,
         neighbours=linked,
         is_traitor=conduct is not None,
-        conduct=keep_conduct_text(choice, conduct),
+        conduct=stored_conduct,
     )
     society._last_id = node
     roster.add_newcomer(agent, honest_class)
@@ -64,7 +65,9 @@ def add_newcomer(
     if conduct is not None:
         find_or_create_moves(society, agent).note_assignment(node, conduct, count_steps_begun(society))
     blank_class.__init__(agent, society, **keywords)
-    if (agent.node, getattr(agent, "unique_id", None)) != (node, node):
+    identity = agent.node, getattr(agent, "unique_id", None), agent.is_traitor
+    has_lost_conduct = conduct is not None and agent.conduct is not stored_conduct
+    if identity != (node, node, bool(agent.conduct)) or has_lost_conduct:
         raise describe_changed_identity(agent)
     watch_class_of_traitors(society, agent, conduct)
     return agent

@@ -17,8 +17,6 @@ from ....agents.conducts.named import Named
 from ....core.errors import InputError, UnknownNameError
 from ....core.text_form import text_to_value
 from ....experiments.result import Result
-from ....experiments.user_code.model_types import has_network
-from ....models.agreement import AgreementModel
 from ....models.deals.base import DealingModel
 from ....models.scenario import Scenario
 from ....models.seeds import Seed, derive_seeds
@@ -195,8 +193,8 @@ class Players:
         model_class = self.stages.space.model
         scenario = model_class.Scenario(**self.stages.space.settings)
         model = model_class(scenario, rng=Seed(seed, 0), record=("parties",))
-        assert has_network(model)
-        labels = model.network.node_labels
+        assert isinstance(model, DealingModel)
+        labels = model._get_initial_network().node_labels
         model_roles = _list_model_roles(model)
 
         # A party that the menu names has a role of its own. A key that names a role and a party means the role.
@@ -210,9 +208,8 @@ class Players:
         seats = [_Seat(game_roles[node], node, labels[node], model_roles[node]) for node in order]
         return sorted(seats, key=lambda seat: (seat.role.startswith(_INCORRUPTIBLE), seat.role))
 
-    def _separate_incorruptible(self, roles: list[str], model: AgreementModel) -> list[str]:
+    def _separate_incorruptible(self, roles: list[str], model: DealingModel[Any]) -> list[str]:
         """Give the parties that cannot lie roles of their own, unless the menu names exactly them."""
-        assert isinstance(model, DealingModel)
         if model.scenario.corruptible_group is None:
             return roles
         corruptible = {*model.find_corruptible_nodes().tolist()}
@@ -242,19 +239,18 @@ def _list_choices(menu: Menu, role: str) -> list[Choice]:
     return [choice for choice in choices if "conduct" not in choice.parts] or [HONEST]
 
 
-def _list_model_roles(model: AgreementModel) -> list[str]:
+def _list_model_roles(model: DealingModel[Any]) -> list[str]:
     """Return the role of each node before a run; empty texts if parties have none, or change sides."""
-    assert isinstance(model, DealingModel)
     if len(model.node_roles):
         return [str(role or "") for role in model.node_roles]
 
     # Without declared roles, the role of a party is its side, such as "buyer".
-    no_roles = [""] * model.network.n
+    no_roles = [""] * model._get_initial_network().n
     rows = pd.DataFrame(model.party_columns())
     if "side" not in rows:
         return no_roles
     sides_by_party: Any = rows.groupby("party")["side"].unique()
-    has_all_parties = len(sides_by_party) == model.network.n
+    has_all_parties = len(sides_by_party) == len(no_roles)
     if has_all_parties and all(len(sides) == 1 for sides in sides_by_party):
         return [str(sides[0]) for sides in sides_by_party]
     return no_roles

@@ -256,6 +256,23 @@ def test_incentives_let_only_the_group_lie():
     assert answer.equilibria["share"].tolist() == [1]
 
 
+class Thinned(Town):
+    def __init__(self, **settings):
+        super().__init__(**settings)
+        for node in (0, 2, 3):
+            self.party(node).remove()
+
+
+@pytest.mark.slow
+def test_searches_choose_among_the_initial_nodes_if_the_constructor_removes_agents():
+    sizes = {"budget": 6, "replicates": 1, "checks": 2}
+    answer = accord.attack(Thinned, LIE | {"traitors": 1}, "honest_gain", smallest=True, **sizes)
+    assert collect_nodes(answer.check.runs) <= {1, 5, 9}
+    assert answer.table["mean"][0] == pytest.approx(-2 * 10 * 9 / 11)
+    answer = accord.incentives(Thinned, LIE, budget=4, replicates=2, checks=2)
+    assert answer.equilibria["share"].tolist() == [1]
+
+
 class Oracle(accord.Society):
     def __init__(self, **settings):
         super().__init__(**settings)

@@ -153,6 +153,71 @@ def test_lies_follow_the_present_honest_values(says, n):
     assert town.said == [501 - n, 502 - n, 501.5 - n]
 
 
+@pytest.mark.parametrize("says", [None, accord.Says(price=(0, 1000))])
+@pytest.mark.parametrize("attributes", [{}, {"price": None}])
+def test_a_newcomer_without_a_value_hears_the_lie_and_does_not_change_it(says, attributes):
+    town = Society(network="complete(n=5)", traitors=1, placement="first", conduct="colluding", rng=1)
+    if says:
+        town.says = says
+    for agent in town.at:
+        agent.price = 1.0 + agent.node
+    liar, listener = town.at[:2]
+    assert town.hear(listener, liar, "price") == 2
+
+    new = town.add_agent(neighbours=town.at)
+    vars(new).update(attributes)
+    assert [town.hear(new, liar, "price"), town.hear(listener, liar, "price")] == [2, 2]
+    new.price = 1.5
+    assert town.hear(listener, liar, "price") == 1.5
+
+
+def test_a_new_traitor_lies_from_its_first_value():
+    town = Society(Trader, network="path(n=2)", rng=1)
+    listener = town.party(0)
+    town.hear(listener, town.party(1), "price")
+    liar = town.add_agent(conduct="stubborn")
+    said = []
+    for liar.price in (None, 4.0, 7.0):
+        said.append(town.hear(listener, liar, "price"))
+    assert said == [None, 4, 4]
+
+
+@pytest.mark.parametrize(("name", "value"), [("conduct", None), ("is_traitor", False)])
+def test_the_constructor_of_a_newcomer_cannot_cure_it(name, value):
+    class Careless(mesa.Agent):
+        def __init__(self, model):
+            super().__init__(model)
+            setattr(self, name, value)
+
+    town = Society(Careless, rng=1)
+    assert not town.add_agent().is_traitor
+    with pytest.raises(InputError, match="must not change"):
+        town.add_agent(conduct="silent")
+
+
+class Counting(accord.Conduct):
+    """Tells 10 more in each call."""
+
+    _calls: int = 0
+
+    def quote(self, view):
+        self._calls += 1
+        return np.full_like(view.own, 10.0 * self._calls)
+
+
+def test_a_conduct_keeps_its_state_in_spread_after_a_departure():
+    town = Society(network="path(n=4)", traitors=1, placement="last", conduct=Counting(), rng=1)
+    witness, listener, liar = town.at[1:]
+
+    def read_lie():
+        ledger = town.spread(5, [witness], "quorum(size=1)", prices=(0, 100))
+        return next(said.value for said in ledger.statements[listener] if said.sender is liar)
+
+    assert [read_lie(), read_lie()] == [10, 20]
+    town.party(0).remove()
+    assert [read_lie(), town.hear(listener, liar, "gain")] == [30, 40]
+
+
 def test_imitate_copies_a_newcomer_and_not_a_departed_agent():
     town = Society(Trader, network="star(n=3)", rng=1)
     hub, rich = town.party(0), town.party(2)
