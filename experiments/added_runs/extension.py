@@ -100,9 +100,8 @@ class Extension:
         reads_copies = any(files.replace_changed_files_by_copies(path) != path for path in files.checksums)
         if self._folder is None or reads_copies or not os.access(folder, os.W_OK):
             return False
-        with suppress(
-            InputError
-        ):  # an error that does not concern this folder occurs again in the temporary one
+        # an error that does not concern this folder occurs again in the temporary one
+        with suppress(InputError):
             add_runs_quietly(self._folder, plan, self._original, title, self._clock)
             return True
         return False

@@ -37,9 +37,8 @@ def refuse_idle_conducts(result: Result) -> None:
     if not unable or _are_allowed.get():
         return
 
-    runs = copy(
-        result
-    ).runs  # another call can still change the folder, so the result must not keep this frame
+    # another call can still change the folder, so the result must not keep this frame
+    runs = copy(result).runs
     numbers = runs["run"].to_numpy()
     indices = result._layout.design.merge_equal_levels().find_level_indices(numbers // result.replicates)
     levels = indices.get("conduct", np.zeros_like(numbers))

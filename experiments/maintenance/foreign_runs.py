@@ -70,18 +70,16 @@ def _find_differing_factors(folder: Path, own: Manifest, added: Manifest) -> Ite
     for factor in own_levels.keys() & added_levels.keys() - open_factors:
         known = {level_text(level): level for level in own_levels[factor]}
         for level in added_levels[factor][:point_count]:
-            if level_text(level) not in known and not any(
-                _are_same(level, other) for other in known.values()
-            ):
+            is_known = level_text(level) in known or any(_are_same(level, other) for other in known.values())
+            if not is_known:
                 yield factor
 
     if has_other_revision(own):  # former defaults look like factors
         return
     yield from own_levels.keys() - added_levels.keys()
     yield from own_levels.keys() & open_factors - {*own["plan"].get("control", ())}
-    for factor in (
-        added_levels.keys() - own_levels.keys() - open_factors
-    ):  # a default that the search holds fixed
+    # these are defaults that the search holds fixed
+    for factor in added_levels.keys() - own_levels.keys() - open_factors:
         if added["plan"]["factors"][factor] != [own["plan"]["settings"]["shared"].get(factor)]:
             yield factor
 

@@ -11,6 +11,7 @@ from ...core.errors import InputError
 from .conduct_attribute import choose_watched_class
 from .corruption import apply_conducts_of_constructors
 from .kinds import check_traitor_fits_node, choose_kinds
+from .placing import place_remaining_traitors
 from .roster import Roster
 from .run import SocietyRun
 from .state import Member, Neighbours, SocietyState
@@ -27,7 +28,7 @@ def create_founders(society: SocietyState, kind: object, run: SocietyRun) -> Non
             data[name] = column[node]
 
     kinds = choose_kinds(kind, node_data)
-    run.place_remaining_traitors(kinds)
+    place_remaining_traitors(run, kinds)
 
     traitors = {*run.traitors.tolist()}
     labels = network.node_labels

@@ -1,10 +1,10 @@
 """The run of a `Society`: its network, its traitors, and the columns that it adds to those of a Mesa model.
 
 A run builds the network and places the traitors as the models with deals do. Only then does it call the constructor of
-the user's class. A placement by class has to wait until this constructor has named the classes.
+the user's class. `placing.py` describes the exceptions.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from dataclasses import replace
 from inspect import Parameter
 from typing import Annotated, Any, ClassVar
@@ -20,8 +20,7 @@ from ...core.nodes import find_parts_with_nodes
 from ...core.side_effects import SideEffectError, forbid_side_effects
 from ..deals.assumptions import DealingAssumptions
 from ..deals.base import DealingModel
-from ..deals.party_gains import NODE_GAINS_COLUMN, Parties, compute_checksum, encode_gains_without_traitors
-from ..deals.same_parties import run_without_traitors
+from ..deals.party_gains import Parties, compute_checksum
 from ..declarations import Feature
 from ..mesa_model.constructor import inspect_constructor
 from ..mesa_model.missing_data import NO_TABLES
@@ -29,8 +28,7 @@ from ..mesa_model.model import MesaModel
 from ..networks.built import build
 from ..networks.network import Network
 from ..placements._corruptible import CORRUPTIBLE
-from ..placements._within import restrict_placement
-from ..records import HONEST_MEAN_PREFIX, OBSERVERS_COLUMN, TURNOVER_COLUMN, Record
+from ..records import Record
 from ..seeds import Purpose
 from ..shares import SHARE, has_traitor_share
 from .channel import PERFECT
@@ -41,15 +39,16 @@ from .constructor import (
     takes_channel,
     takes_traitor_share,
 )
+from .hidden_columns import add_hidden_columns
 from .kinds import find_placement_by_class, is_name_of_agent_class
 from .moves import MOVES_COLUMN, Moves, format_acting_conducts
 from .party_rows import build_party_columns
+from .placing import choose_traitors_before_constructor
 from .present_network import build_network_of_places
 from .roster import name_newcomer
 from .scenario import SETTINGS, ChannelScenario, SocietyScenario, read_node_roles
 from .state import SocietyState
 from .traitor_reports import list_conducts_that_acted, list_conducts_with_a_chance
-from .witnesses import WitnessLog, aims_at_witnesses
 
 __all__ = ["SocietyRun"]
 
@@ -185,52 +184,14 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
         return Parties(checksum, classes if len(set(classes)) > 1 else ())
 
     def _placed(self) -> NDArray[np.intp]:
-        if aims_at_witnesses(self.scenario.placement):
-            return self._choose_nodes_at_witnesses()
-        if not self.scenario.needs_classes:
-            return super()._placed()
-        if not self.scenario.needs_trials:
-            return np.empty(0, dtype=np.intp)  # the society calls `place_remaining_traitors`
-
-        # The trials of `worst` must not run inside the user's constructor, so another society shows the classes.
-        trial = type(self)(self.scenario.remove_trials(), rng=self.seed)
-        return self._choose_nodes_by_class(trial.mesa_model._roster_of_accord.founder_kinds)
-
-    def place_remaining_traitors(self, classes: Sequence[type]) -> None:
-        """Place the traitors if they have waited for the class of each node."""
-        if self.scenario.needs_classes and not len(self.traitors):
-            # outside a sweep, the setup has ended, and the run refuses assignments to the names of its settings
-            vars(self)["traitors"] = self._choose_nodes_by_class(classes)
-
-    def _choose_nodes_by_class(self, classes: Sequence[type]) -> NDArray[np.intp]:
-        placement = restrict_placement(self.scenario, self.scenario.seats()["placement"])
-        return self._choose_nodes(placement.with_classes(classes))
-
-    def _choose_nodes_at_witnesses(self) -> NDArray[np.intp]:
-        """Aim at the witnesses that `spread` gets in the same run without traitors."""
-        log = WitnessLog()
-        with log.watch():
-            trial = run_without_traitors(self)
-        if not isinstance(trial, SocietyRun):
-            raise InputError(
-                "placement=witnesses finds them in the run without traitors, but this run failed",
-                "sweep traitors=0 to see the error",
-            )
-
-        rng = self.seed.stream(Purpose.TIES)
-        witnesses = log.draw_group(trial.mesa_model, trial.find_corruptible_nodes(), rng)
-        placement = self.scenario.restricted_placement.with_classes(trial._list_initial_classes())
-        return self._choose_nodes(placement.with_witnesses(witnesses))
+        return choose_traitors_before_constructor(self)
 
     def _get_initial_network(self) -> Network:
         return self.mesa_model.initial_network
 
     def find_corruptible_nodes(self) -> NDArray[np.intp]:
-        network = self._get_initial_network()
-        return self.scenario.find_corruptible_nodes(network, self.node_roles, self._list_initial_classes())
-
-    def _list_initial_classes(self) -> Sequence[type]:
-        return self.mesa_model._roster_of_accord.founder_kinds
+        classes = self.mesa_model._roster_of_accord.founder_kinds
+        return self.scenario.find_corruptible_nodes(self._get_initial_network(), self.node_roles, classes)
 
     def _measure_harm(self) -> tuple[float]:
         """Compare each class with itself. This measure decides if the run without traitors is of no use."""
@@ -380,60 +341,7 @@ class SocietyRun(MesaModel[SocietyScenario], DealingModel[SocietyScenario]):
     def recorded(self) -> Record:
         """Return the record of the run, with the number of observers and the honest mean of each agent reporter."""
         with self._collected.keep_readings():
-            return self._add_hidden_columns(super().recorded())
-
-    def _add_hidden_columns(self, record: Record) -> Record:
-        gains = self.gains()
-        is_honest_control = len(self.traitors) > 0 and not len(self.liars)
-        if is_honest_control and gains.any():  # its partner can have other traitors
-            text = encode_gains_without_traitors(self._initial_parties, gains[np.newaxis])[0]
-            record = replace(record, hidden={**record.hidden, NODE_GAINS_COLUMN: text})
-
-        roster = self.mesa_model._roster_of_accord
-        if roster.has_turnover:
-            turnover = len(roster.everyone) - roster.founder_count + len(roster.departed)
-            record = replace(record, hidden={**record.hidden, TURNOVER_COLUMN: turnover})
-
-        observer_count = self.mesa_model._last_id + 1 - len(roster.everyone)  # including those that have left
-        if observer_count:
-            record = replace(record, hidden={**record.hidden, OBSERVERS_COLUMN: observer_count})
-
-        _, all_means, columns = self._collect_results()
-        taken = self._list_taken_names()
-        names = {
-            reporter: HONEST_MEAN_PREFIX + column
-            for reporter, column in columns.items()
-            if f"honest_{column}" not in taken
-        }
-        if not names:
-            return record
-
-        traitors = {*self.all_traitors.tolist()}
-        if self.mesa_model._observer_moves_of_accord is not None:
-            traitors |= self.mesa_model._observer_moves_of_accord.ever
-        means = self._collected.means(without=traitors) if traitors else all_means
-        curves = self._collected.means_by_moment(names, without=traitors) if record.steps else {}
-        return replace(
-            record,
-            hidden={**record.hidden, **{name: means[reporter] for reporter, name in names.items()}},
-            hidden_steps={names[reporter]: curve for reporter, curve in curves.items()},
-        )
-
-    def _list_taken_names(self) -> set[str]:
-        """Return the names that accord or the user has, so that no honest mean of a reporter can get them."""
-        roster = self.mesa_model._roster_of_accord
-        of_classes = [
-            f"{mean}_{kind.__name__}"
-            for mean in ("honest_gain", "honest_change")
-            for kind in (roster.distinct_kinds if roster.has_several_classes else ())
-        ]
-        return {
-            *DealingModel.shared_outcomes,
-            "honest_change",
-            *of_classes,
-            *self.scenario.list_reserved_names(),
-            *self._collected.list_reporter_columns(),
-        }
+            return add_hidden_columns(self, super().recorded())
 
     def party_columns(self) -> dict[str, NDArray[Any]]:
         """Return the agent reporters and accord's own columns."""

@@ -1,8 +1,6 @@
 """Society: a plain Mesa model with the networks, traitors and conducts of accord's own models."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import suppress
-from copy import copy
 from functools import cached_property, partial
 from itertools import repeat
 from math import floor
@@ -12,7 +10,6 @@ from typing import Any, cast
 import mesa
 from mesa.agent import AgentSet
 
-from ...agents.merkle.ledger import Ledger
 from ...agents.party.base import Party
 from ...core.calls import count_as_one_call
 from ...core.display import Displayed
@@ -21,34 +18,28 @@ from ...core.nodes import resolve_node_names
 from ..mesa_bridge.clock import guard_clock
 from ..mesa_bridge.default_grid import DefaultGrid
 from ..mesa_bridge.restoring import restore_state
-from ..mesa_bridge.versions import count_steps_begun
 from ..mesa_model.acts import Acts
 from ..mesa_model.call_settings import HEAD_START, LIES_USE_CHANNEL
 from ..messages.channels import Channel, channels
 from ..networks.network import Network
 from ..seeds import Purpose
 from .agents_by_type import AgentsByType, list_under_class, pose_as_class
-from .channel import PERFECT, Losses, check_channel
-from .conduct_attribute import read_conduct
+from .channel import PERFECT, check_channel
 from .copying import AgentsFirst
 from .corruption import assign_conduct, assign_copied_trait
-from .declared_topic import DeclaredTopic
-from .guessed_topic import GuessedTopic, have_numbers, select_holders
+from .hearing import transmit_statement
 from .honest_values import Assignments
 from .imitation import ImitationRule, imitate_neighbours
 from .kinds import is_agent_class
 from .members import create_founders
-from .observers import ObserversWith, admit_observer, dismiss_observer, is_observer
+from .observers import admit_observer, dismiss_observer, is_observer
 from .reporters import warn_of_missed_reports
 from .run import SocietyRun
 from .run_lookup import find_or_create_run
-from .says import find_says_declaration
 from .spread_result import SpreadResult
 from .spreading import spread_price
-from .state import Member, Neighbours, SocietyState, is_born_traitor
-from .topic import Topic
+from .state import Member, Neighbours, SocietyState
 from .turnover import add_newcomer, remove_member
-from .undeclared_topics import OpaqueTopic, state_omitted_attribute
 lazy from ..mesa_bridge.network_space import NetworkSpace
 
 __all__ = ["Society"]
@@ -217,11 +208,11 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         self._server_luck = run.seed.stream(Purpose.RULE)
         self._has_used_channel = False
         # no cached property, because it would slow down the access to all attributes
-        self._losses_of_accord: Losses | None = None
+        self._losses_of_accord = None
 
-        self._topics: dict[str, Topic] = {}
-        self._direct_topics: dict[str, Topic] = {}  # those whose statements are neither lost nor checked
-        self._topics_of_observers: set[str] = set()
+        self._topics = {}
+        self._direct_topics = {}
+        self._topics_of_observers = set()
         self._has_checked_reporters = False
         self._last_id = run.network.n - 1
         self._kind_of_newcomers = kind if is_agent_class(kind) else None
@@ -478,94 +469,15 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
                 return getattr(speaker, name)
             topic = self._direct_topics.get(name)
             if topic is not None:
-                known = topic.constant.get(
-                    speaker.unique_id
-                )  # a call of the topic would slow down the usual case
+                # a call of the topic would slow down the usual case
+                known = topic.constant.get(speaker.unique_id)
                 if known is not None and known[0] is speaker._conduct_of_accord:
                     return known[1]
         except AttributeError:
             # some observers and the departed lack these attributes, but a test would slow down every call
             if self._is_agent_on_a_node(speaker):
                 raise
-        return self._transmit_statement(listener, speaker, name)
-
-    def _transmit_statement(self, listener: MemberT, speaker: MemberT, name: str) -> Any:
-        if speaker in self._roster_of_accord.departed:
-            return None
-
-        losses = self._losses_of_accord
-        if losses is None and self._channel_of_accord is not PERFECT:
-            losses = Losses(self._channel_of_accord, self.initial_network.n, self._channel_luck)
-            self._losses_of_accord = losses
-            self._has_used_channel = True
-
-        if read_conduct(speaker) or is_born_traitor(speaker):
-            self._acts_of_accord.note_question(speaker, name, can_lie=is_born_traitor(speaker))
-        if self._is_agent_on_a_node(speaker):
-            said = self._ask_member(listener, speaker, name)
-        else:
-            said = self._ask_observer(listener, speaker, name)
-        if isinstance(said, Ledger):  # or else the listener could change the speaker's entries
-            said = copy(said)
-        if losses is not None:
-            return None if losses.drops_statement(listener, speaker, count_steps_begun(self)) else said
-
-        topic = self._topics.get(name)
-        if topic is None or topic.checks_honest:
-            self._direct_topics.pop(name, None)
-        else:
-            self._direct_topics[name] = topic
-        return said
-
-    def _ask_member(self, listener: MemberT, speaker: MemberT, name: str) -> Any:
-        topic = self._topics.get(name)
-        if topic is None and not hasattr(speaker, name):
-            raise InputError(
-                f"agent {speaker.label} has no {name}", "give it this attribute before it is asked"
-            )
-        topic = topic or self._create_topic_if_lies_apply(name, name)
-        if topic is None:
-            return state_omitted_attribute(self, listener, speaker, name)
-        return topic.make_statement(listener, speaker)
-
-    def _ask_observer(self, listener: MemberT, speaker: MemberT, name: str) -> Any:
-        """Return a statement. Like any first call of `hear`, this one fixes the initial values, if there are any."""
-        if name not in self._topics and name not in self._topics_of_observers:
-            self._topics_of_observers.add(name)
-            # the agents on the nodes need not have this attribute yet
-            if find_says_declaration(self) or have_numbers(select_holders(name, self), name):
-                with suppress(InputError):
-                    self._create_topic_if_lies_apply(name, name)
-        if not (read_conduct(speaker) or is_born_traitor(speaker)):
-            return getattr(speaker, name)
-
-        # the observers' own range must not become that of the agents on the nodes
-        key = f"{name} of observers"
-        topic = self._topics.get(key) or self._topics.get(name)
-        topic = topic or self._create_topic_if_lies_apply(name, key, ObserversWith(self, name))
-        if topic is None:
-            return state_omitted_attribute(self, listener, speaker, name)
-        return topic.make_statement(listener, speaker)
-
-    def _create_topic_if_lies_apply(
-        self, name: str, key: str, observers: ObserversWith | None = None
-    ) -> Topic | None:
-        """Return a new topic of the members or of some observers, and store it; None if `says` omits the attribute."""
-        says = find_says_declaration(self)
-        if says is not None and name not in says.spaces:
-            return None
-
-        topic: Topic
-        if says is not None:
-            topic = DeclaredTopic(name, self, says)
-        elif have_numbers(holders := observers or select_holders(name, self), name):
-            topic = GuessedTopic(name, self, holders)
-        else:
-            topic = OpaqueTopic(name, self)
-        self._topics[key] = topic
-        if not isinstance(topic, OpaqueTopic):
-            self._acts_of_accord.occasions.update(("quote", "misreport"))
-        return topic
+        return transmit_statement(self, listener, speaker, name)
 
     def spread(
         self,

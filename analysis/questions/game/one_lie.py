@@ -35,9 +35,8 @@ def one_lie(
     has_roles = "share_note" in pooled or space.settings.get("corruptible") not in (None, "all")
     found = pooled.drop(columns="share_note", errors="ignore")
     if has_roles:
-        found = found[:0].reindex(
-            columns=["equilibrium", "role", *(found.columns if len(found.columns) else _COLUMNS)]
-        )
+        columns = found.columns if len(found.columns) else _COLUMNS
+        found = found[:0].reindex(columns=["equilibrium", "role", *columns])
     settings = {
         name: level for name, level in space.settings.items() if name not in ("traitors", "placement")
     }
