@@ -53,9 +53,8 @@ def pairs_of(runs: pd.DataFrame, parties: pd.DataFrame) -> pd.DataFrame:
     Finished pairs (`is_paired`) have the `temptation` and the `liar_role` of the additional liar, and the gains of all
     parties in both runs (`total` and `total_before`). Welfare needs a positive `total_before`.
     """
-    if (
-        "model_seed" in runs
-    ):  # a society's newcomers and observers need not be the same in both runs of a pair
+    # a society's newcomers and observers need not be the same in both runs of a pair
+    if "model_seed" in runs:
         parties = parties[parties["party"] < parties["run"].map(runs.set_index("run")["nodes"])]
     pairs = _pair_runs(runs)
     gains, lies, roles = accounts(parties)

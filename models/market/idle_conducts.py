@@ -223,9 +223,8 @@ def _possible_units(scenario: MarketScenario) -> tuple[Units, Units]:
     """Return the values of the buyers and the costs of the sellers that can be traitors, in all periods."""
     schedules = scenario.valuation.build_example()
     nodes = None
-    if (
-        scenario.topology is None and scenario.restricted_placement.is_fixed
-    ):  # on a network, traders get random nodes
+    # on a network, traders get random nodes
+    if scenario.topology is None and scenario.restricted_placement.is_fixed:
         nodes = scenario.placement.fixed(scenario.build_all_to_all_network(schedules), scenario.traitors)
     values, costs = list[tuple[float, ...]](), list[tuple[float, ...]]()
     for stage in schedules.stages:
