@@ -51,7 +51,7 @@ def _choose_nodes_at_witnesses(run: SocietyRun) -> NDArray[np.intp]:
     log = WitnessLog()
     with log.watch():
         trial = run_without_traitors(run)
-    if not isinstance(trial, SocietyRun):
+    if not isinstance(trial, type(run)):
         raise InputError(
             "placement=witnesses finds them in the run without traitors, but this run failed",
             "sweep traitors=0 to see the error",
