@@ -291,9 +291,10 @@ def _check_commitment(task: Task) -> None:
 
 
 def _collect_price_conducts_by_place(society: SocietyState) -> dict[int, Conduct]:
-    """Return the parts of the present conducts that act on prices, by place. Equal conducts get the same object."""
+    """Return the parts of the present conducts that act on prices, by place. A coalition shares one object."""
     quoting = [kind for kind in society._classes if kind.defines("quote")]
-    keys: list[tuple[Conduct, type[Traitor] | None]] = []  # a conduct of the user need not be hashable
+    # a conduct of the user need not be hashable
+    keys: list[tuple[Conduct, type[Traitor] | None, list[int]]] = []
     selections: list[Conduct | None] = []
     by_place = {}
 
@@ -303,7 +304,7 @@ def _collect_price_conducts_by_place(society: SocietyState) -> dict[int, Conduct
         conduct = conducts.choose(agent.conduct)
         own_class = next((kind for kind in quoting if isinstance(agent, kind)), None)
 
-        key = conduct, own_class
+        key = conduct, own_class, _identify_parts_with_state(conduct)
         if key not in keys:
             keys.append(key)
             selections.append(_select_price_conducts(conduct, agent, own_class))
@@ -312,6 +313,12 @@ def _collect_price_conducts_by_place(society: SocietyState) -> dict[int, Conduct
         if parts is not None:
             by_place[place] = parts
     return by_place
+
+
+def _identify_parts_with_state(conduct: Conduct) -> list[int]:
+    """Return the ids of the user's objects that keep a state for each traitor. No equal object can replace them."""
+    own = filter(has_own_code, conduct.singles)
+    return [id(single) for single in own if single.__pydantic_private__ and not single.schemes]
 
 
 def _select_price_conducts(

@@ -136,7 +136,8 @@ def test_a_newcomer_deals_with_its_conduct():
 def test_lies_follow_the_present_honest_values(says, n):
     class Town(Society):
         def step(self):
-            liar, listener = self.party(0), self.party(1)
+            liar, listener = self.party(0), mesa.Agent(self)
+            listener.price = 0.0  # the lie is the honest extreme on this side
             self.said = [self.hear(listener, liar, "price") for _ in range(40)][-1:]
             self.party(n - 1).remove()
             self.said += [self.hear(listener, liar, "price") for _ in range(40)][-1:]
@@ -148,7 +149,6 @@ def test_lies_follow_the_present_honest_values(says, n):
         town.says = says
     for agent in town.at:
         agent.price = 500.0 - agent.node
-    town.party(0).price = 0.0  # the lie is the honest extreme on this side
     town.step()
     assert town.said == [501 - n, 502 - n, 501.5 - n]
 
@@ -216,6 +216,16 @@ def test_a_conduct_keeps_its_state_in_spread_after_a_departure():
     assert [read_lie(), read_lie()] == [10, 20]
     town.party(0).remove()
     assert [read_lie(), town.hear(listener, liar, "gain")] == [30, 40]
+
+
+def test_a_newcomer_keeps_its_state_in_spread_if_one_with_an_equal_conduct_leaves():
+    town = Society(network="path(n=2)", rng=1)
+    witness, listener = town.at
+    first, second = (town.add_agent(neighbours=[listener], conduct=Counting()) for _ in range(2))
+    town.spread(5, [witness], "quorum(size=1)", prices=(0, 100))
+    first.remove()
+    ledger = town.spread(5, [witness], "quorum(size=1)", prices=(0, 100))
+    assert {said.value for said in ledger.statements[listener] if said.sender is second} == {20}
 
 
 def test_imitate_copies_a_newcomer_and_not_a_departed_agent():

@@ -74,15 +74,17 @@ def test_each_agent_has_its_gain_in_the_last_step_at_which_it_was_present(result
     assert result.to_pandas("nodes").query("run == 1")["change"].tolist() == [0, -3, -3, -1]
 
 
-def test_the_temptation_counts_the_gain_of_a_liar_that_has_left():
-    class Raid(Shop):
-        def step(self):
-            for agent in self.at:
-                agent.gain += 2.5 * agent.is_traitor
-            super().step()
+class Raid(Shop):
+    def step(self):
+        for agent in self.at:
+            agent.gain += 2.5 * agent.is_traitor
+        super().step()
 
+
+def test_the_temptation_counts_the_gain_of_a_liar_that_has_left():
     result = accord.sweep(Raid, traitors=[0, 1], conduct="stubborn(value=1)", max_steps=3, record=["parties"])
-    assert measures["incentives"].of(result)["temptation"].tolist() == [2.5]
+    # the liar leaves during the second step, after its second raid
+    assert measures["incentives"].of(result)["temptation"].tolist() == [2 * 2.5]
 
 
 def test_trajectories_have_a_row_for_each_present_agent():
