@@ -15,7 +15,7 @@ from ..vocabulary.level_phrases import write_level_phrase
 from ..vocabulary.results import SHARE_OF_RUNS, has_only_its_name, name_mean, name_result
 from .answer_remarks import describe_noise, explain_harm, state_gain_changes
 from .main_settings import Chart, build_chart, find_widest_points, select_point, select_stretches
-from .mean_texts import add_unit
+from .mean_texts import add_unit, explain_unfinished_means
 from .setting_lists import can_name_all, join_parts, name_kind, name_lines, name_some_lines
 from .success_limits import state_success_limits
 
@@ -33,6 +33,7 @@ def state_main_means(result: Result, name: str, others: Sequence[str] = ()) -> s
     chart = build_chart(result, name)
     is_one_line = bool(chart.axis) and _are_lines_equal(chart)
     sentences = _describe_course(chart) if is_one_line else _compare_lines(chart)
+    sentences += explain_unfinished_means(sentences)
     if chart.counts_traitors and not chart.factors:
         sentences += [*describe_noise(chart), *state_gain_changes(chart, others)]
     sentences += [*state_success_limits(chart), *explain_harm(chart)]

@@ -18,7 +18,9 @@ from ..vocabulary.results import SHARE_OF_RUNS, name_result
 from .latex.entries import choose_formats
 from .summary_labels import find_factor_columns
 
-__all__ = ["add_unit", "is_percentage", "read_means"]
+__all__ = ["add_unit", "explain_unfinished_means", "is_percentage", "read_means"]
+
+_NOT_FINAL = "not final"
 
 
 def read_means(result: Result, name: str, factors: Sequence[str]) -> tuple[pd.DataFrame, pd.DataFrame]:
@@ -26,7 +28,8 @@ def read_means(result: Result, name: str, factors: Sequence[str]) -> tuple[pd.Da
     summary = summarise_result(result, [name])
     columns = find_factor_columns(result, [name])
     levels = pd.DataFrame({factor: summary[columns[factor]] for factor in factors}, index=summary.index)
-    column = summary_names(list_varied_factors(result) or ["model"], [name]).results[name]
+    names = summary_names(list_varied_factors(result) or ["model"], [name])
+    column = names.results[name]
     numbers = {f"mean{end}": summary.get(column + end, 0) for end in ("", *ENDS)}
     has_bounds = "covered" in summary and "covered" not in (name, *list_varied_factors(result))
     means = pd.DataFrame(numbers).assign(
@@ -44,9 +47,18 @@ def read_means(result: Result, name: str, factors: Sequence[str]) -> tuple[pd.Da
     rows = zip(means.to_dict("records"), formats, strict=True)
     texts = [_write_mean(row, specification, is_share=is_share) for row, specification in rows]
     means = means.assign(text=texts, format=formats)
+    if name.startswith("final_") and names.cut in summary:
+        means.loc[means["mean"].notna() & (summary[names.cut] > 0), "text"] += f" ({_NOT_FINAL})"
     if reason := explain_untested_runs(result.runs, name):
         means.loc[means["mean"].isna() & (means["mean_untested"] > 0), "text"] = f"undefined ({reason})"
     return levels, means
+
+
+def explain_unfinished_means(sentences: Sequence[str]) -> list[str]:
+    """Return a further sentence if an answer quotes a final value although the step limit has cut some of its runs."""
+    if not any(f"({_NOT_FINAL})" in sentence for sentence in sentences):
+        return []
+    return [f"A value that is {_NOT_FINAL} is inconclusive, because the step limit has cut runs."]
 
 
 def is_percentage(runs: pd.DataFrame, name: str) -> bool:

@@ -254,3 +254,10 @@ def test_runs_in_which_nobody_followed_the_sender_are_neither_successes_nor_fail
 def test_inconclusive_runs_have_not_fallen_short():
     result = accord.sweep("averaging", traitors=[0, 1], max_steps=2, seed=1, workers=1)
     assert "fell short" not in state_main_means(result, "tolerated")
+
+
+def test_the_error_of_a_cut_run_is_not_given_as_final():
+    factors = {"network": ["complete(n=5)", "ring(n=60)"], "traitors": 1, "max_steps": 150}
+    text = state_main_means(accord.sweep("averaging", factors, seed=1, workers=1), "final_error")
+    assert re.search(r"is [\d.]+ on the complete .* and [\d.]+ \(not final\) on the ring", text)
+    assert text.endswith("A value that is not final is inconclusive, because the step limit has cut runs.")
