@@ -19,6 +19,7 @@ from ..folders.layout import Layout
 from ..folders.manifest_keys import Manifest
 from ..folders.restored_levels import keep_known_parameters, read_former_settings
 from ..maintenance.stored_networks import StoredNetworks
+from ..migration.cut_runs import read_former_limit
 from ..plans.plan import Plan
 from ..storage.manifest import get_stored_files
 from ..storage.revisions import advise_first_version, has_other_revision
@@ -94,7 +95,7 @@ class StoredRun:
         code = (sweep_plan or plan).hash_code()
         identity = files.restore_original_paths(json.loads(json.dumps({**plan.identity(), "code": code})))
         self._check_network_functions(plan, contents)
-        former = {name: identity["factors"][name][0] for name in read_former_settings(self.manifest, point)}
+        former = {name: identity["factors"][name][0] for name in self._read_former_settings(plan.model)}
         self._check_identity(identity, keep_known_parameters(plan.model, contents) | former, seed)
         return plan, identity
 
@@ -116,7 +117,7 @@ class StoredRun:
             factor: (loader.rebuild_level(model_class, factor, place, settings[factor], contents[factor]),)
             for factor, (place,) in places.items()
         }
-        levels |= {name: (value,) for name, value in read_former_settings(self.manifest, point).items()}
+        levels |= {name: (value,) for name, value in self._read_former_settings(model_class).items()}
 
         record = self.manifest["identity"]["record"]
         try:
@@ -126,6 +127,16 @@ class StoredRun:
             raise InputError(
                 f"run {self.number} cannot be repeated from the settings in its folder: {error}", advice
             ) from None
+
+    def _read_former_settings(self, model: type[AgreementModel]) -> dict[str, Any]:
+        """Return what the author of an old folder would have to type today, in order to get this run."""
+        point = self.number // self.layout.replicates
+        former = read_former_settings(self.manifest, point)
+        settings = read_point_levels(self.manifest, self.layout, point) | former
+        if settings.get("max_steps") is not None:
+            return former
+        limit = read_former_limit(self.folder, self.manifest, model, self.number)
+        return former if limit is None else former | {"max_steps": limit}
 
     def _advise_other_way(self) -> str:
         """Return what the user can do if the stored settings are refused."""
