@@ -7,9 +7,9 @@ Each property has a column with a verdict, such as "held" or "violated". A run i
 from pandas import DataFrame
 
 from ...core.frame_types import BoolSeries
-from ...experiments.frames.quantities import JUDGED, is_blocked
+from ...experiments.frames.quantities import JUDGED
 
-__all__ = ["ADVERSE_FACTORS", "ATTACK_FACTORS", "JUDGED", "is_blocked", "is_unsafe", "list_safety_properties"]
+__all__ = ["ADVERSE_FACTORS", "ATTACK_FACTORS", "JUDGED", "is_unsafe", "list_safety_properties"]
 
 _SAFETY = ("agreement", "validity", "integrity")
 _STORE_SAFETY = ("linearizability", "durability")

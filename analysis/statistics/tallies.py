@@ -9,7 +9,7 @@ import pandas as pd
 
 from ...core.frame_types import IntSeries
 from ..runs.frames import as_floats
-from ..runs.verdicts import is_blocked, list_safety_properties
+from ..runs.verdicts import list_safety_properties
 from .endings import Outcome, is_cut, judge_properties
 
 __all__ = [
@@ -56,7 +56,7 @@ def judge_safety(runs: pd.DataFrame) -> Outcome:
 
 def judge_termination(runs: pd.DataFrame) -> Outcome:
     """Return whether all honest parties decided or got their answers. Parties that wait forever did not."""
-    return judge_properties(runs, "termination", fails=is_blocked(runs))
+    return judge_properties(runs, "termination")
 
 
 def count_gaps(table: pd.DataFrame, name: str, *kinds: str) -> IntSeries:

@@ -6,13 +6,9 @@ This module declares those that need only verdicts. It collects the others from 
 from importlib import import_module
 from pathlib import Path
 
-lazy from pandas import DataFrame
-
 from ... import models
 from ...core.columns import Quantity, combine_properties
-from ...core.frame_types import BoolSeries
 from ...models.messages.quantities import JUDGED, SOLVED, is_solved
-from .declarations import find_endings
 
 __all__ = [
     "COMBINED",
@@ -21,16 +17,8 @@ __all__ = [
     "UNRESERVED",
     "Quantity",
     "combine_properties",
-    "is_blocked",
     "is_solved",
 ]
-
-
-def is_blocked(runs: DataFrame) -> BoolSeries:
-    """Mark the runs in which honest parties wait forever. The verdict leaves them open if nothing was guaranteed."""
-    name, endings = find_endings(runs)
-    has_blocked_ending = runs[name] == endings.blocked if endings.blocked else False
-    return (runs["termination"] != "held") & has_blocked_ending
 
 
 _OF_VERDICTS = {
@@ -43,7 +31,6 @@ _OF_VERDICTS = {
         JUDGED,
         is_solved,
         properties=JUDGED,
-        fails=is_blocked,
         meaning="whether agreement, validity, integrity and termination held",
         mean_title="Problem solved (share of runs)",
         worse="lower",

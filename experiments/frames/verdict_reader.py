@@ -9,8 +9,17 @@ lazy import pandas as pd
 
 from ...core.frame_types import BoolSeries
 from ...models.messages.abandoned_runs import is_tested_by_refusal, mark_abandoned_runs
+from .declarations import find_endings
 
-__all__ = ["JointVerdicts", "VerdictReader"]
+__all__ = ["JointVerdicts", "VerdictReader", "is_blocked"]
+
+
+def is_blocked(runs: pd.DataFrame) -> BoolSeries:
+    """Mark the runs in which honest parties wait forever. The verdict leaves them open if nothing was guaranteed."""
+    name, endings = find_endings(runs)
+    if not endings.blocked:
+        return pd.Series(False, index=runs.index)
+    return runs[name].isin([endings.blocked]) & ~runs["termination"].isin(["held"])
 
 
 class JointVerdicts(NamedTuple):
@@ -43,6 +52,8 @@ class VerdictReader:
         has_failed = np.zeros(len(self._runs), dtype=bool)
         if fails is not None:
             has_failed |= fails.reindex(self._runs.index).to_numpy(dtype=bool, na_value=False)
+        if "termination" in properties:
+            has_failed |= is_blocked(self._runs).to_numpy()
         is_open = np.zeros(len(self._runs), dtype=bool)
         for name in properties:
             has_failed |= self._mark_runs(name, lambda verdict: verdict == "violated")

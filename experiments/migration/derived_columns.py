@@ -9,19 +9,20 @@ from ...core.frame_types import BoolSeries
 from ...core.protocol_bounds import AGENTS_WITHOUT_PROOF, PROTOCOL_WITHOUT_PROOF
 from ...models.messages.abandoned_runs import mark_abandoned_runs
 from ..frames.outcomes import find_quantity, has_lost_quorum, is_cut, marks
+from ..frames.verdict_reader import is_blocked
 
 __all__ = ["restore_derived_columns"]
 
 _LAST_REVISION_WITH_OPEN_ANSWERS = 2
-_LAST_REVISION_WITH_SCORED_REFUSALS = 7
+_LAST_REVISION_WITH_SCORES_BY_THEORY = 7
 
 
 def restore_derived_columns(runs: pd.DataFrame, revision: int) -> pd.DataFrame:
     """Return the runs with the derived values that a folder of this revision had."""
     if revision <= _LAST_REVISION_WITH_OPEN_ANSWERS:
         runs = _reopen_answers(runs)
-    if revision <= _LAST_REVISION_WITH_SCORED_REFUSALS:
-        runs = _score_refusals(runs)
+    if revision <= _LAST_REVISION_WITH_SCORES_BY_THEORY:
+        runs = _reopen_termination(_score_refusals(runs))
     return runs
 
 
@@ -31,6 +32,14 @@ def _reopen_answers(runs: pd.DataFrame) -> pd.DataFrame:
         return runs
     was_open = is_cut(runs) & has_lost_quorum(runs) & (runs["all_answered"] == 0)
     return runs.assign(all_answered=runs["all_answered"].mask(was_open))
+
+
+def _reopen_termination(runs: pd.DataFrame) -> pd.DataFrame:
+    """Return the runs with `termination_held` missing in the blocked runs in which nothing guaranteed termination."""
+    if "termination_held" not in runs.columns:
+        return runs
+    was_open = is_blocked(runs) & runs["termination"].isin(["inconclusive"])
+    return runs.assign(termination_held=runs["termination_held"].mask(was_open))
 
 
 def _score_refusals(runs: pd.DataFrame) -> pd.DataFrame:

@@ -20,7 +20,7 @@ from accord.experiments.frames.bounds import find_bounds
 from accord.experiments.frames.column_owners import note_inherited_columns
 from accord.experiments.frames.columns import schema
 from accord.experiments.frames.outcomes import is_cut, is_unfinished
-from accord.experiments.frames.quantities import is_blocked
+from accord.experiments.frames.verdict_reader import is_blocked
 from accord.experiments.user_code.loading import get_model_address
 from accord.models import Column, Duration, Endings, PriceLedger
 from accord.models.catalogue import models

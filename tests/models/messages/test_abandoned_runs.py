@@ -63,3 +63,12 @@ def test_tolerance_counts_a_stall_but_no_refusal(placement, tolerated):
         network=NETWORKS, traitors=[0, 1], conduct="silent", placement=placement, initial="bits(p=1)"
     )
     assert result.tolerance()["tolerated"].tolist() == tolerated
+
+
+def test_a_blocked_run_has_not_terminated_although_nothing_guaranteed_it():
+    result = sweep(traitors=2, conduct="silent", placement="last", allow_below_bound=True)
+    row = result.runs.iloc[0]
+    assert (row["ended"], row["termination"], row["termination_held"]) == ("blocked", "inconclusive", 0)
+    summary = result.summary("termination")
+    assert summary["termination"].tolist() == [0]
+    assert "termination_upper" not in summary
