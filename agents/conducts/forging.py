@@ -6,7 +6,9 @@ possible messages. Those with small values go to the lower half, and those with 
 most extreme values first. Messages with the middle value or without a value go to both halves. After the start, the
 traitor sends messages only when an honest party would send them, but it changes their values. The lower half receives
 the smallest value, and the upper half receives the largest. If `beside` is true, the traitor also sends the honest
-messages. It cannot forge the signatures of honest parties. All traitors tell the same half the same lie.
+messages. It cannot forge the signatures of honest parties. All traitors tell the same half the same lie. The
+general of `oral-messages` never listens, and so belongs to no half. If only one honest lieutenant is left, the traitors
+contradict whatever they should pass on to it.
 **Effect.** The traitor votes before the protocol allows it, and for different values at the same time. If a threshold
 is one vote too low, the two halves can decide different values.
 **Names.** Message forgery, fabrication, arbitrary (Byzantine) messages, two-faced; grammar-based fuzzing.
@@ -41,7 +43,27 @@ class Forging(Conduct):
 
     def puppet(self, role: Role) -> Puppet:
         """Return a machine that invents messages."""
-        return _Forging(role, self.beside)
+        listeners = [node for node in role.victims if node not in role.deaf]
+        if role.deaf and len(listeners) == 1:
+            return _Contradicting(role, listeners[0], self.beside)
+        return _Forging(role, listeners, self.beside)
+
+
+class _Contradicting(Puppet):
+    """Lies to the only honest listener. It cannot be set against another listener, but only against the sender."""
+
+    def __init__(self, role: Role, listener: int, beside: bool) -> None:
+        super().__init__(role)
+        self.listener = listener
+        self.beside = beside
+
+    def speak(self, memory: Any, effect: Send) -> Step:
+        if self.listener not in effect.to:
+            return memory, (effect,)
+        message = effect.message
+        lie = Send((self.listener,), message.saying(self.role.farthest(message.about)))
+        hearers_of_truth = tuple(node for node in effect.to if self.beside or node != self.listener)
+        return memory, (lie, Send(hearers_of_truth, message)) if hearers_of_truth else (lie,)
 
 
 class _Forging(Puppet):
@@ -50,11 +72,10 @@ class _Forging(Puppet):
     If it invented an answer to every message, the exchange could go on forever.
     """
 
-    def __init__(self, role: Role, beside: bool) -> None:
+    def __init__(self, role: Role, listeners: Sequence[int], beside: bool) -> None:
         super().__init__(role)
         self.beside = beside
-        # The victims are the parties outside the traitor's coalition. `camps` divides them into two halves.
-        lower, upper = role.camps(role.victims)
+        lower, upper = role.camps(listeners)
         # The key of each half is the value that it is told.
         self.camps = {min(role.values): lower, max(role.values): upper}
 

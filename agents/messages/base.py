@@ -97,6 +97,8 @@ class Protocol(Parameters, ABC):
         such value.
     first_node_leads : bool
         True if the leader, king or coordinator is party 0, or if the parties take this role in the order of their ids.
+    sender_listens : bool
+        False if the sender of a broadcast ignores all messages, so that lies to it are wasted.
     """
 
     problem: ClassVar[Problem]
@@ -111,6 +113,7 @@ class Protocol(Parameters, ABC):
     all_to_all: ClassVar[bool] = False
     fallback: ClassVar[Value | None] = None
     first_node_leads: ClassVar[bool] = False
+    sender_listens: ClassVar[bool] = True
 
     @property
     def authenticates(self) -> bool:

@@ -56,6 +56,8 @@ class Role:
         The acting agents of the run, if it has some.
     list_substitutes
         Function that returns the messages that can replace a given one, if the alphabet lacks some of them.
+    deaf
+        The parties that ignore all messages, such as the general in `oral-messages`.
     """
 
     seat: Seat
@@ -67,6 +69,7 @@ class Role:
     within: bool = False
     stage: Any = None
     list_substitutes: Callable[[Message], tuple[Message, ...]] | None = None
+    deaf: tuple[int, ...] = ()
 
     @property
     def victims(self) -> tuple[int, ...]:

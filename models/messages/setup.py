@@ -230,6 +230,7 @@ class MessageSetup:
             alphabet=protocol.alphabet(seat, values),
             values=values,
             stage=self.stage,
+            deaf=() if protocol.sender_listens else (0,),
         )
 
     def honest_copies(self) -> list[tuple[HonestCopy, ...]] | None:

@@ -27,6 +27,15 @@ def test_any_number_of_forgers_splits_paxos():
     assert set(runs["agreement"]) == {"violated"}
 
 
+@pytest.mark.parametrize("initial", ["bits(p=0)", "bits(p=1)"])
+@pytest.mark.parametrize("placement", ["first", "last"])
+def test_any_number_of_forgers_beyond_the_bound_breaks_oral_messages(initial, placement):
+    factors = {"protocol": "oral-messages", "network": "complete(n=7)", "traitors": [2, 3, 4, 5]}
+    factors |= {"conduct": "forging", "initial": initial, "placement": placement}
+    runs = accord.sweep("generals", factors, replicates=1, seed=1, workers=1, record=()).runs
+    assert runs["succeeded"].tolist() == [1, 0, 0, 0]
+
+
 @pytest.mark.heavy
 @pytest.mark.parametrize(("model", "protocol"), PROTOCOLS)
 def test_more_traitors_never_do_clearly_less_harm(model, protocol):

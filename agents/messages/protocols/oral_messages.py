@@ -72,6 +72,7 @@ class OralMessages(Protocol):
     problem: ClassVar[Problem] = Problem.BROADCAST
     timing: ClassVar[Timing] = Timing.SYNCHRONOUS
     fallback: ClassVar[Value | None] = 0
+    sender_listens: ClassVar[bool] = False
 
     m: int | None = Field(
         None,
