@@ -566,6 +566,12 @@ class Scenario(Parameters):
     @classmethod
     def merge_dotted_parameters(cls, parameters: Mapping[str, Any]) -> dict[str, Any]:
         """Return the parameters. Those with a dot in their name, such as ``network.n``, are merged into ``network``."""
+        # a detail such as `protocol.patience` changes the part that the other parameters imply
+        for part in cls._leader_of_default:
+            others = {name: value for name, value in parameters.items() if not name.startswith(f"{part}.")}
+            has_details = len(others) < len(parameters)
+            if has_details and part not in others and not cls._has_own_default(part):
+                parameters = {**parameters, part: vars(cls(**others))[part]}
         return merge_dotted_parameters(cls, parameters)
 
 

@@ -26,18 +26,6 @@ class ServersScenario(StoreScenario):
         "Protocol",
     )
 
-    @classmethod
-    def merge_dotted_parameters(cls, parameters: Mapping[str, Any]) -> dict[str, Any]:
-        """Return the parameters. One such as ``protocol.patience`` changes the protocol that the conduct implies."""
-        others = {name: value for name, value in parameters.items() if not name.startswith("protocol.")}
-        if (
-            len(others) < len(parameters)
-            and "protocol" not in others
-            and not cls._has_own_default("protocol")
-        ):
-            parameters = {**parameters, "protocol": cls(**others).protocol}
-        return super().merge_dotted_parameters(parameters)
-
     def _assign_party_values(self) -> None:
         """Also choose a protocol that suits the conduct. Honest traitors get that of a run without traitors."""
         super()._assign_party_values()

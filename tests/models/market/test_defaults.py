@@ -181,3 +181,15 @@ def test_a_sweep_asks_for_the_periods_if_only_some_settings_would_have_one():
     assert sweep("market", auction, periods=[1, 3]).runs["steps"].tolist() == [1, 3]
     revenues = sweep("market", auction, trader=traders, periods=1).runs["revenue"]
     assert revenues[0] == revenues[1]
+
+
+def test_a_detail_of_the_trader_does_not_choose_another_trader():
+    detail = {"trader.constrained": False}
+    assert not Market.Scenario(**detail).trader.constrained
+    with pytest.raises(InputError, match="truthful"):
+        Market.Scenario(institution="call-auction", **detail)
+    with pytest.raises(InputError, match="truthful"):
+        sweep("market", {"institution": ["continuous-double-auction", "call-auction"]} | detail)
+    assert not Market.Scenario(
+        institution="call-auction", trader="zero-intelligence", **detail
+    ).trader.constrained
