@@ -14,6 +14,7 @@ from ...models.mesa_model.call_settings import (
     MECHANISM,
     PRICES,
     RANGE,
+    ROUND_LIMIT,
     STEPS,
 )
 from ..labels import join_names, number, plural
@@ -30,6 +31,7 @@ _NOUNS = {
     HEAD_START.name: "the liars' head start",
     LIES_USE_CHANNEL.name: "the channel's effect on lies",
     RANGE: "the public price range",
+    ROUND_LIMIT: "the limit of rounds in which a price spreads",
     PRICES.name: "the range of offers",
     STEPS.name: "the grid of offers",
     DEADLINE.name: "the deadline of a bargain",
@@ -62,7 +64,8 @@ def select_stated_settings(*results: Result) -> dict[str, CallSetting]:
 def _is_factor(result: Result, name: str, setting: CallSetting) -> bool:
     """Return whether a setting merely passes on a factor with its name."""
     argument = name.partition(".")[2]
-    if setting.is_default or argument not in result.factors:
+    # the factor `max_steps` limits the steps of the model
+    if setting.is_default or argument not in result.factors or name == ROUND_LIMIT:
         return False
     if name == MECHANISM or len(setting.values) > MAX_VALUES:  # the levels cannot be compared
         return True
@@ -115,6 +118,8 @@ def _write_mechanism_clause(text: str) -> str:
 def _write_clause_with_value(name: str, value: Any) -> str:
     if name == MECHANISM:
         return _write_mechanism_clause(value)
+    if name == ROUND_LIMIT:
+        return f"a price spreads for at most {plural(value, 'round')}"
     if name == STEPS.name:
         return f"the range of offers has {plural(value, 'step')}"
     if name == DEADLINE.name:

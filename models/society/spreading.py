@@ -30,6 +30,7 @@ from ..mesa_model.call_settings import (
     LIES_USE_CHANNEL,
     MECHANISM,
     RANGE,
+    ROUND_LIMIT,
     find_call_log,
     resolve_default,
 )
@@ -121,9 +122,10 @@ def spread_price[MemberT: Member](
 
     task = freeze_first_round_lies(task, partial(_ask_traitors, agents))
     _record_use_of_conducts(society, agents, task)
-    _record_settings(society, task, (low, high), head_start, lies_use_channel)
+    limit_of_rounds = choose_round_limit(max_steps)
+    _record_settings(society, task, (low, high), head_start, lies_use_channel, max_steps)
 
-    history, source = _play_task(society, task, choose_round_limit(max_steps))
+    history, source = _play_task(society, task, limit_of_rounds)
     if history.error_of_double:
         caution = describe_failed_double(task.mechanism, history.error_of_double)
         get_caution_counts(society).tell(caution, caution)
@@ -177,7 +179,12 @@ def _play_own_servers(society: SocietyState, task: Task, max_rounds: int) -> tup
 
 
 def _record_settings(
-    society: SocietyState, task: Task, prices: tuple[float, float], head_start: bool, lies_use_channel: bool
+    society: SocietyState,
+    task: Task,
+    prices: tuple[float, float],
+    head_start: bool,
+    lies_use_channel: bool,
+    max_steps: int | None,
 ) -> None:
     """Record the settings that can affect a call. The two switches are as the model has passed them."""
     log = find_call_log(society)
@@ -187,6 +194,8 @@ def _record_settings(
     do_liars_speak = any(not np.isnan(told).all() for told in task.statements.values())
 
     log.note_setting(MECHANISM, mechanism, format_mechanism(mechanism))
+    if max_steps is not None:
+        log.note_setting(ROUND_LIMIT, max_steps, int(max_steps))
     has_guesses = mechanism.converges or has_own_code(mechanism)
     # the range bounds lies, and sets guesses
     if do_liars_speak or has_guesses:

@@ -173,3 +173,11 @@ def test_a_report_has_the_methods_that_captions_omit(tmp_path):
     text = (tmp_path / "out" / "report.md").read_text()
     assert "`steps=100`, `deadline=100`" in text
     assert "A padded t interval includes" in text.partition("What was run")[2]
+
+
+def test_a_typed_limit_of_spread_is_stated():
+    class Village(accord.Society):
+        def step(self):
+            self.spread(50, self.at[:3], "quorum(size=2)", prices=(0, 100), max_steps=7)
+
+    assert "price spreads for at most 7 rounds" in write_settings(sweep(Village, {"max_steps": 7}))
