@@ -19,7 +19,6 @@ from ..folders.layout import Layout
 from ..folders.manifest_keys import Manifest
 from ..folders.restored_levels import keep_known_parameters, read_former_settings
 from ..maintenance.stored_networks import StoredNetworks
-from ..migration.cut_runs import read_former_limit
 from ..plans.plan import Plan
 from ..storage.manifest import get_stored_files
 from ..storage.revisions import advise_first_version, has_other_revision
@@ -32,6 +31,7 @@ from ..user_code.model_source import ModelSource
 from ..user_code.origins import VALUE
 from ..user_code.own_parts import import_trusted_parts, select_named_parts
 from ..user_code.read_values import ReadValues
+from .cut_runs import read_former_limit
 from .replaying import warn_of_changed_builders
 
 __all__ = ["StoredRun", "read_point_levels"]
