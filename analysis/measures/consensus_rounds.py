@@ -9,9 +9,10 @@ from ..runs.selections import select_honest_runs
 from ..runs.sizes import separate_sizes
 from ..runs.verdicts import ATTACK_FACTORS, JUDGED
 from ..statistics.comparisons import mark_significant_rows
+from ..statistics.endings import judge_properties
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import list_key_columns, spread_levels
-from ..statistics.tallies import build_duration, count_gaps, judge_safety, judge_termination, negate_share
+from ..statistics.tallies import build_duration, count_gaps, judge_safety, negate_share
 from ..subjects.messages import rounds as predicted
 from . import measure
 
@@ -64,7 +65,7 @@ def consensus_rounds(runs: DataFrame) -> DataFrame:
     by = factors(runs, "protocol", "nodes", "f", "scheduler", pooled=ATTACK_FACTORS)
     undecided = runs["undecided"].gt(0).fillna(False).astype(bool)
     means = {"rounds": build_duration(runs["rounds"].mask(undecided), undecided)}
-    shares = {"decided": judge_termination(runs), "unsafe": negate_share(judge_safety(runs))}
+    shares = {"decided": judge_properties(runs, "termination"), "unsafe": negate_share(judge_safety(runs))}
     table = summarise(runs, by, shares=shares, means=means)
     table = table.assign(**DataFrame(predicted.of(runs.drop_duplicates(by)).tolist()))
 

@@ -9,9 +9,10 @@ from ..runs.quantities import quantities
 from ..runs.scenarios import described
 from ..runs.sizes import separate_sizes
 from ..runs.verdicts import JUDGED
+from ..statistics.endings import judge_properties
 from ..statistics.summary import factors, summarise
 from ..statistics.summary_tables import list_key_columns
-from ..statistics.tallies import build_duration, count_gaps, judge_safety, judge_termination
+from ..statistics.tallies import build_duration, count_gaps, judge_safety
 from ..subjects.guarantees import guarantee_counts
 from ..vocabulary.text_forms import level_labels
 from . import measure
@@ -83,7 +84,7 @@ def decision_time(runs: DataFrame) -> DataFrame:
     # A time after stabilisation exists only if the network stabilises. It can be negative, so it has no least value.
     is_stable = np.isfinite(runs["stable_from"])
     after = build_duration(runs["after"], unfinished=is_undecided & is_stable, least=None)
-    shares = {"safe": judge_safety(runs), "decided": judge_termination(runs)}
+    shares = {"safe": judge_safety(runs), "decided": judge_properties(runs, "termination")}
     table = summarise(runs, by, shares=shares, means={"last_decision": last_decision, "after": after})
     latest = runs.groupby(by, sort=False, dropna=False)["after"].max().to_numpy()
     return table.assign(latest=latest, **guarantee_counts(runs, by))

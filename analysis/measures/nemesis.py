@@ -6,8 +6,9 @@ from pandas import DataFrame
 
 from ..runs.scenarios import described
 from ..runs.verdicts import JUDGED
+from ..statistics.endings import judge_properties
 from ..statistics.summary import factors, summarise
-from ..statistics.tallies import judge_safety, judge_termination
+from ..statistics.tallies import judge_safety
 from ..subjects.guarantees import guarantee_counts
 from ..subjects.stores import by_protocol, nemeses
 from . import measure
@@ -47,7 +48,7 @@ def nemesis(runs: DataFrame) -> DataFrame:
     table = summarise(
         runs,
         by,
-        shares={"safe": judge_safety(runs), "answered": judge_termination(runs)},
+        shares={"safe": judge_safety(runs), "answered": judge_properties(runs, "termination")},
         means=_MEANS,
         ranges={**dict.fromkeys(_MEANS, (0, inf)), "unanswered": (0, 1)},
     )

@@ -17,7 +17,6 @@ __all__ = [
     "count_gaps",
     "judge_awaited_event",
     "judge_safety",
-    "judge_termination",
     "negate_share",
 ]
 
@@ -52,11 +51,6 @@ def negate_share(outcome: Outcome) -> Outcome:
 def judge_safety(runs: pd.DataFrame) -> Outcome:
     """Return whether all safety properties held. A run without two decisions to compare did not test this."""
     return judge_properties(runs, *list_safety_properties(runs))
-
-
-def judge_termination(runs: pd.DataFrame) -> Outcome:
-    """Return whether all honest parties decided or got their answers. Parties that wait forever did not."""
-    return judge_properties(runs, "termination")
 
 
 def count_gaps(table: pd.DataFrame, name: str, *kinds: str) -> IntSeries:
