@@ -7,7 +7,7 @@ most extreme values first. Messages with the middle value or without a value go 
 traitor sends messages only when an honest party would send them, but it changes their values. The lower half receives
 the smallest value, and the upper half receives the largest. If `beside` is true, the traitor also sends the honest
 messages. It cannot forge the signatures of honest parties. All traitors tell the same half the same lie. The
-general of `oral-messages` never listens, and so belongs to no half. If only one honest lieutenant is left, the traitors
+general of `oral-messages` never listens, so the lieutenants are halved. If only one of them is honest, the traitors
 contradict whatever they should pass on to it.
 **Effect.** The traitor votes before the protocol allows it, and for different values at the same time. If a threshold
 is one vote too low, the two halves can decide different values.
@@ -75,7 +75,9 @@ class _Forging(Puppet):
     def __init__(self, role: Role, listeners: Sequence[int], beside: bool) -> None:
         super().__init__(role)
         self.beside = beside
-        lower, upper = role.camps(listeners)
+        # The parties that do not listen join the lower half, but do not count towards its size.
+        _, upper = role.camps(listeners)
+        lower = tuple(node for node in role.victims if node not in upper)
         # The key of each half is the value that it is told.
         self.camps = {min(role.values): lower, max(role.values): upper}
 
