@@ -18,6 +18,7 @@ import pandas as pd
 
 from ...experiments.frames.gain_changes import find_change, list_changes
 from ...experiments.frames.outcomes import is_cut
+from ...experiments.frames.populations import has_turnover
 from ...experiments.frames.quantities import UNRESERVED
 from ...experiments.result import Result
 from ...experiments.user_code.loading import find_known_model
@@ -191,7 +192,9 @@ def _find_unsorted_headlines(result: Result, *, appends_class_gains: bool = Fals
     if class_gains and appends_class_gains:
         names = [*names, *class_gains]
     elif class_gains:
-        names = [*class_gains, *(name for name in names if name != "honest_gain")]
+        place = names.index("honest_gain") if "honest_gain" in names else 0
+        others = [name for name in names if name != "honest_gain"]
+        names = [*others[:place], *class_gains, *others[place:]]
 
     empty_columns = _find_empty_columns(result, names)
     names_with_values = [name for name in names if name not in empty_columns]
@@ -263,9 +266,14 @@ def _is_taken_by_reporter(result: Result, name: str) -> bool:
 
 
 def _order_society_results(result: Result, names: list[str]) -> list[str]:
-    """Put the gains first, or drop them if they and their changes are all zero. Drop `nodes` and `edges`."""
+    """Put the gains first, or drop them if they and their changes are all zero. Drop `nodes` and `edges`.
+
+    If agents join or leave, the gains come last, because they also show how long the agents have stayed.
+    """
     gains = ["honest_gain", "traitor_gain"]
     excluded = {*gains, *list_class_gains(result.runs), "nodes", "edges"}
     others = [name for name in names if name not in excluded]
     has_gains = result.runs.filter([*gains, *list_changes(result.runs)]).fillna(0).to_numpy().any()
-    return [*gains, *others] if has_gains else others
+    if not has_gains:
+        return others
+    return [*others, *gains] if has_turnover(result) else [*gains, *others]

@@ -35,7 +35,7 @@ _MEANS_INCLUDE_OBSERVERS = (
 )
 _CHANGES_COMPARE_FOUNDERS = (
     "A mean gain covers all agents, including those that joined or left, but a change in gain compares only the "
-    "agents that both runs of a pair have from the start."
+    "agents that both runs of a pair have from the start. Both also depend on how long the agents stay."
 )
 
 

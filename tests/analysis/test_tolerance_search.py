@@ -511,5 +511,5 @@ def test_the_weak_spots_of_a_society_lie_among_the_corruptible(typed, nodes, tol
     result = sweep(Chain, typed, conduct="honest", traitors=[0, 1], max_steps=1)
     assert result.tolerance("is_linked")["tolerated"].tolist() == [tolerated]
     added = read_added_runs(result).query("traitors == 1")
-    assert set(added["placement"]) - {"random"} == {"cut", "around", "witnesses"}
+    assert set(added["placement"]) - {"random"} == {"cut", "around", "highest-degree", "witnesses"}
     assert set(added["traitor_nodes"].map(int)) <= nodes

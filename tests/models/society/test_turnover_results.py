@@ -7,6 +7,7 @@ import pytest
 from accord.analysis.browser import diagram
 from accord.analysis.browser.node_colours import get_ledger
 from accord.analysis.measures import measures
+from accord.analysis.runs.headlines import find_headlines
 from accord.analysis.subjects.opinions import traitors_of
 
 
@@ -59,6 +60,11 @@ def test_a_change_compares_the_agents_of_the_start_and_says_so(result):
     for text in (result.summary("honest_change"), result.plot("honest_change").caption):
         assert "only the agents that both runs of a pair have from the start" in " ".join(str(text).split())
     assert "including those that joined or left" in " ".join(str(result.summary("honest_gain")).split())
+
+
+def test_a_reporter_leads_because_gains_depend_on_the_length_of_a_stay(result):
+    names = find_headlines(result).names
+    assert names.index("honest_number") < names.index("honest_change")
 
 
 def test_each_agent_has_its_gain_in_the_last_step_at_which_it_was_present(result):
