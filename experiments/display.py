@@ -175,7 +175,8 @@ class Summarised(Displayed):
             `more` is refused. The name of a figure means the same as `figure`, and that of a factor the same as `x`.
         x
             The factor on the horizontal axis, or "step" for values over time. For a Mesa model, "time" also works. The
-            default is the first factor whose levels are numbers, or else the first one that varies.
+            default is the first factor whose levels are numbers, or else the first one that varies. The traitors
+            take its place if they have at least three levels, and it has at most seven.
         by
             The factor that colours show. Up to two further factors have panels. If both the standard
             attacks and the placements vary, they get none unless `col` or `row` names them: a point shows the worst of

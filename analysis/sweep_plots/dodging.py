@@ -1,6 +1,7 @@
 """Dodging: on an axis with numbers, move the groups of a panel slightly apart if their intervals would hide each other.
 
-Only the drawing moves, by a few points. The data of all marks keep the true levels.
+The first group stays at its levels, and the others move a few points to the right, so that none appears below the
+lowest level. The data of all marks keep the true levels.
 """
 
 from collections.abc import Iterable
@@ -18,7 +19,9 @@ __all__ = ["choose_dodge", "shift_marks"]
 
 _POINTS_PER_INCH = 72
 _DODGE = 4.8  # the distance between two groups, in points
-_MAX_SHARE_OF_GAP = 0.5  # of the distance between two levels, which all groups together can take
+_MAX_SHARE_OF_GAP = 0.35  # of the distance between two levels, which all groups together can take
+_MAX_SHARE_OF_PANEL = 0.05  # the same of the panel's width
+_MARGIN = 0.09  # leaves room for the shifted marks at the highest level
 
 
 def choose_dodge(ax: Axes, x: NDArray[np.float64], numbers: pd.DataFrame, group_count: int) -> float:
@@ -30,7 +33,8 @@ def choose_dodge(ax: Axes, x: NDArray[np.float64], numbers: pd.DataFrame, group_
         return _DODGE
     width = ax.bbox.width / ax.figure.dpi * _POINTS_PER_INCH
     smallest_gap = width * float(np.diff(places).min() / np.ptp(places))
-    return min(_DODGE, _MAX_SHARE_OF_GAP * smallest_gap / (group_count - 1))
+    room = min(_MAX_SHARE_OF_GAP * smallest_gap, _MAX_SHARE_OF_PANEL * width)
+    return min(_DODGE, room / (group_count - 1))
 
 
 def _have_overlap(x: NDArray[np.float64], numbers: pd.DataFrame) -> bool:
@@ -44,6 +48,7 @@ def _have_overlap(x: NDArray[np.float64], numbers: pd.DataFrame) -> bool:
 
 def shift_marks(ax: Axes, marks: Iterable[Artist], points: float) -> None:
     """Move some lines and collections to the right. Their data stay as they are."""
+    ax.margins(x=_MARGIN, tight=None)
     shift = ScaledTranslation(points / _POINTS_PER_INCH, 0, ax.figure.dpi_scale_trans)
     for mark in marks:
         if isinstance(mark, PathCollection):  # its transform only scales the symbols

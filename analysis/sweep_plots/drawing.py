@@ -54,7 +54,6 @@ def draw_picture(
         drawn = _draw_panels(picture, look, cautions, ax=ax, width=width, options=options)
     if ax is not None:
         fit_axes(ax)
-        marks.drop_crowded_annotations([ax])
     drawn.caption = Caption(write_caption(picture, look))
     return cast("FacetGrid | Axes", drawn)
 
@@ -82,7 +81,6 @@ def _draw_panels(
         key = _fill_grid(grid, picture, look, frames)
         grid.finish(x_label, y_label, note, _choose_entries(key, look.hue, options), key_title)
         add_cautions(grid.figure, cautions)
-        marks.drop_crowded_annotations(grid.figure.axes)
         return grid
 
     formulas = formulas_in(ax)

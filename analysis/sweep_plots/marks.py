@@ -1,7 +1,5 @@
 """Marks: how one panel shows the estimates of one group of runs."""
 
-from collections.abc import Iterable
-from itertools import chain, combinations
 from typing import Any, NamedTuple
 
 import matplotlib as mpl
@@ -9,11 +7,10 @@ import numpy as np
 import pandas as pd
 from matplotlib.axes import Axes
 from matplotlib.lines import Line2D
-from matplotlib.text import Text
 from numpy.typing import NDArray
 
 from ...core.frame_types import FloatSeries
-from ..styles.style import GREY, SMALL, font_size, marker_of
+from ..styles.style import GREY, marker_of
 from ..styles.undecided import mark_range
 from .dodging import shift_marks
 
@@ -22,7 +19,6 @@ __all__ = [
     "curve",
     "dots",
     "draw_rings",
-    "drop_crowded_annotations",
     "explain_rings",
     "explain_unusual_marks",
     "find_missing_means",
@@ -31,19 +27,18 @@ __all__ = [
 ]
 
 # In this file, `numbers` has a row for each point: the `mean`, the ends `low` and `high` of its interval, `is_bound` if
-# the mean is only a lower bound, and `is_uncovered` if a run lies outside the proven bounds. Shares also have `among`,
-# a text such as "3 of 20 runs" if only some runs tested them. A point with `is_inapplicable` needs no mean.
+# the mean is only a lower bound, and `is_uncovered` if a run lies outside the proven bounds. A point with
+# `is_inapplicable` needs no mean.
 
 # The lengths of dashes and gaps, in line widths. They differ, so that a line shows through the gaps of another one.
 _DASHES = ((), (4, 2), (1, 1.6), (5.5, 1.5, 1, 1.5), (2, 2.6), (8, 2.5), (3, 1.2, 1, 1.2, 1, 1.2))
 _MARKER_SCALES = {"s": 0.85, "D": 0.8}  # at the same size, these markers would cover a circle
-_ANNOTATION = "runs that tested a share"  # the label by which annotations are found
 _CAP = "_cap"
 _RING = "_ring"  # the label by which rings are found
 _RING_SIZE = 11  # diameter in points
 _RINGS_ON_CURVE = 15  # more rings would merge
 _MAX_SINGLE_RUNS = 500  # largest number of single runs that are drawn
-_FEW_POINTS = 15  # more points get smaller marks and no annotations
+_FEW_POINTS = 15  # more points get smaller marks
 
 
 class Group(NamedTuple):
@@ -80,7 +75,7 @@ def points(
     On an axis with names, the groups stand side by side. On an axis with numbers, they do so only with a `dodge`.
     Otherwise, the marks of later groups are smaller. There, a line joins the points up to the `last_number`.
 
-    A lower bound has an open mark, and no upper end. A share that only some runs tested has their number next to it.
+    A lower bound has an open mark, and no upper end.
     Inconclusive runs give a broad bar up to the upper end. A setting without a mean has a cross on the horizontal axis.
     """
     earlier_marks = {*ax.lines, *ax.collections}
@@ -115,18 +110,13 @@ def points(
         ax.plot(x[is_bound], mean[is_bound], linestyle="none", markerfacecolor=ax.get_facecolor(), **look)
     draw_rings(ax, x, numbers, group.colour)
 
-    if "among" in numbers and has_few_points:
-        for point_x, share, text in zip(x[has_mean], mean[has_mean], numbers["among"][has_mean], strict=True):
-            if text:
-                is_last_of_several = point_x == x.max() and point_x > x.min()
-                _annotate_share(ax, text, point_x, share, group, is_last=is_last_of_several)
     lacks_mean = find_missing_means(numbers)
     if lacks_mean.any():
         _draw_crosses(ax, x[lacks_mean], group, markersize=size, zorder=3)
 
     if group.dodge:
         own_marks = {*ax.lines, *ax.collections} - earlier_marks
-        shift_marks(ax, own_marks, group.places_from_middle * group.dodge)
+        shift_marks(ax, own_marks, group.place * group.dodge)
 
     # The axes must include all means, and the horizontal axis also the settings without one.
     ax.update_datalim(np.column_stack([x, mean])[has_mean])
@@ -138,6 +128,8 @@ def _draw_intervals(ax: Axes, x: Any, low: Any, high: Any, colour: Any, *, cap_s
     """Draw light bars. Their caps show where each one ends if the bars of several groups overlap."""
     ax.vlines(x, low, high, color=colour, linewidth=0.7, alpha=0.6, zorder=1.5)
     has_length = np.tile(high > low, 2)
+    if not has_length.any():  # matplotlib cannot lay out an empty collection that has been shifted
+        return
     ends = np.tile(x, 2)[has_length], np.concatenate([low, high])[has_length]
     ax.scatter(*ends, s=cap_size**2, marker="_", color=colour, linewidths=0.7, zorder=1.5, label=_CAP)
 
@@ -159,49 +151,6 @@ def _draw_crosses(ax: Axes, x: Any, group: Group, **look: Any) -> None:
 def _extend_x_axis(ax: Axes, x: Any) -> None:
     """Make the horizontal axis include some values. The vertical axis does not change."""
     ax.update_datalim(np.column_stack([x, np.ones(len(x))]), updatey=False)
-
-
-def _annotate_share(ax: Axes, text: str, x: float, share: float, group: Group, *, is_last: bool) -> None:
-    """Write a text next to a mark, on the side where the panel has room. Each group has its own line."""
-    distance = 8 * (1 + group.place)  # in points; a line is 8 points high
-    x_offset = -4 if is_last else 4
-    y_offset = distance if share < 0.5 else -distance
-    ax.annotate(
-        text,
-        (x, share),
-        (x_offset, y_offset),
-        textcoords="offset points",
-        ha="right" if is_last else "left",
-        va="center",
-        color=group.colour,
-        fontsize=font_size(SMALL),
-        label=_ANNOTATION,
-    )
-
-
-def drop_crowded_annotations(panels: Iterable[Axes]) -> None:
-    """Remove all annotations next to the marks of a finished figure, if two of them overlap."""
-    texts_by_panel = [_list_annotations(ax) for ax in panels]
-    lists_with_several = [texts for texts in texts_by_panel if len(texts) > 1]
-    if not lists_with_several:
-        return
-
-    some_text = lists_with_several[0][0]
-    figure: Any = some_text.get_figure()  # it can be a subfigure, whose `figure` is the whole one
-    figure.figure.draw_without_rendering()  # the layout determines the positions of the texts
-    if any(_has_overlap(texts) for texts in lists_with_several):
-        for text in chain.from_iterable(texts_by_panel):
-            text.remove()
-
-
-def _list_annotations(ax: Axes) -> list[Text]:
-    return [text for text in ax.texts if text.get_label() == _ANNOTATION]
-
-
-def _has_overlap(texts: Iterable[Text]) -> bool:
-    """Return whether two texts overlap. Only 80 % of their height counts."""
-    boxes = [text.get_window_extent().shrunk(1, 0.8) for text in texts]
-    return any(box.overlaps(other) for box, other in combinations(boxes, 2))
 
 
 def curve(ax: Axes, x: Any, numbers: pd.DataFrame, group: Group) -> Line2D:

@@ -10,6 +10,7 @@ import pandas as pd
 from ...core.columns import choose_unused_column_names
 from ...core.errors import InputError, UnknownNameError, quote_value
 from ...experiments.result import Result
+from ...models.shares import SHARE
 from ..statistics.by_factor import has_sampled_design
 from ..statistics.pairs import Pairs, list_varied_factors
 from ..statistics.worst_attacks import list_attack_factors
@@ -180,11 +181,18 @@ def _place_factors(result: Result, choice: Choice, factors: Sequence[str], *, ha
 
 
 def _choose_axis(runs: pd.DataFrame, factors: Sequence[str], *, is_sample: bool) -> str:
-    """Return the first factor with numbers, or else the first one. A sample prefers numbers with many levels."""
+    """Return the first factor with numbers, or else the first one.
+
+    A sample prefers numbers with many levels. A grid prefers more than two numbers of traitors, if the first factor
+    with numbers can have colours instead.
+    """
     numeric = _list_numeric(runs, factors)
+    few = _list_with_few_levels(runs, numeric, _MAX_COLOURS)
     if is_sample:
-        few = _list_with_few_levels(runs, numeric, _MAX_COLOURS)
         numeric.sort(key=lambda factor: factor in few)
+    elif numeric and numeric[0] in few:
+        traitors = [name for name in numeric if name in ("traitors", SHARE) and runs[name].nunique() > 2]
+        numeric = [*traitors, *numeric]
     return next(iter([*numeric, *factors]), "model")
 
 

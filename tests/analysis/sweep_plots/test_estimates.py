@@ -63,11 +63,11 @@ def test_a_share_with_cut_runs_has_a_range_and_a_lower_bound_no_upper_end() -> N
     assert bar[:, 1].max() == pytest.approx(26.93, abs=0.01)
 
 
-@pytest.mark.parametrize(("levels", "labels"), [(2, 2), (12, 0)])
-def test_numbers_of_runs_do_not_overlap(levels: int, labels: int) -> None:
+@pytest.mark.parametrize("levels", [2, 12])
+def test_only_the_caption_says_how_many_runs_tested_a_share(levels: int) -> None:
     factors = {"network": "petersen", "max_steps": range(1, levels + 1)}
     result = sweep("averaging", factors, replicates=2, record=())
     result.runs = result.runs.assign(agreement="held", vacuous=["", "agreement"] * levels)
     grid = result.plot("agreement")
-    assert len(grid.ax.texts) == labels
+    assert not grid.ax.texts
     assert "rests on only 1 of 2 runs" in grid.caption

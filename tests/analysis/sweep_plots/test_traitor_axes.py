@@ -56,3 +56,25 @@ def test_intervals_move_apart_only_if_they_overlap(offset, distance):
     levels, places = locate_bars(plot(traitors=[1, 2, 4], offset=[0.0, offset]).ax)
     assert levels == [1, 1]
     assert places[1] - places[0] == pytest.approx(distance)
+
+
+def test_no_line_moves_below_the_lowest_level():
+    ax = plot(traitors=[0, 1, 2], offset=[0.0, 0.01, 0.02]).ax
+    _, places = locate_bars(ax)
+    assert places.min() == pytest.approx(ax.transData.transform((0, 10))[0] * 72 / ax.figure.dpi)
+
+
+def test_a_line_without_intervals_can_move_beside_others():
+    result = accord.sweep(
+        Noise, traitors=[0, 1], offset=[0.0, 0.01, 0.02], max_steps=1, replicates=4, workers=1
+    )
+    result.runs = result.runs.assign(level=result.runs["level"].where(result.runs["offset"] < 0.02, 10.5))
+    result.plot("level").figure.draw_without_rendering()
+
+
+@pytest.mark.parametrize(
+    ("offsets", "traitors", "is_on_axis"), [(4, 3, True), (3, 2, False), (8, 3, False), (7, 9, True)]
+)
+def test_the_traitors_are_on_the_axis_even_if_they_are_typed_last(offsets, traitors, is_on_axis):
+    result = accord.sweep(Noise, offset=range(offsets), traitors=range(traitors), max_steps=1, workers=1)
+    assert ("traitors" in result.plot("level").ax.get_xlabel().lower()) == is_on_axis
