@@ -4,18 +4,21 @@ They state only numbers of settings that were run. They give a cause only if the
 """
 
 from collections.abc import Sequence
+from itertools import combinations
 
 import pandas as pd
 
+from ...experiments.frames.gain_changes import list_changes
 from ...experiments.result import Result
 from ..labels import join_names
-from ..statistics.ending_notes import describe_untested_runs
 from ..statistics.worst_attacks import find_worst_end
 from ..vocabulary.level_phrases import write_level_phrase
-from ..vocabulary.results import SHARE_OF_RUNS, has_only_its_name, name_mean, name_result
-from .answer_remarks import describe_noise, explain_harm, state_gain_changes
+from ..vocabulary.results import name_result
+from .answer_remarks import describe_solved_runs, explain_harm, qualify_means, state_gain_changes
+from .attack_phrases import name_attack
+from .effect_verdicts import state_effect
 from .main_settings import Chart, build_chart, find_widest_points, select_point, select_stretches
-from .mean_texts import add_unit, explain_unfinished_means
+from .mean_texts import add_unit, explain_unfinished_means, is_percentage, name_subject
 from .setting_lists import can_name_all, join_parts, name_kind, name_lines, name_some_lines
 from .success_limits import state_success_limits
 
@@ -23,7 +26,7 @@ __all__ = ["state_main_means"]
 
 
 def state_main_means(result: Result, name: str, others: Sequence[str] = ()) -> str:
-    """Return a few sentences with the means of a result. Changes of gains among the `others` can add one.
+    """Return a verdict on the traitors, the means of a result, and remarks. Some of the `others` can add a sentence.
 
     >>> from accord import sweep
     >>> result = sweep("price-ledger", mechanism=["merkle", "averaging"], traitors=3, seed=1)
@@ -31,15 +34,52 @@ def state_main_means(result: Result, name: str, others: Sequence[str] = ()) -> s
     'The share of true prices is 100 % with Merkle proofs and 14 % with averaging.'
     """
     chart = build_chart(result, name)
-    is_one_line = bool(chart.axis) and _are_lines_equal(chart)
-    sentences = _describe_course(chart) if is_one_line else _compare_lines(chart)
-    sentences += explain_unfinished_means(sentences)
-    if chart.counts_traitors and not chart.factors:
-        sentences += [*describe_noise(chart), *state_gain_changes(chart, others)]
-    sentences += [*state_success_limits(chart), *explain_harm(chart)]
-    if untested := describe_untested_runs(result.runs, name):
-        sentences.append(untested)
+    limits = state_success_limits(chart)
+    effect = [] if limits.is_verdict else state_effect(chart)
+    limit_sentences = list(limits.sentences)
+    if limit_sentences and not effect:
+        limit_sentences[0] = name_attack(chart) + limit_sentences[0]
+    opening, closing = (limit_sentences, []) if limits.is_verdict else (effect, limit_sentences)
+
+    changes = state_gain_changes(chart, others)
+    means = _describe_means(chart, follows_limits=limits.is_verdict)
+    if changes and name in list_changes(result.runs) and len(chart.means) == 1:  # they include this mean
+        means = []
+    subject = _name_subject(chart)
+    if opening and means and subject in opening[-1]:
+        means[0] = means[0].replace(subject, "it", 1)
+
+    sentences = [*opening, *means, *explain_unfinished_means(means), *changes, *closing]
+    sentences += [*explain_harm(chart), *qualify_means(chart)]
+    sentences += [*_describe_shared_result(chart, others), *describe_solved_runs(result.runs)]
     return " ".join(sentence[0].upper() + sentence[1:] for sentence in sentences)
+
+
+def _describe_means(chart: Chart, *, follows_limits: bool) -> list[str]:
+    """Return the sentences with the means. They do not repeat what the limits of success have said."""
+    if chart.axis and _are_lines_equal(chart):
+        return _describe_course(chart, follows_limits=follows_limits)
+    if not chart.counts_traitors:
+        points = chart.means["point"]
+        return _compare_lines(chart, [points.min(), points.max()])
+
+    points, widest = _choose_points(chart)
+    sentences = _compare_lines(chart, points, widest)
+    if (chart.means["point"] == points[-1]).sum() < len(chart.lines):
+        sentences.append("The table has the other settings.")
+    return sentences
+
+
+def _describe_shared_result(chart: Chart, others: Sequence[str]) -> list[str]:
+    """Return the first share among the other results, such as the efficiency, if the answer has only private gains."""
+    runs = chart.result.runs
+    shares = [name for name in others if is_percentage(runs, name)]
+    if not (shares and chart.counts_traitors and chart.name in list_changes(runs)):
+        return []
+    shared = build_chart(chart.result, shares[0])
+    points = shared.means["point"]
+    ends = shared.select(points.index[points.isin([points.min(), points.max()])])
+    return [*_describe_means(ends, follows_limits=False), *qualify_means(ends)]
 
 
 def _are_lines_equal(chart: Chart) -> bool:
@@ -49,10 +89,14 @@ def _are_lines_equal(chart: Chart) -> bool:
     return bool(is_complete and points[["text", "covered"]].nunique().eq(1).all(axis=None))
 
 
-def _describe_course(chart: Chart) -> list[str]:
+def _describe_course(chart: Chart, *, follows_limits: bool) -> list[str]:
     """Return a sentence that follows a single line along the axis."""
     [everywhere] = name_lines(chart.result, chart.lines, chart.lines.index)
     stretches = select_stretches(chart)
+    if follows_limits and stretches[0]["mean"].iloc[0] == 1:
+        if len(stretches) == 1:
+            return []
+        stretches[0] = stretches[0].head(1)
     places = [_name_stretch(chart, rows["point"].unique().tolist()) for rows in stretches]
     values = _list_values(chart, stretches, places)
     return [_write_sentence([everywhere, chart.scope], f"{_name_subject(chart)} is {values}")]
@@ -75,27 +119,37 @@ def _name_point(chart: Chart, point: float) -> str:
     return write_level_phrase(chart.result, chart.axis, chart.get_level(point)) if chart.axis else ""
 
 
-def _compare_lines(chart: Chart) -> list[str]:
-    """Return sentences on all lines: at the first point, and where they differ most or else at the last point."""
-    points = chart.means["point"]
-    first = points.min()
-    attacked, widest = find_widest_points(chart) if chart.counts_traitors else (first, None)
-    second = points.max() if attacked == first else attacked
+def _choose_points(chart: Chart) -> tuple[list[float], float | None]:
+    """Return the numbers of traitors to quote, and the one between the ends at which the lines differ most, if any.
 
+    The last number that most lines have met is left out if it reads like the one before it.
+    """
+    means = chart.means
+    line_counts = means.groupby("point").size()
+    first = line_counts.index.min()
+    attacked, widest = find_widest_points(chart)
+    last = line_counts.index[line_counts >= line_counts[attacked]].max()
+    if attacked == first or widest == first:
+        return [first, last], None
+
+    texts = means.groupby("point")["text"].agg(list)
+    points = [first, attacked, last] if texts[last] != texts[attacked] else [first, attacked]
+    return points, None if widest == last else widest
+
+
+def _compare_lines(chart: Chart, points: Sequence[float], widest: float | None = None) -> list[str]:
+    """Return sentences on all lines at some points."""
     sentences: list[str] = []
-    for point in dict.fromkeys([first, second]):
+    for point in dict.fromkeys(points):
         selected = select_point(chart, point)
         opening = _name_point(chart, point)
         if point or not chart.counts_traitors:
             opening = f"{opening} {chart.scope}".strip()
-        remark = f"where the {name_kind(chart.lines)} differ most" if point == widest else ""
+        remark = "where the difference is largest" if point == widest else ""
         lines = chart.lines if selected.factors == chart.factors else selected.lines
         subject = "it" if sentences else _name_subject(chart)
         claim, *further = _describe_point(selected, lines)
         sentences += [_write_sentence([opening, remark], f"{subject} {claim}"), *further]
-
-    if chart.counts_traitors and (points == second).sum() < len(chart.lines):
-        sentences.append("The table has the other settings.")
     return sentences
 
 
@@ -112,7 +166,21 @@ def _describe_point(chart: Chart, lines: pd.DataFrame) -> list[str]:
     if not can_name_all(lines, numbers):
         return _describe_extremes(chart, lines)
     places = [join_names(name_lines(chart.result, lines, group)) for group in numbers]
-    return [f"is {_list_values(chart, groups, places)}"]
+    return [f"is {_list_values(chart, groups, places)}{_remark_on_overlap(chart, groups)}"]
+
+
+def _remark_on_overlap(chart: Chart, groups: Sequence[pd.DataFrame]) -> str:
+    """Return a bracket that says whether the intervals of lines with different means overlap."""
+    known = [rows for rows in groups if rows["mean"].notna().all()]
+    is_baseline = chart.counts_traitors and not chart.means["point"].any()
+    if is_baseline or len(known) < 2:
+        return ""
+    ranked = sorted(known, key=lambda rows: rows["mean"].mean())
+    verbs = {_judge_overlap(lower, higher) for lower, higher in combinations(ranked, 2)} - {""}
+    if len(verbs) == 1:
+        return f" (the 95 % intervals {verbs.pop()})"
+    verb = _judge_overlap(ranked[0], ranked[-1])
+    return f" (the 95 % intervals of the highest and the lowest value {verb})" if verb else ""
 
 
 def _describe_extremes(chart: Chart, lines: pd.DataFrame) -> list[str]:
@@ -133,20 +201,20 @@ def _describe_extremes(chart: Chart, lines: pd.DataFrame) -> list[str]:
     places = [name_some_lines(chart.result, lines, sorted(rows["line"])) for rows in (first, last)]
     values = [_write_first_value(chart, first), last["text"].iloc[0]]
     parts = [f"{word} {place}, at {value}" for word, place, value in zip(words, places, values, strict=True)]
-    return [f"is {', and '.join(parts)}", *_describe_overlap(lowest, highest), *notes]
+    if verb := _judge_overlap(lowest, highest):
+        notes.insert(0, f"Their 95 % intervals {verb}.")
+    return [f"is {', and '.join(parts)}", *notes]
 
 
-def _describe_overlap(lowest: pd.DataFrame, highest: pd.DataFrame) -> list[str]:
-    """Return whether the intervals of the extreme settings overlap. A mean without an interval counts as a point."""
+def _judge_overlap(lowest: pd.DataFrame, highest: pd.DataFrame) -> str:
+    """Return a verb for the intervals of two groups of settings. A mean without an interval counts as a point."""
     if lowest["mean_high"].isna().all() and highest["mean_low"].isna().all():
-        return []
+        return ""
     tops = lowest["mean_high"].fillna(lowest["mean_upper"])
     bottoms = highest["mean_low"].fillna(highest["mean"])
     if tops.max() < bottoms.min():
-        return ["Their 95 % intervals do not overlap."]
-    if tops.min() >= bottoms.max():
-        return ["Their 95 % intervals overlap."]
-    return ["Some of their 95 % intervals overlap."]
+        return "do not overlap"
+    return "overlap" if tops.min() >= bottoms.max() else "overlap in some cases"
 
 
 def _list_values(chart: Chart, groups: Sequence[pd.DataFrame], places: Sequence[str]) -> str:
@@ -178,7 +246,4 @@ def _write_sentence(openings: Sequence[str], clause: str) -> str:
 
 
 def _name_subject(chart: Chart) -> str:
-    runs = chart.result.runs
-    title = name_result(runs, chart.name)
-    is_bare_name = has_only_its_name(runs, chart.name) and title.unit != SHARE_OF_RUNS
-    return f"the mean of “{title.words}”" if is_bare_name else f"the {name_mean(title)}"
+    return name_subject(chart.result.runs, chart.name)

@@ -1,8 +1,8 @@
 """The few settings whose means begin a report.
 
 A sweep is read like a chart. Its *axis* is the number of traitors, or else the factor with numbers on the horizontal
-axis. Each combination of the other factors is a *line*. The answer quotes all lines at two points of the axis, or a
-single line at a few points.
+axis. Each combination of the other factors is a *line*. The answer quotes all lines at up to three points of the axis,
+or a single line at a few points.
 """
 
 from collections.abc import Sequence
@@ -26,7 +26,7 @@ from ..sweep_plots.roles import Choice, assign_roles
 from .mean_texts import read_means
 from .setting_lists import MAX_NAMED_LEVELS
 
-__all__ = ["Chart", "build_chart", "find_widest_points", "select_point", "select_stretches"]
+__all__ = ["Chart", "build_chart", "find_lines", "find_widest_points", "select_point", "select_stretches"]
 
 _COUNTS = ("traitors", SHARE)
 _MAX_STRETCHES = 5
@@ -117,6 +117,14 @@ def _keep_worst_attacks(chart: Chart) -> Chart:
     merged = chart._replace(means=means.assign(**dict(totals)), scope=f"under the worst attack{condition}")
     worst = merged.select(pd.Index(find_worst_rows(means, "mean", groups, end)))
     return worst.redraw([factor for factor in chart.factors if factor not in attacks])
+
+
+def find_lines(chart: Chart, runs: pd.DataFrame) -> AnySeries:
+    """Return the number of the line to which each run belongs."""
+    lines = chart.lines
+    numbers = number_groups(pd.concat([lines, runs[list(chart.factors)]], ignore_index=True), chart.factors)
+    line_by_number = dict(zip(numbers.iloc[: len(lines)], lines.index, strict=True))
+    return numbers.iloc[len(lines) :].map(line_by_number).set_axis(runs.index)
 
 
 def select_point(chart: Chart, point: float) -> Chart:

@@ -14,11 +14,11 @@ from ..statistics.ending_notes import explain_untested_runs
 from ..statistics.endings import read_outcome
 from ..statistics.of_result import summarise_result
 from ..statistics.pairs import list_varied_factors
-from ..vocabulary.results import SHARE_OF_RUNS, name_result
+from ..vocabulary.results import SHARE_OF_RUNS, has_only_its_name, name_mean, name_result
 from .latex.entries import choose_formats
 from .summary_labels import find_factor_columns
 
-__all__ = ["add_unit", "explain_unfinished_means", "is_percentage", "read_means"]
+__all__ = ["add_unit", "explain_unfinished_means", "is_percentage", "name_subject", "read_means"]
 
 _NOT_FINAL = "not final"
 
@@ -65,6 +65,13 @@ def is_percentage(runs: pd.DataFrame, name: str) -> bool:
     """Return whether the mean of a result is a share."""
     is_share_of_runs = name_result(runs, name).unit == SHARE_OF_RUNS
     return is_share_of_runs or has_declared_share(runs, name) or read_outcome(runs, name).is_share
+
+
+def name_subject(runs: pd.DataFrame, name: str) -> str:
+    """Return the mean of a result as the subject of a sentence, such as "the share of true prices"."""
+    title = name_result(runs, name)
+    is_bare_name = has_only_its_name(runs, name) and title.unit != SHARE_OF_RUNS
+    return f"the mean of “{title.words}”" if is_bare_name else f"the {name_mean(title)}"
 
 
 def add_unit(text: str, unit: str) -> str:

@@ -13,6 +13,8 @@ from typing import Any, NamedTuple
 from ...experiments.frames.gain_changes import list_changes
 from ...experiments.frames.interval_choice import allows_padding
 from ...experiments.result import Result
+from ...models.records import has_traitors
+from ..runs.cautions import format_caution
 from ..runs.frames import select_finished_runs
 from ..runs.headlines import Headlines, find_headlines, find_model_headlines
 from ..runs.missing_runs import describe_missing_runs
@@ -91,13 +93,16 @@ def build_overview(
 
     figures = list(draw_outcomes(result, main_first, folder))
     table, title = tabulate_comparison(main)
+    cautions = list_result_cautions(result, outcomes, against)
+    # a caution about a result that nobody has asked for belongs below the tables, and not in the answer
+    minor = [] if columns else [caution for caution in cautions if main.name not in caution.results]
     first_screen = FirstScreen(
         question="",
         answer=[describe_comparison(comparison) for comparison in comparisons],
         table=table,
         title=title,
-        cautions=list_result_cautions(result, outcomes, against),
-        notes=_list_notes(result, headlines),
+        cautions=[caution for caution in cautions if caution not in minor],
+        notes=[*_list_notes(result, headlines), *map(format_caution, minor)],
         scope="" if baseline is None or against else describe_compared_factors(result, baseline),
     )
 
@@ -116,11 +121,20 @@ def build_overview(
     write_means_csv(result, first, folder, appended=headlines.names)
     means = build_means_section(result, main_first, folder)
     if not is_sample:
-        first_screen = replace(first_screen, main_means=state_main_means(result, main.name, outcomes))
+        first_screen = replace(first_screen, main_means=_state_answer(result, main.name, outcomes))
     further_tables = [] if baseline is None else [tabulate_comparison(comparison) for comparison in others]
     changes = _format_changes(first_screen, further_tables, has_baseline=baseline is not None)
     first_screen = replace(first_screen, sections=[*means, *changes])
     return Overview(first_screen, [section for section in sections if section is not None], figures)
+
+
+def _state_answer(result: Result, main: str, outcomes: Sequence[str]) -> str:
+    """Return the means of the main outcome. If traitors have left the lead unchanged, this comes first."""
+    lead = outcomes[0]
+    sentences = state_main_means(result, main, outcomes)
+    if main == lead or not has_traitors(result.runs):
+        return sentences
+    return f"{state_main_means(result, lead)} {sentences}"
 
 
 def _format_changes(

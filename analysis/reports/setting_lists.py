@@ -40,11 +40,11 @@ def name_kind(lines: pd.DataFrame) -> str:
 def name_lines(result: Result, lines: pd.DataFrame, chosen: Collection[int]) -> list[str]:
     """Return phrases that together mean the chosen lines. One phrase stands for all lines with some level."""
     if len(chosen) == len(lines):
-        return [_name_all_levels(result, list(lines.columns))]
+        return [_name_all_levels(result, lines)]
     whole_levels, rest = _split_lines(lines, chosen)
     phrases = []
     for factor, level in whole_levels:
-        others = _name_all_levels(result, list(lines.columns.drop(factor)))
+        others = _name_all_levels(result, lines.drop(columns=factor))
         phrases.append(f"{write_level_phrase(result, factor, level)} {others}")
     return phrases + _name_each_line(result, rest)
 
@@ -100,7 +100,14 @@ def can_name_all(lines: pd.DataFrame, groups: Collection[Collection[int]]) -> bo
     return len(groups) <= room and sum(_count_names(lines, group) for group in groups) <= room
 
 
-def _name_all_levels(result: Result, factors: Sequence[str]) -> str:
+def _name_all_levels(result: Result, lines: pd.DataFrame) -> str:
+    factors = list(lines.columns)
+    if len(factors) == 1 and factors[0] in _KINDS and lines[factors[0]].nunique() == 2:
+        return f"{_KINDS[factors[0]][0]} both {name_kind(lines)}"
+    if len(factors) == 1 and pd.api.types.is_bool_dtype(lines[factors[0]]):
+        absent = write_level_phrase(result, factors[0], level=False)
+        if absent.startswith("without "):
+            return f"with and {absent}"
     nouns_by_preposition: dict[str, list[str]] = {}
     for preposition, noun in (_KINDS[factor] for factor in factors if factor in _KINDS):
         nouns_by_preposition.setdefault(preposition, []).append(noun)

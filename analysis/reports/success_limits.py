@@ -11,14 +11,22 @@ from typing import NamedTuple
 import pandas as pd
 
 from ..labels import join_names, number, share
+from ..statistics.ending_notes import explain_untested_runs
 from ..statistics.endings import read_outcome
 from ..statistics.worst_attacks import find_worst_end
 from ..vocabulary.level_phrases import write_level_phrase
 from .main_settings import Chart
-from .mean_texts import is_percentage
+from .mean_texts import is_percentage, name_subject
 from .setting_lists import can_name_all, join_parts, name_lines, name_some_lines
 
-__all__ = ["state_success_limits"]
+__all__ = ["SuccessLimits", "state_success_limits"]
+
+
+class SuccessLimits(NamedTuple):
+    """The sentences, and whether they are a fair verdict on all lines."""
+
+    sentences: Sequence[str] = ()
+    is_verdict: bool = False
 
 
 class _Limit(NamedTuple):
@@ -29,32 +37,42 @@ class _Limit(NamedTuple):
     is_refuted: bool  # whether a run is known to have fallen short there, and did not only end too early
 
 
-def state_success_limits(chart: Chart) -> list[str]:
+def state_success_limits(chart: Chart) -> SuccessLimits:
     """Return up to two sentences; none for other results, or if the traitors do not vary."""
     runs, name = chart.result.runs, chart.name
     if not (chart.counts_traitors and is_percentage(runs, name) and find_worst_end(runs, name) == "lowest"):
-        return []
+        return SuccessLimits()
     lines_by_limit = _find_limits(chart)
     is_yes_or_no = read_outcome(runs, name).is_share
     has_withstood = any(limit.passed > 0 for limit in lines_by_limit)
-    # the means of a single line already show where a fraction is 100 %
-    if not (is_yes_or_no or (has_withstood and chart.factors)):
-        return []
+    if not (is_yes_or_no or has_withstood):
+        return SuccessLimits()
 
     reached = {limit: lines for limit, lines in lines_by_limit.items() if limit.passed >= 0}
     sentences = []
     if has_withstood:
-        has_gaps = chart.means[["mean_untested", "mean_missing"]].any(axis=None)
-        subject = "all runs with a value" if has_gaps else "all runs"
-        predicate = "succeeded for up to" if is_yes_or_no else "reached 100 % for up to"
-        sentences.append(f"{subject} {predicate} {_list_limits(chart, reached)}.")
+        counted = _name_counted_runs(chart)
+        claim = (
+            f"{counted} succeeded" if is_yes_or_no else f"{name_subject(runs, name)} is 100 % in {counted}"
+        )
+        sentences.append(f"{claim} for up to {_list_limits(chart, reached)}.")
     listed = reached if has_withstood else {}
     short = {
         limit: lines for limit, lines in lines_by_limit.items() if limit.is_refuted and limit not in listed
     }
     if short and is_yes_or_no:
         sentences.append(f"some runs already fell short {_list_first_failures(chart, short)}.")
-    return [_name_attack(chart) + sentence for sentence in sentences[:1]] + sentences[1:]
+
+    # a line that stays near 100 % without ever reaching it can be the best one
+    is_verdict = bool(sentences) and (is_yes_or_no or len(reached) == len(lines_by_limit))
+    return SuccessLimits(sentences, is_verdict)
+
+
+def _name_counted_runs(chart: Chart) -> str:
+    if explain_untested_runs(chart.result.runs, chart.name):
+        return "all runs that tested delivery"
+    has_gaps = chart.means[["mean_untested", "mean_missing"]].any(axis=None)
+    return "all runs with a value" if has_gaps else "all runs"
 
 
 def _find_limits(chart: Chart) -> dict[_Limit, list[int]]:
@@ -116,13 +134,6 @@ def _list_first_failures(chart: Chart, lines_by_limit: Mapping[_Limit, Sequence[
         point: name_some_lines(chart.result, chart.lines, lines) for point, lines in lines_by_point.items()
     }
     return join_parts([f"{_write_point(chart, point)} {places[point]}".strip() for point in sorted(places)])
-
-
-def _name_attack(chart: Chart) -> str:
-    if chart.scope:
-        return "under all attacks tried, "
-    compared = [factor.partition(".")[0] for factor in chart.factors]
-    return "" if "conduct" in compared else "under this attack, "
 
 
 def _write_point(chart: Chart, point: float) -> str:

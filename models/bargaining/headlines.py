@@ -5,7 +5,7 @@ from typing import Any
 
 from ..records import find_price_column, has_traitors, list_entry_names
 
-__all__ = ["choose_headlines", "choose_lead"]
+__all__ = ["choose_headlines", "choose_lead", "compares_tactics"]
 
 
 def choose_headlines(runs: Any, usual: tuple[str, ...]) -> tuple[str, ...]:
@@ -35,11 +35,13 @@ def choose_lead(runs: Any) -> str | None:
     With traitors, the gain of the honest parties leads, because the first side can be either the liar or its victim.
     """
     is_equilibrium = list_entry_names(runs, "tactic") == list_entry_names(runs, "rivals") == {"equilibrium"}
+    if has_traitors(runs) and "honest_change" in runs.columns and runs["honest_change"].notna().all():
+        return "honest_gain"  # readers see its change
     if _varies_reservation(runs):
         return None
     if not is_equilibrium:
         # the advantage of a tactic would mix the runs in which it lies with those in which it is the victim
-        hides_traitors = has_traitors(runs) and _compares_tactics(runs) and not _has_discounting(runs)
+        hides_traitors = has_traitors(runs) and compares_tactics(runs) and not _has_discounting(runs)
         return "realised_efficiency" if hides_traitors else None
     if has_traitors(runs):
         return "honest_gain"
@@ -72,7 +74,7 @@ def _choose_gains_and_price(runs: Any, usual: tuple[str, ...]) -> tuple[str, ...
     if has_roles and not has_traitor_gains:
         pooled = tuple(name for name in pooled if name != "honest_gain")
 
-    advantage = select_columns_with_values("advantage") if _compares_tactics(runs) else ()
+    advantage = select_columns_with_values("advantage") if compares_tactics(runs) else ()
 
     if has_capacity:  # a share of all sessions would count those that no capacity permits
         return (*advantage, *sides, *price, "possible_deal_share", "blocking_pairs", usual[0], *pooled)
@@ -85,7 +87,7 @@ def _choose_gains_and_price(runs: Any, usual: tuple[str, ...]) -> tuple[str, ...
     return (*first, *usual[1:2], *gains)
 
 
-def _compares_tactics(runs: Any) -> bool:
+def compares_tactics(runs: Any) -> bool:
     """Return whether the tactics vary, and the parties have no roles."""
     tactics = [name for name in runs.columns if _is_tactic_column(name)]
     return not _has_roles(runs) and any(runs[name].nunique() > 1 for name in tactics)

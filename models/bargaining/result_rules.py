@@ -4,6 +4,7 @@ lazy import pandas as pd
 
 from ..declarations import AGREEMENT, SHORT_HEADLINES, Event, ResultRules
 from ..records import find_price_column
+from .headlines import compares_tactics
 
 __all__ = ["RESULT_RULES"]
 
@@ -29,6 +30,14 @@ class _NegotiationRules(ResultRules):
         if has_issue and not find_price_column(names[:count]):
             count += 1
         return names[:count]
+
+    def qualify_result(self, name: str, runs: pd.DataFrame) -> str:
+        """Say if a mean of the honest parties mixes the users of the compared tactics with their opponents."""
+        if name != "honest_change" or not compares_tactics(runs):
+            return ""
+        if runs.loc[runs["traitor_nodes"] != "", "traitor_nodes"].nunique() < 2:
+            return ""
+        return "The party with the compared tactic is honest in some runs, and a traitor in others."
 
     def merge_party_rows(self, parties: pd.DataFrame) -> pd.DataFrame:
         """Add up the gains from a party's sessions."""

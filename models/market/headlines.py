@@ -15,7 +15,7 @@ def choose_headlines(declared: tuple[str, ...], runs: pd.DataFrame) -> tuple[str
     unsold units, and the mean gain of all traders hides the losses of buyers.
     """
     harms = _list_harms(runs)
-    names = ["honest_gain", *harms, "traitor_gain"] if harms else [*declared]
+    names = ["honest_gain", *harms, "traitor_gain", "efficiency"] if harms else [*declared]
     if any(map(_is_one_sided_auction, list_entry_names(runs, "institution"))):
         names += [name for name in ("revenue", "buyer_surplus") if name in runs.columns]
     if has_traitors(runs):

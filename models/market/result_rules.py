@@ -20,6 +20,11 @@ class _MarketRules(ResultRules):
             column = replace(column, note="")
         return column
 
+    def qualify_result(self, name: str, runs: pd.DataFrame) -> str:
+        """Say that theft does not lower the efficiency."""
+        has_theft = "stolen" in runs and runs["stolen"].any()
+        return "The efficiency counts a stolen unit as traded." if name == "efficiency" and has_theft else ""
+
     def choose_short_headlines(self, names: tuple[str, ...]) -> tuple[str, ...]:
         """Keep the two sides of an auction, which come last."""
         return names if {"revenue", "buyer_surplus"} <= set(names) else super().choose_short_headlines(names)

@@ -34,8 +34,8 @@ class _PriceLedgerRules(ResultRules):
         if not is_main_loss:
             return ""
         return (
-            f"The quorum records false prices because {_count_liars(sizes)} can fill it. With their head start, "
-            "the liars did so before any honest vote arrived."
+            f"servers record false prices because {_count_liars(sizes)} can fill the quorum, and the head start "
+            "lets this happen before any honest vote arrives."
         )
 
 

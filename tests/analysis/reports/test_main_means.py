@@ -51,7 +51,8 @@ def test_the_lines_are_quoted_without_traitors_and_where_they_differ_most():
     result = accord.sweep(Fort, walls=[3, 1], traitors=[4, 0, 2, 1], workers=1)
     assert state_main_means(result, "loss") == (
         "Without traitors, the mean of “Loss” is 5 regardless of the walls. "
-        "With 2 traitors, where the settings differ most, it is 26 with 3 walls and 12 with 1 wall."
+        "With 2 traitors, where the difference is largest, it is 26 with 3 walls and 12 with 1 wall. "
+        "With 4 traitors, it is 11 with 3 walls and 7 with 1 wall."
     )
 
 
@@ -60,7 +61,7 @@ def test_of_many_lines_only_the_extremes_are_named(noise, verdict):
     walls = [5, 12, 7, 1, 2, 3, 4, 6, 8, 9, 10, 11]
     result = accord.sweep(Fort, walls=walls, traitors=[0, 2, 4], noise=noise, replicates=3, seed=1, workers=1)
     text = state_main_means(result, "loss")
-    assert "With 2 traitors, where the settings differ most, it is highest with 12 walls, at " in text
+    assert "With 2 traitors, where the difference is largest, it is highest with 12 walls, at " in text
     assert ", and lowest with 1 wall, at " in text
     assert text.endswith(f"Their 95 % intervals {verdict}.")
 
@@ -84,6 +85,51 @@ def test_a_share_of_successes_has_the_traitors_that_each_line_withstood():
         "was 4) on the complete network and 1 on the Petersen network. In 2 of 24 runs, nobody followed the faulty "
         "sender, so delivery was not tested."
     )
+
+
+class Siege(mesa.Model):
+    """Each traitor changes the stock by a fixed amount."""
+
+    def __init__(self, effect=0, traitors=0, rng=None):
+        super().__init__(rng=rng)
+        stock = 50 + self.random.random() + effect * traitors
+        self.datacollector = mesa.DataCollector({"stock": lambda _: stock})
+
+    def step(self):
+        self.datacollector.collect(self)
+        self.running = False
+
+
+def test_the_answer_opens_with_the_effect_of_the_traitors_on_each_line():
+    result = accord.sweep(Siege, effect=[3, 0, -7], traitors=[2, 0], replicates=8, seed=1, workers=1)
+    text = state_main_means(result, "stock")
+    assert re.search(
+        r"significantly lower [^,]* -7, but significantly raise it .* 3 and do not change it", text
+    )
+    assert text.endswith("(the 95 % intervals do not overlap).")
+
+
+def test_a_small_difference_is_not_left_without_its_overlap():
+    result = accord.sweep(Siege, effect=[0.03, 0.05], traitors=[0, 2], replicates=4, seed=1, workers=1)
+    text = state_main_means(result, "stock")
+    assert "in any setting (paired tests, 4 replicates)." in text
+    assert text.endswith("(the 95 % intervals overlap).")
+
+
+def test_a_cause_names_the_lines_that_it_explains():
+    networks = ["ring(n=12)", "complete(n=12)"]
+    result = accord.sweep("price-ledger", network=networks, traitors=[0, 2], seed=1, workers=1)
+    text = state_main_means(result, "true_share")
+    assert "On the complete network, servers record false prices" in text
+
+
+def test_an_answer_on_theft_also_has_the_efficiency():
+    factors = {"conduct": "breach", "escrow": [True, False], "traitors": [0, 4], "periods": 1}
+    result = accord.sweep("market", factors, replicates=2, seed=1, workers=1)
+    lead, *others = find_headlines(result).names
+    text = state_main_means(result, lead, others)
+    assert re.search(r"the allocative efficiency is \d+ % with and without escrow", text)
+    assert text.endswith("The efficiency counts a stolen unit as traded.")
 
 
 def test_a_level_whose_lines_are_all_equal_is_named_once(ledgers):
@@ -113,7 +159,7 @@ def test_the_head_start_is_blamed_only_if_it_filled_a_quorum(settings, is_blamed
     )
     text = state_main_means(result, "true_share")
     assert ("head start" in text) == is_blamed
-    assert ("because 3 liars can fill it" in text) == is_blamed
+    assert ("because 3 liars can fill the quorum" in text) == is_blamed
 
 
 def test_a_single_line_says_whether_the_traitors_gain():
@@ -239,7 +285,8 @@ def test_a_counter_of_steps_does_not_lead_if_the_limit_has_cut_it(limit, lead):
 def test_the_advantage_of_a_tactic_does_not_lead_if_either_party_can_lie():
     factors = {"domain": "trade", "tactic": ["time-dependent", "tit-for-tat"], "traitors": [0, 1]}
     result = accord.sweep("negotiation", factors, replicates=6, seed=1, workers=1)
-    assert find_headlines(result).names[0] == "realised_efficiency"
+    assert find_headlines(result).names[0] == "honest_change"
+    assert "is honest in some runs, and a traitor in others" in state_main_means(result, "honest_change")
 
 
 def test_runs_in_which_nobody_followed_the_sender_are_neither_successes_nor_failures():
