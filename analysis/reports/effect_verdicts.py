@@ -15,11 +15,12 @@ __all__ = ["state_effect"]
 
 _NO_CHANGE = "do not change"
 _NOT_SIGNIFICANT = "do not significantly change"
-_VERBS = {
-    frozenset({"lower"}): "significantly lower",
-    frozenset({"higher"}): "significantly raise",
-    frozenset({"lower", "higher"}): "significantly change",
+_DIRECTIONS = {
+    frozenset({"lower"}): "lower",
+    frozenset({"higher"}): "raise",
+    frozenset({"lower", "higher"}): "change",
 }
+_ENOUGH_REPLICATES = 6  # with fewer, even a complete collapse in every replicate is not significant
 
 
 def state_effect(chart: Chart) -> list[str]:
@@ -37,10 +38,11 @@ def state_effect(chart: Chart) -> list[str]:
         place = _name_place(chart, lines, is_negated=verb in (_NOT_SIGNIFICANT, _NO_CHANGE))
         clauses.append(f"{verb} {'it' if clauses else _name_object(chart)} {place}".strip())
     replicates = plural(result.replicates, "replicate")
-    evidence = f" (paired tests, {replicates})" if _NOT_SIGNIFICANT in lines_by_verb else ""
-    opening, *others = clauses
-    contrast = f", but {join_parts(others)}" if others else ""
-    return [f"{name_attack(chart)}traitors {opening}{contrast}{evidence}."]
+    is_certain = all(verb.startswith("significantly") or verb == _NO_CHANGE for verb in lines_by_verb)
+    if not is_certain and result.replicates < _ENOUGH_REPLICATES:
+        return []
+    evidence = "" if is_certain else f" (paired tests, {replicates})"
+    return [f"{name_attack(chart)}traitors {join_parts(clauses)}{evidence}."]
 
 
 def _name_place(chart: Chart, lines: list[int], *, is_negated: bool) -> str:
@@ -60,25 +62,29 @@ def _judge_lines(chart: Chart) -> dict[str, list[int]]:
     settings = compute_directions(result, outcome, pairs).dropna(subset="way")
     lines = find_lines(chart, result.runs.iloc[settings.index]).set_axis(settings.index)
 
-    lines_by_verb: dict[str, list[int]] = {
-        verb: [] for verb in (*_VERBS.values(), _NOT_SIGNIFICANT, _NO_CHANGE)
-    }
+    lines_by_verb: dict[str, list[int]] = {}
     for line in chart.lines.index:
         if verb := _choose_verb(settings[lines == line]):
-            lines_by_verb[verb].append(line)
-    if lines_by_verb[_NOT_SIGNIFICANT]:
-        lines_by_verb[_NOT_SIGNIFICANT] += lines_by_verb.pop(_NO_CHANGE)
-    return {verb: numbers for verb, numbers in lines_by_verb.items() if numbers}
+            lines_by_verb.setdefault(verb, []).append(line)
+    if _NOT_SIGNIFICANT in lines_by_verb:
+        lines_by_verb[_NOT_SIGNIFICANT] += lines_by_verb.pop(_NO_CHANGE, [])
+    # in reverse alphabetical order, "significantly" precedes "seem", and "do not" comes last
+    return dict(sorted(lines_by_verb.items(), reverse=True))
 
 
 def _choose_verb(settings: pd.DataFrame) -> str:
     """Return what the traitors do to one line; empty if it has no pairs, or if unfinished runs leave this open."""
     significant = frozenset(settings.loc[settings["is_clear"], "way"])
     if significant:
-        return _VERBS[significant]
+        return f"significantly {_DIRECTIONS[significant]}"
     if settings.empty or settings["way"].eq("open").any():
         return ""
-    return _NO_CHANGE if settings["way"].eq("same").all() else _NOT_SIGNIFICANT
+    changed = settings[settings["way"] != "same"]
+    # a change can fail the corrected test although its interval excludes 0, or all its replicates agree
+    may_be_zero = (changed["change_low"] <= 0) & (changed["change_high"] >= 0)
+    if apparent := frozenset(changed.loc[~may_be_zero, "way"]):
+        return f"seem to {_DIRECTIONS[apparent]}"
+    return _NO_CHANGE if changed.empty else _NOT_SIGNIFICANT
 
 
 def _name_object(chart: Chart) -> str:

@@ -35,7 +35,7 @@ def choose_lead(runs: Any) -> str | None:
     With traitors, the gain of the honest parties leads, because the first side can be either the liar or its victim.
     """
     is_equilibrium = list_entry_names(runs, "tactic") == list_entry_names(runs, "rivals") == {"equilibrium"}
-    if has_traitors(runs) and "honest_change" in runs.columns and runs["honest_change"].notna().all():
+    if _has_one_victim(runs):
         return "honest_gain"  # readers see its change
     if _varies_reservation(runs):
         return None
@@ -46,6 +46,13 @@ def choose_lead(runs: Any) -> str | None:
     if has_traitors(runs):
         return "honest_gain"
     return "first_role_gain" if _has_roles(runs) else "first_party_gain"
+
+
+def _has_one_victim(runs: Any) -> bool:
+    """Return whether each run is a single session, and the runs show what traitors change for the honest party."""
+    if not has_traitors(runs) or _has_roles(runs) or not {"tables", "honest_change"} <= set(runs.columns):
+        return False
+    return bool((runs["tables"] == 1).all() and runs["honest_change"].notna().all())
 
 
 def _has_roles(runs: Any) -> bool:

@@ -79,11 +79,12 @@ def test_a_share_of_successes_has_the_traitors_that_each_line_withstood():
     factors = {"traitors": [0, 1, 2, 4], "network": ["petersen", "complete(n=10)"]}
     result = accord.sweep("generals", factors, replicates=3, seed=1, record=[], workers=1)
     assert state_main_means(result, "succeeded") == (
-        "Without traitors, the share of successful runs is 100 % on every network. With 2 traitors, where the "
-        "networks differ most, it is 100 % on the complete network; outside the proven bounds, it is 0 % on the "
-        "Petersen network. Under this attack, all runs with a value succeeded for up to 2 traitors (the next tested "
-        "was 4) on the complete network and 1 on the Petersen network. In 2 of 24 runs, nobody followed the faulty "
-        "sender, so delivery was not tested."
+        "Under the attack “forging”, all runs that tested delivery succeeded for up to 2 traitors (the next tested "
+        "was 4) on the complete network and 1 on the Petersen network. Without traitors, the share of successful runs "
+        "is 100 % on both networks. With 2 traitors, where the difference is largest, it is 100 % on the complete "
+        "network; outside the proven bounds, it is 0 % on the Petersen network (the 95 % intervals overlap). "
+        "With 4 traitors, it is 0 % on both networks, outside the proven bounds. In 2 of 24 runs, nobody followed the "
+        "faulty sender, so delivery was not tested."
     )
 
 
@@ -104,7 +105,7 @@ def test_the_answer_opens_with_the_effect_of_the_traitors_on_each_line():
     result = accord.sweep(Siege, effect=[3, 0, -7], traitors=[2, 0], replicates=8, seed=1, workers=1)
     text = state_main_means(result, "stock")
     assert re.search(
-        r"significantly lower [^,]* -7, but significantly raise it .* 3 and do not change it", text
+        r"significantly raise [^,]* 3, significantly lower it [^,]* -7 and do not change it", text
     )
     assert text.endswith("(the 95 % intervals do not overlap).")
 
@@ -112,8 +113,13 @@ def test_the_answer_opens_with_the_effect_of_the_traitors_on_each_line():
 def test_a_small_difference_is_not_left_without_its_overlap():
     result = accord.sweep(Siege, effect=[0.03, 0.05], traitors=[0, 2], replicates=4, seed=1, workers=1)
     text = state_main_means(result, "stock")
-    assert "in any setting (paired tests, 4 replicates)." in text
+    assert text.startswith("Without traitors")  # so few replicates allow no verdict
     assert text.endswith("(the 95 % intervals overlap).")
+
+
+def test_a_clear_change_that_fails_the_corrected_test_is_not_denied():
+    result = accord.sweep(Siege, effect=-7, traitors=[0, 1, 2], replicates=6, seed=1, workers=1)
+    assert "traitors seem to lower the mean of “Stock” (paired tests" in state_main_means(result, "stock")
 
 
 def test_a_cause_names_the_lines_that_it_explains():
@@ -133,13 +139,14 @@ def test_an_answer_on_theft_also_has_the_efficiency():
 
 
 def test_a_level_whose_lines_are_all_equal_is_named_once(ledgers):
-    assert "100 % with Merkle proofs on every network" in state_main_means(ledgers, "true_share")
+    assert "100 % with Merkle proofs on both networks" in state_main_means(ledgers, "true_share")
 
 
 def test_a_single_line_is_followed_along_the_traitors():
     result = accord.sweep("price-ledger", traitors=range(6), network="complete(n=12)", seed=1, workers=1)
     assert state_main_means(result, "true_share").startswith(
-        "The share of true prices is 100 % without traitors and with 1 traitor, and 0 % with 2 to 5 traitors."
+        "Under the attack “misreport”, the share of true prices is 100 % in all runs for up to 1 traitor. "
+        "It is 100 % without traitors and 0 % with 2 to 5 traitors."
     )
 
 
@@ -205,7 +212,7 @@ def test_a_report_has_its_answer_then_the_means_and_then_the_changes(ledgers, tm
     assert text.startswith("# Price ledger, by mechanism, network and number of traitors\n\nFolder: `")
     parts = [
         "![Share of true",
-        "Without traitors, the share of true prices",
+        "Without traitors, ",
         "## Means",
         "| Traitors: 3 |",
         "## Changes and methods",
