@@ -67,12 +67,8 @@ def separate_endings(
     is_shown_as_range = f"{name}_upper" in results.columns
     if counts.get("inconclusive") and is_shown_as_range:
         method = RANGE_NOTE
-    elif counts.get("untested") or counts.get("inconclusive"):
-        method = (
-            "Runs without clear evidence do not count."
-            if for_paper
-            else "Only the runs that decided it count."
-        )
+    elif not for_paper and (counts.get("untested") or counts.get("inconclusive")):
+        method = "Only the runs that decided it count."  # a caption names these runs instead
 
     bounds = ""
     if counts.get("unfinished"):

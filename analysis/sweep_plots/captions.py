@@ -7,6 +7,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from math import inf
 from typing import Any
 
+import pandas as pd
+
 from ...experiments.result import Result
 from ..labels import join_names, plural
 from ..runs.fault_thresholds import write_threshold_note
@@ -17,8 +19,9 @@ from ..runs.traitor_effects import explain_changes
 from ..statistics.misleading_means import CHANGING_PARTIES, describe_composition_effect
 from ..statistics.population_notes import describe_populations
 from ..vocabulary.default_notes import write_default_note
-from ..vocabulary.definitions import define_in_words
+from ..vocabulary.definitions import define_in_words, define_subject
 from ..vocabulary.factors import name_factor
+from ..vocabulary.sentences import form_sentences
 from ..vocabulary.settings import list_levels
 from .content import Picture
 from .estimates import STEP, Estimates
@@ -44,6 +47,8 @@ def write_caption(picture: Picture, look: Look) -> str:
         _state_subject(picture),
         *_define_results(picture),
         picture.fixed_settings,
+        write_threshold_note(result, result.runs),
+        write_default_note(result, result.runs, follows_settings=bool(picture.fixed_settings)),
         *_describe_means(picture, look),
         describe_missing_runs(result),
         *_describe_combined_factors(picture),
@@ -54,7 +59,6 @@ def write_caption(picture: Picture, look: Look) -> str:
     sentences += describe_populations(result, names)
     if describe_composition_effect(result.runs, names):
         sentences.append(CHANGING_PARTIES)
-    sentences += [write_threshold_note(result, result.runs), write_default_note(result, result.runs)]
     return " ".join(dict.fromkeys(filter(None, sentences)))
 
 
@@ -92,9 +96,11 @@ def _define_results(picture: Picture) -> Iterator[str]:
     result = picture.result
     if change_definition := explain_changes(result.runs, picture.estimates):
         yield change_definition
+    has_one_subject = len(picture.estimates) == 1 and not picture.comparison
+    define = define_subject if has_one_subject else define_in_words
     for name in picture.estimates:
         if not explain_changes(result.runs, [name]):
-            yield define_in_words(result, name, is_over_time=picture.roles.x == STEP)
+            yield define(result, name, is_over_time=picture.roles.x == STEP)
     yield picture.comparison
 
 
@@ -119,32 +125,59 @@ def _describe_means(picture: Picture, look: Look) -> Iterator[str]:
         yield _describe_seaborn_marks(look.seaborn_options)
     elif shows_intervals:
         yield f"Means with 95 % confidence intervals, from {describe_replicates(result)}."
+        yield from _describe_omitted_runs(picture)
         yield picture.padding_note
         if picture.roles.x != STEP:  # a band that narrows to its line needs no words
             yield _explain_missing_intervals(picture)
     else:
         yield f"Means of {describe_replicates(result)}."
+        yield from _describe_omitted_runs(picture)
         yield _describe_chosen_intervals(look.seaborn_options.get("errorbar"))
         if look.shows_intervals and not picture.roles.is_sample:
             yield _explain_missing_intervals(picture)
 
 
+def _describe_omitted_runs(picture: Picture) -> Iterator[str]:
+    """Yield for each result which runs its means leave out, and how many remain."""
+    for estimates in picture.estimates.values():
+        clauses = [f"{estimates.omitted_runs} are left out"] if estimates.omitted_runs else []
+        if remaining := _count_remaining_runs(estimates):
+            clauses.append(remaining)
+        if clauses:
+            scope = f"for the {estimates.title.phrase}, " if len(picture.estimates) > 1 else ""
+            yield from form_sentences([scope + ", so ".join(clauses)])
+
+
+def _count_remaining_runs(estimates: Estimates) -> str:
+    """Return a clause such as "one point rests on only 8 runs"; empty if all means have all their runs."""
+    drawn = estimates.numbers[estimates.numbers["mean"].notna()]
+    if "omitted" not in drawn or not drawn["omitted"].any():
+        return ""
+    counts = drawn.loc[drawn["omitted"] > 0, "counted"]
+    fewest, most = int(counts.min()), int(counts.max())
+    runs = plural(most, "run") if fewest == most else f"{fewest:,} to {most:,} runs"
+    if len(counts) == len(drawn):
+        return f"each point rests on only {runs}"
+    return f"one point rests on only {runs}" if len(counts) == 1 else f"some points rest on only {runs}"
+
+
 def _explain_missing_intervals(picture: Picture) -> str:
     """Return why some means have no interval; empty if all have one, or are lower bounds or infinite."""
-    lacking = [estimates for estimates in picture.estimates.values() if _lacks_intervals(estimates)]
-    if not lacking:
+    lacking = pd.concat(map(_select_points_without_intervals, picture.estimates.values()))
+    if lacking.empty:
         return ""
     marks = "Lines" if picture.roles.x == STEP else "Points"
-    can_lack_values = any(estimates.note for estimates in lacking)
-    other_reason = ", or a value in only one" if can_lack_values else ""
-    return f"{marks} without an interval had the same value in all replicates{other_reason}."
+    if "counted" in lacking and lacking["counted"].eq(1).all():
+        return "A point from a single run has no interval."
+    runs = "their runs" if lacking.filter(["omitted"]).any(axis=None) else "replicates"
+    return f"{marks} without an interval had the same value in all {runs}."
 
 
-def _lacks_intervals(estimates: Estimates) -> bool:
+def _select_points_without_intervals(estimates: Estimates) -> pd.DataFrame:
     numbers = estimates.numbers
     means = numbers["mean"]
     has_interval = (numbers["low"] < means) | (numbers["high"] > numbers.get("mean_upper", means))
-    return bool((means.abs().lt(inf) & ~has_interval & ~numbers["is_bound"]).any())
+    return numbers[means.abs().lt(inf) & ~has_interval & ~numbers["is_bound"]]
 
 
 def _has_single_runs(result: Result) -> bool:
@@ -209,13 +242,8 @@ def _explain_marks(estimates: Estimates, seaborn_options: Mapping[str, Any]) -> 
     if seaborn_options and (numbers.get("mean_upper", means) > means).any():
         yield "The marks show only the lower ends."
 
-    run_counts = [text for text in numbers[means.notna()].get("among", ()) if text]
-    if len(run_counts) > 1:  # their labels may have no room
-        fewest = min(run_counts, key=lambda text: int(text.split()[0]))
-        yield f"One share rests on only {fewest}."
-
     is_uncovered = numbers["is_uncovered"]
     if is_uncovered.any() and can_draw_rings(seaborn_options):
-        yield "A ring marks a setting outside the bounds within which its protocol is proven to be safe."
+        yield "A ring marks a setting outside the protocol's proven bounds."
     elif is_uncovered.any():
         yield f"Outside the proven bounds: {is_uncovered.sum():,} of {plural(len(is_uncovered), 'point')}."

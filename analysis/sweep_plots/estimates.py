@@ -19,6 +19,7 @@ from ...experiments.frames.outcomes import (
 )
 from ...experiments.frames.padding import SHARE, mark_within
 from ...experiments.result import Result
+from ..labels import join_names
 from ..runs.collection_times import find_event_clock, has_time_in_steps
 from ..runs.frames import number_groups
 from ..runs.reporter_names import find_reporters
@@ -39,7 +40,7 @@ from ..statistics.endings import (
     has_converged,
     read_outcome,
 )
-from ..statistics.missing_values import describe_missing_values
+from ..statistics.missing_values import describe_missing_values, find_missing_event
 from ..statistics.of_result import has_built_in_covered_column
 from ..statistics.pairs import Pairs
 from ..statistics.summary import summarise
@@ -58,6 +59,11 @@ _SUFFIXES = {"mean": "", "low": "_low", "high": "_high"}
 # Temporary names for the column with each run's group, and for the result that is shown. The brackets keep them apart
 # from the names of the user's factors and columns.
 _GROUP, _SHOWN = "(group)", "(shown)"
+_OMITTED_RUNS = {
+    "untested": "runs that did not test this result",
+    "inconclusive": "inconclusive runs",
+    "failed": "runs that raised an error",
+}
 
 
 class Estimates(NamedTuple):
@@ -72,6 +78,7 @@ class Estimates(NamedTuple):
         With inconclusive runs, the mean is a range that ends at `mean_upper`. Shares also have `among`, a text with the
         number of runs that tested them, if these are not all. `is_uncovered` marks the points with a run outside the
         proven bounds. `is_inapplicable` marks those that need no mean: the traitors' change without any traitors.
+        Except on curves, `counted` and `omitted` are the numbers of runs that enter a mean and that do not.
     values
         The value of each run. For curves, there is a column for each step.
     title
@@ -90,6 +97,8 @@ class Estimates(NamedTuple):
         Whether the column `step` of a curve has the times of a Mesa model.
     scope
         How the points combine the standard attacks, such as "worst attack"; empty if they do not.
+    omitted_runs
+        Words for the runs that the means leave out, such as "runs without a deal"; empty if there are none.
     """
 
     levels: pd.DataFrame
@@ -103,6 +112,7 @@ class Estimates(NamedTuple):
     remarks: tuple[str, ...] = ()
     is_by_time: bool = False
     scope: str = ""
+    omitted_runs: str = ""
 
     @property
     def label(self) -> Title:
@@ -146,6 +156,9 @@ def by_setting(
     numbers["is_bound"] = table.get(f"{_SHOWN}_unfinished", 0) > 0  # unfinished runs give a lower bound
     numbers["is_uncovered"] = _mark_uncovered_groups(runs, groups)
     numbers["is_inapplicable"] = is_inapplicable.groupby(groups).all().to_numpy(dtype=bool)
+    omissions = _count_omitted_runs(table)
+    numbers["omitted"] = omissions.sum(axis=1)
+    numbers["counted"] = table["runs"] + omissions["failed"] - numbers["omitted"]
     if outcome.is_share:
         tested_runs = table["runs"] - count_gaps(table, _SHOWN, "untested")
         pairs = zip(tested_runs, table["runs"], strict=True)
@@ -185,7 +198,28 @@ def by_setting(
         levels, numbers, values, title, note, outcome.is_share, span, remarks=tuple(remarks)
     )
     has_sign = is_difference or outcome.bounds[0] is None or (values < 0).any(axis=None)
-    return estimates._replace(is_magnitude=not (has_sign or span))
+    omitted_runs = _name_omitted_runs(all_runs, name, omissions)
+    return estimates._replace(is_magnitude=not (has_sign or span), omitted_runs=omitted_runs)
+
+
+def _count_omitted_runs(table: pd.DataFrame) -> pd.DataFrame:
+    """Return for each row of a summary how many runs its mean leaves out, with a column for each reason."""
+    reasons = ["missing", "untested"]
+    if f"{_SHOWN}_upper" not in table:  # a range includes the inconclusive runs
+        reasons.append("inconclusive")
+    counts = pd.DataFrame({reason: count_gaps(table, _SHOWN, reason) for reason in reasons})
+    return counts.assign(failed=table.get("failed", 0))
+
+
+def _name_omitted_runs(runs: pd.DataFrame, name: str, omissions: pd.DataFrame) -> str:
+    """Return words such as "runs without a deal and runs that raised an error"."""
+    reasons = [reason for reason in omissions.columns if omissions[reason].any()]
+    words = dict(_OMITTED_RUNS)
+    if "missing" in reasons:
+        words["missing"] = f"runs without {find_missing_event(runs, name)}"
+    if count_omitted_broadcasts(runs, name) >= omissions["untested"].sum():
+        words["untested"] = "runs in which nobody followed the faulty sender"
+    return join_names([words[reason] for reason in reasons]) if reasons else ""
 
 
 def over_time(

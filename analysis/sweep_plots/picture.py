@@ -98,9 +98,10 @@ def draw_for_report(result: Result, y: str, x: str) -> Any:
     """Draw a grid without hints, fixed settings, padding and cautions about the sweep, which a report has elsewhere."""
     picture = plan_picture(result, [y], Choice(x), None, has_one_panel=False, wraps_columns=False)
     cautions = list_result_captions(result, picture.estimates)
-    return draw_picture(
-        picture._replace(fixed_settings="", padding_note=""), cautions, ax=None, width=None, options={}
-    )
+    # the report adds the figure's note to its caption, and this note names the omitted runs
+    estimates = {name: points._replace(omitted_runs="") for name, points in picture.estimates.items()}
+    picture = picture._replace(estimates=estimates, fixed_settings="", padding_note="")
+    return draw_picture(picture, cautions, ax=None, width=None, options={})
 
 
 def _draw_from_catalogue(

@@ -188,6 +188,10 @@ TEMPLATES_OF_PARTS = {
     "traders by default": {"": "traders use the {name} strategy by default"},
     "parties by default": {"": "parties use " + _TACTIC + " by default"},
     "sparing the sender": {"": "<are|is> never the sender of a broadcast"},
+    "stubborn in initial": {"": "<stick to their own initial values|sticks to its initial value>"},
+    "stubborn in domain": {"": "<insist on their best outcomes|insists on its best outcome>"},
+    "stubborn in trader": {"": "<repeat their own first quotes|repeats its first quote>"},
+    "stubborn in witnesses": {"": "<stick to their own guesses|sticks to its own guess> of the price"},
     "all parties": {"": "all parties use " + _TACTIC},
     "other parties": {"": "any other party uses " + _TACTIC},
     "weights": {

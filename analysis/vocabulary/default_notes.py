@@ -9,6 +9,7 @@ from ...core.parameters import Parameters
 from ...experiments.result import Result
 from ...models.shares import SHARE
 from ..labels import join_names
+from ..runs.assumptions import list_choices
 from ..runs.dependent_defaults import FAULT_THRESHOLDS, DependentDefault, find_dependent_defaults
 from ..runs.points import rebuild_points
 from ..runs.setting_columns import find_model_class
@@ -21,8 +22,10 @@ from .title import lower_first_word
 __all__ = ["describe_defaults", "write_default_note"]
 
 
-def write_default_note(result: Result, runs: pd.DataFrame) -> str:
+def write_default_note(result: Result, runs: pd.DataFrame, *, follows_settings: bool = False) -> str:
     """Return the sentences on the defaults that change with some factors in these runs; usually empty.
+
+    If the note `follows_settings`, it omits the defaults whose rules these sentences already state.
 
     >>> from accord import sweep
     >>> result = sweep("price-ledger", network=["ring(n=9)", "ring(n=20)"])
@@ -34,8 +37,12 @@ def write_default_note(result: Result, runs: pd.DataFrame) -> str:
         return ""
     threshold = state_varied_threshold(result, runs)
     sentences = [threshold]
+    assumptions = list_choices(runs) if follows_settings else []
+    explained = {assumption.setting for assumption in assumptions if assumption.explanation.clause}
     unstated = []
     for default in find_dependent_defaults(model.reported_assumptions, rebuild_points(model, runs)):
+        if default.name in explained:
+            continue
         if sentence := state_default_parts(result, runs, default):
             sentences.append(sentence)
         elif default.name != "f" or not threshold:

@@ -17,9 +17,10 @@ from ..runs.quantities import quantities
 from .results import find_final_event, has_only_its_name, is_built_in_quantity, name_result, name_step_result
 from .title import Title
 
-__all__ = ["define_in_words", "explain_heading"]
+__all__ = ["define_in_words", "define_subject", "explain_heading"]
 
 _FILLERS = "a alpha all from have in its number of period that the this to with"
+_START_WITHOUT_ARTICLE = re.compile(r"(the|an?|how|if|what|\d+|\w+'s),? ", re.IGNORECASE)
 _GAIN = "Gains are computed from true values, not from claims."
 _CHANGE = "A change is a party's gain minus its gain in the same run without traitors."
 
@@ -59,13 +60,26 @@ def define_in_words(result: Result, name: str, *, is_over_time: bool = False) ->
     >>> define_in_words(sweep("generals"), "last_decision")
     'Time to the last decision: time of the last decision by an honest party.'
     """
-    if is_over_time:
-        return _define_step_result(result, name)
-    clause = _find_clause(result, name)
-    return f"{name_result(result.runs, name).words}: {clause}." if clause else ""
+    clause = _find_step_clause(result, name) if is_over_time else _find_clause(result, name)
+    title = name_step_result(result.runs, name) if is_over_time else name_result(result.runs, name)
+    return f"{title.words}: {clause}." if clause else ""
 
 
-def _define_step_result(result: Result, name: str) -> str:
+def define_subject(result: Result, name: str, *, is_over_time: bool = False) -> str:
+    """Return the definition of the only result of a figure, whose caption has just given its title.
+
+    >>> from accord import sweep
+    >>> define_subject(sweep("generals"), "last_decision")
+    'The figure shows the time of the last decision by an honest party.'
+    """
+    clause = _find_step_clause(result, name) if is_over_time else _find_clause(result, name)
+    if not clause:
+        return ""
+    article = "" if _START_WITHOUT_ARTICLE.match(clause) else "the "
+    return f"The figure shows {article}{clause}."
+
+
+def _find_step_clause(result: Result, name: str) -> str:
     stored = result.columns.get("steps", {}).get(name)
     if stored is None or stored.meaning == name:
         return ""
@@ -73,9 +87,9 @@ def _define_step_result(result: Result, name: str) -> str:
     declared = stored if model is None else model.step_outcomes.get(name, stored)
     title = name_step_result(result.runs, name)
     if clause := _write_clause(declared.definition or _shorten_meaning(stored.meaning), title):
-        return f"{title.words}: {clause}."
+        return clause
     has_final_value = name in result.columns["runs"] and name_result(result.runs, name) == title
-    return define_in_words(result, name) if has_final_value else ""
+    return _find_clause(result, name) if has_final_value else ""
 
 
 def _find_clause(result: Result, name: str) -> str:

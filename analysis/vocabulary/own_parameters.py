@@ -114,10 +114,14 @@ def _write_equations(values: Mapping[str, Any]) -> list[str]:
 
 
 def _list_stored_calls(form: object) -> Iterator[_Call]:
-    """Yield each part in the stored form of a level. Parts can be joined, or assigned to parties."""
+    """Yield each part in the stored form of a level. Parts can be joined, or assigned to parties.
+
+    A parameter of a part, such as the acceptance condition of a tactic, is no part of the same field.
+    """
     if isinstance(form, Mapping):
         if isinstance(form.get("name"), str) and form["name"] != "+":
             yield form["name"], {key: value for key, value in form.items() if key != "name"}
+            return
         form = list(form.values())
     if isinstance(form, list):
         for entry in form:

@@ -1,29 +1,14 @@
-"""Join clauses to sentences."""
+"""Turn clauses into sentences."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable
 
 __all__ = ["form_sentences"]
 
-_MAX_CLAUSES = 3  # in one sentence
 
+def form_sentences(clauses: Iterable[str]) -> list[str]:
+    """Return a sentence for each clause, because most settings are unrelated. Whole sentences stay as they are.
 
-def form_sentences(clauses: Sequence[str]) -> list[str]:
-    """Return sentences of a few clauses each. No clause is left alone.
-
-    >>> form_sentences(["there is no escrow", "prices are posted", "bids are shaded", "traitors collude"])
-    ['There is no escrow, and prices are posted.', 'Bids are shaded, and traitors collude.']
+    >>> form_sentences(["there is no escrow", "pH is 7."])
+    ['There is no escrow.', 'pH is 7.']
     """
-    sentences = []
-    rest = list(clauses)
-    while rest:
-        size = 2 if len(rest) == _MAX_CLAUSES + 1 else _MAX_CLAUSES
-        sentences.append(_write_sentence(rest[:size]))
-        del rest[:size]
-    return sentences
-
-
-def _write_sentence(clauses: Sequence[str]) -> str:
-    *others, last = clauses
-    has_inner_joints = any(", " in clause or " and " in clause for clause in others)
-    text = "; ".join(clauses) if has_inner_joints or not others else f"{', '.join(others)}, and {last}"
-    return f"{text[0].upper()}{text[1:]}."
+    return [text if text.rstrip().endswith(".") else f"{text[0].upper()}{text[1:]}." for text in clauses]

@@ -30,6 +30,7 @@ from .title import Title
 __all__ = ["find_parts", "join_deeds", "write_clauses", "write_part_clauses"]
 
 _OF_SINGLE_PARTIES = {"tactics": "party", "traders": "trader"}
+_SOURCES_OF_OWN_VALUES = ("initial", "trader", "witnesses", "domain")  # one for each kind of model
 _TEMPLATE_KEYS = {"client_conduct": "conduct", "server_conduct": "conduct", "server_placement": "placement"}
 
 
@@ -146,9 +147,19 @@ def _have_length(runs: pd.DataFrame, steps: object) -> bool:
 
 
 def _choose_templates(runs: pd.DataFrame, key: str, part: Part) -> str:
-    """Return the key of the templates for a part. In a model without witnesses, `spare-witnesses` spares the sender."""
-    spares_witnesses = key == "placement" and part.is_built_in and part.name == "spare-witnesses"
-    return "sparing the sender" if spares_witnesses and not find_built_in_fields(runs, "witnesses") else key
+    """Return the key of the templates for a part, which can have another meaning in each model.
+
+    Without witnesses, `spare-witnesses` spares the sender. Without a `value`, each stubborn traitor has its own.
+    """
+    if not part.is_built_in:
+        return key
+    if (key, part.name) == ("placement", "spare-witnesses") and not find_built_in_fields(runs, "witnesses"):
+        return "sparing the sender"
+    if (key, part.name) == ("conduct", "stubborn") and part.values.get("value", "") is None:
+        for field in _SOURCES_OF_OWN_VALUES:
+            if find_built_in_fields(runs, field):
+                return f"stubborn in {field}"
+    return key
 
 
 def _is_literal(runs: pd.DataFrame, field: str) -> bool:

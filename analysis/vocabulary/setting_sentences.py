@@ -16,7 +16,7 @@ from ..runs.setting_columns import find_model_class, get_field_name
 from .call_settings import write_call_clauses
 from .clauses import Clause
 from .compared_parts import list_decisive_conducts, state_decisive_parameter
-from .default_limit import write_default_limit_clause
+from .default_limit import state_solved_runs, write_default_limit_clause
 from .default_notes import describe_defaults
 from .factors import find_built_in_fields, find_declaring_model, name_factor
 from .fixed_values import FixedSetting, read_fixed_settings
@@ -47,7 +47,7 @@ class SettingSentences(NamedTuple):
     chosen: list[str]  # clauses on what the user has set, and on the assumptions
     defaults: list[str]  # clauses on further defaults
     traitors: str
-    others: str  # the settings that have no wording of their own
+    others: str  # the settings that have no wording of their own, and the solved runs
 
     def write(self) -> str:
         """Return all sentences."""
@@ -71,6 +71,10 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     assumptions = find_assumptions(result, runs)
     settings = read_fixed_settings(result, runs, shown, assumptions)
     special = {name: settings.pop(name) for name in list(settings) if _has_own_sentence(runs, settings[name])}
+    noun = name_factor(runs, "traitors").phrase.removeprefix("number of ")
+    size = state_size(result, runs, special, noun)
+    if "network.n" in settings and size.startswith(f"There are {settings['network.n'].values[0]} "):
+        del settings["network.n"]
     clauses = _write_clauses_by_setting(result, runs, settings)
 
     chosen: list[Clause] = []
@@ -82,12 +86,15 @@ def state_settings(result: Result, runs: pd.DataFrame, shown: Collection[str] = 
     chosen += map(Clause, list_compared_parameters(result, runs, shown))
     defaults += map(Clause, list_decisive_conducts(result, runs, shown))
 
-    noun = name_factor(runs, "traitors").phrase.removeprefix("number of ")
     equations = [clause.text for clause in (*chosen, *defaults) if clause.is_equation]
-    others = [_state_equations(equations), _state_stored_dependencies(runs, assumptions)]
+    others = [
+        _state_equations(equations),
+        _state_stored_dependencies(runs, assumptions),
+        state_solved_runs(runs),
+    ]
     return SettingSentences(
         names=define_levels(result, runs, shown),
-        size=state_size(result, runs, special, noun),
+        size=size,
         chosen=_list_texts(chosen),
         defaults=[text for text in _list_texts(defaults) if text not in _list_texts(chosen)],
         traitors=state_traitors(runs, noun, special, assumptions),

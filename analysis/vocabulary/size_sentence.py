@@ -14,6 +14,7 @@ from ..labels import join_names, plural, share
 from .factor_labels import factor_labels
 from .factors import find_declaring_model
 from .fixed_values import FixedSetting, read_typed_level
+from .level_phrases import write_level_phrase
 from .levels import name_levels_in_words
 from .plain_values import read_calls, write_plain_value
 from .setting_clauses import find_parts, write_part_clauses
@@ -51,8 +52,8 @@ def _state_initial_size(
     elif count and runs.filter(["network"]).nunique().max() > 1:
         unsized = _count_nodes_of_unsized_networks(result, runs)
         if " to " in count and len(unsized) <= _MAX_LISTED_SIZES:
-            clauses = [f"“{label}” has {size} {noun}" for label, size in unsized.items()]
-            sizes = f"{join_names(clauses)}. " if clauses else ""
+            clauses = [f"{size} {noun} {place}" for place, size in unsized.items()]
+            sizes = f"There are {join_names(clauses)}. " if clauses else ""
             count = ""
         elif not unsized:
             count = ""
@@ -132,7 +133,7 @@ def _count_nodes(runs: pd.DataFrame) -> str:
 
 
 def _count_nodes_of_unsized_networks(result: Result, runs: pd.DataFrame) -> dict[str, str]:
-    """Return the sizes of the compared networks whose labels or definitions lack them, by their words."""
+    """Return the sizes of the compared networks whose labels or definitions lack them, by their phrases."""
     words = name_levels_in_words(result, "network")
     labels = factor_labels(result, "network", keeps_typed=True)
     names = result._levels.get_names("network")
@@ -144,5 +145,5 @@ def _count_nodes_of_unsized_networks(result: Result, runs: pd.DataFrame) -> dict
         is_defined = is_named and (not calls or calls[0][0] in ("file", "grid", "torus"))
         has_size = is_defined or any("n" in named for _, named in calls)
         if level in words and not has_size:
-            sizes[words[level]] = _count_nodes(group)
+            sizes[write_level_phrase(result, "network", level)] = _count_nodes(group)
     return sizes

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Sequence
 from enum import IntEnum
-from itertools import groupby
 
 from ...labels import plural
 from ...vocabulary.sentences import form_sentences
@@ -52,24 +51,16 @@ def rank_settings(settings: SettingSentences) -> list[tuple[Rank, str]]:
 def fit_note(ranked: Sequence[tuple[Rank, str]]) -> tuple[list[str], list[str]]:
     """Return the sentences of a note in their given order, and those without room. The needed ones always stay.
 
-    Texts without a full stop are clauses, of which a few in a row form a sentence.
+    Texts without a full stop are clauses, which become sentences.
 
     >>> fit_note([(Rank.DEFAULT, "we try"), (Rank.DEFAULT, "we see"), (Rank.SETTING, "So long. " * 50)])[0]
-    ['We try, and we see.']
+    ['We try.', 'We see.']
     """
     texts = list(dict.fromkeys(text for _, text in ranked if text))
     kept: set[str] = set()
     for rank, text in sorted(ranked, key=lambda pair: pair[0]):
-        trial = _form_sentences([other for other in texts if other in {*kept, text}])
+        trial = form_sentences([other for other in texts if other in {*kept, text}])
         if rank == Rank.NEEDED or len(" ".join(trial).split()) <= MAX_WORDS:
             kept.add(text)
-    note = _form_sentences([text for text in texts if text in kept])
-    return note, _form_sentences([text for text in texts if text not in kept])
-
-
-def _form_sentences(texts: Sequence[str]) -> list[str]:
-    sentences: list[str] = []
-    for is_sentence, group in groupby(texts, key=lambda text: text.rstrip().endswith(".")):
-        members = list(group)
-        sentences += members if is_sentence else form_sentences(members)
-    return sentences
+    note = form_sentences([text for text in texts if text in kept])
+    return note, form_sentences([text for text in texts if text not in kept])

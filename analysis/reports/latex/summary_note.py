@@ -90,7 +90,7 @@ def rank_sentences(
     compares_rules = not {"rule", "protocol"}.isdisjoint(means.levels.columns)
     threshold = write_threshold_note(result, result.runs, may_be_absent=compares_rules)
     ranked.append((Rank.NEEDED, threshold))
-    ranked.append((Rank.NEEDED, write_default_note(result, result.runs)))
+    ranked.append((Rank.NEEDED, write_default_note(result, result.runs, follows_settings=True)))
     return ranked
 
 

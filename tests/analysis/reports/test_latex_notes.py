@@ -80,8 +80,8 @@ def test_a_note_omits_neutral_values_and_the_comments_have_them(servers, ledger)
         read_note(latex)
         .partition(r" \textbf")[0]
         .endswith(
-            "There are 4 servers on a complete network. Runs have at most 60 rounds, messages have a constant delay of "
-            "1 round, and each of 2 clients sends 1 command. The faulty server is placed at random and forges messages."
+            "There are 4 servers on a complete network. Runs have at most 60 rounds. Messages have a constant delay of "
+            "1 round. Each of 2 clients sends 1 command. The faulty server is placed at random and forges messages."
         )
     )
     assert "channel=constant(delay=1.0)" in read_comments(latex)

@@ -81,7 +81,7 @@ def test_a_reader_without_the_class_gets_the_same_assumptions(tmp_path, monkeypa
     note = read_note(result.latex())
     assert "The fault threshold f follows the number of traitors." in note
     assert "karate club network" in note
-    assert "The traitor is placed at random and quotes a fixed value." in note
+    assert "The traitor is placed at random and sticks to its initial value." in note
 
 
 @pytest.mark.parametrize("name", list(models))

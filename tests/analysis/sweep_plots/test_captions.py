@@ -55,11 +55,27 @@ def test_the_caption_defines_the_result_and_the_method():
     assert grid.ax.get_xlabel() == "Probability that a message is lost"
     assert grid.ax.get_ylabel() == "Median latency (rounds)"
     assert grid.caption == (
-        "Median latency, by probability that a message is lost. Median latency: median time from a command to its "
-        "answer. There are 5 servers on a complete network. The protocol is PBFT, and each of 2 clients sends 2 "
+        "Median latency, by probability that a message is lost. The figure shows the median time from a command to its "
+        "answer. There are 5 servers on a complete network. The protocol is PBFT. Each of 2 clients sends 2 "
         "commands. Means with 95 % confidence intervals, from 4 replicates. "
         "Points without an interval had the same value in all replicates."
     )
+
+
+def test_the_caption_counts_the_runs_that_have_a_value():
+    result = accord.sweep("negotiation", domain="trade", traitors=[0, 1], deadline=9, replicates=10, seed=0)
+    count = result.select(traitors=0).runs["realised_efficiency"].count()
+    assert 1 < count < 10
+    assert (
+        f"Runs without a possible surplus are left out, so each point rests on only {count} runs."
+        in result.plot("realised_efficiency").caption
+    )
+
+
+def test_the_rule_for_the_witnesses_is_stated_once():
+    caption = accord.sweep("price-ledger", network=["ring(n=6)", "ring(n=9)"], pairs=1).plot().caption
+    assert "Just over a third of the servers are witnesses." in caption
+    assert "default" not in caption
 
 
 class Pond(mesa.Model):
@@ -124,7 +140,7 @@ def test_a_curve_of_a_reporter_is_not_called_its_last_value(pond):
 def test_a_definition_adds_something_to_the_title():
     result = accord.sweep("market", periods=2, record=["steps"], seed=1)
     caption = result.plot("alpha", x="step").caption
-    assert "Smith's α: root mean squared difference" in caption
+    assert "The figure shows the root mean squared difference" in caption
     assert "last value" not in caption, "all runs end together"
     assert define_in_words(result, "equilibrium_surplus", is_over_time=True) == ""
 

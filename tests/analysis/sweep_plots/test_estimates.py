@@ -70,4 +70,4 @@ def test_only_the_caption_says_how_many_runs_tested_a_share(levels: int) -> None
     result.runs = result.runs.assign(agreement="held", vacuous=["", "agreement"] * levels)
     grid = result.plot("agreement")
     assert not grid.ax.texts
-    assert "rests on only 1 of 2 runs" in grid.caption
+    assert "did not test this result are left out, so each point rests on only 1 run." in grid.caption

@@ -120,8 +120,8 @@ def test_a_folder_knows_the_defaults_without_the_class(tmp_path):
 def test_a_society_has_its_classes_and_its_head_start_but_no_defaults_of_bargain():
     assert write_settings(sweep(Town, {"traitors": 2, "max_steps": 2})) == (
         "There are 10 agents, including 2 traitors. The class Dealer has 7 agents, and the class Registry has 3 "
-        "agents. Runs last 2 steps, and a price needs a quorum of 2 votes. Liars speak one round before the witnesses, "
-        "and the public price range is 0 to 100. Traitors are placed at random and use the “inflater” attack "
+        "agents. Runs last 2 steps. A price needs a quorum of 2 votes. Liars speak one round before the witnesses. "
+        "The public price range is 0 to 100. Traitors are placed at random and use the “inflater” attack "
         "(markup = 0.37)."
     )
 
@@ -131,11 +131,11 @@ def test_a_class_of_servers_in_spread_has_its_defaults():
         def step(self):
             self.spread(50, self.at[:3], Believer, prices=(0, 100))
 
-    assert "the mechanism is “believer” (patience = 4)" in write_settings(sweep(Village, {"max_steps": 1}))
+    assert "The mechanism is “believer” (patience = 4)" in write_settings(sweep(Village, {"max_steps": 1}))
 
 
 def test_a_typed_default_of_bargain_is_stated():
-    assert "a bargain ends after at most 100 offers" in write_settings(sweep(Bazaar, {"max_steps": 1}))
+    assert "A bargain ends after at most 100 offers" in write_settings(sweep(Bazaar, {"max_steps": 1}))
 
 
 def test_the_sizes_of_classes_follow_the_selection():

@@ -64,7 +64,7 @@ def state(model, factors):
             {"network": "harary(k=3, n=8)"},
             "on a Harary network (vertex connectivity = 3).",
         ),
-        ("averaging", {"network": ["karate", "ring(n=5)"]}, "“Karate club” has 34 parties."),
+        ("averaging", {"network": ["karate", "ring(n=5)"]}, "34 parties on the karate club network."),
         ("averaging", {"rule": "w-msr", "traitors": 2, "max_steps": 1}, "the fault threshold is f = 2"),
         ("servers", {"traitors": 1, "conduct": "crash(at=3)", "commands": 2}, "crashes after 3 rounds."),
         (
@@ -130,6 +130,12 @@ def state(model, factors):
             {"commands": 1, "protocol": "raft(pre_vote=true)"},
             "(the option “Pre-vote phase” is on)",
         ),
+        ("averaging", {"traitors": 2, "max_steps": 1}, "stick to their own initial values"),
+        ("averaging", {"traitors": 2, "max_steps": 1, "conduct.value": [0, 1]}, "quote a fixed value."),
+        ("averaging", {"traitors": 2, "max_steps": 1, "conduct.value": 0.3}, "quote a fixed value of 0.3."),
+        ("negotiation", {"traitors": 1, "conduct": "stubborn"}, "insists on its best outcome"),
+        ("market", {"traitors": 1, "conduct": "stubborn", "periods": 1}, "repeats its first quote"),
+        ("price-ledger", {"traitors": 1, "conduct": "stubborn"}, "sticks to its own guess of the price"),
         ("servers", {"clients": 3, "commands": 2}, "each of 3 clients sends 2 commands"),
     ],
 )
@@ -137,6 +143,19 @@ def test_a_fixed_setting_has_its_sentence(model, factors, phrase):
     text = state(model, factors)
     assert phrase in text
     assert not re.search(r"\w=|_|[{}]|10 %", text)
+
+
+def test_a_part_within_a_tactic_is_no_tactic_of_the_user():
+    assert "next" not in state(
+        "negotiation", {"tactic": ["time-dependent(beta=2)", "tit-for-tat"], "deadline": 3}
+    )
+
+
+def test_solved_runs_are_counted():
+    result = accord.sweep("averaging", network="ring(n=5)", replicates=3, seed=1, workers=1)
+    runs = result.runs.assign(solved_for_rest=[True, False, True])
+    assert state_settings(result, runs).others.startswith("In 2 of 3 runs, convergence was so slow")
+    assert "convergence" not in state_settings(result, result.runs).write()
 
 
 def test_the_columns_of_a_file_of_parties_are_named_with_their_use(tmp_path):
@@ -189,6 +208,7 @@ def test_the_level_none_is_described_by_its_meaning(model, fixed, factor, level,
     [
         ({"network": ["ring(n=5)", "ring(n=6)"]}, "parties"),
         ({"network": "ring", "network.n": [5, 6]}, "There are"),
+        ({"network": ["ring", "star"], "network.n": 6}, "nodes"),
         ({"conduct": "extreme"}, "raitor"),
         ({"rule": ["linear", "median"]}, "updates follow"),
     ],

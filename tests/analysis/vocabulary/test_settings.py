@@ -16,10 +16,10 @@ def describe(result, shown=()):
 def test_defaults_are_stated_only_where_they_have_an_effect():
     result = accord.sweep("averaging", network="ring(n=7)", traitors=[0, 1], max_steps=2, seed=1)
     start = (
-        "There are 7 parties on a ring. Updates follow the linear rule, runs last 2 steps, and initial values "
+        "There are 7 parties on a ring. Updates follow the linear rule. Runs last 2 steps. Initial values "
         "are uniform between 0 and 1."
     )
-    deeds = "The traitor is placed at random and quotes a fixed value."
+    deeds = "The traitor is placed at random and sticks to its initial value."
     assert describe(result) == f"{start} {deeds}"
     assert describe(result.select(traitors=0), shown=["weights"]) == start.replace(
         "ring", "ring, and no traitors"
@@ -29,8 +29,8 @@ def test_defaults_are_stated_only_where_they_have_an_effect():
 def test_a_part_with_a_varied_parameter_has_no_fixed_default():
     result = accord.sweep("negotiation", {"tactic.beta": [0.2, 1], "rivals.beta": [2, 3], "deadline": 4})
     assert describe(result) == (
-        "There are 2 parties. Bargaining is by alternating offers, the first party uses the time-dependent tactic, and "
-        "opponents use the time-dependent tactic. The deadline is 4 rounds, and preferences over 3 issues are random."
+        "There are 2 parties. Bargaining is by alternating offers. The first party uses the time-dependent tactic. "
+        "Opponents use the time-dependent tactic. The deadline is 4 rounds. Preferences over 3 issues are random."
     )
     assert [str(name_factor(result.runs, name)) for name in ("tactic.beta", "rivals.beta")] == [
         "First party's concession exponent β",
@@ -40,11 +40,11 @@ def test_a_part_with_a_varied_parameter_has_no_fixed_default():
 
 def test_a_fixed_list_is_stated():
     result = accord.sweep("price-ledger", {"witnesses": [(0, 1, 5)], "pairs": 1})
-    assert "the witnesses are nodes 0, 1 and 5." in describe(result)
+    assert "The witnesses are nodes 0, 1 and 5." in describe(result)
 
 
 def test_none_is_no_default_if_it_switches_something_off():
-    assert "there is no open-loop load" in describe(accord.sweep("servers", {"rate": None, "commands": 1}))
+    assert "There is no open-loop load" in describe(accord.sweep("servers", {"rate": None, "commands": 1}))
     assert "events = none" in describe(accord.sweep("dispatch", {"events": None}))
 
 
@@ -94,7 +94,7 @@ def test_a_table_of_parties_is_known_by_its_file(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "people.csv").write_text("name,opinion\n0,0.1\n1,0.3\n2,0.8\n")
     settings = {"network": "ring(n=3)", "parties": "people.csv", "initial": "attribute(name=opinion)"}
-    assert "the parties come from the file “people.csv”" in describe(accord.sweep("averaging", settings))
+    assert "The parties come from the file “people.csv”" in describe(accord.sweep("averaging", settings))
 
 
 def test_the_captions_define_named_levels_with_their_default_sizes():
