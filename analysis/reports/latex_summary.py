@@ -12,6 +12,8 @@ from typing import Any, NamedTuple
 import pandas as pd
 
 from ...core.errors import InputError, quote_value
+from ...experiments.frames.column_owners import is_issue_column
+from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.interval_choice import use_interval
 from ...experiments.frames.summary_names import GAPS
 from ...experiments.result import Result
@@ -26,7 +28,6 @@ from ..statistics.result_cautions import list_result_cautions
 from ..vocabulary.cautions import list_paper_findings
 from ..vocabulary.factors import name_factor
 from ..vocabulary.results import SHARE_OF_RUNS, name_mean, name_result
-from ..vocabulary.sweeps import name_model
 from ..vocabulary.title import lower_first_word
 from .latex.arrangement import (
     Arrangement,
@@ -47,6 +48,7 @@ __all__ = ["PaperTable", "build_paper_table", "format_latex_summary"]
 _MAX_RESULTS_IN_CAPTION = 3
 _MAX_FACTORS_IN_CAPTION = 4
 _FEW_ROWS = 3
+_FEW_DEALS = 5  # the interval of a mean of fewer deals is often wider than the whole range of an issue
 _MAX_SETTINGS = 2_000  # of more, a table has only an excerpt
 
 
@@ -57,6 +59,7 @@ class PaperTable(NamedTuple):
     label: str
     kind: str
     omitted: Sequence[str]
+    warnings: Sequence[str]  # the sentences that have moved from a long note to the cautions
 
     def typeset(self, label: str | None = None, *, wide: bool = False) -> str:
         """Return the table in LaTeX. A given label is its only one."""
@@ -127,8 +130,11 @@ def build_paper_table(
         notes.append(f"The table shows {len(rows):,} of {len(summary):,} settings.")
     means = label_means(result, rows, wanted.names, wanted.across)
     if not are_named:
+        wanted, rare_issues = _set_aside_rare_issues(means, wanted)
         wanted, constants = _set_aside_constants(means, wanted)
-        notes += constants
+        notes += [*rare_issues, *constants]
+    rules = find_result_rules(result.runs)
+    notes += filter(None, (rules.describe_misleading_mean(result.runs, name) for name in means.columns))
 
     cautions = _list_cautions(result, wanted.names, against, versus)
     chosen = choose_arrangement(means, wanted, cautions, are_named=are_named, wide=wide)
@@ -145,13 +151,31 @@ def build_paper_table(
         content = content._replace(panels=())  # the caption says the same
 
     content = add_note(content, means, shown.names, sentences)
+    moved = set(content.cautions) - set(cautions)
     settings = (result.model, str(result.factors), against, versus, wanted.across)
     return PaperTable(
         content,
         label=make_label(wanted.names, list(means.levels.columns), settings),
         kind="differences" if against else "means",
         omitted=[name for name in wanted.names if name not in shown.names],
+        warnings=[text for _, text in sentences if lower_first_word(text) in moved],
     )
+
+
+def _set_aside_rare_issues(means: Means, wanted: Arrangement) -> tuple[Arrangement, list[str]]:
+    """Leave out the agreed values, such as a price, if some setting seldom has a deal. The first result stays."""
+    runs, rows = means.result.runs, means.rows
+    rare = []
+    for name in wanted.names[1:]:
+        missing = rows.get(f"{means.columns[name]}_missing", 0)
+        deals = rows["runs"] - missing
+        if is_issue_column(runs, name) and ((deals > 0) & (deals < _FEW_DEALS) & (deals < missing)).any():
+            rare.append(name)
+    if not rare:
+        return wanted, []
+    phrases = [f"the {name_result(runs, name).phrase}" for name in rare]
+    kept = [name for name in wanted.names if name not in rare]
+    return wanted._replace(names=kept), [f"Too few runs had a deal to estimate {join_names(phrases)}."]
 
 
 def _set_aside_constants(means: Means, wanted: Arrangement) -> tuple[Arrangement, list[str]]:
@@ -209,17 +233,15 @@ def _write_caption(means: Means, arrangement: Arrangement) -> str:
     lead, *others = map(name_mean, titles)
     has_long_title = any(title.unit == SHARE_OF_RUNS or "and" in title.words.split() for title in titles)
     is_clear_list = not others or (len(others) < _MAX_RESULTS_IN_CAPTION and not has_long_title)
-    model = lower_first_word(name_model(means.result))
-    caption = join_names([lead, *others]) if is_clear_list else f"results of the {model} model"
+    caption = join_names([lead, *others]) if is_clear_list else f"{lead} and related results"
     unit = titles[0].unit
     if arrangement.across and not others and unit not in ("", SHARE_OF_RUNS):  # no heading has it
         caption += f" ({unit})"
-    is_long = bool(others) or unit == SHARE_OF_RUNS
-    separator = "," if is_clear_list and is_long else ""
+    separator = "," if others or unit == SHARE_OF_RUNS else ""
     if "versus" in attrs:
         caption = f"differences in differences of {caption}"
     elif "against" in attrs:
-        caption = f"differences in {'' if is_clear_list else 'the '}{caption}"
+        caption = f"differences in {caption}"
     factors = [
         name_factor(runs, name).phrase for name in means.levels.columns if name not in arrangement.attacks
     ]

@@ -11,6 +11,7 @@ import pandas as pd
 
 from ...core.frame_types import BoolSeries
 from ...experiments.frames.gain_changes import list_traitor_factors
+from ...experiments.frames.outcomes import is_cut
 from ...experiments.result import Result
 from ...models.shares import SHARE
 from ..labels import join_names
@@ -23,8 +24,7 @@ from ..vocabulary.level_phrases import write_level_phrase
 from .escaping import escape_markdown, format_code
 from .grids import rank_grid_factors
 from .latex.arrangement import Arrangement
-from .latex.content import Table
-from .latex_summary import build_paper_table
+from .latex_summary import PaperTable, build_paper_table
 from .line_kinds import Heading
 from .setting_lists import MAX_NAMED_LEVELS
 from .summary_labels import apply_level_names, find_factor_columns
@@ -54,13 +54,13 @@ def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -
     """Save the means of the outcomes as ``tables/means.tex``, and return the lines of their section."""
     means = summarise_result(result, outcomes)
     across = _choose_grid_factor(result, means, outcomes)
-    tables = [build_paper_table(result, means, Arrangement(outcomes, across), are_named=False)]
-    while omitted := tables[-1].omitted:
-        rest = summarise_result(result, omitted)
-        tables.append(build_paper_table(result, rest, Arrangement(omitted, across), are_named=False))
+    tables = _build_tables(result, means, Arrangement(outcomes, across))
+    # a grid with many columns has room for only one result
+    if across and len(tables) == len(outcomes) > 2:
+        tables = min(tables, _build_tables(result, means, Arrangement(outcomes)), key=len)
     write_latex("\n\n".join(table.typeset() for table in tables), folder / "tables" / "means.tex")
 
-    lines = [Heading("Means"), "", *_format_tables([table.content for table in tables])]
+    lines = [Heading("Means"), "", *_format_tables(tables)]
     definitions = [define_in_words(result, name) for name in outcomes]
     bullets = [f"- {escape_markdown(text)}" for text in definitions if text]
     bullets += _count_verdicts(result)
@@ -69,17 +69,28 @@ def build_means_section(result: Result, outcomes: Sequence[str], folder: Path) -
     return [*lines, _LINKS, ""]
 
 
-def _format_tables(tables: Sequence[Table]) -> Iterator[str]:
+def _build_tables(result: Result, means: pd.DataFrame, wanted: Arrangement) -> list[PaperTable]:
+    """Return as many tables as the results need."""
+    tables = [build_paper_table(result, means, wanted, are_named=False)]
+    while omitted := tables[-1].omitted:
+        rest = summarise_result(result, omitted)
+        tables.append(build_paper_table(result, rest, wanted._replace(names=omitted), are_named=False))
+    return tables
+
+
+def _format_tables(tables: Sequence[PaperTable]) -> Iterator[str]:
     """Yield the lines of some tables. Each sentence of their notes appears only once."""
     explained: list[str] = []
-    for table in tables:
+    for paper_table in tables:
+        table = paper_table.content
         yield from (escape_markdown(table.caption), "", *format_paper_table(table, _MAX_ROWS), "")
-        notes = [note for note in table.notes if note not in explained]
+        notes = [note for note in (*table.notes, *paper_table.warnings) if note not in explained]
         explained += notes
         row_count = len(table.values[0].cells)
         if row_count > _MAX_ROWS:
             notes.insert(0, f"These are the first {_MAX_ROWS} of {row_count:,} rows.")
-        yield from (escape_markdown(" ".join(notes)), "")
+        if notes:
+            yield from (escape_markdown(" ".join(notes)), "")
 
 
 def _count_verdicts(result: Result) -> Iterator[str]:
@@ -87,7 +98,9 @@ def _count_verdicts(result: Result) -> Iterator[str]:
     for name in list_properties(result):
         for verdict, verb in _VERBS.items():
             is_counted = runs[name].isin([verdict])
-            if is_counted.any():
+            # a run that ends normally can leave a property open, which says nothing about the settings
+            is_notable = is_counted if verdict == "violated" else is_counted & is_cut(runs)
+            if is_notable.any():
                 details = escape_markdown(_count_by_level(result, runs, is_counted))
                 yield f"- {is_counted.sum():,} of {len(runs):,} runs {verb} {format_code(name)}{details}."
 

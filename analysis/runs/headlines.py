@@ -87,10 +87,17 @@ def _show_traitor_effects(
     result: Result, headlines: Headlines, against: Mapping[str, Any] | None
 ) -> Headlines:
     runs = result.runs
-    with_changes = replace_gains_by_changes(headlines.names, runs, against)
+    with_changes = replace_gains_by_changes(_drop_solved(headlines.names), runs, against)
     names = drop_misleading_gains(with_changes, runs, against)
     advice = advise_on_dropped_gain(with_changes, runs, against)
     return Headlines(tuple(add_honest_means(names, runs)), f"{headlines.note} {advice}".strip())
+
+
+def _drop_solved(names: tuple[str, ...]) -> tuple[str, ...]:
+    """Leave out `solved` after `succeeded`. They differ only in cut runs, which tables and figures count anyway."""
+    if names[:2] != ("succeeded", "solved"):
+        return names
+    return tuple(name for name in names if name != "solved")
 
 
 def advise_on_dropped_gain(

@@ -43,6 +43,8 @@ def list_paper_findings(result: Result, names: Collection[str]) -> list[str]:
 
 
 def _write_plain_sentence(result: Result, caution: Caution) -> str:
+    if caution.plain and caution.kind == CautionKind.MILD_CONDUCT:
+        return _append_levels(caution.plain, result._find_whole(), caution)
     if caution.plain:
         return caution.plain
     if caution.value and find_idle_conduct(caution):
@@ -68,12 +70,17 @@ def _name_idle_settings(whole: Result, caution: Caution) -> str:
     """Return the settings in which a conduct has no effect, with their levels if these are few."""
     if not caution.scope:
         return "these runs"
+    return _append_levels("some settings", whole, caution)
+
+
+def _append_levels(words: str, whole: Result, caution: Caution) -> str:
+    """Return some words, followed by the levels that a caution concerns if these are few."""
     levels = caution.levels
     is_short = 0 < len(levels) <= _MAX_NAMED_FACTORS and sum(map(len, levels.values())) <= _MAX_NAMED_LEVELS
     if not is_short or any(factor not in whole.factors for factor in levels):
-        return "some settings"
+        return words
     clauses = [_name_levels(whole, factor, labels) for factor, labels in levels.items()]
-    return f"some settings ({', '.join(clauses)})"
+    return f"{words} ({', '.join(clauses)})"
 
 
 def _name_levels(result: Result, factor: str, labels: Sequence[str]) -> str:

@@ -7,6 +7,7 @@ lead to better deals. The runs then equal those without traitors, which looks li
 lazy import pandas as pd
 
 from ...core.cautions import Caution, CautionKind
+from ...core.frame_types import BoolSeries
 from ..scenario import Scenario
 
 __all__ = ["list_mild_bluff_cautions"]
@@ -30,7 +31,8 @@ def list_mild_bluff_cautions(runs: pd.DataFrame, scenario_class: type[Scenario])
     settings = [compared[name].astype(str) for name in factors]
     has_changed = compared[_CHANGES].ne(0).any(axis=1).groupby(settings, dropna=False).any()
     deals = compared["deals"].gt(0).groupby(settings, dropna=False).sum()
-    count = int((~has_changed & (deals >= _MIN_DEALS)).sum())
+    is_idle = ~has_changed & (deals >= _MIN_DEALS)
+    count = int(is_idle.sum())
     if not count:
         return []
 
@@ -42,6 +44,17 @@ def list_mild_bluff_cautions(runs: pd.DataFrame, scenario_class: type[Scenario])
         reason="all deals met the traitors' claims",
         fix='for a larger lie, use conduct="bluff(share=0.8)"',
         caption="the default bluff may be too small",
-        plain=f"in {where}, the bluff was too small to change any deal, so the runs do not show immunity to lies",
+        plain=f"the runs do not show immunity to lies, because the bluff was too small to change a deal in {where}",
+        levels=_find_idle_levels(is_idle),
     )
     return [caution]
+
+
+def _find_idle_levels(is_idle: BoolSeries) -> dict[str, list[str]]:
+    """Return the levels whose combinations are exactly the marked settings of the index; empty if there are none."""
+    settings = is_idle.index.to_frame(index=False)
+    idle = settings[is_idle.to_numpy()]
+    narrowed = [factor for factor in settings.columns if idle[factor].nunique() < settings[factor].nunique()]
+    levels = {factor: idle[factor].unique().tolist() for factor in narrowed}
+    has_levels = settings[narrowed].isin(levels).all(axis=1)
+    return levels if has_levels.sum() == len(idle) else {}

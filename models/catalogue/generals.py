@@ -30,7 +30,7 @@ from ...agents.traitor import Traitor
 from ...core.cautions import Caution
 from ...core.columns import Column, Duration
 from ...core.parameters import is_of_accord
-from ..declarations import AGREEMENT, Event, ResultRules
+from ..declarations import AGREEMENT, Event
 from ..mesa_bridge.batches import guard_batch_simulation
 from ..messages.abandonment import has_honest_activity
 from ..messages.assumptions import GeneralsAssumptions, describe_first_node
@@ -39,6 +39,7 @@ from ..messages.batch import BatchResult, simulate_batches
 from ..messages.generals_scenario import GeneralsScenario
 from ..messages.guarantees import is_safety_required_of_traitors
 from ..messages.judge import PROPERTIES, judge
+from ..messages.result_rules import GeneralsRules
 from ..messages.robustness import ALTERNATIVES
 from ..messages.validity_cautions import list_validity_cautions
 from ..records import PARTY_POSITION, Detail, Record, rows_to_step_columns
@@ -89,7 +90,7 @@ class Generals(MessageModel[GeneralsScenario]):
 
     Scenario = GeneralsScenario
     headlines = ("succeeded", "solved", "last_decision", "messages")
-    result_rules = ResultRules(
+    result_rules = GeneralsRules(
         events=(Event.counted_by("decided", "a decision"), AGREEMENT, _COMMON_DECISION)
     )
     reported_assumptions = GeneralsAssumptions(

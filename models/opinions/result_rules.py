@@ -21,6 +21,6 @@ class OpinionRules(ResultRules):
         if not count:
             return ""
         return (
-            "A run is tolerated even if traitors pull the consensus towards their own values, as they did in "
-            f"{count:,} {'run' if count == 1 else 'runs'}."
+            "Agreement and validity can hold even if traitors pull the consensus towards their own values, "
+            f"as they did in {count:,} {'run' if count == 1 else 'runs'}."
         )

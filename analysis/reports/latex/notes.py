@@ -59,7 +59,8 @@ def explain_missing_intervals(summary: pd.DataFrame, *, brief: bool = False) -> 
 
     if brief and has_equal_values and not has_single_value:
         entries = "Finite entries" if has_infinite_mean else "Entries"
-        return [f"{entries} without brackets did not vary."]
+        shares = "; such shares come from identical runs" if _has_mixed_shares(summary) else ""
+        return [f"{entries} without brackets did not vary{shares}."]
     reasons = []
     if has_equal_values:
         reasons.append("all its runs gave the same value")
@@ -68,3 +69,15 @@ def explain_missing_intervals(summary: pd.DataFrame, *, brief: bool = False) -> 
     if has_infinite_mean:
         reasons.append("it is infinite")
     return [f"A mean has no interval if {', or if '.join(reasons)}."] if reasons else []
+
+
+def _has_mixed_shares(summary: pd.DataFrame) -> bool:
+    """Return whether a share of 0 or 1 has an interval in some rows, but none in others."""
+    for name in summary.columns:
+        if f"{name}_low" not in summary.columns:
+            continue
+        extremes = summary[summary[name].isin([0, 1])]
+        ends_at_mean = extremes.filter([f"{name}_low", f"{name}_high"]).eq(extremes[name], axis=0).to_numpy()
+        if ends_at_mean.any() and extremes[f"{name}_low"].hasnans:
+            return True
+    return False

@@ -18,6 +18,8 @@ def test_a_bluff_that_changes_no_gain_gets_a_caution_for_its_settings():
     )
     [caution] = list_mild_cautions(result)
     assert caution.finding == "the default bluff changed no gain in 1 setting"
+    assert caution.levels == {"procedure": ["single-text"]}
+    assert "in 1 setting (" in result.latex()
     assert "the default bluff may be too small" in str(result.summary())
     assert not list_mild_cautions(result.select(procedure="alternating-offers"))
 
