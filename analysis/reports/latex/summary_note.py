@@ -258,7 +258,7 @@ def _explain_intervals(means: Means, names: Sequence[str]) -> Iterator[tuple[Ran
     unexplained = set(names) - set(explained)
     hidden = [column for name, column in means.columns.items() if name not in unexplained]
     for sentence in explain_missing_intervals(rows.drop(columns=hidden), brief=True):
-        yield Rank.DEFINITION, sentence
+        yield Rank.SETTING, sentence
     if _is_padded(means, names):
         yield Rank.DEFINITION, "Intervals of shares are widened for rare outcomes."
 
