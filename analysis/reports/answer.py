@@ -15,10 +15,10 @@ from ..labels import plural
 from .comparison import Comparison
 from .comparison_table import format_cell
 
-__all__ = ["describe_comparison"]
+__all__ = ["ENOUGH_REPLICATES", "describe_comparison"]
 
 _MAX_NAMED_LEVELS = 3  # largest number of compared levels that get their own sentence
-_ENOUGH_REPLICATES = 6  # with fewer, a change that is the same in every replicate cannot be significant
+ENOUGH_REPLICATES = 6  # with fewer, a change that is the same in every replicate cannot be significant
 _DIRECTION_WORDS = {"higher": "higher", "lower": "lower", "same": "the same", "open": "undecided"}
 
 
@@ -134,6 +134,6 @@ def _describe_significance(settings: pd.DataFrame, replicates: int) -> str:
         return "significant"
     if significant:
         return f"{significant:,} significant"
-    if replicates < _ENOUGH_REPLICATES:
+    if replicates < ENOUGH_REPLICATES:
         return f"not significant with only {replicates} replicates"
     return "not significant"

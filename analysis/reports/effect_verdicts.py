@@ -6,6 +6,7 @@ from ..labels import plural
 from ..runs.replicates import has_shared_seeds
 from ..statistics.directions import compute_directions, pair_with_runs_without_traitors
 from ..statistics.endings import has_converged, read_outcome
+from .answer import ENOUGH_REPLICATES
 from .attack_phrases import name_attack
 from .main_settings import Chart, find_lines
 from .mean_texts import name_subject
@@ -20,7 +21,6 @@ _DIRECTIONS = {
     frozenset({"higher"}): "raise",
     frozenset({"lower", "higher"}): "change",
 }
-_ENOUGH_REPLICATES = 6  # with fewer, even a complete collapse in every replicate is not significant
 
 
 def state_effect(chart: Chart) -> list[str]:
@@ -39,7 +39,7 @@ def state_effect(chart: Chart) -> list[str]:
         clauses.append(f"{verb} {'it' if clauses else _name_object(chart)} {place}".strip())
     replicates = plural(result.replicates, "replicate")
     is_certain = all(verb.startswith("significantly") or verb == _NO_CHANGE for verb in lines_by_verb)
-    if not is_certain and result.replicates < _ENOUGH_REPLICATES:
+    if not is_certain and result.replicates < ENOUGH_REPLICATES:
         return []
     evidence = "" if is_certain else f" (paired tests, {replicates})"
     return [f"{name_attack(chart)}traitors {join_parts(clauses)}{evidence}."]
