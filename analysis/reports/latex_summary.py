@@ -28,7 +28,6 @@ from ..statistics.result_cautions import list_result_cautions
 from ..vocabulary.cautions import list_paper_findings
 from ..vocabulary.factors import name_factor
 from ..vocabulary.results import SHARE_OF_RUNS, name_mean, name_result
-from ..vocabulary.title import lower_first_word
 from .latex.arrangement import (
     Arrangement,
     Means,
@@ -40,6 +39,7 @@ from .latex.arrangement import (
 from .latex.content import Table
 from .latex.floats import make_label, typeset_floats
 from .latex.notes import check_caption_and_label
+from .latex.short_note import Rank
 from .latex.summary_note import add_note, can_explain, rank_sentences
 from .summary_labels import find_factor_columns, word_summary
 
@@ -59,7 +59,7 @@ class PaperTable(NamedTuple):
     label: str
     kind: str
     omitted: Sequence[str]
-    warnings: Sequence[str]  # the sentences that have moved from a long note to the cautions
+    surplus: Sequence[str]  # the important sentences for which the note has no room
 
     def typeset(self, label: str | None = None, *, wide: bool = False) -> str:
         """Return the table in LaTeX. A given label is its only one."""
@@ -151,14 +151,14 @@ def build_paper_table(
         content = content._replace(panels=())  # the caption says the same
 
     content = add_note(content, means, shown.names, sentences)
-    moved = set(content.cautions) - set(cautions)
+    important = dict.fromkeys(text for rank, text in sentences if rank <= Rank.SETTING and text.endswith("."))
     settings = (result.model, str(result.factors), against, versus, wanted.across)
     return PaperTable(
         content,
         label=make_label(wanted.names, list(means.levels.columns), settings),
         kind="differences" if against else "means",
         omitted=[name for name in wanted.names if name not in shown.names],
-        warnings=[text for _, text in sentences if lower_first_word(text) in moved],
+        surplus=[text for text in important if text not in content.notes],
     )
 
 

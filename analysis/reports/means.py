@@ -84,7 +84,7 @@ def _format_tables(tables: Sequence[PaperTable]) -> Iterator[str]:
     for paper_table in tables:
         table = paper_table.content
         yield from (escape_markdown(table.caption), "", *format_paper_table(table, _MAX_ROWS), "")
-        notes = [note for note in (*table.notes, *paper_table.warnings) if note not in explained]
+        notes = [note for note in (*table.notes, *paper_table.surplus) if note not in explained]
         explained += notes
         row_count = len(table.values[0].cells)
         if row_count > _MAX_ROWS:

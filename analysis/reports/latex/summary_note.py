@@ -5,6 +5,7 @@ from typing import Any
 
 import pandas as pd
 
+from ....experiments.frames.declarations import find_result_rules
 from ....experiments.frames.outcomes import is_cut
 from ....experiments.frames.proven_zeros import mark_proven_zeros
 from ...labels import join_names, plural
@@ -83,6 +84,8 @@ def rank_sentences(
     ranked += _explain_marks(means, cells)
     ranked += [(Rank.NEEDED, sentence) for sentence in _list_warnings(means, names)]
     ranked += [(Rank.NEEDED, sentence) for sentence in table.notes]
+    rules = find_result_rules(runs)
+    ranked += [(Rank.SETTING, rules.qualify_result(name, runs)) for name in names]
     ranked += [(Rank.SETTING, explain_heading(result, name)) for name in names]
     stated = ["max_steps"] if _explains_step_limit(means, cells) else []
     described = select_described_runs(result.runs, baselines.values())
