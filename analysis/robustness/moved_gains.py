@@ -27,12 +27,9 @@ def read_gain_blocks(result: Result, column: str, points: Sequence[int], size: i
 
     headers, node_gains = populations.read_texts(runs)
     gains = runs.filter([*list_gains(runs), "traitor_nodes", MOVES_COLUMN])
-    stored = {
-        _HEADER: headers,
-        NODE_GAINS_COLUMN: node_gains,
-        TURNOVER_COLUMN: populations.mark_turnover(runs),
-    }
-    gains = gains.assign(**stored).set_axis(runs["replicate"])
+    gains = gains.assign(**{_HEADER: headers, NODE_GAINS_COLUMN: node_gains})
+    gains[TURNOVER_COLUMN] = populations.mark_turnover(runs)
+    gains = gains.set_axis(runs["replicate"])
     point_of_run = runs["run"].to_numpy() // result.replicates
     return [gains[point_of_run == point].reindex(range(size)) for point in points]
 

@@ -125,7 +125,7 @@ class Extension:
 
 def _find_subfolder(original: Result) -> Path | None:
     """Return the subfolder for the added runs; None if it holds those of another sweep."""
-    folder = original.folder / ADDED_RUNS
+    folder: Path = original.folder / ADDED_RUNS
     foreign = list_added_sweeps(original.folder) and describe_foreign_runs(original.folder, original.manifest)
     if not foreign:
         return folder

@@ -45,7 +45,7 @@ def solve_state_of_rest(links: csr_array, values: Values) -> Values | None:
     links.eliminate_zeros()
     laplacian = csr_array(diags_array(links.sum(axis=1)) - links)  # W = I - laplacian
 
-    _, groups = connected_components(links, connection="strong")
+    groups = connected_components(links, connection="strong")[1].astype(np.intp)
     listeners, speakers = links.nonzero()
     is_closed = ~np.isin(groups, groups[listeners[groups[listeners] != groups[speakers]]])
 

@@ -16,8 +16,9 @@ __all__ = ["ObserversWith", "admit_observer", "dismiss_observer", "is_observer"]
 def admit_observer(society: SocietyState, agent: Any) -> None:
     """Give a new agent without a node the attributes `conduct` and `is_traitor`, and let its society watch them."""
     kind: type = type(agent)
+    observer: Member = agent
     if is_born_traitor(agent):
-        find_or_create_moves(society, agent).note_traitor(agent.unique_id)
+        find_or_create_moves(society, observer).note_traitor(observer.unique_id)
         return
     watched_class = _find_watched_class(kind)
     if watched_class is None:  # each call reads the property

@@ -70,7 +70,7 @@ def _find_final_steps(roster: Roster, moments: Moments, columns: Columns) -> pd.
         for agent, time in roster.departed.items():
             step_before = moments.first_number + max(bisect_left(moments.times, time) - 1, 0)
             # a model can collect its data before it removes the agent in the same step
-            steps[agent.node] = max(step_before, last_reports.get(agent.node, step_before))
+            steps[agent.node] = max(step_before, int(last_reports.get(agent.node, step_before)))
     return pd.Series(steps, dtype=np.int64)
 
 

@@ -375,9 +375,10 @@ class Society[MemberT: Member = Any](Displayed, SocietyState[MemberT]):
         """Return the two agents of each present link, with the lower node first. Loops are left out."""
         # Many models call this method in each step, and a loop over a slice of `Neighbours` is faster. The user may
         # have assigned another collection, such as a set.
+        agents: list[Any] = self._roster_of_accord.present
         return [
             (one, other)
-            for one in self._roster_of_accord.present
+            for one in agents
             for other in (one.neighbours[:] if type(one.neighbours) is Neighbours else one.neighbours)
             if one.node < other.node
         ]

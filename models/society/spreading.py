@@ -88,7 +88,7 @@ def spread_price[MemberT: Member](
     price = _validate_price_in_range("price", price, low, high)
     roster = society._roster_of_accord
     # the rounds number the present agents by their places
-    agents = tuple(roster.present)
+    agents = tuple(society.at)
     witness_places = _read_witnesses(society, witnesses)
     observed = _read_observations(society, observations, witness_places, low, high)
     differing = {node: (value,) for node, value in observed.items() if value != price}

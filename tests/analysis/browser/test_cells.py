@@ -224,4 +224,7 @@ def test_harmful_settings_without_a_result_are_marked() -> None:
     found = sweep("generals", {"protocol": "bracha", "traitors": 1, **attacks}, replicates=2)
     found.manifest["study"] = {"figures": ["phase-diagram"]}
     assert labels(cells(found)) == ["100 %†"] * 2
-    assert cells(found).note.startswith("†")
+    assert cells(found).note == (
+        "In 4 of 8 runs, nobody followed the faulty sender, so delivery was not tested. "
+        "† With some other harmful settings, no run has a result."
+    )

@@ -94,7 +94,7 @@ def test_the_verdict_names_the_server_that_has_kept_its_disk() -> None:
             99,
             "no violation, but termination inconclusive; stopped at the limit of 75 steps",
         ),
-        ("two-faced-sender", {"traitors": "1"}, 99, "no property was tested"),
+        ("two-faced-sender", {"traitors": "1"}, 99, "all tested properties held"),
     ],
 )
 def test_the_folded_panel_sums_up_the_verdict(
