@@ -6,6 +6,7 @@ from functools import cache, partial
 import pandas as pd
 
 from ...core.frame_types import BoolSeries
+from ...experiments.frames.controls import mark_unrestricted_runs
 from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.gain_changes import find_change
 from ...experiments.frames.honest_means import is_honest_mean
@@ -98,7 +99,7 @@ def _has_chosen_traitors(runs: pd.DataFrame) -> bool:
     """Return whether some runs have traitors that are not known to be placed at random."""
     if not has_traitors(runs):
         return False
-    if "corruptible" in runs and not runs["corruptible"].dropna().astype(str).eq("all").all():
+    if not mark_unrestricted_runs(runs).all():
         return True
     if "placement" in runs:
         return not runs["placement"].dropna().astype(str).eq("random").all()

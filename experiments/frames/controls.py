@@ -14,11 +14,18 @@ lazy import pandas as pd
 
 from ...core.errors import InputError
 from ...core.frame_types import BoolSeries, FloatSeries
+from ...models.placements._corruptible import CORRUPTIBLE, EVERYBODY
 from ...models.shares import SHARE
 from .gain_changes import find_change, list_changes, mark_unchanged_runs
 from .outcomes import find_model_of_runs, is_cut
 
-__all__ = ["compute_lie_effect", "do_controls_remove_lies", "honest_gains", "subtract_control_runs"]
+__all__ = [
+    "compute_lie_effect",
+    "do_controls_remove_lies",
+    "honest_gains",
+    "mark_unrestricted_runs",
+    "subtract_control_runs",
+]
 
 # For each group that can lie, the settings with its size and its conduct. Only a settlement has the second group.
 _LIARS = {"traitors": "conduct", "faulty_servers": "server_conduct"}
@@ -99,10 +106,16 @@ def compute_lie_effect(runs: pd.DataFrame, side: str) -> FloatSeries:
     else:
         # Without traitors, `honest_gain` is the mean of all parties. It can stand only for a random sample of them.
         has_no_traitors = _of_controls(runs, runs["traitors"].astype(float)) == 0
-        is_sample = (runs.get("placement") == "random") & ("corruptible" not in runs.columns)
+        is_sample = (runs.get("placement") == "random") & mark_unrestricted_runs(runs)
         is_estimate = has_no_traitors & is_sample & do_controls_remove_lies(runs)
         fallback = difference.where(is_estimate)
     return difference.where(_mark_honest_baselines(runs), fallback)
+
+
+def mark_unrestricted_runs(runs: pd.DataFrame) -> BoolSeries:
+    """Mark the runs in which `corruptible` lets every party be a traitor."""
+    groups = runs.reindex(columns=[CORRUPTIBLE])[CORRUPTIBLE]
+    return groups.isna() | groups.astype(str).eq(EVERYBODY)
 
 
 def honest_gains(runs: pd.DataFrame) -> FloatSeries:

@@ -63,7 +63,8 @@ def estimates(result: Result) -> pd.DataFrame:
                 values.astype("float64").groupby(points).mean().reindex(range(len(design))).to_numpy()
             )
         (low, _), (_, high) = precision.compute_intervals(runs, outcome, points, len(design))
-        if outcome in runs:
+        # the interval of a verdict is already that of a share
+        if outcome in runs and not pd.api.types.is_string_dtype(runs[outcome]):
             low, high = clip_limits(np.array([low, high]), runs, outcome, points)
         columns[f"{column}_low"] = low
         columns[f"{column}_high"] = high

@@ -56,7 +56,13 @@ class SocietyScenario(DealingScenario):
     )
     parties: Parties = declare_parties_field()
 
-    standard_placements: ClassVar[tuple[str, ...]] = ("random", "cut", "around", "highest-degree", "witnesses")
+    standard_placements: ClassVar[tuple[str, ...]] = (
+        "random",
+        "cut",
+        "around",
+        "highest-degree",
+        "witnesses",
+    )
     acting: ClassVar[tuple[str, ...]] = ("conduct",)
     _society: ClassVar[type[mesa.Model] | None] = None  # the class of the user
     _own_defaults: ClassVar[Sequence[str]] = ()  # the settings that have a default in its constructor

@@ -148,9 +148,12 @@ def test_only_unchanged_numbers_keep_their_printed_form(quorums):
 
 @pytest.mark.slow
 def test_a_lying_sender_does_not_make_a_ring_look_perfect():
-    table = sweep(network="ring(n=7)", traitors=[0, 1], placement="first", conduct="equivocating").tolerance()
-    assert table["tolerated"].tolist() == [0]
-    assert "some weak spots were not tried" in read_text(table)
+    # nobody follows this sender, which is no failure, but the search of all placements finds the cut
+    settings = {"network": "ring(n=7)", "traitors": [0, 1], "conduct": "forging"}
+    text = read_text(sweep(**settings, placement="first").tolerance())
+    assert "some weak spots were not tried" in text
+    assert "the sender was always a traitor" in text
+    assert sweep(**settings).tolerance()["tolerated"].tolist() == [0]
 
 
 @pytest.mark.parametrize(
@@ -190,7 +193,7 @@ def test_the_advised_placement_finds_a_hidden_failure(model, settings, placement
     table = sweep(model, 20, **settings).tolerance()
     assert table["fails_at"].isna().all()
     assert f'placement="{placement}"' in read_text(table)
-    advised = sweep(model, **settings | {"placement": placement}).tolerance()
+    advised = sweep(model, 20, **settings | {"placement": placement}).tolerance()
     assert advised["fails_at"].tolist() == [settings["traitors"]]
 
 

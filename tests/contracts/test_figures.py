@@ -24,10 +24,11 @@ from accord.models.catalogue import models
 from matplotlib.collections import LineCollection, PathCollection, QuadMesh
 from matplotlib.figure import Figure as Page
 
-TRAITORS = {"traitors": (1, 2), "placement": ("first", "last")}
+TRAITORS = {"traitors": (1, 2), "placement": ("first", "last"), "corruptible": (None, "all")}
 MESSAGES = {
     "traitors": (1, 2),
     "placement": ("last", "first"),
+    "corruptible": (None, "all"),
     "network": ("complete(n=7)", "complete(n=8)"),
     "conduct": ("silent", "corrupting"),
     "f": (2, 1),
@@ -82,6 +83,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "network": ("complete(n=2)", "path(n=3)"),
         "traitors": (1, 0),
         "placement": ("first", "last"),
+        "corruptible": (None, "all"),
         "conduct": ("breach(p=0.5)", "misreport"),
         "domain": ("random(issues=2, levels=4)", "random(issues=3, levels=4)"),
         "procedure": ("alternating-offers", "single-text"),
@@ -246,6 +248,7 @@ FACTORS: dict[str, dict[str, tuple[Any, Any]]] = {
         "initial": ("uniform", "ramp"),
         "biased": (1, 2),
         "placement": ("first", "last"),
+        "corruptible": (None, "all"),
         "kind": ("constant", "growing"),
         "bias": (0.1, 0.2),
         "allow_unstable": (False, True),

@@ -32,7 +32,7 @@ LITTLE_MEMORY = {
     # at most the number of parties
     *("traitors", "liars", "biased", "faulty_servers", "f", "minimum", "shards", "shard_size", "leader", "quota"),
     *("sampling.k", "alpha", "after", "active", "trim", "selective.nodes", "groups", "victims", "quorums"),
-    *("witnesses", "quorum.size", "signed-median.size"),
+    *("witnesses", "quorum.size", "signed-median.size", "corruptible"),
     # thresholds of protocols
     *("quorum", "read_quorum", "write_quorum", "vouchers", "phase1", "phase2", "prepare", "commit", "change"),
     *("propose", "adopt", "decide", "support", "keep", "echo", "amplify", "deliver", "missing"),

@@ -148,6 +148,7 @@ _OTHER: dict[str, Any] = {
     "max_events": 2_000_000,
     "allow_below_bound": False,
     "placement": "last",
+    "corruptible": "all",
     "traitors": 2,
     "tolerance": 0.5,
     "rest": 0.5,

@@ -169,7 +169,7 @@ def test_the_liars_can_be_the_baseline_of_honest_runs():
 @pytest.mark.slow
 def test_the_count_of_honest_agents_covers_only_the_runs_with_moves():
     result = accord.sweep(Town, {**SETTINGS, "traitors": 1, "successor": ["nobody", "same"]})
-    assert f"{STAYED} in these runs," in " ".join(str(result.summary()).split())
+    assert f"In these runs, {STAYED}," in " ".join(str(result.summary()).split())
 
 
 @pytest.mark.slow

@@ -41,7 +41,7 @@ def compute_interval(name, **columns):
         ("value", {"model": "averaging", "initial": "categories(k=3)"}, STUDENT),
         ("honest_gain", {"model": "market"}, STUDENT),
         ("caught", {"model": "market"}, [0, STUDENT[1]]),
-        ("price", {"model": "farm.py:Farm", "model_seed": 1, "contracts": 1, "lies": 1}, STUDENT),
+        ("price", {"model": "farm.py:Farm", "model_seed": 1, "contracts": 1, "lies": 1}, [0, STUDENT[1]]),
         ("happy", {"model": "market"}, EXACT),  # a reporter of the user's traders
         ("caught", {"model": "farm.py:Farm"}, EXACT),
     ],
