@@ -10,6 +10,7 @@ from ...experiments.frames.solved_runs import mark_solved_runs
 from ...models.scenario import Scenario
 from ..labels import join_names, plural
 from ..runs.frames import select_finished_runs
+from ..runs.outcomes import list_properties
 from ..runs.setting_columns import find_design_points, find_model_class, list_settings
 from ..runs.stored_scenarios import read_valid_scenario
 from ..runs.traitor_effects import list_main_changes
@@ -20,7 +21,7 @@ from ..vocabulary.results import name_result
 from .main_settings import Chart, build_chart, find_lines
 from .setting_lists import name_some_lines
 
-__all__ = ["describe_solved_runs", "explain_harm", "qualify_means", "state_gain_changes"]
+__all__ = ["describe_solved_runs", "explain_harm", "locate_violations", "qualify_means", "state_gain_changes"]
 
 _MAX_CHANGES = 2
 
@@ -65,6 +66,20 @@ def explain_harm(chart: Chart) -> list[str]:
         return []
     place = name_some_lines(chart.result, chart.lines, explained)
     return [f"{place}, {sentence}" if place else sentence]
+
+
+def locate_violations(chart: Chart) -> list[str]:
+    """Return a sentence on the first property that only some of the lines have violated."""
+    runs = select_finished_runs(chart.result.runs)
+    lines = find_lines(chart, runs)
+    for name in list_properties(chart.result):
+        is_violated = runs[name].isin(["violated"])
+        violating = [line for line in chart.lines.index if is_violated[lines == line].any()]
+        if 0 < len(violating) < len(chart.lines):
+            place = name_some_lines(chart.result, chart.lines, violating)
+            count = f"{is_violated.sum():,} of {plural(int(lines.isin(violating).sum()), 'run')}"
+            return [f"the property “{name.replace('_', ' ')}” was violated only {place}, in {count}."]
+    return []
 
 
 def qualify_means(chart: Chart) -> list[str]:

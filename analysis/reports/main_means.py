@@ -4,7 +4,6 @@ They state only numbers of settings that were run. They give a cause only if the
 """
 
 from collections.abc import Sequence
-from itertools import combinations
 
 import pandas as pd
 
@@ -14,7 +13,13 @@ from ..labels import join_names
 from ..statistics.worst_attacks import find_worst_end
 from ..vocabulary.level_phrases import write_level_phrase
 from ..vocabulary.results import name_result
-from .answer_remarks import describe_solved_runs, explain_harm, qualify_means, state_gain_changes
+from .answer_remarks import (
+    describe_solved_runs,
+    explain_harm,
+    locate_violations,
+    qualify_means,
+    state_gain_changes,
+)
 from .attack_phrases import name_attack
 from .effect_verdicts import state_effect
 from .main_settings import Chart, build_chart, find_widest_points, select_point, select_stretches
@@ -50,6 +55,8 @@ def state_main_means(result: Result, name: str, others: Sequence[str] = ()) -> s
         means[0] = means[0].replace(subject, "it", 1)
 
     sentences = [*opening, *means, *explain_unfinished_means(means), *changes, *closing]
+    if limits.is_verdict and _are_lines_equal(chart):  # equal shares can hide different kinds of failure
+        sentences += locate_violations(chart)
     sentences += [*explain_harm(chart), *qualify_means(chart)]
     sentences += [*_describe_shared_result(chart, others), *describe_solved_runs(result.runs)]
     return " ".join(sentence[0].upper() + sentence[1:] for sentence in sentences)
@@ -166,21 +173,7 @@ def _describe_point(chart: Chart, lines: pd.DataFrame) -> list[str]:
     if not can_name_all(lines, numbers):
         return _describe_extremes(chart, lines)
     places = [join_names(name_lines(chart.result, lines, group)) for group in numbers]
-    return [f"is {_list_values(chart, groups, places)}{_remark_on_overlap(chart, groups)}"]
-
-
-def _remark_on_overlap(chart: Chart, groups: Sequence[pd.DataFrame]) -> str:
-    """Return a bracket that says whether the intervals of lines with different means overlap."""
-    known = [rows for rows in groups if rows["mean"].notna().all()]
-    is_baseline = chart.counts_traitors and not chart.means["point"].any()
-    if is_baseline or len(known) < 2:
-        return ""
-    ranked = sorted(known, key=lambda rows: rows["mean"].mean())
-    verbs = {_judge_overlap(lower, higher) for lower, higher in combinations(ranked, 2)} - {""}
-    if len(verbs) == 1:
-        return f" (the 95 % intervals {verbs.pop()})"
-    verb = _judge_overlap(ranked[0], ranked[-1])
-    return f" (the 95 % intervals of the highest and the lowest value {verb})" if verb else ""
+    return [f"is {_list_values(chart, groups, places)}"]
 
 
 def _describe_extremes(chart: Chart, lines: pd.DataFrame) -> list[str]:

@@ -50,7 +50,8 @@ def read_means(result: Result, name: str, factors: Sequence[str]) -> tuple[pd.Da
     if name.startswith("final_") and names.cut in summary:
         means.loc[means["mean"].notna() & (summary[names.cut] > 0), "text"] += f" ({_NOT_FINAL})"
     if reason := explain_untested_runs(result.runs, name):
-        means.loc[means["mean"].isna() & (means["mean_untested"] > 0), "text"] = f"undefined ({reason})"
+        is_untested = (means["runs"] > 0) & (means["mean_untested"] == means["runs"])
+        means.loc[is_untested, "text"] = f"undefined ({reason})"
     return levels, means
 
 

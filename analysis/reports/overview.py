@@ -23,6 +23,7 @@ from ..runs.reporter_names import find_reporters
 from ..runs.reporters import add_reporter_means
 from ..statistics import by_factor
 from ..statistics.directions import choose_baseline, pair_with_runs_without_traitors
+from ..statistics.ending_notes import describe_untested_runs
 from ..statistics.misleading_means import describe_misleading_means
 from ..statistics.missing_values import describe_missing_values
 from ..statistics.pairs import Pairs
@@ -85,9 +86,8 @@ def build_overview(
     needs_baseline = not is_sample or against or result.design.control
     baseline = _choose_pairs(result, outcomes, against) if needs_baseline else None
 
-    # the main outcome is the first one that differs from the baseline
     comparisons = [Comparison(result, outcome, baseline) for outcome in outcomes]
-    main = next((comparison for comparison in comparisons if comparison.differs), comparisons[0])
+    main = _choose_main(result, comparisons, against)
     others = [comparison for comparison in comparisons if comparison is not main]
     main_first = [comparison.name for comparison in (main, *others)]
 
@@ -128,13 +128,28 @@ def build_overview(
     return Overview(first_screen, [section for section in sections if section is not None], figures)
 
 
+def _choose_main(
+    result: Result, comparisons: Sequence[Comparison], against: Mapping[str, Any] | None
+) -> Comparison:
+    """Return the first outcome that differs from the baseline. By default, the lead stays if traitors change it."""
+    lead = comparisons[0]
+    main = next((comparison for comparison in comparisons if comparison.differs), lead)
+    if main is lead or against:
+        return main
+    pairs = pair_with_runs_without_traitors(result)
+    return lead if pairs is not None and Comparison(result, lead.name, pairs).differs else main
+
+
 def _state_answer(result: Result, main: str, outcomes: Sequence[str]) -> str:
     """Return the means of the main outcome. If traitors have left the lead unchanged, this comes first."""
     lead = outcomes[0]
     sentences = state_main_means(result, main, outcomes)
     if main == lead or not has_traitors(result.runs):
         return sentences
-    return f"{state_main_means(result, lead)} {sentences}"
+    opening = state_main_means(result, lead)
+    if untested := describe_untested_runs(result.runs, main):  # once is enough
+        opening = opening.replace(f" {untested}", "")
+    return f"{opening} {sentences}"
 
 
 def _format_changes(

@@ -35,6 +35,7 @@ class _Limit(NamedTuple):
     passed: float  # -1 if they did not succeed at the first tested number
     stopped: float  # infinite if they succeeded at all tested numbers
     is_refuted: bool  # whether a run is known to have fallen short there, and did not only end too early
+    is_proven: bool  # whether the settings that passed are inside any proven bounds
 
 
 def state_success_limits(chart: Chart) -> SuccessLimits:
@@ -92,18 +93,15 @@ def _find_limit(rows: pd.DataFrame) -> _Limit:
     passed = max(rows.loc[rows["point"] < stopped, "point"], default=-1)
     first_unsuccessful = rows[rows["point"] == stopped]
     is_refuted = (first_unsuccessful["mean_upper"] < 1).any()
-    return _Limit(passed, stopped, bool(is_refuted))
+    is_proven = rows.loc[rows["point"] <= passed, "covered"].all()
+    return _Limit(passed, stopped, bool(is_refuted), bool(is_proven))
 
 
 def _list_limits(chart: Chart, lines_by_limit: Mapping[_Limit, Sequence[int]]) -> str:
-    """Return words such as "2 traitors on the torus and 0 on the ring". Of many lines, they have the extremes."""
+    """Return words such as "2 traitors on the torus and 1 traitor on the ring"; of many lines, the extremes."""
     result, lines = chart.result, chart.lines
     best, *others = lines_by_limit
-    noun = _write_point(chart, best.passed).removeprefix("with ")
-    amounts = {best: noun + _qualify_limit(chart, best)}
-    for limit in others:
-        amount = number(limit.passed) if chart.axis == "traitors" else f"{share(limit.passed)} traitors"
-        amounts[limit] = amount + _qualify_limit(chart, limit)
+    amounts = {limit: _write_limit(chart, limit) for limit in lines_by_limit}
 
     if can_name_all(lines, lines_by_limit.values()):
         places = {limit: join_names(name_lines(result, lines, lines_by_limit[limit])) for limit in amounts}
@@ -112,17 +110,26 @@ def _list_limits(chart: Chart, lines_by_limit: Mapping[_Limit, Sequence[int]]) -
     if not others:
         return highest
     worst = others[-1]
-    return f"{highest}, but only {amounts[worst]} {name_some_lines(result, lines, lines_by_limit[worst])}"
+    link = "but only" if worst.passed < best.passed else "and"
+    return f"{highest}, {link} {amounts[worst]} {name_some_lines(result, lines, lines_by_limit[worst])}"
+
+
+def _write_limit(chart: Chart, limit: _Limit) -> str:
+    """Return words such as "3 traitors (the most tested; outside the proven bounds)"."""
+    amount = _write_point(chart, limit.passed).removeprefix("with ").replace("without ", "0 ")
+    remarks = [_qualify_limit(chart, limit), "" if limit.is_proven else "outside the proven bounds"]
+    bracket = "; ".join(filter(None, remarks))
+    return f"{amount} ({bracket})" if bracket else amount
 
 
 def _qualify_limit(chart: Chart, limit: _Limit) -> str:
     """Return a remark if untested numbers leave room for a higher limit."""
     if limit.stopped == math.inf:
-        return " (the most tested)"
+        return "the most tested"
     if not limit.is_refuted:
-        return " (the next result is open)"
+        return "the next result is open"
     has_gap = chart.axis == "traitors" and limit.stopped > limit.passed + 1
-    return f" (the next tested was {number(limit.stopped)})" if has_gap else ""
+    return f"the next tested was {number(limit.stopped)}" if has_gap else ""
 
 
 def _list_first_failures(chart: Chart, lines_by_limit: Mapping[_Limit, Sequence[int]]) -> str:

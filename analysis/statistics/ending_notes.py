@@ -57,6 +57,7 @@ def separate_endings(
         "cut": "hit the step or event limit",
         "untested": "gave no evidence on this property" if for_paper else "did not test this",
         "inconclusive": "was inconclusive" if counts.get("inconclusive") == 1 else "were inconclusive",
+        "unknown": "ended before this result was known",
         "missing": "has no value" if counts.get("missing") == 1 else "have no value",
     }
     parts = [f"{counts[ending]:,} {verb}" for ending, verb in verbs.items() if counts.get(ending)]
@@ -86,7 +87,11 @@ def _count_endings(results: pd.DataFrame, name: str) -> dict[str, int]:
     cut_column = "cut_runs" if "cut_runs" in results.columns else "cut"
     columns = {"failed": "failed", "cut": cut_column}
     columns |= {gap: f"{name}_{gap}" for gap in GAPS}
-    return {ending: int(results[column].sum()) for ending, column in columns.items() if column in results}
+    counts = {ending: int(results[column].sum()) for ending, column in columns.items() if column in results}
+    if counts.get("unfinished") and name in results:  # a setting without a mean has no lower bound
+        counts["unknown"] = int(results.loc[results[name].isna(), columns["unfinished"]].sum())
+        counts["unfinished"] -= counts["unknown"]
+    return counts
 
 
 def describe_gaps(table: pd.DataFrame, name: str) -> str:

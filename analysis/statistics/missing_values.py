@@ -162,13 +162,16 @@ def list_selection_cautions(
 
 def _find_uneven_coverage(runs: pd.DataFrame, outcome: Outcome, settings: IntSeries) -> _Coverage | None:
     """Return the shares of runs with a value if they differ much between the settings, and otherwise None."""
-    has_value = ~_mark_missing(runs, outcome)
+    is_missing = _mark_missing(runs, outcome)
+    has_value = ~(is_missing | outcome.gaps.get("untested", False))
     finished = is_ok(runs)
     by_setting = has_value[finished].groupby(settings[finished])
     shares = by_setting.mean().astype(float)
     shares = shares[shares > 0]  # the other settings have no mean that could mislead
 
-    gaps = shares.max() - shares
+    # untested runs have their own note, so they alone cause no caution
+    missing_shares = is_missing[finished].groupby(settings[finished]).mean().astype(float).loc[shares.index]
+    gaps = missing_shares - missing_shares.min()
     lacking_runs = gaps * by_setting.size()
     is_sparse = (gaps.round(9) >= _MIN_GAP) & (lacking_runs.round(9) >= _MIN_RUNS)
     if not is_sparse.any():

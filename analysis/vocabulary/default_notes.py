@@ -30,7 +30,7 @@ def write_default_note(result: Result, runs: pd.DataFrame, *, follows_settings: 
     >>> from accord import sweep
     >>> result = sweep("price-ledger", network=["ring(n=9)", "ring(n=20)"])
     >>> write_default_note(result, result.runs)
-    'Changing the network also changes the default for the witnesses.'
+    'Changing the network also changes the witnesses.'
     """
     model = find_model_class(runs)
     if model is None or runs.empty:
@@ -61,7 +61,7 @@ def describe_defaults(runs: pd.DataFrame, defaults: Sequence[DependentDefault]) 
     sentences = []
     for factors, phrases in phrases_by_factors.items():
         causes = " or the ".join(name_factor(runs, factor).phrase for factor in factors) or "settings"
-        sentences.append(f"Changing the {causes} also changes the default for {join_names(phrases)}.")
+        sentences.append(f"Changing the {causes} also changes {join_names(phrases)}.")
     return " ".join(sentences)
 
 

@@ -22,7 +22,8 @@ class Rank(IntEnum):
     NEEDED = 0
     SETTING = 1
     DEFINITION = 2
-    DEFAULT = 3
+    METHOD = 3  # it always stays, but takes no room from the earlier ranks
+    DEFAULT = 4
 
 
 def count_and_name(labels: Sequence[str], factor: str, own_names: Collection[str] = ()) -> str:
@@ -60,7 +61,7 @@ def fit_note(ranked: Sequence[tuple[Rank, str]]) -> tuple[list[str], list[str]]:
     kept: set[str] = set()
     for rank, text in sorted(ranked, key=lambda pair: pair[0]):
         trial = form_sentences([other for other in texts if other in {*kept, text}])
-        if rank == Rank.NEEDED or len(" ".join(trial).split()) <= MAX_WORDS:
+        if rank in (Rank.NEEDED, Rank.METHOD) or len(" ".join(trial).split()) <= MAX_WORDS:
             kept.add(text)
     note = form_sentences([text for text in texts if text in kept])
     return note, form_sentences([text for text in texts if text not in kept])

@@ -51,7 +51,8 @@ def add_note(table: Table, means: Means, names: Sequence[str], ranked: Sequence[
     """Return a table of the results `names` with its comments, and with a note of the `ranked` sentences."""
     result = means.result
     notes, surplus = fit_note(ranked)
-    if len(" ".join(notes).split()) > MAX_WORDS:  # the warnings must stay, so they join the cautions
+    needed, _ = fit_note([(rank, text) for rank, text in ranked if rank == Rank.NEEDED])
+    if len(" ".join(needed).split()) > MAX_WORDS:  # the warnings must stay, so they join the cautions
         warnings = list(filter(None, _list_warnings(means, names)))
         notes, surplus = fit_note([(rank, text) for rank, text in ranked if text not in warnings])
         cautions = map(lower_first_word, warnings)
@@ -263,7 +264,7 @@ def _explain_intervals(means: Means, names: Sequence[str]) -> Iterator[tuple[Ran
     for sentence in explain_missing_intervals(rows.drop(columns=hidden), brief=True):
         yield Rank.SETTING, sentence
     if _is_padded(means, names):
-        yield Rank.DEFINITION, "Intervals of shares are widened for rare outcomes."
+        yield Rank.METHOD, "Intervals of shares are widened for rare outcomes."
 
 
 def _is_padded(means: Means, names: Sequence[str]) -> bool:

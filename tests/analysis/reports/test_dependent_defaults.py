@@ -6,9 +6,7 @@ from accord.models import Market
 from pydantic import model_validator
 
 SUMMARY = "Unless set, shouts follows tax. Here, shouts is 3000 or 1200."
-CAPTION = (
-    "Changing the tax per unit also changes the default for the limit on quotes per period (3,000 or 1,200)."
-)
+CAPTION = "Changing the tax per unit also changes the limit on quotes per period (3,000 or 1,200)."
 
 
 class Taxed(Market):

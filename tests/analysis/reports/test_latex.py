@@ -190,8 +190,9 @@ def test_the_tables_of_a_core_model_fit_the_page(model, tmp_path):
         assert latex.count(r"\begin{table}") == latex.count(r"\caption"), name
         assert not CODE.search(re.sub(r".*\\label.*", "", remove_comments(latex))), name
         note = read_note(latex).partition(r"\textbf")[0]
-        # only the settings may exceed the limit, and the explanations then give way
-        has_explanations = "did not vary" in note or "are widened" in note or "counts as true" in note
+        # the clause on padding always stays; apart from it, only the settings may exceed the limit
+        note = note.replace("Intervals of shares are widened for rare outcomes.", "")
+        has_explanations = "did not vary" in note or "counts as true" in note
         assert len(note.split()) <= (80 if has_explanations else 100), name
         assert f"Model {model}" in read_comments(latex)
     assert compile_tables(tables, tmp_path) == {}

@@ -190,3 +190,13 @@ def test_a_wide_table_uses_both_columns(servers, ledger, tmp_path):
     assert "{table}" not in "".join(tables.values())
     assert len(read_rows(tables["many"])[0]) > len(read_rows(servers.latex(results))[0])
     assert compile_tables(tables, tmp_path, has_two_columns=True) == {}
+
+
+def test_a_long_note_still_says_that_intervals_are_padded():
+    factors = {
+        "mechanism": ["quorum", "signed-quorum"],
+        "traitors": [0, 2],
+        "network": "watts-strogatz(n=30)",
+    }
+    result = accord.sweep("price-ledger", factors, replicates=3, workers=1)
+    assert "Intervals of shares are widened" in read_note(result.latex("true_share", "false_share"))

@@ -8,6 +8,9 @@ import networkx as nx
 import pytest
 from accord.analysis.reports.main_means import state_main_means
 from accord.analysis.runs.headlines import find_headlines
+from accord.analysis.statistics.ending_notes import describe_endings
+from accord.analysis.statistics.of_result import summarise_result
+from accord.analysis.vocabulary.level_phrases import write_level_phrase
 
 pytestmark = pytest.mark.filterwarnings("ignore::accord.agents.SettingWarning")
 
@@ -80,9 +83,9 @@ def test_a_share_of_successes_has_the_traitors_that_each_line_withstood():
     result = accord.sweep("generals", factors, replicates=3, seed=1, record=[], workers=1)
     assert state_main_means(result, "succeeded") == (
         "Under the attack “forging”, all runs that tested delivery succeeded for up to 2 traitors (the next tested "
-        "was 4) on the complete network and 1 on the Petersen network. Without traitors, the share of successful runs "
-        "is 100 % on both networks. With 2 traitors, where the difference is largest, it is 100 % on the complete "
-        "network; outside the proven bounds, it is 0 % on the Petersen network (the 95 % intervals overlap). "
+        "was 4) on the complete network and 1 traitor on the Petersen network. Without traitors, the share of "
+        "successful runs is 100 % on both networks. With 2 traitors, where the difference is largest, it is "
+        "100 % on the complete network; outside the proven bounds, it is 0 % on the Petersen network. "
         "With 4 traitors, it is 0 % on both networks, outside the proven bounds. In 2 of 24 runs, nobody followed the "
         "faulty sender, so delivery was not tested."
     )
@@ -107,14 +110,13 @@ def test_the_answer_opens_with_the_effect_of_the_traitors_on_each_line():
     assert re.search(
         r"significantly raise [^,]* 3, significantly lower it [^,]* -7 and do not change it", text
     )
-    assert text.endswith("(the 95 % intervals do not overlap).")
 
 
-def test_a_small_difference_is_not_left_without_its_overlap():
+def test_an_answer_that_names_all_lines_does_not_suggest_a_tie():
     result = accord.sweep(Siege, effect=[0.03, 0.05], traitors=[0, 2], replicates=4, seed=1, workers=1)
     text = state_main_means(result, "stock")
     assert text.startswith("Without traitors")  # so few replicates allow no verdict
-    assert text.endswith("(the 95 % intervals overlap).")
+    assert "overlap" not in text
 
 
 def test_a_clear_change_that_fails_the_corrected_test_is_not_denied():
@@ -315,3 +317,47 @@ def test_the_error_of_a_cut_run_is_not_given_as_final():
     text = state_main_means(accord.sweep("averaging", factors, seed=1, workers=1), "final_error")
     assert re.search(r"is [\d.]+ on the complete .* and [\d.]+ \(not final\) on the ring", text)
     assert text.endswith("A value that is not final is inconclusive, because the step limit has cut runs.")
+
+
+@pytest.fixture(scope="module")
+def broadcasts():
+    factors = {"protocol": "bracha", "network": "complete(n=7)", "conduct": ["silent", "forging"]}
+    return accord.sweep("generals", factors, traitors=[0, 2, 4], replicates=10, workers=1)
+
+
+def test_stalled_runs_are_neither_abandoned_nor_lower_bounds(broadcasts):
+    text = state_main_means(broadcasts, "last_decision")
+    assert "With 4 traitors, it is unknown under the attack “Silent”" in text
+    note = describe_endings(summarise_result(broadcasts, ["last_decision"]), "last_decision")
+    assert "3 ended before this result was known" in note
+    assert "lower bounds" not in note
+
+
+@pytest.mark.usefixtures("blank_figures", "no_suggestions")
+def test_success_leads_if_traitors_lower_it_equally_on_all_lines(broadcasts, tmp_path):
+    answer = broadcasts.report(tmp_path).read_text(encoding="utf-8").partition("## Means")[0]
+    assert "![Share of successful runs]" in answer
+    assert "“agreement” was violated only under the attack “Forging”, in 10 of 30 runs." in answer
+    assert answer.partition("All runs that")[2].count("nobody followed") == 1
+
+
+def test_a_limit_of_success_says_if_it_exceeds_the_proof():
+    factors = {"protocol": "phase-king", "network.n": [5, 9, 13], "traitors": [0, 1, 2, 3]}
+    text = state_main_means(accord.sweep("generals", factors, replicates=3, workers=1), "succeeded")
+    assert (
+        "3 traitors (the most tested) with 13 nodes, 3 traitors (the most tested; outside the proven bounds) "
+        "with 9 nodes and 1 traitor with 5 nodes."
+    ) in text
+
+
+def test_a_limit_of_zero_has_its_noun():
+    factors = {"protocol": ["pbft", "raft"], "network": "complete(n=4)", "traitors": [0, 1]}
+    text = state_main_means(accord.sweep("servers", factors, replicates=2, workers=1), "served_share")
+    assert "with PBFT and 0 faulty servers with Raft." in text
+
+
+def test_placements_are_named_in_words():
+    factors = {"placement": ["random", "highest-degree"], "network": "star(n=9)", "traitors": 1}
+    result = accord.sweep("price-ledger", factors, seed=1, workers=1)
+    phrases = [write_level_phrase(result, "placement", level) for level in factors["placement"]]
+    assert phrases == ["with random placement", "with highest-degree placement"]

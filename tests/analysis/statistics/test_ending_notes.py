@@ -113,3 +113,10 @@ def test_a_blocked_protocol_is_counted_once():
     decisions = result.summary("last_decision")
     assert decisions["last_decision_unfinished"].tolist() == [0, 3]
     assert "no_agreement" not in decisions
+
+
+def test_only_the_unfinished_durations_in_a_mean_make_it_a_lower_bound():
+    table = pd.DataFrame({"runs": [7, 7], "x": [4.0, None], "x_unfinished": [2, 5]})
+    assert describe_endings(table, "x") == (
+        "Of 14 runs, 5 ended before this result was known. Means with unfinished durations (2 runs) are lower bounds."
+    )

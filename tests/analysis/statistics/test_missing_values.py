@@ -8,6 +8,7 @@ import mesa
 import pandas as pd
 import pytest
 from accord.analysis.runs.headlines import find_headlines
+from accord.analysis.statistics.endings import read_outcome
 from accord.analysis.statistics.missing_values import (
     describe_missing_values,
     list_selection_cautions,
@@ -210,3 +211,14 @@ def test_the_fix_for_a_sample_is_a_grid():
     assert list_result_cautions(result, ["profit"])[0].endswith(
         "repeat some settings as a grid, and use against"
     )
+
+
+@pytest.mark.parametrize(("valued", "shares"), [(0, []), (2, ["20 % to 80 %"])])
+def test_untested_runs_have_no_value_but_cause_no_caution(valued, shares):
+    prices = [5.0] * 8 + [None] * 2 + [5.0] * valued + [None] * (10 - valued)
+    runs = pd.DataFrame({"tax": [0] * 10 + [1] * 10, "price": prices, "model": "negotiation"})
+    is_untested = runs.index.to_series().isin([8, 9, 17, 18, 19])
+    gaps = {"untested": is_untested, "missing": runs["price"].isna() & ~is_untested}
+    outcome = read_outcome(runs, "price")._replace(gaps=gaps)
+    cautions = list_selection_cautions(runs, {"price": outcome}, ["tax"])
+    assert re.findall(r"\d+ % to \d+ %", " ".join(cautions)) == shares
