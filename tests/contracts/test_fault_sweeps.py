@@ -151,13 +151,13 @@ def test_a_society_takes_the_same_sweep():
     assert result.summary()["failed"].tolist() == [0] * 20
 
 
-@pytest.mark.parametrize(("network", "is_tested"), [("complete(n=5)", True), ("star(n=5)", False)])
-def test_a_refused_sender_is_a_test_only_if_an_honest_one_would_succeed(network, is_tested):
+@pytest.mark.parametrize("network", ["complete(n=5)", "star(n=5)"])
+def test_a_refused_sender_tests_safety_but_not_delivery_on_any_network(network):
     verdict = (
         build_model("generals", network=network, conduct="equivocating", placement="first").run().verdict
     )
     assert "no honest party decided" in verdict["termination"].reason
-    assert verdict["agreement"].vacuous == verdict["termination"].vacuous == (not is_tested)
+    assert (verdict["agreement"].vacuous, verdict["termination"].vacuous) == (False, True)
 
 
 @pytest.mark.parametrize("network", ["path(n=4)", "complete(n=4)"])

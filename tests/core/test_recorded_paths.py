@@ -44,7 +44,8 @@ def test_a_released_folder_equals_a_new_one(name, tmp_path, monkeypatch):
 
     factors = deepcopy(new.manifest["identity"]["factors"])
     if name == "scenarios":
-        del factors["setting"][0]["patience"]  # a later parameter
+        for later_parameter in ("patience", "corruptible"):
+            del factors["setting"][0][later_parameter]
     assert Result(name).manifest["identity"]["factors"] == factors
     assert compare(name, new).empty
 

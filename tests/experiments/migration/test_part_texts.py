@@ -117,7 +117,10 @@ def test_each_row_names_a_class_that_accepts_its_value(row):
     owner = getattr(import_module(f"accord.{module}"), name)
     assert (row in list_former_defaults(owner)) == row.concerns_class(owner)
     field, dot, _ = row.parameter.partition(".")
-    assert accepts_level(owner.model_fields[field], row.value) or dot
+    # a scenario gets `corruptible` only if it has a placement
+    heirs = [model.Scenario for model in models.values() if issubclass(model.Scenario, owner)]
+    declaring = next(kind for kind in (owner, *heirs) if field in kind.model_fields)
+    assert accepts_level(declaring.model_fields[field], row.value) or dot
 
 
 def list_parts():
