@@ -41,7 +41,7 @@ class Rare(mesa.Model):
         super().__init__(rng=rng)
         self.chance, self.thefts = chance, 0
         self.datacollector = mesa.DataCollector(
-            {"thefts": "thefts", "gain": lambda model: 0.5 * model.thefts}
+            {"thefts": "thefts", "gain": lambda model: 0.5 * model.thefts - 0.01}
         )
 
     def step(self) -> None:
@@ -58,7 +58,7 @@ def test_equal_numbers_have_no_interval_and_need_many_replicates(caplog: pytest.
     assert "thefts has no interval, because no runs differ at 1 of 1 points with 4 replicates" in caplog.text
 
 
-def test_only_a_count_has_no_negative_bound() -> None:
+def test_only_a_reporter_with_negative_values_has_a_negative_bound() -> None:
     result = sweep(Rare, {"chance": 0.1, "max_steps": 1}, replicates=10, until={"thefts": 9, "gain": 9})
     for table in (estimates(result), result.summary("thefts", "gain")):
         assert table["gain_low"][0] < table["thefts_low"][0] == 0 < table["thefts"][0]

@@ -220,7 +220,6 @@ def test_stored_runs_keep_the_traitors_of_their_placement():
 LIE = {"conduct": "stubborn(value=60)", "max_steps": 1}
 
 
-@pytest.mark.slow
 def test_a_sweep_compares_groups_and_replays_them():
     groups = [Registry, [0, 7]]
     result = accord.sweep(Town, LIE, traitors=2, corruptible=groups, placement="last", workers=1)
@@ -231,7 +230,6 @@ def test_a_sweep_compares_groups_and_replays_them():
         accord.sweep(Town, LIE, traitors=1, corruptible="Regstry")
 
 
-@pytest.mark.slow
 def test_captions_state_an_implied_group():
     result = accord.sweep(Town, LIE, traitors=[0, 1], placement="last", workers=1)
     assert "members of the group “Registry” can be traitors" in state_settings(result, result.runs).write()
@@ -239,7 +237,6 @@ def test_captions_state_an_implied_group():
     assert "can be traitors" not in state_settings(result, result.runs).write()
 
 
-@pytest.mark.slow
 def test_attack_finds_the_worst_member():
     sizes = {"budget": 6, "replicates": 1, "checks": 2}
     answer = accord.attack(Town, LIE | {"traitors": 1}, "honest_gain", smallest=True, **sizes)
@@ -248,7 +245,6 @@ def test_attack_finds_the_worst_member():
     assert "Only members of the group “Registry” can be traitors." in str(answer)
 
 
-@pytest.mark.slow
 def test_incentives_let_only_the_group_lie():
     answer = accord.incentives(Town, LIE, budget=4, replicates=2, checks=2)
     assert collect_nodes(answer.sweep.runs) == {1, 5, 9}
@@ -263,7 +259,6 @@ class Thinned(Town):
             self.party(node).remove()
 
 
-@pytest.mark.slow
 def test_searches_choose_among_the_initial_nodes_if_the_constructor_removes_agents():
     sizes = {"budget": 6, "replicates": 1, "checks": 2}
     answer = accord.attack(Thinned, LIE | {"traitors": 1}, "honest_gain", smallest=True, **sizes)
@@ -286,7 +281,6 @@ class Oracle(accord.Society):
         self.datacollector.collect(self)
 
 
-@pytest.mark.slow
 def test_the_weak_spots_of_a_society_include_the_witnesses_of_spread():
     factors = {"network": "complete(n=20)", "traitors": 3, "placement": "weak-spots", "conduct": "silent"}
     runs = accord.sweep(Oracle, factors, max_steps=1, replicates=3, seed=2, workers=1).runs

@@ -85,7 +85,14 @@ def test_pbft_keeps_one_ledger_if_traitors_cut_a_grid(conduct):
 
 
 def test_the_routes_tolerate_the_traitors_of_the_run_unless_f_is_given():
-    given = {"network": "ring(n=7)", "relay": True, "traitors": 1, "commands": 2, "rng": 1}
+    given = {
+        "protocol": "raft",
+        "network": "ring(n=7)",
+        "relay": True,
+        "traitors": 1,
+        "commands": 2,
+        "rng": 1,
+    }
     outcome = Servers(**given).run().outcome()
     assert (outcome["f"], outcome["ended"]) == (3, "answered")
     with pytest.raises(InputError, match="f=2, relay=True: raft needs 3 disjoint routes"):
