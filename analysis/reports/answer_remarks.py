@@ -33,7 +33,7 @@ def state_gain_changes(chart: Chart, others: Sequence[str]) -> list[str]:
     result = chart.result
     point = chart.means["point"].max()
     names = [name for name in others if name in list_main_changes(result.runs)]
-    parts = []
+    parts: list[str] = []
     for name in names[:_MAX_CHANGES]:
         means = build_chart(result, name).means
         for row in means[(means["point"] == point) & means["mean"].notna()].to_dict("records"):

@@ -67,8 +67,8 @@ def _describe_means(chart: Chart, *, follows_limits: bool) -> list[str]:
     if chart.axis and _are_lines_equal(chart):
         return _describe_course(chart, follows_limits=follows_limits)
     if not chart.counts_traitors:
-        points = chart.means["point"]
-        return _compare_lines(chart, [points.min(), points.max()])
+        all_points = chart.means["point"]
+        return _compare_lines(chart, [all_points.min(), all_points.max()])
 
     points, widest = _choose_points(chart)
     sentences = _compare_lines(chart, points, widest)

@@ -160,8 +160,9 @@ def find_widest_points(chart: Chart) -> tuple[float, float | None]:
     ranked = attacked.sort_values(list(attacked.columns), ascending=False, kind="stable")
     candidates = spreads.loc[[ranked.index[0], *spreads.index]]
     differing = candidates[candidates["texts"] & (candidates["gap"] > 0)]
-    has_widest = len(attacked) > 1 and len(differing) > 0
-    return ranked.index[0], differing["gap"].idxmax() if has_widest else None
+    if len(attacked) <= 1 or differing.empty:
+        return ranked.index[0], None
+    return ranked.index[0], differing.nlargest(1, "gap").index[0]
 
 
 def select_stretches(chart: Chart) -> list[pd.DataFrame]:
@@ -174,7 +175,7 @@ def select_stretches(chart: Chart) -> list[pd.DataFrame]:
     stretches = (number_groups(means, ["text", "covered"]).diff() != 0).cumsum()
     known = means["mean"].dropna()
     extremes = [known.idxmin(), known.idxmax()] if len(known) else []
-    chosen = {stretches.min(), stretches.max(), *stretches[extremes]}
+    chosen = {stretches.min(), stretches.max(), *stretches.reindex(extremes)}
     if chart.counts_traitors:
         chosen |= {*stretches} if stretches.nunique() <= _MAX_STRETCHES else {stretches.min() + 1}
     return [rows for number, rows in means.groupby(stretches) if number in chosen]
