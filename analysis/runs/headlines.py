@@ -16,6 +16,7 @@ from typing import Any, NamedTuple
 
 import pandas as pd
 
+from ...experiments.frames.declarations import find_result_rules
 from ...experiments.frames.gain_changes import find_change, list_changes
 from ...experiments.frames.outcomes import is_cut
 from ...experiments.frames.populations import has_turnover
@@ -87,17 +88,15 @@ def _show_traitor_effects(
     result: Result, headlines: Headlines, against: Mapping[str, Any] | None
 ) -> Headlines:
     runs = result.runs
-    with_changes = replace_gains_by_changes(_drop_solved(headlines.names), runs, against)
+    with_changes = replace_gains_by_changes(_drop_near_duplicates(headlines.names, runs), runs, against)
     names = drop_misleading_gains(with_changes, runs, against)
     advice = advise_on_dropped_gain(with_changes, runs, against)
     return Headlines(tuple(add_honest_means(names, runs)), f"{headlines.note} {advice}".strip())
 
 
-def _drop_solved(names: tuple[str, ...]) -> tuple[str, ...]:
-    """Leave out `solved` after `succeeded`. They differ only in cut runs, which tables and figures count anyway."""
-    if names[:2] != ("succeeded", "solved"):
-        return names
-    return tuple(name for name in names if name != "solved")
+def _drop_near_duplicates(names: tuple[str, ...], runs: pd.DataFrame) -> tuple[str, ...]:
+    originals = find_result_rules(runs).near_duplicates
+    return tuple(name for name in names if originals.get(name) != names[0])
 
 
 def advise_on_dropped_gain(

@@ -91,7 +91,9 @@ class Generals(MessageModel[GeneralsScenario]):
     Scenario = GeneralsScenario
     headlines = ("succeeded", "solved", "last_decision", "messages")
     result_rules = GeneralsRules(
-        events=(Event.counted_by("decided", "a decision"), AGREEMENT, _COMMON_DECISION)
+        # they differ only in cut runs, which tables and figures count anyway
+        near_duplicates={"solved": "succeeded"},
+        events=(Event.counted_by("decided", "a decision"), AGREEMENT, _COMMON_DECISION),
     )
     reported_assumptions = GeneralsAssumptions(
         choices=("protocol", "network", "initial", "f", "channel"),
