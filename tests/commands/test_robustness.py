@@ -30,9 +30,9 @@ def test_the_offered_command_prints_the_table_of_its_python_call(
 def test_the_honest_change_is_offered_if_the_summary_shows_it(
     called: Called, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert called("sweep", "negotiation", "traitors=0,1", "conduct=bluff", "--out", "bluffs") == 0
+    assert called("sweep", "market", "traitors=0,1", "conduct=bluff", "--out", "bluffs") == 0
     assert capsys.readouterr().out.splitlines()[-2:] == [
-        "next     accord plot bluffs --robustness realised_efficiency",
+        "next     accord plot bluffs --robustness efficiency",
         "next     accord plot bluffs --robustness honest_change",
     ]
 
