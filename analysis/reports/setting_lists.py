@@ -3,7 +3,7 @@
 A frame of `lines` has the levels of all compared settings. Its index numbers them.
 """
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Hashable, Mapping, Sequence
 
 import pandas as pd
 
@@ -74,16 +74,23 @@ def _name_each_line(result: Result, lines: pd.DataFrame) -> list[str]:
     endings_by_start: dict[str, list[str]] = {}
     for levels in lines.to_dict("records"):
         phrase = write_setting_phrase(result, levels)
-        starts = [write_level_phrase(result, str(factor), level) for factor, level in levels.items()]
-        start = next(
-            (start for start in starts if len(levels) == 2 and phrase.startswith(f"{start} ")), phrase
-        )
+        start = _find_start_of_phrase(result, levels, phrase)
         endings_by_start.setdefault(start, []).append(phrase.removeprefix(start).strip())
     phrases = []
     for start, (first, *others) in endings_by_start.items():
         endings = [first, *(ending.removeprefix("and ") for ending in others)]
         phrases.append(f"{start} {' or '.join(endings)}".strip())
     return phrases
+
+
+def _find_start_of_phrase(result: Result, levels: Mapping[Hashable, object], phrase: str) -> str:
+    """Return the words of the level with which a phrase of two levels begins; otherwise the whole phrase."""
+    if len(levels) == 2:
+        for factor, level in levels.items():
+            start = write_level_phrase(result, str(factor), level)
+            if phrase.startswith(f"{start} "):
+                return start
+    return phrase
 
 
 def name_some_lines(result: Result, lines: pd.DataFrame, chosen: Sequence[int]) -> str:

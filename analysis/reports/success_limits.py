@@ -57,10 +57,9 @@ def state_success_limits(chart: Chart) -> SuccessLimits:
             f"{counted} succeeded" if is_yes_or_no else f"{name_subject(runs, name)} is 100 % in {counted}"
         )
         sentences.append(f"{claim} for up to {_list_limits(chart, reached)}.")
-    listed = reached if has_withstood else {}
-    short = {
-        limit: lines for limit, lines in lines_by_limit.items() if limit.is_refuted and limit not in listed
-    }
+    short = {limit: lines for limit, lines in lines_by_limit.items() if limit.is_refuted}
+    if has_withstood:
+        short = {limit: lines for limit, lines in short.items() if limit not in reached}
     if short and is_yes_or_no:
         sentences.append(f"some runs already fell short {_list_first_failures(chart, short)}.")
 

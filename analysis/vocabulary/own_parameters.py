@@ -53,13 +53,12 @@ def select_own_parameters(result: Result, field: str, calls: Sequence[_Call]) ->
         if name in built_in:
             continue
         namesakes = [other_values for other, other_values in calls if other == name]
-        by_part[name] = {
-            parameter: value
-            for parameter, value in values.items()
-            if _is_plain(value)
-            and not _is_factor(result, field, parameter)
-            and all(other.get(parameter) == value for other in namesakes)
-        }
+        shared = {}
+        for parameter, value in values.items():
+            is_shared = all(other.get(parameter) == value for other in namesakes)
+            if _is_plain(value) and is_shared and not _is_factor(result, field, parameter):
+                shared[parameter] = value
+        by_part[name] = shared
     return by_part
 
 
@@ -92,7 +91,8 @@ def list_compared_parameters(result: Result, runs: pd.DataFrame, shown: Collecti
 
 def _write_clauses_of_factor(result: Result, runs: pd.DataFrame, factor: str) -> Iterator[str]:
     named = result._levels.get_names(factor)  # their definitions have the parameters
-    levels = [level for level in runs[factor].unique() if isinstance(level, str) and level not in named]
+    texts = [level for level in runs[factor].unique() if isinstance(level, str)]
+    levels = [text for text in texts if text not in named]
     calls = [call for level in levels for call in read_own_parameters(result, factor, level).items()]
     if not calls:
         return
@@ -106,7 +106,8 @@ def _write_clauses_of_factor(result: Result, runs: pd.DataFrame, factor: str) ->
 
 
 def _list_parameters(calls: Iterable[_Call], part: str) -> list[str]:
-    return list(dict.fromkeys(parameter for name, values in calls if name == part for parameter in values))
+    of_part = [values for name, values in calls if name == part]
+    return list(dict.fromkeys(parameter for values in of_part for parameter in values))
 
 
 def _write_equations(values: Mapping[str, Any]) -> list[str]:
