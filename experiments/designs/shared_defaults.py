@@ -22,8 +22,9 @@ __all__ = ["add_shared_defaults", "build_with_plain_default", "list_followers_of
 def list_followers_of_conduct(scenario_class: type[Scenario], typed: Mapping[str, Any]) -> list[str]:
     """Return the parameters that are not typed, and whose defaults follow the conduct."""
     leaders = scenario_class._leader_of_default
-    followers = [name for name in leaders if leaders[name] == "conduct" and name not in typed]
-    return [name for name in followers if not scenario_class._has_own_default(name)]
+    followers = [name for name in leaders if leaders[name] == "conduct"]
+    untyped = [name for name in followers if name not in typed]
+    return [name for name in untyped if not scenario_class._has_own_default(name)]
 
 
 def build_with_plain_default(
@@ -67,8 +68,10 @@ def _list_points_with_distinct_traitors(scenario_class: type[Scenario], design: 
 
 def _select_deciding_scenarios(scenarios: Sequence[Scenario]) -> Sequence[Scenario]:
     """Return the scenarios whose conducts decide; there is at least one."""
-    faulty = [scenario for scenario in scenarios if _get_conduct(scenario).lies] or scenarios
-    attacked = [scenario for scenario in faulty if vars(scenario)["traitors"]] or faulty
+    faulty = [scenario for scenario in scenarios if _get_conduct(scenario).lies]
+    candidates = faulty or scenarios
+    with_traitors = [scenario for scenario in candidates if vars(scenario)["traitors"]]
+    attacked = with_traitors or candidates
 
     attacks = scenarios[0].standard_attacks
     standard = [scenario for scenario in attacked if str(_get_conduct(scenario)) in attacks]

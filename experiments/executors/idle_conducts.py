@@ -63,7 +63,8 @@ def _list_runs_with_observers(result: Result) -> list[int]:
 
 def _list_idle_runs(runs_by_caution: Mapping[Caution, set[int]], name: str) -> list[int]:
     """Return the runs in which the single conduct with a name did not act."""
-    cautions = [
-        caution for caution in runs_by_caution if find_idle_conduct(caution) and caution.value == name
-    ]
-    return [run for caution in cautions for run in runs_by_caution[caution]]
+    idle: list[int] = []
+    for caution, runs in runs_by_caution.items():
+        if find_idle_conduct(caution) and caution.value == name:
+            idle += runs
+    return idle

@@ -42,13 +42,13 @@ def _has_final_quotes(conduct: Conduct, step: int) -> bool:
     """Return whether all traitors are built in, and will keep their present lies, their silence or their honesty."""
     if has_own_code(conduct):
         return False
-    return all(
-        single._find_quote_pattern() is QuotePattern.FIXED
-        or isinstance(single, Honest)
-        or (isinstance(single, Crash) and single.is_down(step))
-        for single in conduct.singles
-        if single.quotes
-    )
+    return all(_is_quote_final(single, step) for single in conduct.singles if single.quotes)
+
+
+def _is_quote_final(single: Conduct, step: int) -> bool:
+    if single._find_quote_pattern() is QuotePattern.FIXED or isinstance(single, Honest):
+        return True
+    return isinstance(single, Crash) and single.is_down(step)
 
 
 def _link_listeners_to_lies(engine: Opinions, is_lie: Flags, matrix: csr_array) -> _Links:
