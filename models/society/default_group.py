@@ -24,9 +24,10 @@ __all__ = ["build_scenario_outside_sweep"]
 def build_scenario_outside_sweep(society_class: type, settings: Mapping[str, Any]) -> ChannelScenario:
     """Return the scenario for the settings that have reached `Society`."""
     defaults = _read_defaults(society_class)
-    typed = {
-        name: value for name, value in settings.items() if name not in defaults or value is not defaults[name]
-    }
+    typed = dict(settings)
+    for name, default in defaults.items():
+        if typed.get(name) is default:
+            del typed[name]
     return _build_scenario_class(society_class)(**typed)
 
 

@@ -63,11 +63,10 @@ def _add_honest_means(run: SocietyRun, record: Record) -> Record:
 def _list_taken_names(run: SocietyRun) -> set[str]:
     """Return the names that accord or the user has, so that no honest mean of a reporter can get them."""
     roster = run.mesa_model._roster_of_accord
-    of_classes = [
-        f"{mean}_{kind.__name__}"
-        for mean in ("honest_gain", "honest_change")
-        for kind in (roster.distinct_kinds if roster.has_several_classes else ())
-    ]
+    of_classes = []
+    if roster.has_several_classes:
+        for kind in roster.distinct_kinds:
+            of_classes += [f"honest_gain_{kind.__name__}", f"honest_change_{kind.__name__}"]
     return {
         *DealingModel.shared_outcomes,
         "honest_change",

@@ -63,4 +63,5 @@ class ObserversWith:
 
     def __iter__(self) -> Iterator[Member]:
         agents: Any = self._society.agents
-        return (agent for agent in agents if is_observer(self._society, agent) and hasattr(agent, self._name))
+        observers = (agent for agent in agents if is_observer(self._society, agent))
+        return (agent for agent in observers if hasattr(agent, self._name))

@@ -40,7 +40,8 @@ def build_channel_of_places(society: SocietyState) -> Channel:
         return channel
 
     count = roster.founder_count
-    if has_link_delays(channel) and any(agent.neighbours for agent in roster.present if agent.node >= count):
+    newcomers = [agent for agent in roster.present if agent.node >= count]
+    if has_link_delays(channel) and any(agent.neighbours for agent in newcomers):
         raise InputError(
             f"channel={channel}: the links of a new agent have no weight, so their delay is unknown",
             "use another channel",
